@@ -124,10 +124,12 @@ func lostWrites(stories []*story, copies map[string][]Copy) (found []Finding) {
 }
 
 func (one *story) survives(write *operation, copies []Copy) bool {
-	version := write.Versions[0]
+	version, gap := write.Versions[0], one.firstWithout(write)
+	sawIt := func(saw map[string]int64) bool {
+		return covers(saw, version) && (gap == nil || !covers(saw, gap.Versions[0]))
+	}
 	for _, copy := range copies {
-		if slices.Contains(copy.Versions, version) ||
-			slices.ContainsFunc(copy.Saw, func(saw map[string]int64) bool { return covers(saw, version) }) {
+		if slices.Contains(copy.Versions, version) || slices.ContainsFunc(copy.Saw, sawIt) {
 			return true
 		}
 	}
@@ -136,8 +138,20 @@ func (one *story) survives(write *operation, copies []Copy) bool {
 			return false
 		}
 		atOnce := !other.before(write) && !write.before(other)
-		return covers(other.Saw, version) || atOnce && !write.Context && !other.Context
+		return sawIt(other.Saw) || atOnce && !write.Context && !other.Context
 	})
+}
+
+// firstWithout is the first write that the same node made when it had no trace of this one left, or nil. A version vector cannot show such a
+// gap: {"a": 3} stands for a:2 as well, even if a had thrown that away before it wrote a:3. So from there on, vectors say nothing about a:2.
+func (one *story) firstWithout(write *operation) *operation {
+	version := write.Versions[0]
+	for _, next := range one.operations {
+		if next.isWrite() && next.Node == write.Node && write.before(next) && !covers(next.Knew, version) && !covers(next.Saw, version) {
+			return next
+		}
+	}
+	return nil
 }
 
 // register is a single copy on a single computer: a read returns what was written last. Porcupine looks for an order of all operations that

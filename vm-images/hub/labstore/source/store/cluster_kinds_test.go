@@ -115,6 +115,15 @@ func TestSharedText(t *testing.T) {
 	if told := cluster.breaches("lost"); len(told) != 1 {
 		t.Errorf("one line is lost, not %v", told)
 	}
+	for _, node := range []string{"cafe", "phone", "cafe"} {
+		if err := edit(cluster, node, "written at home"); err != nil {
+			t.Fatal(err)
+		}
+		cluster.rest()
+	}
+	if told := cluster.breaches("lost"); len(told) != 1 {
+		t.Errorf("the line stays lost when its writer goes on, not %v", told)
+	}
 	cluster, _ = story("--partition", "ap", "--conflicts", "siblings")
 	if answer := cluster.get(t, "phone", "text"); len(answer.Versions) != 2 || !answer.Conflict {
 		t.Errorf("siblings: %+v", answer)
