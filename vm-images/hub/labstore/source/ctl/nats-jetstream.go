@@ -69,10 +69,10 @@ func (c *natsClient) ask(subject string, body, result any) error {
 	}
 	if told.Error != nil {
 		status := exitRefused
-		const nameInUse = 10058
+		const nameInUse, tooFewServers = 10058, 10005
 		if told.Error.Code == 404 || told.Error.Kind == nameInUse {
 			status = exitNo
-		} else if told.Error.Code == 400 {
+		} else if told.Error.Code == 400 && told.Error.Kind != tooFewServers { // those may still be starting
 			status = exitUsage
 		}
 		return failure{status, "JetStream says: " + told.Error.Description}

@@ -80,7 +80,7 @@ func runNATSPub(arguments []string, out io.Writer) error {
 			Stream   string
 			Sequence uint64 `json:"seq"`
 		}
-		if json.Unmarshal(answer.text, &note) == nil && note.Stream != "" {
+		if json.Unmarshal(answer.text, &note) == nil && note.Sequence > 0 { // a refusal names the stream, too
 			result.Kept, result.Stream, result.Last = result.Kept+1, note.Stream, note.Sequence
 		}
 	}
@@ -174,6 +174,9 @@ func runNATSStreamInfo(arguments []string, out io.Writer) error {
 	var stream natsStream
 	if err := client.ask("STREAM.INFO."+names[0], nil, &stream); err != nil {
 		return err
+	}
+	if stream.Config.Replicas > 1 && stream.Cluster.Leader == "" {
+		return failure{exitRefused, names[0] + " has no leader now. It takes more than half of its servers to elect one."}
 	}
 	if *asJSON {
 		return printJSON(out, stream)

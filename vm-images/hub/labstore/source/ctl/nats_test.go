@@ -130,3 +130,18 @@ func TestNATSTellsNoFromRefusedFromSilent(t *testing.T) {
 	labctl(t, exitRefused, "nats", "status") // JetStream has no leader
 	labctl(t, exitNoAnswer, "nats", "status", "--server", "127.0.0.1:1")
 }
+
+func TestNATSClusterThatIsNotReadyRefuses(t *testing.T) {
+	natsServer(t, func(subject, _ string) (string, string, string) {
+		switch subject {
+		case "$JS.API.STREAM.CREATE.ORDERS":
+			return "", "", `{"error":{"code":400,"err_code":10005,"description":"no suitable peers for placement"}}`
+		case "$JS.API.STREAM.INFO.ORDERS":
+			return "", "", `{"config":{"name":"ORDERS","num_replicas":3},"cluster":{"name":"flowers"}}`
+		}
+		return "", "", `{"error":{"code":503,"err_code":10023,"description":"insufficient resources"},"stream":"ORDERS","seq":0}`
+	})
+	labctl(t, exitRefused, "nats", "stream", "add", "ORDERS", "--replicas", "3")
+	labctl(t, exitRefused, "nats", "stream", "info", "ORDERS")
+	labctl(t, exitNo, "nats", "pub", "orders.new", "a cup")
+}
