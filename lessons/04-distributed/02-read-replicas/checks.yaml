@@ -100,36 +100,78 @@ dead:
       For the question: only reading old addresses.
 
 redis:
-  goal: lose a confirmed order in a failover of Redis
-  points: 3
+  goal: cut the master off, place an order there, and let Sentinel promote the replica
+  points: 2
   needs: [dead]
+  mode: edge
   questions:
-    why:
-      ask: "Redis answered OK for the second order. Why is it gone?"
+    alone:
+      ask: "The master reaches neither its replica nor Sentinel. What does it do with a new order?"
       choices:
-        - "Redis keeps everything in memory only"
-        - "The master confirmed it before a replica had it"
-        - "The replica refused it"
-        - "Two orders need two masters"
+        - "It refuses the order"
+        - "It waits until the replica is back"
+        - "It confirms the order"
   expect:
-    - command: { matches: "^docker exec redis-1 redis-cli set order-2 ", wanted: "a second order at redis-1" }
-    - event: { type: container, action: die, attributes: { name: redis-1 } }
-    - exec: { in: redis-2, argv: [redis-cli, role], stdout: "^master", reads: true, wanted: "redis-2 as the new master" }
     - script:
-        name: only the first order on redis-2
+        name: redis-2 promoted by Sentinel, with the first order only
         in: redis-2
         reads: true
         run: |
-          [ "$(redis-cli exists order-1)" = 1 ] || { echo "redis-2 does not have the first order. It needs a moment to copy the master. Begin again with the first block of this step."; exit 1; }
-          [ "$(redis-cli exists order-2)" = 0 ] || { echo "redis-2 has both orders: the line was not cut when the second one came in. Begin again with the first block of this step."; exit 1; }
+          [ "$(redis-cli exists order-1)" = 1 ] || { echo "redis-2 does not have the lamp. Run the first block of this step, and let it finish."; exit 1; }
+          [ "$(redis-cli exists order-2)" = 0 ] || { echo "redis-2 has the chair too. It must go to redis-1, and only after the cut. Begin again with the first block of this step."; exit 1; }
+          timeout 10 redis-cli -h 172.30.0.3 -p 26379 sentinel get-master-addr-by-name shop | grep -qx 172.30.0.2 || { echo "Sentinel has not promoted redis-2. Cut redis-1 off from both others, and give Sentinel ten seconds. If you have cut or stopped anything else, begin again with the first block of this step."; exit 1; }
+    - exec: { in: redis-1, argv: [redis-cli, exists, order-2], stdout: "^1", reads: true, wanted: "a second order on the old master" }
+    - answer:
+        question: alone
+        accept: "It confirms the order"
+        explain: "What did redis-1 answer to `set order-2 chair`? Did it make you wait?"
+  why:
+    script.no-container: "Redis is not running yet. Run the first block of this step."
+    exec.wrong-output: "redis-1 has no second order. Place it while the line is cut: `docker exec redis-1 redis-cli set order-2 chair`. If the line is back already, begin again with the first block of this step."
+    exec.not-running: "This time the master has to stay alive, and only lose its line. Begin again with the first block of this step."
+  hints:
+    - "Order the lamp, cut the line, order the chair, wait."
+    - "Cut redis-1 off before the second order, so that the replica cannot get it. `docker logs sentinel` shows what Sentinel does."
+    - "Run the blocks of the text from top to bottom. For the question: the master confirms the order."
+
+back:
+  goal: bring the old master back, and look for the order that it confirmed
+  points: 2
+  needs: [redis]
+  questions:
+    chair:
+      ask: "The line comes back. Which server has the chair a minute later?"
+      choices: ["Both of them", "Only redis-1", "Neither of them"]
+    why:
+      ask: "What made this result possible?"
+      choices:
+        - "Redis keeps everything in memory only"
+        - "The master confirmed the order before a replica had it"
+        - "The replica refused the order"
+  expect:
+    - link: { between: [redis-1, redis-2], state: open }
+    - script:
+        name: redis-1 as a replica of the new master
+        in: redis-1
+        reads: true
+        run: |
+          redis-cli info replication | grep -q master_link_status:up || { echo "redis-1 does not copy redis-2 yet. Sentinel has to reach it, and then takes up to half a minute."; exit 1; }
+          [ "$(redis-cli exists order-2)" = 0 ] || { echo "The chair was ordered again at the new master, which hides the result. Remove it: docker exec redis-2 redis-cli del order-2"; exit 1; }
+    - answer:
+        question: chair
+        accept: "Neither of them"
+        explain: "Read line 2 of each answer to `mget`. Only one server can stay master, and the other becomes its copy."
     - answer:
         question: why
-        accept: "The master confirmed it before a replica had it"
-        explain: "Look at the order of events: the cut line, OK, the master's death. Who had the order at that time?"
+        accept: "The master confirmed the order before a replica had it"
+        explain: "The chair was on the disk of redis-1, and redis-2 never heard of it. Who had the order when Mia read OK?"
   why:
-    command.never-ran: "After the line is cut, a second order has to come in: `docker exec redis-1 redis-cli set order-2 chair`"
-    event.never: "The old master is still alive: `docker kill redis-1`"
+    link.cut: "redis-1 is still cut off. Connect it: `docker network connect --ip 172.30.0.1 redis redis-1`, or click the cut links in the Cluster tab"
+  wrong:
+    - name: answered without the experiment
+      run: ["#: answer chair = Neither of them", "#: answer why = The master confirmed the order before a replica had it"]
+      code: link.cut
   hints:
-    - "First order, cut, second order, death, failover."
-    - "Cut the line before the second order, so that the replica cannot get it. `redis-cli replicaof no one` makes redis-2 the master."
-    - "Run the commands of the text from top to bottom. For the question: the master confirms before a replica has the write."
+    - "Connect, wait, and read from both."
+    - "Sentinel has chosen redis-2, and keeps to that. What does a replica do with data that its master does not have?"
+    - "Run the block of the text. Neither server has the chair, because the master confirmed it before a replica had it."

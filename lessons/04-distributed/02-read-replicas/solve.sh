@@ -21,13 +21,18 @@ docker start main
 #: answer works = Reading old addresses
 
 ## step: redis
-docker compose down -t 1
+docker rm -f main copy1 copy2
 docker compose -f redis.yaml up -d
 docker exec redis-1 redis-cli set order-1 lamp
-until docker exec redis-2 redis-cli get order-1 | grep lamp; do sleep 1; done
-docker network disconnect redis redis-2
+until docker exec redis-2 redis-cli get order-1 | grep lamp; do sleep 2; done
+until docker logs sentinel | grep +slave; do sleep 2; done
+docker network disconnect redis redis-1
 docker exec redis-1 redis-cli set order-2 chair
-docker kill redis-1
-docker network connect redis redis-2
-docker exec redis-2 redis-cli replicaof no one
-#: answer why = The master confirmed it before a replica had it
+until docker logs sentinel | grep +switch-master; do sleep 2; done
+#: answer alone = It confirms the order
+
+## step: back
+docker network connect --ip 172.30.0.1 redis redis-1
+until docker exec redis-1 redis-cli info replication | grep link_status:up; do sleep 2; done
+#: answer chair = Neither of them
+#: answer why = The master confirmed the order before a replica had it

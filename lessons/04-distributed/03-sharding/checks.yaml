@@ -144,7 +144,7 @@ redis:
         explain: "redis-1 has neither stored the value nor passed it on: it was stored only when you asked once more, with -c. Read the MOVED answer again. Whom does it tell what to do?"
   why:
     exec.wrong-output: "key23 is not stored. Follow the MOVED answer with -c: `docker exec redis-1 redis-cli -c set key23 Berlin`"
-    exec.no-container: "Start the three Redis servers first: `sh cluster.sh`"
+    exec.no-container: "Start the six Redis servers first: `sh cluster.sh`"
   hints:
     - "First without `-c`, then with it."
     - "`MOVED` names another server. `redis-cli -c` goes there by itself."
@@ -153,3 +153,70 @@ redis:
       docker exec redis-1 redis-cli set key23 Berlin
       docker exec redis-1 redis-cli -c set key23 Berlin
       ```
+
+reshard:
+  goal: move 100 slots from redis-1 to redis-2, and count the parcels that go with them
+  points: 2
+  needs: [redis]
+  questions:
+    with-slots:
+      ask: "100 of the 16,384 slots move. How many of the 100 parcels move with them?"
+      choices: ["About 1", "About 33", "About 85", "All 100"]
+  expect:
+    - script:
+        name: the first 100 slots on redis-2, with their parcels
+        in: redis-2
+        reads: true
+        run: |
+          [ "$(redis-cli -c exists key37)" = 1 ] || { echo "The 100 parcels are not in Redis yet. Run the line that begins with seq."; exit 1; }
+          redis-cli cluster nodes | grep -Eq 'myself.* 0-(99|[0-9]{3,})( |$)' || { echo "redis-2 does not have the slots 0 to 99. Run the block with --cluster reshard, and let it finish. If you broke it off or moved them elsewhere, run sh cluster.sh and begin this step again."; exit 1; }
+    - answer:
+        question: with-slots
+        accept: "About 1"
+        explain: "Compare the keys of redis-2 before and after. Only the parcels in those 100 slots move, and most slots are empty."
+  why:
+    script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
+  wrong:
+    - name: stored a parcel and moved nothing
+      run: ["docker exec redis-1 redis-cli -c set key37 Berlin", "#: answer with-slots = About 1"]
+      code: script.failed
+  hints:
+    - "Store, count, move, count again."
+    - "The parcels are spread over all 16,384 slots. What share of the slots is 100?"
+    - "Run the three blocks in one terminal, from top to bottom. One parcel moves: key37, in slot 95."
+
+takeover:
+  goal: kill a master, and ask for one of its parcels
+  points: 2
+  needs: [reshard]
+  questions:
+    dead-master:
+      ask: "redis-3 dies. When can a driver find key23 again?"
+      choices:
+        - "At once, without a single error"
+        - "After some seconds, from another server"
+        - "Only when redis-3 is back"
+  expect:
+    - script:
+        name: key23 on a server that has taken over from redis-3
+        in: redis-1
+        reads: true
+        run: |
+          redis-cli get key23 | grep -Eq '^MOVED .* redis-[456]:' || { echo "No other server has taken over the slot of key23. Kill redis-3, leave the other five running, and wait ten seconds."; exit 1; }
+          [ "$(redis-cli -c exists key23)" = 1 ] || { echo "The new master does not answer with key23. Wait a few seconds, or store it again: docker exec redis-1 redis-cli -c set key23 Berlin"; exit 1; }
+    - answer:
+        question: dead-master
+        accept: "After some seconds, from another server"
+        explain: "What did the first tries print, and what did the last one? Was redis-3 running by then?"
+  why:
+    script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
+  hints:
+    - "Kill it, and keep asking."
+    - "Each master has a replica. But first the others have to notice that the master is dead."
+    - |
+      ```bash run
+      docker kill redis-3
+      until docker exec redis-1 redis-cli -c get key23 | grep Berlin; do sleep 2; done
+      ```
+
+      The parcel comes after some seconds, from another server.

@@ -30,3 +30,15 @@ sh cluster.sh
 docker exec redis-1 redis-cli set key23 Berlin
 docker exec redis-1 redis-cli -c set key23 Berlin
 #: answer server = The client should ask the server at this address
+
+## step: reshard
+seq -f 'set key%g Berlin' 100 | docker exec -i redis-1 redis-cli -c | grep -c OK
+from=$(docker exec redis-1 redis-cli cluster myid)
+to=$(docker exec redis-2 redis-cli cluster myid)
+docker exec redis-1 redis-cli --cluster reshard redis-1:6379 --cluster-from $from --cluster-to $to --cluster-slots 100 --cluster-yes
+#: answer with-slots = About 1
+
+## step: takeover
+docker kill redis-3
+until docker exec redis-1 redis-cli -c get key23 | grep Berlin; do sleep 2; done
+#: answer dead-master = After some seconds, from another server

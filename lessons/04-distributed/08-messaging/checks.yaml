@@ -156,28 +156,69 @@ nats:
         - "All four, with the one that came too early"
   expect:
     - script:
-        name: a stream with three orders, all acknowledged in the end
-        in: broker1
+        name: a stream on three servers, with three orders acknowledged in the end
+        in: shop
         reads: true
         run: |
-          labctl nats stream info ORDERS > /dev/null || exit 1
-          labctl nats status --json > /tmp/nats
-          grep -q '"stream_seq": 3$' /tmp/nats || { echo "The orders are not acknowledged yet. Let a van take them: docker exec broker1 labctl nats consume ORDERS --consumer van"; exit 1; }
+          labctl nats status --json > /tmp/nats || { echo "The NATS servers are not ready. All three must run. Then wait for them: docker exec shop labctl wait nats status"; exit 1; }
+          grep -q '"name": "ORDERS"' /tmp/nats || { echo "There is no stream ORDERS yet. Run the second block of this step."; exit 1; }
+          grep -q '"num_replicas": 3' /tmp/nats || { echo "The stream needs --replicas 3. Remove the servers with docker compose -f nats.yaml down -t 1, and begin this step again."; exit 1; }
+          grep -Eq '"messages": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The stream has fewer than three orders. Send them: docker exec shop labctl nats pub orders.tulips --count 3 --name tulips"; exit 1; }
+          grep -Eq '"stream_seq": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The orders are not acknowledged yet. Let a van take them: docker exec shop labctl nats consume ORDERS --consumer van"; exit 1; }
     - command: { matches: "labctl nats consume ORDERS .*--no-ack", wanted: "`labctl nats consume ORDERS` with `--no-ack`" }
     - answer:
         question: second
         accept: "The same three"
         explain: "Look at what the second van printed. Which orders are there, and what does \"delivery 2\" say about them?"
   why:
-    command.never-ran: "Let the first van read without an acknowledgement: `docker exec broker1 labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s`"
+    script.no-container: "NATS is not running yet. Run the first block of this step."
+    command.never-ran: "Let the first van read without an acknowledgement: `docker exec shop labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s`"
   wrong:
-    - name: nobody acknowledges
+    - name: a stream without orders
       run:
-        - "docker run -d --name nats --network flowers nats:2.10 -js"
-        - "docker exec broker1 labctl nats stream add ORDERS --subjects 'orders.>'"
+        - "docker rm -f broker1 broker2 broker3 van"
+        - "docker compose -f nats.yaml up -d"
+        - "docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3"
       code: script.failed
-      undo: ["docker rm -f nats"]
   hints:
-    - "Run the two blocks. The second one takes about ten seconds."
+    - "Run the three blocks. The last one takes about ten seconds."
     - "A message that nobody acknowledges is not done, so the server delivers it again after five seconds."
-    - "Run the block with `docker run`, then the one with `labctl nats consume`. For the question: the same three."
+    - "Run the blocks of the text from top to bottom. For the question: the same three."
+
+leader:
+  goal: kill the leader of the stream, and go on ordering and delivering
+  points: 2
+  needs: [nats]
+  questions:
+    roses:
+      ask: "The leader dies and stays dead. Then the shop orders lilies. What does the van get?"
+      choices:
+        - "Nothing, until the leader is back"
+        - "Only the lilies"
+        - "The roses and the lilies"
+        - "Everything, the tulips too"
+  expect:
+    - script:
+        name: one dead server, which had led the stream
+        reads: true
+        run: |
+          set -- $(docker ps --filter status=exited --filter 'name=^nats-[123]$' --format '{{.Names}}')
+          [ $# != 0 ] || { echo "No NATS server is dead. Kill the leader, and leave it dead."; exit 1; }
+          [ $# = 1 ] || { echo "$# of three servers are dead, so there is no majority. Start them with docker start $*, then kill only the leader."; exit 1; }
+          docker logs "$1" 2>&1 | grep -q 'new stream leader' || { echo "$1 only had a copy. Start it with docker start $1, then kill the server in the column LEADER."; exit 1; }
+    - script:
+        name: two more orders, both delivered
+        in: shop
+        reads: true
+        run: |
+          labctl nats status --json > /tmp/nats && grep -q '"leader": "nats' /tmp/nats || { echo "The other two servers have not elected a leader yet. Give them a few seconds."; exit 1; }
+          grep -Eq '"messages": ([5-9]|[0-9]{2})' /tmp/nats || { echo "The stream does not have both the roses and the lilies. Run the lines that order them."; exit 1; }
+          grep -Eq '"stream_seq": ([5-9]|[0-9]{2})' /tmp/nats || { echo "Orders are still waiting. Send the van: docker exec shop labctl wait nats consume ORDERS --consumer van"; exit 1; }
+    - answer:
+        question: roses
+        accept: "The roses and the lilies"
+        explain: "Read what the van printed. The other servers copy the messages, and also how far each consumer has come."
+  hints:
+    - "Order, kill the leader, order again, and send the van."
+    - "Two of three servers are a majority. They need some seconds to elect a new leader, and `labctl wait` waits for that."
+    - "Run the blocks of the text from top to bottom. For the question: the roses and the lilies."

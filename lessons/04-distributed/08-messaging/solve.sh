@@ -33,10 +33,20 @@ docker wait van
 #: answer reported-first = They are never delivered
 
 ## step: nats
-docker run -d --name nats --network flowers nats:2.10 -js
-docker exec broker1 labctl wait nats stream add ORDERS --subjects "orders.>"
-docker exec broker1 labctl nats pub orders.tulips --count 3 --name tulips
-docker exec broker1 labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s
+docker rm -f broker1 broker2 broker3 van
+docker compose -f nats.yaml up -d
+docker exec shop labctl wait nats stream add ORDERS --subjects "orders.>" --replicas 3
+docker exec shop labctl nats pub orders.tulips --count 3 --name tulips
+docker exec shop labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s
 sleep 5
-docker exec broker1 labctl nats consume ORDERS --consumer van
+docker exec shop labctl nats consume ORDERS --consumer van
 #: answer second = The same three
+
+## step: leader
+docker exec shop labctl nats pub orders.roses roses
+leader=$(docker exec shop labctl nats stream info ORDERS | grep -o 'nats-[123]' | head -1)
+docker kill $leader
+docker exec shop labctl wait nats stream info ORDERS
+docker exec shop labctl wait nats pub orders.lilies lilies
+docker exec shop labctl wait nats consume ORDERS --consumer van
+#: answer roses = The roses and the lilies
