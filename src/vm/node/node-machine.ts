@@ -3,9 +3,11 @@ import type { Machine, MachineOptions } from "../machine";
 import type { FromWorker } from "../protocol";
 import { RemoteMachine, type WorkerLink } from "../remote-machine";
 import { shareCode } from "./shared-code";
+import { tuneV8 } from "./tune-v8";
 
 /** A machine in a thread of its own. The image's base is a `file:` or http(s) address. */
 export function createNodeMachine(options: MachineOptions): Machine {
+    tuneV8();
     shareCode(options.image.base);
     return new RemoteMachine(options, openThread);
 }
