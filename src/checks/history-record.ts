@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import type { CheckContext } from "./check";
 import { count, text } from "./fields";
+import { containerDetails } from "./look";
 
 export const deedSchema = v.strictObject({
     kind: v.pipe(
@@ -66,14 +67,21 @@ const status = v.object({ nodes: v.array(v.object({ moved: v.object({ in: v.numb
 
 const isLost = ({ question }: Verdict): boolean => question === "lost";
 
+/** Runs with the container's files and network. `docker exec` would cost several times as much as labctl itself. */
+async function labctl(context: CheckContext, container: string, command: string) {
+    const details = await containerDetails(context, container);
+    if (details?.state !== "running") return { stdout: "", stderr: "The container has just stopped." };
+    const enter = ["nsenter", "--target", String(details.pid), "--mount", "--net"];
+    const env = { LABCTL_NODE: details.env["LABCTL_NODE"] ?? "" };
+    return context.exec([...enter, "labctl", command, "--json"], { env, signal: context.signal });
+}
+
 /** Asks the node in this container about all nodes. Each resolves to a string, what labctl printed, if it cannot tell. */
 export function readCluster(context: CheckContext, container: string) {
     async function ask<T>(command: string, schema: v.GenericSchema<unknown, T>): Promise<T | string> {
         // checks of one attempt share the answer
         return context.memo(`labctl ${command} ${container}`, async () => {
-            const { stdout, stderr } = await context.exec(["docker", "exec", container, "labctl", command, "--json"], {
-                signal: context.signal,
-            });
+            const { stdout, stderr } = await labctl(context, container, command);
             try {
                 return v.parse(schema, JSON.parse(stdout));
             } catch {

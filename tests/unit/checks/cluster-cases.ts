@@ -33,10 +33,10 @@ export function cluster({
         status: { nodes: moved.map(count => ({ moved: { in: count, out: 0 } })), silent },
     };
     return {
-        containers: [{ name: "a", image: "labstore:1" }],
-        exec: ([, , container, , command]) =>
-            container === "id-a"
-                ? { stdout: JSON.stringify(printed[command!]), code: found.stale ? 1 : 0 }
+        containers: [{ name: "a", image: "labstore:1", pid: 10 }],
+        exec: argv =>
+            argv.join(" ").startsWith("nsenter --target 10 --mount --net labctl ")
+                ? { stdout: JSON.stringify(printed[argv.at(-2)!]), code: found.stale ? 1 : 0 }
                 : { code: 9 },
     };
 }
