@@ -61,6 +61,8 @@ const status = v.object({
         partition: text,
         conflicts: text,
         primary: text,
+        /** How far its clock is ahead, as Go writes durations: "0s", "1h0m0s", "-1m30s". */
+        skew: v.nullish(v.string(), "0s"),
     }),
     peers: list(v.object({ node: v.string(), answers: v.boolean(), owed: v.nullish(v.number(), 0) })),
 });

@@ -1,5 +1,6 @@
 /** The commands that make a fault or end it, as anybody would type them. */
 import { DrydockError } from "../base/errors";
+import { shellWord } from "../base/shell-word";
 import type { ContainerDetails } from "../docker/docker";
 import type { FaultChange } from "./faults";
 import type { Drop, Queue } from "./kernel-faults";
@@ -32,6 +33,10 @@ export function commandsFor(change: FaultChange, seen: Snapshot): string[] {
                 ...[...new Set(kernel.queues.map(({ cable }) => cable))].map(removeQueues),
                 ...connectCommands(containers, containers),
                 ...containers.filter(({ state }) => state === "paused").map(({ name }) => `docker unpause ${name}`),
+            ];
+        case "skew":
+            return [
+                `docker exec ${change.container} labctl set --only ${shellWord(change.node)} skew=${change.hours}h`,
             ];
         default:
             return [`docker ${change.kind} ${change.container}`];

@@ -49,7 +49,11 @@ export type FaultChange =
     | { kind: "heal"; one: readonly string[]; other: readonly string[] }
     /** The same for all links, and resumes paused containers. It starts none: some have simply done their work. */
     | { kind: "heal-all" }
-    | { kind: "pause" | "unpause" | "kill" | "start" | "restart"; container: string };
+    /** Puts the clock of the labstore node in a container so many hours ahead; 0 sets it right. */
+    | { kind: "skew"; container: string; node: string; hours: number }
+    | { kind: ContainerVerb; container: string };
+
+export type ContainerVerb = "pause" | "unpause" | "kill" | "start" | "restart";
 
 export interface Faults {
     /**

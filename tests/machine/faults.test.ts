@@ -84,9 +84,10 @@ describe("faults in the machine", () => {
         expect(await ping(a, "b")).toBeDefined();
     });
 
-    test("a node that lost its network still tells the panel its copies", async () => {
+    test("a node that lost its network still tells the panel its copies, and its skewed clock", async () => {
         await run("docker run -d --name ben --hostname ben --network lab_default labstore:1 --peers anna,ben");
         await run("docker exec ben labctl set partition=ap || true"); // anna does not exist, which labctl reports
+        await faults.make({ kind: "skew", container: "ben", node: "ben", hours: 1 });
         await run("docker network disconnect lab_default ben; docker exec ben labctl append two 'The sea.'");
         const watch = new StoreWatch(machine.agent);
         watch.follow((await faults.read()).nodes);
@@ -95,6 +96,7 @@ describe("faults in the machine", () => {
             return watch.found.map(({ answer }) => answer.copies[0]?.versions[0]?.value);
         };
         await expect.poll(texts, { timeout: 60_000 }).toEqual(["The sea."]);
+        expect(watch.found[0]?.answer.status.settings.skew).toBe("1h0m0s");
         await run("docker rm -f ben");
     });
 

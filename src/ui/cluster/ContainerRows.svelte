@@ -3,22 +3,21 @@
     import Pause from "@lucide/svelte/icons/pause";
     import Play from "@lucide/svelte/icons/play";
     import RotateCw from "@lucide/svelte/icons/rotate-cw";
-    import type { FaultChange, FaultNode } from "../../faults/faults";
+    import type { ContainerVerb, FaultNode } from "../../faults/faults";
     import { elapsed } from "../common/format";
     import { getWorkbench } from "../context";
+    import ClockButton from "./ClockButton.svelte";
     import { isCut, isUp, linkWords } from "./links";
 
-    type Verb = Extract<FaultChange, { container: string }>["kind"];
-
     const view = getWorkbench().cluster;
-    const verbs: Record<Verb, [string, typeof Pause]> = {
+    const verbs: Record<ContainerVerb, [string, typeof Pause]> = {
         pause: ["Pause", Pause],
         unpause: ["Resume", Play],
         kill: ["Kill", OctagonX],
         start: ["Start", Play],
         restart: ["Restart", RotateCw],
     };
-    const choices = ({ state }: FaultNode): Verb[] =>
+    const choices = ({ state }: FaultNode): ContainerVerb[] =>
         state === "running" ? ["pause", "restart", "kill"] : state === "paused" ? ["unpause", "kill"] : ["start"];
 
     function says(node: FaultNode): string {
@@ -50,6 +49,7 @@
     <tbody>
         {#each view.nodes as node (node.name)}
             {@const apart = cutFrom(node.name)}
+            {@const store = view.storeIn(node.name)}
             <tr class:down={!isUp(node)}>
                 <th scope="row"
                     ><b>{view.label(node.name)}</b>{#if view.isPrimary(node.name)}{" "}(primary){/if}
@@ -62,6 +62,7 @@
                     ></th
                 >
                 <td class="actions">
+                    {#if store && node.state === "running"}<ClockButton {store} />{/if}
                     {#each choices(node) as verb (verb)}
                         {@const [title, Icon] = verbs[verb]}
                         <button
@@ -117,6 +118,9 @@
     .actions {
         text-align: right;
         white-space: nowrap;
+    }
+    .actions :global(button) {
+        vertical-align: top;
     }
     .down b {
         color: var(--ink-3);

@@ -1,4 +1,4 @@
-import type { Cluster, ClusterState } from "../../cluster/cluster";
+import type { Cluster, ClusterState, StoreNode } from "../../cluster/cluster";
 import type { FaultChange, FaultNode } from "../../faults/faults";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
@@ -104,9 +104,13 @@ export class ClusterView {
         return found && (found.silent ?? (found.current ? "answers" : "slow to answer"));
     }
 
+    storeIn(name: string): StoreNode | undefined {
+        return this.stores.find(({ container }) => container === name);
+    }
+
     /** Whether the program in a container takes all writes for the others. */
     isPrimary(name: string): boolean {
-        const status = this.stores.find(({ container }) => container === name)?.answer.status;
+        const status = this.storeIn(name)?.answer.status;
         return status !== undefined && status.settings.primary === status.node;
     }
 

@@ -96,6 +96,23 @@ describe("cluster pane", () => {
         expect(sandbox.cluster.made.map(change => change.kind)).toEqual(["unpause", "start", "kill"]);
     });
 
+    test.each([
+        ["1h0m0s", "+1h"],
+        ["-10m30s", "-10m30s"],
+        ["500ms", "+500ms"],
+    ])("a click makes a clock wrong, and one that is off by %s is set right", async (skew, error) => {
+        const { sandbox } = await shown();
+        await fireEvent.click(button("Put the clock of a an hour ahead"));
+        const nodes = await stores();
+        nodes[1]!.answer.status.settings.skew = skew;
+        sandbox.cluster.set({ ...sandbox.cluster.state, stores: nodes });
+        await fireEvent.click(await screen.findByLabelText(`The clock of b is off by ${error}. Set it right`));
+        expect(sandbox.cluster.made).toEqual([
+            { kind: "skew", container: "lab-a-1", node: "a", hours: 1 },
+            { kind: "skew", container: "lab-b-1", node: "b", hours: 0 },
+        ]);
+    });
+
     test("the table of copies says which one is old, and since when a node is silent", async () => {
         await shown(split, Date.now() - 12_000);
         const cells = [...screen.getByText("colour", { selector: "td *, th *" }).closest("tr")!.querySelectorAll("td")];
