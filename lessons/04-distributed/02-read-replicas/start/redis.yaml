@@ -5,7 +5,9 @@ services:
     image: redis:8
     container_name: redis-1
     # appendonly: each order goes to the disk
-    command: --appendonly yes --repl-diskless-sync-delay 0
+    # hz: less housekeeping, for a slow processor
+    command: >-
+      --appendonly yes --hz 2 --repl-diskless-sync-delay 0
     networks:
       default: { ipv4_address: 172.30.0.1 }
 
@@ -13,7 +15,7 @@ services:
     image: redis:8
     container_name: redis-2
     command: >-
-      --appendonly yes --repl-diskless-sync-delay 0
+      --appendonly yes --hz 2 --repl-diskless-sync-delay 0
       --replicaof 172.30.0.1 6379
     depends_on: [redis-1]
     networks:

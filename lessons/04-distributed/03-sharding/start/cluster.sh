@@ -8,6 +8,9 @@ docker rm -f -v $servers > /dev/null 2>&1
 docker network rm -f slots > /dev/null
 
 docker network create slots > /dev/null
+
+# --hz 2: housekeeping twice a second instead of ten times,
+# because all six share one slow processor.
 for name in $servers; do
     echo "Starting $name"
     docker run -d --name $name --network slots redis:8 \
@@ -15,6 +18,7 @@ for name in $servers; do
         --cluster-node-timeout 5000 \
         --cluster-announce-hostname $name \
         --cluster-preferred-endpoint-type hostname \
+        --hz 2 \
         --repl-diskless-sync-delay 0 > /dev/null
 done
 
