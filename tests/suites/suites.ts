@@ -10,7 +10,7 @@ import { runConformance } from "./conformance";
 export interface Count {
     passed: number;
     failed: number;
-    /** One line for each failure. */
+    /** For each failure, what failed and, if that is known, why. */
     failures: string[];
 }
 
@@ -71,9 +71,17 @@ interface VitestReport {
         name: string;
         status: string;
         message: string;
-        assertionResults: { status: string; fullName: string }[];
+        assertionResults: { status: string; fullName: string; failureMessages: string[] }[];
     }[];
 }
+
+/** Whoever sees only the end of a long log must still learn why a test failed. */
+const beginningOf = (messages: string[]): string =>
+    messages
+        .join("\n")
+        .split("\n", 6)
+        .map(line => `    ${line.slice(0, 300)}`)
+        .join("\n");
 
 async function vitest(project: string): Promise<Count> {
     mkdirSync(output, { recursive: true });
@@ -91,7 +99,9 @@ async function vitest(project: string): Promise<Count> {
         return { passed: 0, failed: 1, failures: [`${project}: Vitest ended with status ${code} and no report`] };
     const report = JSON.parse(readFileSync(file, "utf8")) as VitestReport;
     const failures = report.testResults.flatMap(result =>
-        result.assertionResults.filter(test => test.status === "failed").map(test => `${project}: ${test.fullName}`),
+        result.assertionResults
+            .filter(test => test.status === "failed")
+            .map(test => `${project}: ${test.fullName}\n${beginningOf(test.failureMessages)}`),
     );
     // a file that does not load has no failed test, and an error outside any test shows only in the status
     const broken = report.testResults.filter(
