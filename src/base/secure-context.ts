@@ -5,8 +5,8 @@
  * | missing | instead |
  * | --- | --- |
  * | `clipboard` | the browser's own copy command, on a selected text area (ui/common/clipboard.ts) |
- * | `locks` | a record in the database and a channel between the tabs (storage/claim); pushes wait for each other in
- * one tab only |
+ * | `locks` | a record in the database and a channel between the tabs (storage/claim); an open transaction
+ * (base/browser-lock.ts); pushes wait for each other in one tab only |
  * | `privateFiles` | pushed layers go to IndexedDB; a visit unpacks the snapshot instead of reading it back |
  * | `persistStorage` | the browser may remove what the page keeps when the disk is nearly full |
  * | `subtle` | SHA-256 in JavaScript (@noble/hashes) |

@@ -36,7 +36,10 @@ export interface MachineOptions {
      * there when it would start from the snapshot; if the state cannot be used, only the console says so.
      */
     prepared?: string;
-    /** The folder for kept points under Node; without it, none can be kept. Browsers have a place of their own. */
+    /**
+     * The folder for kept points under Node; without it, none can be kept. Machines can share one on Linux only.
+     * Browsers have a place of their own.
+     */
     pointsFolder?: string;
     /** Appended to the kernel's command line on a cold boot. */
     commandLine?: string;

@@ -1,10 +1,8 @@
 /** Pushed images in Chromium's own storage: the private file system, and IndexedDB if the page has no TLS. */
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
 import { resolve } from "node:path";
-import { chromium, type Browser } from "playwright-core";
-import { build } from "vite";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { CLASSROOM } from "../browser/chromium";
+import { serveScript } from "./script-page";
 
 const hub = resolve(import.meta.dirname, "../../src/internet/hub");
 
@@ -36,57 +34,15 @@ const pageScript = `
     };
 `;
 
-async function bundle(): Promise<string> {
-    const name = "virtual:hub-page";
-    const plugin = {
-        name: "hub-page",
-        resolveId: (id: string) => (id === name ? `\0${name}` : undefined),
-        load: (id: string) => (id === `\0${name}` ? pageScript : undefined),
-    };
-    const built = await build({
-        configFile: false,
-        logLevel: "error",
-        plugins: [plugin],
-        build: { write: false, minify: false, rollupOptions: { input: name, output: { format: "es" } } },
-    });
-    const [output] = Array.isArray(built) ? built : [built];
-    if (!output || !("output" in output)) throw new Error("Vite built nothing");
-    return output.output[0].code;
-}
-
 describe("pushed images in the browser's storage", () => {
-    let server: Server;
-    let browser: Browser;
-    let port: number;
-
-    beforeAll(async () => {
-        const script = await bundle();
-        server = createServer((request, response) => {
-            const isScript = request.url === "/page.js";
-            response
-                .setHeader("Content-Type", isScript ? "text/javascript" : "text/html")
-                .end(isScript ? script : "<!doctype html><title>hub</title><script type=module src=page.js></script>");
-        });
-        await new Promise<void>(listening => server.listen(0, "127.0.0.1", listening));
-        port = (server.address() as AddressInfo).port;
-        browser = await chromium.launch({
-            executablePath: "/usr/bin/chromium",
-            args: ["--no-sandbox", "--host-resolver-rules=MAP without-tls.test 127.0.0.1"],
-        });
-    });
-
-    afterAll(async () => {
-        await browser?.close();
-        server?.close();
-    });
+    const openTab = serveScript(pageScript);
 
     test.each([
         ["localhost", [5_000_000]],
-        ["without-tls.test", undefined],
+        [CLASSROOM, undefined],
     ])("%s: what one visit pushes the next one pulls", async (host, files) => {
-        const page = await (await browser.newContext()).newPage();
+        const page = await openTab(host);
         const ready = () => page.waitForFunction("typeof push === 'function'");
-        await page.goto(`http://${host}:${port}/`);
         await ready();
         expect(await page.evaluate("push()")).toBe(201);
         expect(await page.evaluate("filesInPrivateFolder()")).toEqual(files);

@@ -1,4 +1,5 @@
 import { DrydockError } from "../../base/errors";
+import { oneAtATime } from "../../base/exclusively";
 import { secureContext } from "../../base/secure-context";
 import { StoredBlobs, type BlobStore } from "./blob-store";
 import type { ByteFiles } from "./byte-files";
@@ -41,15 +42,6 @@ async function openWhole(onDamage: (error: DrydockError) => void): Promise<HubDa
         onDamage(thrown);
         return openHubDatabase("drydock-hub-2");
     }
-}
-
-function oneAtATime(): HubStorage["exclusive"] {
-    let last: Promise<unknown> = Promise.resolve();
-    return work => {
-        const result = last.then(work);
-        last = result.catch(() => undefined); // its own caller gets the error
-        return result;
-    };
 }
 
 /** Without locks, two tabs that delete and push the same layer at the same moment may make a second push necessary. */

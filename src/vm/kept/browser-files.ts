@@ -1,13 +1,16 @@
 /** The browser's private files, or its database where it has none (no TLS, some private windows, older browsers). */
 import type { DBSchema, IDBPDatabase } from "idb";
 import { briefDatabase } from "../../base/brief-database";
+import { browserLock } from "../../base/browser-lock";
 import type { Bytes } from "../../base/bytes";
+import type { Exclusively } from "../../base/exclusively";
 import { secureContext } from "../../base/secure-context";
 import type { PointFiles } from "./point-files";
 
 /** A version that stores points in another form gives them another name: a tab of the old one would clear them away. */
 const FOLDER = "points-1";
 const DATABASE = "drydock-points-1";
+const LOCK = "drydock-points";
 
 /** Rejects where the browser stores nothing. */
 export async function openBrowserFiles(): Promise<PointFiles> {
@@ -15,6 +18,7 @@ export async function openBrowserFiles(): Promise<PointFiles> {
         if (secureContext.privateFiles && "createWritable" in FileSystemFileHandle.prototype)
             return new PrivateFiles(
                 await (await secureContext.privateFiles()).getDirectoryHandle(FOLDER, { create: true }),
+                browserLock(LOCK),
             );
     } catch (thrown) {
         console.warn("The browser has no private files here; points go to its database.", thrown);
@@ -23,7 +27,10 @@ export async function openBrowserFiles(): Promise<PointFiles> {
 }
 
 export class PrivateFiles implements PointFiles {
-    constructor(private readonly folder: FileSystemDirectoryHandle) {}
+    constructor(
+        private readonly folder: FileSystemDirectoryHandle,
+        readonly exclusively: Exclusively,
+    ) {}
 
     async list(): Promise<Map<string, number>> {
         const sizes = new Map<string, number>();
@@ -105,10 +112,11 @@ export async function openDatabaseFiles(name = DATABASE): Promise<PointFiles> {
         read: file => use(database => filesIn(database).read(file)),
         write: (file, bytes) => use(database => filesIn(database).write(file, bytes)),
         remove: file => use(database => filesIn(database).remove(file)),
+        exclusively: browserLock(LOCK),
     };
 }
 
-function filesIn(database: IDBPDatabase<Schema>): PointFiles {
+function filesIn(database: IDBPDatabase<Schema>): Omit<PointFiles, "exclusively"> {
     const change = async (work: (stores: ReturnType<typeof both>) => Promise<unknown>[]): Promise<void> => {
         const transaction = both();
         await Promise.all([...work(transaction), transaction.done]);

@@ -1,5 +1,6 @@
 /** Where points are stored: few files, each written and read as a whole. */
 import type { Bytes } from "../../base/bytes";
+import { oneAtATime, type Exclusively } from "../../base/exclusively";
 
 export interface PointFiles {
     /** Names, with sizes in bytes. Includes files that a crash has left incomplete. */
@@ -13,10 +14,16 @@ export interface PointFiles {
     write(name: string, bytes: Bytes): Promise<void>;
     /** Harmless if there is no such file. */
     remove(name: string): Promise<void>;
+    /**
+     * One lock for everyone who changes these files, in any tab or thread. Until its record is written, the files of a
+     * new point look like leftovers, which anyone else would clear away.
+     */
+    readonly exclusively: Exclusively;
 }
 
 export class MemoryPointFiles implements PointFiles {
     readonly #files = new Map<string, Bytes>();
+    readonly exclusively = oneAtATime();
 
     async list(): Promise<Map<string, number>> {
         return new Map([...this.#files].map(([name, { byteLength }]) => [name, byteLength]));

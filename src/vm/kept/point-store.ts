@@ -19,9 +19,6 @@ import { seal, unseal } from "./sealed";
 import { KIND, kindOf, numberOf } from "./source";
 import { writeState } from "./state-file";
 
-/** Runs one piece of work after the other, in all tabs. */
-export type Exclusively = <T>(work: () => Promise<T>) => Promise<T>;
-
 const TEXT = ".text";
 const PACK = ".pages";
 
@@ -35,13 +32,11 @@ export interface Written {
 
 export class PointStore implements KeptPoints {
     readonly #files: PointFiles;
-    readonly #exclusively: Exclusively;
     readonly #diskPages: DiskPageFiles;
 
-    constructor(files: PointFiles, exclusively: Exclusively = work => work()) {
+    constructor(files: PointFiles) {
         this.#files = files;
         this.#diskPages = new DiskPageFiles(files);
-        this.#exclusively = exclusively;
     }
 
     /**
@@ -60,7 +55,7 @@ export class PointStore implements KeptPoints {
             [id + TEXT, await seal([encodeText(page)])],
         ];
         if (pack) files.unshift([pack.name, await seal(await packPages(draft.contents))]);
-        return this.#exclusively(async () => {
+        return this.#files.exclusively(async () => {
             const present = await this.#files.list();
             if (!draft.packs.every(({ name }) => present.has(name))) return undefined;
             const order = await this.#nextOrder(present);
@@ -74,7 +69,7 @@ export class PointStore implements KeptPoints {
 
     /** Makes the next start from a point quicker. The copies stay as long as there is a point of the image. */
     writeDiskPages(image: string, pages: DiskPages): Promise<void> {
-        return this.#exclusively(() => this.#diskPages.write(image, pages));
+        return this.#files.exclusively(() => this.#diskPages.write(image, pages));
     }
 
     /** Rejects with "point.missing" or "point.damaged". */
@@ -119,7 +114,7 @@ export class PointStore implements KeptPoints {
     }
 
     name(id: string, name: string): Promise<void> {
-        return this.#exclusively(async () => {
+        return this.#files.exclusively(async () => {
             const file = await this.#files.read(id + RECORD);
             const record = file && (await readRecord(file));
             if (!record) throw pointMissing(id);
@@ -128,7 +123,7 @@ export class PointStore implements KeptPoints {
     }
 
     remove(id: string): Promise<void> {
-        return this.#exclusively(() => this.#clear(record => record.id === id));
+        return this.#files.exclusively(() => this.#clear(record => record.id === id));
     }
 
     async export(id: string): Promise<Blob> {
@@ -150,7 +145,7 @@ export class PointStore implements KeptPoints {
             if (!(await unseal(bytes))) throw pointDamaged(`${name} is altered or incomplete`);
         const record = files.length > 0 && (await readRecord(files.at(-1)![1]));
         if (!record || filesOf(record).join() !== files.map(([name]) => name).join()) throw notAPoint();
-        return this.#exclusively(async () => {
+        return this.#files.exclusively(async () => {
             await this.#writeAll(await this.#damagedOf(files));
             const present = await this.#files.list();
             files.at(-1)![1] = await writeRecord({ ...record, order: await this.#nextOrder(present) });

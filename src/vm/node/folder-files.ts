@@ -1,12 +1,18 @@
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { PointFiles } from "../kept/point-files";
+import { withFolderLock } from "./folder-lock";
 
 const isMissing = (thrown: unknown): boolean => thrown instanceof Error && "code" in thrown && thrown.code === "ENOENT";
 
 /** Points in a folder, which is made when it is needed. */
 export class FolderFiles implements PointFiles {
     constructor(private readonly folder: string) {}
+
+    async exclusively<T>(work: () => Promise<T>): Promise<T> {
+        await mkdir(this.folder, { recursive: true });
+        return withFolderLock(this.folder, work);
+    }
 
     async list(): Promise<Map<string, number>> {
         await mkdir(this.folder, { recursive: true });

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { Bytes } from "../../../../src/base/bytes";
 import { deferred } from "../../../../src/base/deferred";
+import { oneAtATime } from "../../../../src/base/exclusively";
 import { PrivateFiles } from "../../../../src/vm/kept/browser-files";
 import type { PointDraft } from "../../../../src/vm/kept/draft";
 import { PointStore } from "../../../../src/vm/kept/point-store";
@@ -97,7 +98,7 @@ class EndingFolder {
 }
 
 const storeIn = (folder: EndingFolder) =>
-    new PointStore(new PrivateFiles(folder as unknown as FileSystemDirectoryHandle));
+    new PointStore(new PrivateFiles(folder as unknown as FileSystemDirectoryHandle, oneAtATime()));
 
 test.each(Object.entries(survivors))(
     "a save cut off after any operation costs no finished one, if there survives: %s",
