@@ -20,18 +20,32 @@ export const allContainers = (context: CheckContext): Promise<ContainerSummary[]
  */
 const YOUNG = 1_000;
 
+/** Milliseconds. On a busy computer the engine learns of the end later still, so up to this age the kernel is asked. */
+const DOUBTFUL = 5_000;
+
+/** Milliseconds between two questions to an engine that is behind. */
+const AGAIN = 250;
+
 /** If the container has only just started, it is looked at again a moment later. */
 export const containerDetails = (context: CheckContext, id: string): Promise<ContainerDetails | undefined> =>
     context.memo(`container ${id}`, async () => {
         const look = () => context.docker.containers.inspect(id, context.signal);
-        const details = await look();
-        if (details?.state !== "running") return details;
+        let details = await look();
         // both clocks are the computer's: the guest's is set from it
-        const age = Date.now() - (Date.parse(details.startedAt) || 0);
-        if (age < 0 || age >= YOUNG) return details;
-        await delay(YOUNG - age, context.signal);
-        return look();
+        const started = Date.parse(details?.startedAt ?? "") || 0;
+        while (details?.state === "running") {
+            const age = Date.now() - started;
+            if (age < 0 || age >= DOUBTFUL) break;
+            if (age >= YOUNG && (await isAlive(context, details.pid))) break;
+            await delay(Math.max(YOUNG - age, AGAIN), context.signal);
+            details = await look();
+        }
+        return details;
     });
+
+/** A process that has ended has no `exe`, even before its parent has noticed. */
+const isAlive = async (context: CheckContext, pid: number): Promise<boolean> =>
+    (await context.exec(["test", "-e", `/proc/${pid}/exe`], { signal: context.signal })).code === 0;
 
 export const allImages = (context: CheckContext): Promise<ImageSummary[]> =>
     context.memo("images", () => context.docker.images.list(context.signal));
