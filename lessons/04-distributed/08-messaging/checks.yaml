@@ -161,7 +161,7 @@ nats:
         reads: true
         run: |
           labctl nats status --json > /tmp/nats || { echo "The NATS servers are not ready. All three must run. Then wait for them: docker exec shop labctl wait nats status"; exit 1; }
-          grep -q '"name": "ORDERS"' /tmp/nats || { echo "There is no stream ORDERS yet. Run the second block of this step."; exit 1; }
+          grep -q '"name": "ORDERS"' /tmp/nats || { echo "There is no stream ORDERS yet. Run the second block of this step. If labctl keeps trying in vain, one server has not joined. Restart them first: docker compose -f nats.yaml restart -t 1"; exit 1; }
           grep -q '"num_replicas": 3' /tmp/nats || { echo "The stream needs --replicas 3. Remove the servers with docker compose -f nats.yaml down -t 1, and begin this step again."; exit 1; }
           grep -Eq '"messages": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The stream has fewer than three orders. Send them: docker exec shop labctl nats pub orders.tulips --count 3 --name tulips"; exit 1; }
           grep -Eq '"stream_seq": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The orders are not acknowledged yet. Let a van take them: docker exec shop labctl nats consume ORDERS --consumer van"; exit 1; }
@@ -178,7 +178,7 @@ nats:
       run:
         - "docker rm -f broker1 broker2 broker3 van"
         - "docker compose -f nats.yaml up -d"
-        - "docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3"
+        - "until docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3; do docker compose -f nats.yaml restart -t 1; done"
       code: script.failed
   hints:
     - "Run the three blocks. The last one takes about ten seconds."
