@@ -7,11 +7,10 @@ together:
   why:
     history.missing: "Set the temperature of the living room twice at once: in the kitchen and in the attic. The command is in the text."
   hints:
-    - "Start the panels, then let two of them write."
+    - "Let two of the panels write."
     - "With & between them, two commands run at the same time. The key is called living."
     - |
       ```bash run
-      docker compose up -d
       docker exec kitchen labctl put living 19 & docker exec attic labctl put living 23 & wait
       ```
 

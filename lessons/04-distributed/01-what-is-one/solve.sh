@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: together
-docker compose up -d
 docker exec kitchen labctl wait put bath 20
 docker exec kitchen labctl put living 19 & docker exec attic labctl put living 23 & wait
 

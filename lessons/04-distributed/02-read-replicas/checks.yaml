@@ -17,7 +17,6 @@ own:
   accepts:
     - name: read from the other replica
       run:
-        - "docker compose up -d"
         - "docker exec main labctl wait put mia '1 Old Street'"
         - "docker exec main labctl wait check converged"
         - "docker exec main labctl put mia '2 New Street'"
@@ -26,7 +25,6 @@ own:
   wrong:
     - name: read from the primary
       run:
-        - "docker compose up -d"
         - "docker exec main labctl put mia '1 Old Street'"
         - "docker exec main labctl get mia"
         - "#: answer sees = 1 Old Street"

@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: own
-docker compose up -d
 docker exec main labctl wait put mia '1 Old Street'
 docker exec main labctl wait check converged
 docker exec main labctl put mia '2 New Street'

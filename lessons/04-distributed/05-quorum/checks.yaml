@@ -19,7 +19,6 @@ stale:
   wrong:
     - name: read before the line was cut
       run:
-        - "docker compose up -d"
         - "docker exec north labctl put helmet 90"
         - "docker exec east labctl wait get helmet"
         - "#: answer till = 90"

@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: stale
-docker compose up -d
 docker exec north labctl wait put helmet 90
 docker network disconnect shops east
 docker exec north labctl put helmet 95

@@ -11,11 +11,10 @@ together:
           - { kind: put, node: ben, outcome: done, why: "Ben's sentence is not in chapter one yet: `docker exec ben labctl append one \"…\"`" }
         converged: true
   hints:
-    - "Start both laptops, then write on each."
+    - "Write on each of the two laptops."
     - "`labctl append` takes the chapter and a sentence. Run it once in anna and once in ben."
     - |
       ```bash run
-      docker compose up -d
       docker exec anna labctl append one "It was a dark night."
       docker exec ben labctl append one "The phone rang."
       ```

@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: together
-docker compose up -d
 docker exec anna labctl wait append one 'It was a dark night.'
 docker exec ben labctl append one 'The phone rang.'
 

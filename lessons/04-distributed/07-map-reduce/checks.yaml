@@ -11,15 +11,15 @@ count:
         accept: ["card", "cards", "card 24"]
         explain: "Run `docker exec master labctl mr result --top 12` and skip words such as \"the\" and \"a\"."
   why:
-    exec.no-container: "The machines are not there yet. Start them with `docker compose up -d`"
+    exec.no-container: "The machines are gone. Start them with `docker compose up -d`"
     exec.wrong-code: "The words have not been counted yet. Run `docker exec master labctl mr run wordcount` and wait until it is done."
   wrong:
     - name: the most frequent word of all
-      run: ["docker compose up -d", "docker exec master labctl mr run wordcount", "#: answer word = the"]
+      run: ["docker exec master labctl mr run wordcount", "#: answer word = the"]
       code: answer.wrong
   hints:
-    - "Start the containers, run the job, and read its result."
-    - "`docker compose up -d`, then the two commands with `labctl mr`. The list begins with words that every text has."
+    - "Run the job, and read its result."
+    - "Run the two commands with `labctl mr`. The list begins with words that every text has."
     - |
       ```bash run
       docker exec master labctl mr run wordcount

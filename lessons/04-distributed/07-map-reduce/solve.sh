@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: count
-docker compose up -d
 docker exec master labctl mr run wordcount
 docker exec master labctl mr result --top 12
 #: answer word = card

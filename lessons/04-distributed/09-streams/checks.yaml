@@ -11,18 +11,18 @@ batch:
         reads: true
         run: |
           labctl mq view --json > /tmp/view || exit 1
-          grep -q '"batch": 21,' /tmp/view || { echo "The view knows no batch with forty entries. Send them with `sh send.sh early.txt`, run the job, and wait two seconds."; exit 1; }
+          grep -q '"batch": 21,' /tmp/view || { echo "The view knows no batch with forty entries. Send them if you have not yet: sh send.sh early.txt. Then run the job, and wait two seconds."; exit 1; }
     - answer:
         question: north
         number: 21
         explain: "Look at the line \"north\" of `docker exec view labctl mq view`"
   why:
-    script.no-container: "The machines are not there yet. Start them with `docker compose up -d`"
+    script.no-container: "The machines are gone. Start them with `docker compose up -d`"
   wrong:
     - name: the job was not run
-      run: ["docker compose up -d", "docker exec broker labctl mq create entries", "sh send.sh early.txt"]
+      run: ["docker exec broker labctl mq create entries", "sh send.sh early.txt"]
       code: script.failed
-      undo: ["docker compose down -t 1"]
+      undo: ["docker compose up -d -t 1 --force-recreate broker view"]
   hints:
     - "Run both blocks. The second one has the job."
     - "`docker exec view labctl mq view` shows a table. North is its first line."
@@ -48,7 +48,7 @@ speed:
         reads: true
         run: |
           labctl mq view --json > /tmp/view || exit 1
-          grep -q '"speed": 18,' /tmp/view && { echo "late.txt was sent twice, so everybody in it has come in twice. Begin again: docker compose down -t 1, then the commands of the first step, and then those of this one."; exit 1; }
+          grep -q '"speed": 18,' /tmp/view && { echo "late.txt was sent twice, so everybody in it has come in twice. Begin again: docker compose down -t 1, docker compose up -d, then the commands of the first step, and then those of this one."; exit 1; }
           grep -q '"speed": 9,' /tmp/view || { echo "The speed layer has not counted nine new entries at the north gate. Send them: sh send.sh late.txt"; exit 1; }
     - answer:
         question: now

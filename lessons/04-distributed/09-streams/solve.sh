@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: batch
-docker compose up -d
 docker exec broker labctl mq create entries
 sh send.sh early.txt
 docker exec master labctl mr run count --topic entries
