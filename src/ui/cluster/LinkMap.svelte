@@ -130,7 +130,7 @@
         outline: none;
     }
     line {
-        stroke: var(--line-strong);
+        stroke: color-mix(in srgb, var(--ink-3) 70%, var(--paper));
         stroke-width: 2;
     }
     line.reach {

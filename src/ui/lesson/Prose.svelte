@@ -104,6 +104,8 @@
         tab-size: 4;
     }
     .prose :global(.wraps code) {
+        display: block;
+        text-indent: 2ch hanging each-line; /* shows where a command begins */
         white-space: pre-wrap;
         overflow-wrap: anywhere;
     }

@@ -51,7 +51,7 @@
             >{/if}
     </div>
     {#if usage && machine.kind === "ready"}
-        <div><span class="label">Memory</span> {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB</div>
+        <div><span class="label memory">Memory</span> {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB</div>
         <div><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
     {/if}
     {#if workbench.machine.warmUp === "running"}
@@ -88,7 +88,7 @@
             <TriangleAlert size={14} aria-hidden="true" />Files not saved
         </div>
     {:else if saved.kind === "saving"}<div>Saving files</div>
-    {:else if saved.at !== undefined}<div>Files saved {ago(now - saved.at)}</div>{/if}
+    {:else if saved.at !== undefined}<div>Files saved <span class="when">{ago(now - saved.at)}</span></div>{/if}
     <div class="visually-hidden" role="status">
         {stall
             ? `${stall.error.message} ${stall.error.advice}`
@@ -193,7 +193,8 @@
         progress {
             width: 60px;
         }
-        .label,
+        .memory,
+        .when,
         .status > .hint {
             display: none;
         }
