@@ -136,15 +136,19 @@ redis:
         - "The client should ask the server at this address"
         - "The client should wait until the slot has moved"
   expect:
+    - script:
+        name: a value for key23
+        in: redis-1
+        reads: true
+        run: |
+          [ "$(redis-cli -c exists key23)" = 1 ] || { echo "key23 is not stored yet. Try it without -c first. Then follow the MOVED answer: docker exec redis-1 redis-cli -c set key23 Berlin"; exit 1; }
     - command: { matches: "^docker exec redis-1 redis-cli set key23", code: any, wanted: "`redis-cli set key23` on redis-1, without `-c`" }
-    - exec: { in: redis-1, argv: [redis-cli, -c, exists, key23], stdout: "^1|\\n1", reads: true, wanted: "a value for key23" }
     - answer:
         question: server
         accept: "The client should ask the server at this address"
-        explain: "redis-1 has neither stored the value nor passed it on: it was stored only when you asked once more, with -c. Read the MOVED answer again. Whom does it tell what to do?"
+        explain: "redis-1 has neither stored the value nor passed it on, and no slot is on the move. Why would it give the client an address?"
   why:
-    exec.wrong-output: "key23 is not stored. Follow the MOVED answer with -c: `docker exec redis-1 redis-cli -c set key23 Berlin`"
-    exec.no-container: "Start the six Redis servers first: `sh cluster.sh`"
+    script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
   hints:
     - "First without `-c`, then with it."
     - "`MOVED` names another server. `redis-cli -c` goes there by itself."
@@ -173,7 +177,7 @@ reshard:
     - answer:
         question: with-slots
         accept: "About 1"
-        explain: "Compare the keys of redis-2 before and after. Only the parcels in those 100 slots move, and most slots are empty."
+        explain: "Compare how many keys redis-1 has before and after the move. Only the parcels in those 100 slots move, and most slots are empty."
   why:
     script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
   wrong:

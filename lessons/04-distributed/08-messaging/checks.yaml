@@ -164,12 +164,12 @@ nats:
           grep -q '"name": "ORDERS"' /tmp/nats || { echo "There is no stream ORDERS yet. Run the second block of this step. If labctl keeps trying in vain, one server has not joined. Restart them first: docker compose -f nats.yaml restart -t 1"; exit 1; }
           grep -q '"num_replicas": 3' /tmp/nats || { echo "The stream needs --replicas 3. Remove the servers with docker compose -f nats.yaml down -t 1, and begin this step again."; exit 1; }
           grep -Eq '"messages": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The stream has fewer than three orders. Send them: docker exec shop labctl nats pub orders.tulips --count 3 --name tulips"; exit 1; }
-          grep -Eq '"stream_seq": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The orders are not acknowledged yet. Let a van take them: docker exec shop labctl nats consume ORDERS --consumer van"; exit 1; }
+          grep -Eq '"stream_seq": ([3-9]|[0-9]{2})' /tmp/nats || { echo "No van has acknowledged the orders yet. Run the last block of this step: first the van with --no-ack, then the second van."; exit 1; }
     - command: { matches: "labctl nats consume ORDERS .*--no-ack", wanted: "`labctl nats consume ORDERS` with `--no-ack`" }
     - answer:
         question: second
         accept: "The same three"
-        explain: "Look at what the second van printed. Which orders are there, and what does \"delivery 2\" say about them?"
+        explain: "Send both vans, and read what the second one prints. Which orders are there, and what does \"delivery 2\" say about them?"
   why:
     script.no-container: "NATS is not running yet. Run the first block of this step."
     command.never-ran: "Let the first van read without an acknowledgement: `docker exec shop labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s`"
@@ -212,12 +212,12 @@ leader:
         reads: true
         run: |
           labctl nats status --json > /tmp/nats && grep -q '"leader": "nats' /tmp/nats || { echo "The other two servers have not elected a leader yet. Give them a few seconds."; exit 1; }
-          grep -Eq '"messages": ([5-9]|[0-9]{2})' /tmp/nats || { echo "The stream does not have both the roses and the lilies. Run the lines that order them."; exit 1; }
+          grep -Eq '"messages": ([5-9]|[0-9]{2})' /tmp/nats || { echo "The stream needs both the roses and the lilies. Order the ones that you have not ordered yet."; exit 1; }
           grep -Eq '"stream_seq": ([5-9]|[0-9]{2})' /tmp/nats || { echo "Orders are still waiting. Send the van: docker exec shop labctl wait nats consume ORDERS --consumer van"; exit 1; }
     - answer:
         question: roses
         accept: "The roses and the lilies"
-        explain: "Read what the van printed. The other servers copy the messages, and also how far each consumer has come."
+        explain: "Send the van, and read what it prints. The other servers copy the messages, and also how far each consumer has come."
   hints:
     - "Order, kill the leader, order again, and send the van."
     - "Two of three servers are a majority. They need some seconds to elect a new leader, and `labctl wait` waits for that."

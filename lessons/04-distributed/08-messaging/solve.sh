@@ -18,7 +18,7 @@ docker exec broker2 labctl wait mq status
 
 ## step: least
 sh van.sh at-least-once
-until [ "$(cat lab/at-least-once 2> /dev/null | wc -l)" -ge 14 ]; do sleep 0.2; done
+until [ "$(cat lab/at-least-once 2> /dev/null | wc -l)" -ge 11 ]; do sleep 0.2; done
 docker kill van
 docker start van
 docker wait van
@@ -26,7 +26,7 @@ docker wait van
 
 ## step: most
 sh van.sh at-most-once
-until [ "$(cat lab/at-most-once 2> /dev/null | wc -l)" -ge 14 ]; do sleep 0.2; done
+until [ "$(cat lab/at-most-once 2> /dev/null | wc -l)" -ge 11 ]; do sleep 0.2; done
 docker kill van
 docker start van
 docker wait van
