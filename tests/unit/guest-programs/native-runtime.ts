@@ -68,7 +68,7 @@ export class NativeRuntime {
         const { status, stdout, stderr } = spawnSync(join(this.folder, program), argv, {
             encoding: "utf8",
             cwd,
-            env: { ...process.env, FAKE_CRUN: crun.join("\x1e") },
+            env: { PATH: process.env.PATH, FAKE_CRUN: crun.join("\x1e") },
         });
         return { status, stdout: stdout.trimEnd(), stderr: stderr.trimEnd() };
     }
