@@ -178,7 +178,7 @@ nats:
       run:
         - "docker rm -f broker1 broker2 broker3 van"
         - "docker compose -f nats.yaml up -d"
-        - "until docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3; do docker compose -f nats.yaml restart -t 1; done"
+        - "docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3 || { docker compose -f nats.yaml restart -t 1 && docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3; }"
       code: script.failed
   hints:
     - "Run the three blocks. The last one takes about ten seconds."
