@@ -24,8 +24,8 @@ export interface Debian {
     resolve(names: readonly string[]): Promise<Versions>;
     /** Downloads the .deb files of exactly these versions to `folder`. */
     download(versions: Versions, folder: string): Promise<void>;
-    /** Version on the mirror of a source package; undefined when it has none. */
-    sourceVersion(name: string): Promise<string | undefined>;
+    /** Versions on the mirror of a source package, the current one first. */
+    sourceVersions(name: string): Promise<string[]>;
     /** Puts the files of exactly this version's source package into `folder`: the .dsc, the upstream's archive, Debian's changes. */
     downloadSource(name: string, version: string, folder: string): Promise<void>;
 }
@@ -120,8 +120,8 @@ export async function openDebian(context: Context): Promise<Debian> {
                 { cwd: to },
             );
         },
-        async sourceVersion(name) {
-            return /^Version: (.+)$/m.exec(await apt("apt-cache", ["showsrc", "--only-source", name]))?.[1];
+        async sourceVersions(name) {
+            return parseSourceVersions(await apt("apt-cache", ["showsrc", "--only-source", name]));
         },
         async downloadSource(name, version, to) {
             await apt("apt-get", ["-q", "source", "--download-only", "--only-source", `${name}=${version}`], {
@@ -147,8 +147,20 @@ export function parsePackages(text: string): Map<string, DebianPackage> {
     return packages;
 }
 
+/**
+ * Reads the stanzas of a Sources file, the current version first. Debian also lists superseded versions, as
+ * `Extra-Source-Only`, for as long as another package has their code built in.
+ */
+export function parseSourceVersions(text: string): string[] {
+    const superseded = (stanza: string): number => Number(/^Extra-Source-Only: yes$/m.test(stanza));
+    return text
+        .split("\n\n")
+        .sort((a, b) => superseded(a) - superseded(b))
+        .flatMap(stanza => /^Version: (.+)$/m.exec(stanza)?.[1] ?? []);
+}
+
 /** Throws "image.version-gone", naming each pinned version that the mirror does not have. */
-export function checkAvailable(pinned: Versions, available: Map<string, DebianPackage>): void {
+export function checkAvailable(pinned: Versions, available: ReadonlyMap<string, { version: string }>): void {
     const gone = Object.entries(pinned).filter(([name, version]) => available.get(name)?.version !== version);
     if (gone.length === 0) return;
     const shown = gone

@@ -94,15 +94,8 @@ async function read<S extends v.GenericSchema>(path: string, schema: S): Promise
 export const readWishes = (): Promise<Wishes> => read(wishesPath, wishesSchema);
 export const readLock = (path = lockPath): Promise<ImageLock> => read(path, lockSchema);
 
-/**
- * The mirror's current versions of everything wanted, and of all dependencies. `added`: further packages for
- * debian.lab.
- */
-export async function resolveDebian(
-    debian: Debian,
-    wishes: Wishes,
-    added: readonly string[] = [],
-): Promise<ImageLock["debian"]> {
+/** The mirror's current versions of everything wanted, and of all dependencies. */
+export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
     const available = await debian.available();
     const smallest = [...available].filter(([, found]) => found.required).map(([name]) => name);
     const exact = (name: string) => {
@@ -116,7 +109,7 @@ export async function resolveDebian(
         return { [name]: found.version };
     };
     const exactSource = async (name: string) => {
-        const version = await debian.sourceVersion(name);
+        const [version] = await debian.sourceVersions(name);
         if (version === undefined)
             throw new DrydockError(
                 "image.no-package",
@@ -138,7 +131,7 @@ export async function resolveDebian(
             ? Object.assign({}, ...names.map(exact))
             : await beyondBase(names);
     const ownNeeds = Object.keys(wishes.archiveNeeds);
-    const plain = [...wishes.archive, ...added].filter(name => !ownNeeds.includes(name));
+    const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
     return {
         guest: await debian.resolve([...smallest, "apt", ...wishes.guest]),
         base,

@@ -2,9 +2,17 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { Debian, DebianPackage } from "../../../src/image-builder/pins/debian";
-import { readLock, readWishes, today } from "../../../src/image-builder/pins/lock";
-import { readPins, renewPins } from "../../../src/image-builder/pins/pins";
+import type * as bundleLock from "../../../src/image-builder/pins/bundle-lock";
+import { parseSourceVersions, type Debian, type DebianPackage } from "../../../src/image-builder/pins/debian";
+import { pinnedPackages, readLock, readWishes, today } from "../../../src/image-builder/pins/lock";
+import { checkPins, readPins, renewPins } from "../../../src/image-builder/pins/pins";
+
+/** Stands in for vm-images/bundle.lock.json. */
+const bundle = vi.hoisted((): bundleLock.BundleLock => ({ format: 1, items: [] }));
+vi.mock("../../../src/image-builder/pins/bundle-lock", async original => {
+    const real = await original<typeof bundleLock>();
+    return { ...real, readBundleLock: async (path?: string) => (path ? real.readBundleLock(path) : bundle) };
+});
 
 let cache: string;
 
@@ -14,6 +22,8 @@ beforeEach(() => {
 });
 
 afterEach(() => {
+    bundle.items = [];
+    vi.useRealTimers();
     vi.unstubAllEnvs();
     rmSync(cache, { recursive: true });
 });
@@ -28,7 +38,7 @@ async function laterMirror(): Promise<Debian> {
         available: async () => new Map([["bash", found(true)], ...exact.map(name => [name, found(false)] as const)]),
         resolve: async names => Object.fromEntries(names.map(name => [name, "99"])),
         download: async () => undefined,
-        sourceVersion: async () => "99",
+        sourceVersions: async () => ["99"],
         downloadSource: async () => undefined,
     };
 }
@@ -57,4 +67,62 @@ test("a damaged file of pins counts as none", async () => {
     const folder = join(cache, "pins");
     for (const name of readdirSync(folder)) writeFileSync(join(folder, name), "{");
     expect((await readPins()).lock).toEqual(await readLock());
+});
+
+/** A mirror that has every binary package of the lock, and these versions of BusyBox's source. */
+async function mirrorWithSources(versions: string[]): Promise<Debian> {
+    const pinned = Object.entries(pinnedPackages(await readLock()));
+    return {
+        ...(await laterMirror()),
+        available: async () => new Map(pinned.map(([name, version]) => [name, { version, bytes: 1, required: false }])),
+        sourceVersions: async () => versions,
+    };
+}
+
+test("a dropped source version is reported like a dropped package, and is pinned again", async () => {
+    const lock = await readLock();
+    const pinned = lock.debian.busybox.busybox!;
+    await checkPins(lock, await mirrorWithSources(["99", pinned]));
+    await expect(checkPins(lock, await mirrorWithSources(["99"]))).rejects.toMatchObject({
+        code: "image.version-gone",
+        message: expect.stringContaining(`busybox (source) ${pinned} (the mirror has 99)`) as string,
+    });
+    await expect(checkPins(lock, await laterMirror())).rejects.toThrow(/and \d+ more/);
+    await renewPins(await laterMirror());
+    expect((await readPins()).lock.debian.busybox).toEqual({ busybox: "99" });
+});
+
+test("the current source version comes before the superseded ones", () => {
+    const sources = "Package: busybox\nVersion: 1\nExtra-Source-Only: yes\n\nPackage: busybox\nVersion: 2\n\n";
+    expect(parseSourceVersions(sources)).toEqual(["2", "1"]);
+});
+
+test("a new source version alone leaves the date, on which every container image depends", async () => {
+    vi.setSystemTime("2040-01-01");
+    await renewPins(await laterMirror());
+    vi.setSystemTime("2040-02-01");
+    await renewPins({ ...(await laterMirror()), sourceVersions: async () => ["100"] });
+    expect((await readPins()).lock).toMatchObject({ date: "2040-01-01", debian: { busybox: { busybox: "100" } } });
+});
+
+test("local pins stay in force when the bundle changes", async () => {
+    const deb = (name: string, version: string): bundleLock.BundleItem => ({
+        kind: "deb",
+        name,
+        packages: { [name]: { version, bytes: 1 } },
+    });
+    bundle.items = [deb("added-before", "1")];
+    expect(await renewPins(await laterMirror())).toContain("archive: added-before 1 -> 99");
+    const { date, debian } = (await readPins()).lock;
+    expect(debian.archive).toHaveProperty("added-before", "99");
+
+    const lodash = { name: "lodash", version: "0.1.0", integrity: "sha512-x", bytes: 1 };
+    bundle.items.push({ kind: "npm", name: "lodash", packages: [lodash] });
+    expect((await readPins()).lock).toMatchObject({ date, debian });
+
+    bundle.items = [deb("added-after", "99")];
+    const { lock } = await readPins();
+    expect(lock.debian.guest).toEqual(debian.guest);
+    expect(lock.debian.archive).toHaveProperty("added-after", "99");
+    expect(lock.debian.archive).not.toHaveProperty("added-before");
 });
