@@ -1,4 +1,4 @@
-import { cp, readdir, rm } from "node:fs/promises";
+import { cp, readdir, readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../base/errors";
@@ -6,6 +6,7 @@ import { root } from "../../host/project";
 import { run } from "../workshop/program";
 import { defineStage, hashPath, type Stage } from "../workshop/stage";
 import type { Inputs } from "./inputs";
+import { checkKernelConfig, unpackKernel } from "./kernel-source";
 
 const CONFIG = join(root, "vm-images/kernel.config");
 
@@ -28,20 +29,8 @@ export async function kernelStage({ workshop, lock, debian }: Inputs): Promise<S
             const archive = (await readdir(work)).find(name => name.endsWith(".deb"));
             if (!archive) throw new DrydockError("image.no-package", "apt downloaded no kernel source.", `See ${log}`);
             progress("unpacking the source");
-            await run(
-                "bash",
-                [
-                    "-c",
-                    'set -o pipefail; dpkg-deb --fsys-tarfile "$0" | tar -x --wildcards --strip-components=3 "./usr/src/*.tar.xz"',
-                    archive,
-                ],
-                { ...context, cwd: work },
-            );
+            const tree = await unpackKernel(join(work, archive), context);
             await rm(join(work, archive));
-            const source = (await readdir(work)).find(name => name.endsWith(".tar.xz"))!;
-            await run("tar", ["-xf", source], { ...context, cwd: work });
-            await rm(join(work, source));
-            const tree = join(work, source.replace(".tar.xz", ""));
 
             // fixed, so that the same source produces the same kernel on every machine
             const env = {
@@ -51,6 +40,7 @@ export async function kernelStage({ workshop, lock, debian }: Inputs): Promise<S
                 KCONFIG_ALLCONFIG: CONFIG,
             };
             await run("make", ["-s", "-C", tree, "ARCH=i386", "allnoconfig"], { ...context, env });
+            checkKernelConfig(await readFile(CONFIG, "utf8"), await readFile(join(tree, ".config"), "utf8"));
             let objects = 0;
             // ahead of the stages that run beside it: the snapshot waits longest for the kernel, and everything waits
             // for the snapshot
