@@ -1,17 +1,31 @@
 #!/bin/bash
 # The guest's own programs (i386), run by this computer's processor instead of the emulated one: agent, containerd, dockerd.
 #   unshare --mount --net --pid --uts --ipc --fork --kill-child native-guest.sh DISK     (root)
-# DISK is the image's disk as one file. Everything happens on a copy in memory, which goes with the namespaces. The agent serves file
+# DISK is the image's disk as one file. It is only read: writes go to memory, which goes with the namespaces. The agent serves file
 # descriptor 3; when its other end closes, the guest ends.
 set -euo pipefail
 disk=$(realpath "$1")
-work=$(mktemp -d)
+scripts=$(dirname "$(realpath "$0")")
 mount --make-rprivate /
+# One mount point serves all guests, since each has its own mount namespace: a killed guest leaves nothing behind.
+work=$(dirname "$disk")/mounts
+mkdir -p "$work"
 mount -t tmpfs -o size=4G tmpfs "$work"
-cp --sparse=always "$disk" "$work/disk.img"
+cd "$work"
+mkdir disk writes root
+mount -o loop,ro "$disk" disk
+mke2fs -q -t ext4 -O ^has_journal writes.img 4G >/dev/null
+mount -o loop,noinit_itable writes.img writes
+mkdir writes/upper writes/work
+mount -t overlay -o lowerdir=disk,upperdir=writes/upper,workdir=writes/work root root
 root=$work/root
-mkdir "$root"
-mount -o loop "$work/disk.img" "$root"
+# overlay2 cannot keep a container's writes on another overlay, so the engine's folder is a copy on ext4. The layers' files, which are
+# nearly all of its size, are mounted into it; the engine unmounts them when it removes a layer.
+tar -C disk/var/lib --anchored --no-wildcards-match-slash --exclude='docker/overlay2/*/diff/*' -c docker | tar -C writes -x
+mount --bind writes/docker root/var/lib/docker
+for layer in disk/var/lib/docker/overlay2/*/diff; do
+    mount --bind "$layer" "root/${layer#disk/}"
+done
 mount -t proc -o nosuid,nodev,noexec proc "$root/proc"
 mount -t sysfs -o nosuid,nodev,noexec sys "$root/sys"
 mount -t tmpfs -o nosuid,mode=755 tmpfs "$root/dev"
@@ -32,8 +46,8 @@ mount -t tmpfs -o nosuid,nodev,size=64M tmpfs "$root/dev/shm"
 mount -t tmpfs -o nosuid,nodev,mode=755,size=64M tmpfs "$root/run"
 mount -t tmpfs -o nosuid,nodev,mode=1777,size=1G tmpfs "$root/tmp"
 mount -t cgroup2 -o nosuid,nodev,noexec cgroup2 "$root/sys/fs/cgroup"
-# crun wants control groups that this computer may keep to itself; runc does without
-sed -i 's/"default-runtime": "drydock"/"default-runtime": "runc"/' "$root/etc/docker/daemon.json"
+install -m 755 "$scripts/native-runtime.sh" "$root/usr/libexec/drydock/native-runtime"
+sed -i 's|/usr/libexec/drydock/runtime|/usr/libexec/drydock/native-runtime|' "$root/etc/docker/daemon.json"
 mkdir -p "$root/run/lock" "$root/run/user"
 hostname drydock
 ip link set lo up
@@ -46,6 +60,7 @@ cd /
 umount -l /.host
 rmdir /.host
 # The clock is this computer's, and not for a guest to set.
+# shellcheck disable=SC2016 # the inner shell expands them
 exec setpriv --bounding-set=-sys_time,-sys_boot,-sys_module --inh-caps=-sys_time,-sys_boot,-sys_module /bin/bash -c '
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8
 /usr/libexec/drydock/agent -fd 3 -internet >/var/log/agent.log 2>&1 &

@@ -16,6 +16,7 @@ import type { Duplex } from "../base/duplex";
 import { DrydockError } from "../base/errors";
 import { Store } from "../base/store";
 import { chunkPath, ChunkTable } from "../vm/disk/chunk-table";
+import { baseIdOf } from "../vm/image/base";
 import { decodeFrame } from "../vm/image/zstd";
 import type { Machine, MachineState } from "../vm/machine";
 import { stagesFolder } from "./cache";
@@ -104,9 +105,9 @@ export function createNativeMachine(image: BuiltImage): Machine {
 
 const disks = new Map<string, Promise<string>>();
 
-/** The image's disk as one file, made once for each image; machines that start together wait for the same one. */
+/** The image's disk as one file, made once for each base; machines that start together wait for the same one. */
 function diskOf(image: BuiltImage): Promise<string> {
-    const path = join(stagesFolder(), `native-disk-${image.id}`, "disk.img");
+    const path = join(stagesFolder(), `native-disk-${baseIdOf(image.manifest)}`, "disk.img");
     if (existsSync(path)) return Promise.resolve(path);
     const making = disks.get(path) ?? unpackDisk(image, path).finally(() => disks.delete(path));
     disks.set(path, making);
@@ -116,7 +117,7 @@ function diskOf(image: BuiltImage): Promise<string> {
 async function unpackDisk({ folder, manifest: { disk } }: BuiltImage, path: string): Promise<string> {
     const part = `${path}.${process.pid}.part`;
     await mkdir(join(path, ".."), { recursive: true });
-    console.error("Unpacking the image's disk (once for each image) ...");
+    console.error("Unpacking the VM's disk (once for each base) ...");
     const file = await open(part, "w");
     try {
         await truncate(part, disk.bytes);
