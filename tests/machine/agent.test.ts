@@ -3,6 +3,7 @@ import type { Agent } from "../../src/agent/agent";
 import { connectAgent } from "../../src/agent/connect";
 import { openShell } from "../../src/agent/shell";
 import { until } from "../../src/base/abort";
+import { encodeText } from "../../src/base/bytes";
 import { describeAgent } from "../unit/agent/agent-suite";
 import { startMachine, type StartedMachine } from "./machine";
 
@@ -47,8 +48,18 @@ describe("the agent's duties in the guest", () => {
         await agent.setTime(Date.now());
     });
 
-    test("mixes entropy in", async () => {
-        await agent.reseed(crypto.getRandomValues(new Uint8Array(64)));
+    test("gives a seed to the kernel's random device, and fails unless that credits it", async () => {
+        const seed = "0123456789abcdef".repeat(4);
+        await expect(agent.reseed(encodeText(seed))).resolves.toBeUndefined();
+        await expect(agent.reseed(encodeText("short"))).rejects.toMatchObject({ code: "agent.bad-request" });
+        // A plain file in the device's place records what is written and refuses the ioctl.
+        expect(await sh("touch /tmp/seed && mount --bind /tmp/seed /dev/urandom")).toEqual({ text: "", code: 0 });
+        try {
+            await expect(agent.reseed(encodeText(seed))).rejects.toThrow("add entropy");
+        } finally {
+            await sh("umount /dev/urandom");
+        }
+        expect((await sh("cat /tmp/seed")).text).toBe(seed);
     });
 
     test("what it starts is in the students' group and may be killed when memory runs out", async () => {

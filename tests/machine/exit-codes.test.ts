@@ -6,7 +6,15 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { BUILDS, HEALTH, ROWS } from "./exit-code-rows";
-import { comparable, compare, Comparison, RUNTIMES, type Runtime } from "./runtime-comparison";
+import {
+    comparable,
+    compare,
+    Comparison,
+    expectSame,
+    RUNTIMES,
+    type Runtime,
+    type Watched,
+} from "./runtime-comparison";
 
 let comparison: Comparison;
 const sh = (lines: string): Promise<string> => comparison.sh(lines);
@@ -29,8 +37,11 @@ describe("in a container, and containers that wait", () => {
 
 describe("health checks", () => {
     const found = {} as Record<Runtime, string[]>;
+    /** Names of the containers whose health checks runc ran. */
+    const checkedByRunc: string[] = [];
 
     beforeAll(async () => {
+        await comparison.takeRuncCalls();
         const all = RUNTIMES.flatMap(runtime =>
             HEALTH.map(([, run], n) => ({ runtime, run, name: `h${n}-${runtime}` })),
         );
@@ -53,12 +64,16 @@ describe("health checks", () => {
             .trimEnd()
             .split("\n");
         for (const runtime of RUNTIMES) found[runtime] = outputs.filter((_, n) => all[n]!.runtime === runtime);
+        const calls = (await comparison.takeRuncCalls()).filter(call => call.includes(" exec ")).join("\n");
+        for (const { name } of all)
+            if (calls.includes((await sh(`docker inspect -f '{{.Id}}' ${name}`)).trim())) checkedByRunc.push(name);
         await sh(`docker rm -f ${all.map(({ name }) => name).join(" ")}`);
     });
 
     test.each(HEALTH.map(([what], n) => [what, n] as const))("%s", (_, n) => {
         expect(found.drydock[n]).toMatch(/^(-1 OCI runtime exec failed: exec failed: |127 )/);
         expect(found.drydock[n]).toBe(found.runc[n]);
+        expect(checkedByRunc.filter(name => name.startsWith(`h${n}-`))).toEqual([`h${n}-runc`]);
     });
 });
 
@@ -68,11 +83,12 @@ describe("RUN", () => {
         /** What the runtime, the builder or the engine said of the failure. */
         said: string[];
     }
-    const builds = BUILDS.flatMap(([what, dockerfile]) =>
+    const builds = BUILDS.flatMap(([what, dockerfile, by = "crun"]) =>
         [1, 0].map(kit => ({
             what: `${what}, ${kit ? "BuildKit" : "classic builder"}`,
             dockerfile: `FROM rows\n${dockerfile}`,
             kit,
+            by,
         })),
     );
 
@@ -93,29 +109,31 @@ describe("RUN", () => {
         return { code: Number(/code (\d+)\n$/.exec(text)?.[1]), said: [...new Set(said)] };
     }
 
-    const asRunc = new Map<string, Built>();
+    const asRunc = new Map<string, Watched<Built>>();
     beforeAll(async () => {
         await sh(swap.runc);
         try {
-            for (const { what, dockerfile, kit } of builds) asRunc.set(what, await build(dockerfile, kit));
+            for (const { what, dockerfile, kit } of builds)
+                asRunc.set(what, await comparison.watched(() => build(dockerfile, kit)));
         } finally {
             await sh(swap.drydock);
         }
     });
 
-    test.each(builds.map(({ what, dockerfile, kit }) => [what, dockerfile, kit] as const))(
-        "%s",
-        async (what, dockerfile, kit) => {
-            const ours = await build(dockerfile, kit);
-            expect(ours).toEqual(asRunc.get(what));
-            expect(ours.code).toBeGreaterThan(0);
-            expect(ours.said).not.toEqual([]);
-        },
-    );
+    test.each(builds.map(one => [one.what, one] as const))("%s", async (what, { dockerfile, kit, by }) => {
+        const ours = await comparison.watched(() => build(dockerfile, kit));
+        expectSame(ours, asRunc.get(what)!, by);
+        expect(ours.result.code).toBeGreaterThan(0);
+        expect(ours.result.said).not.toEqual([]);
+    });
 });
 
 test("a container that only runc could make is runc's to the end, and has its network", async () => {
     await sh("docker run -d --name hers -v /etc:/dangling rows sleep 1000");
+    await sh("docker run -d --name usual rows sleep 1000");
+    // "status" is crun's state file: the default runtime does not hand everything to runc
+    expect(await sh("ls /run/docker/runtime-runc/moby/$(docker inspect -f '{{.Id}}' usual)")).toMatch(/^status$/m);
+    await sh("docker rm -f usual");
     expect(await sh("ls /run/docker/runtime-runc/moby/$(docker inspect -f '{{.Id}}' hers)")).toBe("state.json\n");
     const address = await sh("docker inspect -f '{{.NetworkSettings.IPAddress}}' hers");
     expect(await sh("docker exec hers ip -o -4 addr show eth0")).toContain(` ${address.trim()}/`);

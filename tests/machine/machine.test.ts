@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import { cp, mkdtemp, open, readFile, rm, symlink, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -150,7 +151,8 @@ describe("from the snapshot", () => {
 
     test("what is written to the disk is read back from it", async () => {
         const sum = "cksum </root/data";
-        await shell(started.agent, "dd if=/dev/urandom of=/root/data bs=1000 count=9000 conv=fsync");
+        const noise = createHash("shake256", { outputLength: 9_000_000 }).update("disk").digest();
+        await started.agent.files.write("/root/data", new Uint8Array(noise));
         const before = await shell(started.agent, sum);
         await shell(started.agent, "sync; echo 3 >/proc/sys/vm/drop_caches");
         expect(await shell(started.agent, sum)).toBe(before);

@@ -9,13 +9,13 @@ import { openGuest, type Guest, type GuestOptions } from "../../src/guest/guest"
 import { createInternet } from "../../src/internet/router";
 import type { Machine, MachineOptions } from "../../src/vm/machine";
 import { createNodeMachine } from "../../src/vm/node/node-machine";
-import { createNativeMachine } from "../../src/host/native-machine";
+import { canRunNatively, createNativeMachine } from "../../src/host/native-machine";
 
 /**
- * For a first look, minutes instead of an hour: `DRYDOCK_NATIVE=1 npx vitest run --project promises`. It proves less, and
- * tests of the emulator, of memory and of limits fail there.
+ * The `native` option of tests that depend on neither the guest's kernel nor the emulator. They use the emulator without
+ * root, or with `DRYDOCK_NATIVE=0`.
  */
-const allNative = process.env.DRYDOCK_NATIVE === "1";
+export const nativeIfPossible: boolean = canRunNatively() && process.env.DRYDOCK_NATIVE !== "0";
 
 export interface StartedMachine extends Pick<Guest, "events" | "engineLost"> {
     machine: Machine;
@@ -40,7 +40,7 @@ export async function startMachine(
     options: Partial<MachineOptions> & Partial<Pick<GuestOptions, "internet">> & { native?: boolean } = {},
 ): Promise<StartedMachine> {
     const {
-        native = allNative,
+        native = false,
         internet = () => new Response("nothing here", { status: 404 }),
         image = { base: await imageBase() },
         ...rest
@@ -70,9 +70,13 @@ export async function startMachine(
  * A machine with the sandbox's internet from the latest image, and the engine up. `asked` gets an entry "GET
  * http://python.lab/simple/ 200" for each request. With `standIns`, other images answer for those that are missing.
  */
-export async function startWithInternet(asked: string[], { standIns = false } = {}): Promise<StartedMachine> {
+export async function startWithInternet(
+    asked: string[],
+    { standIns = false, native = false } = {},
+): Promise<StartedMachine> {
     const internet = createInternet(createFileBundle((await currentImage()).folder), { standIns: new Store(standIns) });
     const machine = await startMachine({
+        native,
         internet: async request => {
             const response = await internet(request);
             asked.push(`${request.method} ${request.url} ${response.status}`);

@@ -1,8 +1,7 @@
 /** A guest in which the same command is given to Drydock's runtime and to runc, whose words and numbers everybody else has. */
 import { expect, test } from "vitest";
-import { canRunNatively } from "../../src/host/native-machine";
-import { PREPARATION, type Row } from "./exit-code-rows";
-import { startMachine, type StartedMachine } from "./machine";
+import { PREPARATION, type Decider, type Row } from "./exit-code-rows";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 export const RUNTIMES = ["drydock", "runc"] as const;
 export type Runtime = (typeof RUNTIMES)[number];
@@ -15,6 +14,11 @@ interface Outcome {
     state: string;
 }
 
+/** Puts a script in front of runc that logs its calls: equal outcomes prove nothing if runc produced both. */
+const LOG_RUNC = `mv /usr/sbin/runc /usr/sbin/runc.real
+printf '#!/bin/sh\\necho "$*" >>/run/runc-calls\\nexec /usr/sbin/runc.real "$@"\\n' >/usr/sbin/runc
+chmod +x /usr/sbin/runc; : >/run/runc-calls`;
+
 const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** Without what differs from container to container. */
@@ -26,43 +30,66 @@ export function comparable(text: string): string {
         .trimEnd();
 }
 
-export class Comparison {
-    #real: Promise<Comparison> | undefined;
+export interface Watched<Result> {
+    result: Result;
+    runcRan: boolean;
+}
 
-    private constructor(
-        private readonly machine: StartedMachine,
-        private readonly native: boolean,
-    ) {}
+/** Both runtimes had the same result, and `by` produced ours. */
+export function expectSame<Result>(ours: Watched<Result>, oracle: Watched<Result>, by: Decider): void {
+    expect(ours.result).toEqual(oracle.result);
+    expect({ ours: ours.runcRan, oracle: oracle.runcRan }, "whether runc ran").toEqual({
+        ours: by === "runc",
+        oracle: by !== "engine",
+    });
+}
+
+export class Comparison {
+    private constructor(private readonly machine: StartedMachine) {}
 
     /**
-     * With the images of `PREPARATION`. Without the emulator where this computer can: a minute instead of twenty for all rows.
-     * `DRYDOCK_NATIVE=0` asks the real machine for each.
+     * With the images of `PREPARATION`. Natively where crun can run on this kernel: a minute instead of twenty for all
+     * rows. Where it cannot, Drydock's runtime falls back to runc, so the emulator is used.
      */
-    static start(): Promise<Comparison> {
-        return Comparison.startIn(canRunNatively() && process.env.DRYDOCK_NATIVE !== "0");
-    }
-
-    private static async startIn(native: boolean): Promise<Comparison> {
+    static async start({ native = nativeIfPossible } = {}): Promise<Comparison> {
         const machine = await startMachine({ native });
-        await machine.engineReady();
-        const comparison = new Comparison(machine, native);
-        await comparison.sh(PREPARATION);
-        return comparison;
-    }
-
-    async stop(): Promise<void> {
-        await (await this.#real)?.stop();
-        await this.machine.stop();
-    }
-
-    /** What fails without the emulator, where everything is faster than any student's machine, is asked in the real one. */
-    async ask(question: (machine: Comparison) => Promise<void>): Promise<void> {
+        const comparison = new Comparison(machine);
         try {
-            await question(this);
+            await machine.engineReady();
+            await comparison.sh(LOG_RUNC);
+            if (!native || (await comparison.crunRuns())) {
+                await comparison.sh(PREPARATION);
+                return comparison;
+            }
         } catch (thrown) {
-            if (!this.native) throw thrown;
-            await question(await (this.#real ??= Comparison.startIn(false)));
+            await machine.stop();
+            throw thrown;
         }
+        await machine.stop();
+        console.warn("crun cannot run on this kernel. Comparing the runtimes in the emulator, which is much slower.");
+        return Comparison.start({ native: false });
+    }
+
+    private async crunRuns(): Promise<boolean> {
+        await this.sh("docker run --rm busybox true");
+        return (await this.takeRuncCalls()).length === 0;
+    }
+
+    stop(): Promise<void> {
+        return this.machine.stop();
+    }
+
+    /** The calls of runc that start a process, since this was last asked. */
+    async takeRuncCalls(): Promise<string[]> {
+        const calls = await this.sh("cat /run/runc-calls; : >/run/runc-calls");
+        return calls.split("\n").filter(call => / (create|run|exec) /.test(` ${call} `));
+    }
+
+    /** The result of `work`, and whether runc had a part in it. */
+    async watched<Result>(work: () => Promise<Result>): Promise<Watched<Result>> {
+        await this.takeRuncCalls();
+        const result = await work();
+        return { result, runcRan: (await this.takeRuncCalls()).length > 0 };
     }
 
     /** Runs the lines with bash; fails with what they wrote unless they end well. */
@@ -97,11 +124,11 @@ export class Comparison {
 
 /** One test for each row. */
 export function compare(comparison: () => Comparison, rows: readonly Row[]): void {
-    test.each(rows.map(({ what, code, command }) => [what, code, command] as const))("%s: %i", (_, code, command) =>
-        comparison().ask(async machine => {
-            const ours = await machine.outcome("drydock", command);
-            expect(ours).toEqual(await machine.outcome("runc", command));
-            expect(ours.code).toBe(code);
-        }),
-    );
+    test.each(rows.map(row => [row.what, row.code, row] as const))("%s: %i", async (_, code, { command, by }) => {
+        const guest = comparison();
+        const outcome = (runtime: Runtime) => guest.watched(() => guest.outcome(runtime, command));
+        const ours = await outcome("drydock");
+        expectSame(ours, await outcome("runc"), by);
+        expect(ours.result.code).toBe(code);
+    });
 }

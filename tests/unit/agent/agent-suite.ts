@@ -266,13 +266,15 @@ export function describeAgent(name: string, start: () => Promise<StartedAgent>, 
                 await expect(agent.files.read(`${folder}/pipe`)).rejects.toEqual(code("agent.not-a-file"));
             });
 
-            test("a full disk is reported, and leaves the old file", async () => {
+            test("a full disk is reported, and leaves the old file", async ({ skip }) => {
+                const user = (await agent.exec(["id", "-u"])).stdout.trim();
+                skip(user !== "0", "only root can mount; the machine suite runs this test in the VM");
                 const mount = await agent.exec([
                     "sh",
                     "-c",
                     `mkdir ${folder}/small && mount -t tmpfs -o size=64k tmpfs ${folder}/small`,
                 ]);
-                if (mount.code !== 0) return; // a host on which root may not mount
+                expect(mount).toMatchObject({ code: 0, stderr: "" });
                 try {
                     await agent.files.write(`${folder}/small/file`, "old");
                     await expect(agent.files.write(`${folder}/small/file`, new Uint8Array(1 << 20))).rejects.toEqual(

@@ -1,4 +1,4 @@
-import { randomBytes } from "node:crypto";
+import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { Agent } from "../../../src/agent/agent";
@@ -109,7 +109,8 @@ describe("the native agent's port", { timeout: 60_000 }, () => {
         const { port } = start();
         for (let round = 0; round < 5; round++) {
             const writer = port.writable.getWriter();
-            await writer.write(new Uint8Array(randomBytes(5000)));
+            const rubbish = createHash("shake256", { outputLength: 5000 }).update(String(round)).digest();
+            await writer.write(new Uint8Array(rubbish));
             writer.releaseLock();
             const agent = await connectAgent(port);
             expect((await agent.exec(["echo", "fine"])).stdout).toBe("fine\n");
