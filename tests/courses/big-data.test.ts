@@ -1,4 +1,5 @@
 /** A seminar on big data services: runtimes as images, a registry, clusters by Compose. */
+// @packs apt registry
 import { notHere } from "./course-document";
 import { typeDocument } from "./type-document";
 

@@ -1,4 +1,5 @@
 /** Slides on distributed data processing: a script in an image, the commands of every day, Compose. */
+// @packs apt nginx redis
 import { typeDocument } from "./type-document";
 
 typeDocument({

@@ -1,4 +1,5 @@
 /** A lecture on DevOps: an image of a web application, and every command of Compose. */
+// @packs alpine-like apt redis
 import { typeDocument } from "./type-document";
 
 typeDocument({

@@ -1,4 +1,5 @@
 /** A lecture on containers in networks: a Flask server, and several containers of one image. */
+// @packs alpine-like apt
 import { typeDocument } from "./type-document";
 
 typeDocument({

@@ -1,4 +1,5 @@
 /** What learners ask again and again about Dockerfiles: each answer is a build that behaves as on any other Docker. */
+// @packs alpine-like dockerfile
 import { typeDocument } from "./type-document";
 
 typeDocument({

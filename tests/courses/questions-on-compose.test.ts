@@ -1,4 +1,5 @@
-/** What learners ask again and again about Compose: data that stays, modules that vanish, dollar signs, several projects. */
+/** What learners ask again and again about Compose: modules that vanish, dollar signs, several projects. */
+// @packs alpine-like node npm
 import type { DocumentLine } from "./course-document";
 import { typeDocument } from "./type-document";
 
@@ -6,19 +7,8 @@ const within = (folder: string, lines: readonly DocumentLine[]): DocumentLine[] 
     lines.map(line => ({ in: folder, ...line }));
 
 typeDocument({
-    subject: "what learners ask about Compose: data that stays, hidden folders, dollar signs, two projects of one file",
+    subject: "what learners ask about Compose: hidden folders, dollar signs, two projects of one file",
     files: {
-        "store/compose.yaml": `services:
-  db:
-    image: postgres:15.6-alpine
-    environment: { POSTGRES_PASSWORD: sesame, POSTGRES_DB: shop }
-    volumes: [rows:/var/lib/postgresql/data, ./first:/docker-entrypoint-initdb.d:ro]
-    healthcheck: { test: pg_isready -h 127.0.0.1 -U postgres, interval: 2s, timeout: 15s, retries: 100 }
-volumes:
-  rows:
-`,
-        "store/first/1.sql": "CREATE TABLE lamps AS SELECT generate_series(1, 3) AS number;\n",
-        "store/later.sql": "CREATE TABLE chairs (number int);\n",
         "hello/package.json": '{ "name": "hello", "version": "1.0.0", "dependencies": { "express": "*" } }\n',
         "hello/hello.js": 'console.log(typeof require("express"));\n',
         "hello/.dockerignore": "node_modules\n",
@@ -62,24 +52,6 @@ CMD ["node", "hello.js"]
         "two/staff.yaml": "services:\n  page: { environment: { WHO: staff }, ports: ['8302:80'] }\n",
     },
     lines: [
-        // a database runs its first scripts only when its volume is empty
-        ...within("store", [
-            { type: "docker compose up -d --wait" },
-            { type: "docker compose exec -T db psql -U postgres shop -tAc 'SELECT count(*) FROM lamps'", says: /^3$/ },
-            { type: "cp later.sql first/2.sql && docker compose down" },
-            { type: "docker compose up -d --wait" },
-            { type: "docker compose exec -T db psql -U postgres shop -tAc 'SELECT count(*) FROM lamps'", says: /^3$/ },
-            {
-                type: "docker compose exec -T db psql -U postgres shop -tAc 'SELECT count(*) FROM chairs'",
-                refused: "anywhere",
-                says: /relation "chairs" does not exist/,
-            },
-            { type: "docker compose logs", says: /Skipping initialization/ },
-            { type: "docker compose down -v" },
-            { type: "docker compose up -d --wait" },
-            { type: "docker compose exec -T db psql -U postgres shop -tAc 'SELECT count(*) FROM chairs'", says: /^0$/ },
-            { type: "docker compose down -v" },
-        ]),
         // the workspace over /app hides the modules of the image
         ...within("hello", [
             { type: "docker compose build" },

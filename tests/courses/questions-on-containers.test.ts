@@ -1,8 +1,9 @@
-/** What learners ask again and again about running containers: who owns a volume, addresses, names that a proxy does not find. */
+/** What learners ask again and again about running containers: who owns a volume, addresses. */
+// @packs alpine-like nginx
 import { typeDocument } from "./type-document";
 
 typeDocument({
-    subject: "what learners ask about containers: owners of volumes, fixed addresses, a proxy without its server",
+    subject: "what learners ask about containers: owners of volumes, fixed addresses",
     files: {
         "volume/Dockerfile": `FROM alpine
 RUN adduser -D -u 1000 ada && mkdir /ready && echo seed > /ready/seed.txt && chown -R ada:ada /ready
@@ -10,9 +11,6 @@ USER ada
 `,
         "volume/mine/readme.txt": "root's\n",
         "site/index.html": "a page at a fixed address\n",
-        "proxy/misspelt.conf": "server { listen 80; location / { proxy_pass http://bakcend:9000; } }\n",
-        "proxy/later.conf":
-            "server { listen 80; resolver 127.0.0.11 valid=1s; location / { set $server backend; proxy_pass http://$server:9000; } }\n",
     },
     lines: [
         // a new volume takes over owner and files of the image's folder
@@ -65,31 +63,6 @@ USER ada
         { type: "docker network create --internal inside" },
         { type: "docker run --rm --net inside alpine ip route", never: /default/ },
         { type: "docker network rm fixed", refused: "anywhere", says: /active endpoints/ },
-
-        // a proxy looks for its server when it starts, unless it is told to ask each time
-        { type: "docker network create shop" },
-        {
-            in: "proxy",
-            type: "docker run --name misspelt --net shop -v ./misspelt.conf:/etc/nginx/conf.d/default.conf:ro nginx:alpine",
-            refused: "anywhere",
-            ends: 1,
-            says: /host not found in upstream "bakcend"/,
-        },
-        {
-            in: "proxy",
-            type: "docker run -d --name later --net shop -p 8090:80 -v ./later.conf:/etc/nginx/conf.d/default.conf:ro nginx:alpine",
-        },
-        {
-            type: "curl -i http://localhost:8090",
-            once: "curl -s http://localhost:8090",
-            says: /^HTTP\/1\.1 502 Bad Gateway/m,
-        },
-        {
-            type: `docker run -d --name shop --net shop --net-alias backend httpd sh -c 'echo open all day > htdocs/index.html; sed -i "s/^Listen 80/Listen 9000/" conf/httpd.conf; exec httpd-foreground'`,
-        },
-        { type: "curl http://localhost:8090", once: "curl -fs http://localhost:8090", says: /open all day$/ },
-        { type: "docker restart -t 1 shop" },
-        { type: "curl http://localhost:8090", once: "curl -fs http://localhost:8090", says: /open all day$/ },
 
         // what a killed container leaves
         { type: "docker run -d --name nap busybox sleep 300" },

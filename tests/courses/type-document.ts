@@ -9,7 +9,7 @@ import { Store } from "../../src/base/store";
 import { currentImage } from "../../src/host/current-image";
 import { createFileBundle } from "../../src/host/file-bundle";
 import { createInternet } from "../../src/internet/router";
-import { startMachine, type StartedMachine } from "../machine/machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "../machine/machine";
 import type { CourseDocument, DocumentLine } from "./course-document";
 import { typeAll, wrongWith, type Heard } from "./typed-lines";
 
@@ -27,6 +27,7 @@ export function typeDocument(document: CourseDocument): void {
         let told = new Set<string>();
         const internet = createInternet(createFileBundle((await currentImage()).folder), { standIns: new Store(true) });
         machine = await startMachine({
+            native: nativeIfPossible,
             internet: request =>
                 internet(request, event => {
                     if (event.kind === "stand-in") told.add(standInWords(event.standIn));

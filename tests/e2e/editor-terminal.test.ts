@@ -20,7 +20,7 @@ describe("editor and terminal", () => {
         page.on("console", message => {
             if (message.type() === "error") refused.push(message.text());
         });
-        await student.open(visit.url, "compose/counter");
+        await student.open(visit.url, "compose/health");
     });
 
     afterAll(async () => visit?.close());

@@ -7,22 +7,24 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { CheckResult, CommandRecord } from "../../src/checks/check";
 import { checkKinds } from "../../src/checks/registry";
 import { runChecks } from "../../src/checks/run";
-import { startMachine, type StartedMachine } from "./machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 
-beforeAll(async () => {
-    machine = await startMachine();
-    await machine.engineReady();
-    await sh(
-        'mkdir -p /tmp/site && cd /tmp/site && echo \'Docker and Flask are working!\' > index.html && printf \'FROM busybox\\nCOPY index.html /www/\\nEXPOSE 5000\\nENTRYPOINT ["httpd"]\\nCMD ["-f", "-p", "5000", "-h", "/www"]\\n\' > Dockerfile',
-    );
-    await sh("cd /tmp/site && DOCKER_BUILDKIT=0 docker build -q -t docker-flask:1.0 .");
-});
+function useEngine(native: boolean): void {
+    beforeAll(async () => {
+        machine = await startMachine({ native });
+        await machine.engineReady();
+        await sh(
+            'mkdir -p /tmp/site && cd /tmp/site && echo \'Docker and Flask are working!\' > index.html && printf \'FROM busybox\\nCOPY index.html /www/\\nEXPOSE 5000\\nENTRYPOINT ["httpd"]\\nCMD ["-f", "-p", "5000", "-h", "/www"]\\n\' > Dockerfile',
+        );
+        await sh("cd /tmp/site && DOCKER_BUILDKIT=0 docker build -q -t docker-flask:1.0 .");
+    });
 
-afterAll(async () => machine?.stop());
+    afterAll(async () => machine?.stop());
 
-afterEach(async () => void (await sh("docker rm -f $(docker ps -aq)")));
+    afterEach(async () => void (await sh("docker rm -f $(docker ps -aq)")));
+}
 
 async function sh(line: string): Promise<CommandRecord> {
     const { code } = await machine.agent.exec(["sh", "-c", line]);
@@ -56,6 +58,8 @@ async function after(lines: string[], kind: string, fields: unknown): Promise<Ch
 }
 
 describe("checks on the real engine", () => {
+    useEngine(nativeIfPossible);
+
     test("image and container pass, and the port answers", async () => {
         expect(
             await check("image", {
@@ -114,14 +118,6 @@ describe("checks on the real engine", () => {
             container,
             "container.program-missing",
             '"pyton"',
-        ],
-        [
-            "exits at once",
-            ["docker run -d --name web -p 5000:5000 --entrypoint sh docker-flask:1.0 -c 'echo oops; exit 3'"],
-            "container",
-            container,
-            "container.exited",
-            "exited with code 3",
         ],
         [
             "stopped",
@@ -186,18 +182,6 @@ describe("checks on the real engine", () => {
         expect(await after([], "container", container)).toMatchObject({ code: "container.old-image" });
     });
 
-    test("out of memory", async () => {
-        const result = await after(
-            ["docker run --name web -m 8m busybox sh -c 'x=a; while :; do x=$x$x; done'"],
-            "container",
-            {
-                name: "web",
-                state: "running",
-            },
-        );
-        expect(result).toMatchObject({ code: "container.out-of-memory", message: expect.stringContaining("8 MB") });
-    });
-
     test("a check leaves nothing behind in the guest", async () => {
         await sh("docker run -d --name web -p 5000:5000 docker-flask:1.0");
         const look = async () =>
@@ -214,5 +198,30 @@ describe("checks on the real engine", () => {
         await check("image", { ref: "docker-flask:1.0", history: "COPY" });
         await check("exec", { in: "web", argv: ["true"] });
         expect(await look()).toBe(before);
+    });
+});
+
+describe("checks that need the VM's memory controller or its slow CPU", () => {
+    useEngine(false);
+
+    test("exits at once", async () => {
+        const run = "docker run -d --name web -p 5000:5000 --entrypoint sh docker-flask:1.0 -c 'echo oops; exit 3'";
+        expect(await after([run], "container", container)).toMatchObject({
+            status: "fail",
+            code: "container.exited",
+            message: expect.stringContaining("exited with code 3"),
+        });
+    });
+
+    test("out of memory", async () => {
+        const result = await after(
+            ["docker run --name web -m 8m busybox sh -c 'x=a; while :; do x=$x$x; done'"],
+            "container",
+            {
+                name: "web",
+                state: "running",
+            },
+        );
+        expect(result).toMatchObject({ code: "container.out-of-memory", message: expect.stringContaining("8 MB") });
     });
 });

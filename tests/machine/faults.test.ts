@@ -1,4 +1,5 @@
 /** Links between real containers, cut and disturbed with the machine's own tools. */
+// @packs labstore
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { StoreWatch } from "../../src/cluster/store-watch";
 import { createFaults } from "../../src/faults/guest-faults";

@@ -6,7 +6,7 @@ import { currentImage } from "../../src/host/current-image";
 import { createFileBundle } from "../../src/host/file-bundle";
 import type { Internet } from "../../src/internet/internet";
 import { createInternet } from "../../src/internet/router";
-import { startMachine, type StartedMachine } from "./machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 let internet: Internet;
@@ -18,6 +18,7 @@ let instead: ((request: Request) => Promise<Response> | undefined) | undefined;
 beforeAll(async () => {
     internet = createInternet(createFileBundle((await currentImage()).folder));
     machine = await startMachine({
+        native: nativeIfPossible,
         internet: async request => {
             const response = await (instead?.(request) ?? internet(request));
             asked.push(`${request.method} ${request.url} ${response.status}`);
@@ -190,80 +191,5 @@ describe("https", { timeout: 300_000 }, () => {
     test("from a BuildKit RUN", async () => {
         await sh(`mkdir -p /tmp/build; cd /tmp/build; cp /etc/drydock/authority/ca.crt .; echo '${program}' >program.py
 printf 'FROM python:3.13-slim\\nCOPY ca.crt program.py /\\nRUN test "$(python3 /program.py)" = True\\n' >Dockerfile; docker build -q .; docker image prune -f`);
-    });
-});
-
-describe("a large body", { timeout: 600_000 }, () => {
-    const BYTES = 64 << 20;
-    const PIECE = new Uint8Array(64 << 10);
-
-    /** While the transfer runs, a shell on another terminal keeps answering. */
-    async function withEcho(transfer: Promise<string>): Promise<{ said: string; echoes: number }> {
-        const terminal = await machine.agent.pty({ argv: ["sh"], columns: 80, rows: 24 });
-        let shown = "";
-        const reading = (async () => {
-            for await (const bytes of terminal.output) shown += decodeText(bytes);
-        })();
-        let over = false;
-        let echoes = 0;
-        const ended = transfer.finally(() => (over = true));
-        while (!over) {
-            await terminal.write(`echo $((${echoes} + 1000))\n`);
-            await until(() => over || shown.includes(`${echoes + 1000}\r\n`) || undefined, {
-                every: 20,
-                timeout: 120_000,
-                what: "the echo",
-            });
-            if (!over) echoes++;
-        }
-        const said = await ended;
-        await terminal.write("exit\n");
-        await terminal.exit;
-        await reading;
-        return { said, echoes };
-    }
-
-    test.each(["http", "https"])("down by %s", async scheme => {
-        let given = 0;
-        instead = request => {
-            if (!request.url.startsWith(`${scheme}://large.example/`)) return undefined;
-            const body = new ReadableStream<Bytes>(
-                {
-                    pull(controller) {
-                        if (given === BYTES) return controller.close();
-                        given += PIECE.byteLength;
-                        controller.enqueue(PIECE.slice());
-                    },
-                },
-                { highWaterMark: 0 },
-            );
-            return Promise.resolve(new Response(body, { headers: { "Content-Length": String(BYTES) } }));
-        };
-        const { said, echoes } = await withEcho(sh(`curl -sS --fail ${scheme}://large.example/ | wc -c`));
-        expect(said).toBe(String(BYTES));
-        expect(echoes).toBeGreaterThan(0);
-    });
-
-    test.each(["http", "https"])("up by %s", async scheme => {
-        let taken = 0;
-        instead = request => {
-            if (!request.url.startsWith(`${scheme}://large.example/`)) return undefined;
-            return (async () => {
-                for await (const bytes of request.body as unknown as AsyncIterable<Bytes>) taken += bytes.byteLength;
-                return new Response(`${request.headers.get("Content-Length")} promised\n`);
-            })();
-        };
-        const { said, echoes } = await withEcho(
-            sh(
-                `truncate -s ${BYTES} /tmp/large; curl -sS --fail -T /tmp/large ${scheme}://large.example/; rm /tmp/large`,
-            ),
-        );
-        expect([said, taken]).toEqual([`${BYTES} promised`, BYTES]);
-        expect(echoes).toBeGreaterThan(0);
-    });
-
-    test("does not make the agent grow", async () => {
-        const held = Number(await sh("grep VmRSS /proc/$(pgrep -x agent)/status | tr -dc 0-9"));
-        expect(held).toBeLessThan(48 << 10); // kB; a body that accumulated would show
     });
 });

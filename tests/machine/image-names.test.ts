@@ -1,11 +1,12 @@
 /** The names that courses use, typed into the real guest: what is missing says so, what stands in says so, # syntax lines work. */
+// @packs dockerfile
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { MissingImage, StandIn } from "../../src/base/missing-image";
 import { Store } from "../../src/base/store";
 import { currentImage } from "../../src/host/current-image";
 import { createFileBundle } from "../../src/host/file-bundle";
 import { createInternet } from "../../src/internet/router";
-import { startMachine, type StartedMachine } from "./machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 const standIns = new Store(false);
@@ -16,6 +17,7 @@ let asked: string[] = [];
 beforeAll(async () => {
     const internet = createInternet(createFileBundle((await currentImage()).folder), { standIns });
     machine = await startMachine({
+        native: nativeIfPossible,
         internet: async request => {
             asked.push(`${request.method} ${request.url}`);
             return internet(request, told => {

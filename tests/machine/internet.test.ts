@@ -3,13 +3,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { currentImage } from "../../src/host/current-image";
 import { createFileBundle } from "../../src/host/file-bundle";
 import { readPythonIndex } from "../../src/internet/python-index";
-import { startWithInternet, type StartedMachine } from "./machine";
+import { nativeIfPossible, startWithInternet, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 const asked: string[] = [];
 
 beforeAll(async () => {
-    machine = await startWithInternet(asked);
+    machine = await startWithInternet(asked, { native: nativeIfPossible });
 });
 afterAll(async () => machine?.stop());
 

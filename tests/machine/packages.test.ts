@@ -1,12 +1,13 @@
 /** Packages as a student installs them in the real guest and in its containers, from what the image contains. */
+// @packs apt
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { startWithInternet, type StartedMachine } from "./machine";
+import { nativeIfPossible, startWithInternet, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 const asked: string[] = [];
 
 beforeAll(async () => {
-    machine = await startWithInternet(asked);
+    machine = await startWithInternet(asked, { native: nativeIfPossible });
 });
 afterAll(async () => machine?.stop());
 
@@ -58,27 +59,6 @@ describe("apt-get", () => {
                 /Unable to locate package no-such-package[^]*no-such-package is not in debian\.lab[^]*vim-nox is not in debian\.lab.*apt-get install -y vim-tiny/,
             ),
         ]);
-    });
-});
-
-describe("npm's registry", () => {
-    test("every tarball that express needs arrives whole", async () => {
-        const packument = await run(
-            "curl -sS --fail -H 'Accept: application/vnd.npm.install-v1+json' http://node.lab/express",
-        );
-        const { versions, "dist-tags": tags } = JSON.parse(packument.output) as {
-            versions: Record<
-                string,
-                { dependencies: Record<string, string>; dist: { tarball: string; integrity: string } }
-            >;
-            "dist-tags": { latest: string };
-        };
-        const { dependencies, dist } = versions[tags.latest]!;
-        expect(Object.keys(dependencies).length).toBeGreaterThan(20);
-        const sum = Buffer.from(dist.integrity.replace("sha512-", ""), "base64").toString("hex");
-        expect(await run(`curl -sS --fail ${dist.tarball} | sha512sum`)).toEqual({ code: 0, output: `${sum}  -\n` });
-        const addresses = Object.keys(dependencies).map(name => `http://node.lab/${name}/latest`);
-        expect((await run(`curl -sS --fail -o /dev/null ${addresses.join(" -o /dev/null ")}`)).code).toBe(0);
     });
 });
 

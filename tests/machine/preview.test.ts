@@ -7,7 +7,7 @@ import { answer } from "../../src/preview/answer";
 import { receiveBody, sendBody } from "../../src/preview/body";
 import { CookieJar } from "../../src/preview/cookies";
 import { PROTOCOL, type PortMessage } from "../../src/preview/protocol";
-import { startMachine, type StartedMachine } from "./machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 const jar = new CookieJar();
@@ -28,7 +28,7 @@ async function sh(line: string): Promise<string> {
 }
 
 beforeAll(async () => {
-    machine = await startMachine();
+    machine = await startMachine({ native: nativeIfPossible });
     await machine.engineReady();
     await machine.agent.files.write("/tmp/site.sh", site);
     await sh(

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { createWorkspace } from "../../src/workspace/create-workspace";
 import { createMemoryStorage } from "../../src/storage/memory";
 import type { Workspace } from "../../src/workspace/workspace";
-import { startMachine, type StartedMachine } from "./machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 const start = {
     "app.py": { file: { contents: "print('hello')\n" } },
@@ -20,7 +20,7 @@ const text = async (path: string) => new TextDecoder().decode(await workspace.re
 const patience = { timeout: 60_000, interval: 100 };
 
 beforeAll(async () => {
-    machine = await startMachine();
+    machine = await startMachine({ native: nativeIfPossible });
     workspace = await createWorkspace({ lesson: "images/flask", start, store: createMemoryStorage().workspace });
     await workspace.attach(machine.agent.files);
 });
@@ -91,7 +91,7 @@ test("a large file stays in the guest, with a notice", async () => {
 test("a new machine in place of the old one gets the files, edits made meanwhile included", async () => {
     await machine.stop();
     await workspace.write("app.py", "print('meanwhile')\n");
-    machine = await startMachine();
+    machine = await startMachine({ native: nativeIfPossible });
     await workspace.attach(machine.agent.files);
     expect((await shell("cat app.py; find . -type f | sort")).stdout).toBe("print('meanwhile')\n./app.py\n./go.sh\n");
 });

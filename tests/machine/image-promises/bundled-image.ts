@@ -1,4 +1,5 @@
 /** An image of the hub as the VM image has it on disk: no guest is needed to read its configuration. */
+import { createHash } from "node:crypto";
 import { decodeText, readAll } from "../../../src/base/bytes";
 import type { BundledRepository, BlobSource } from "../../../src/internet/hub/blob-source";
 import { bundledSource } from "../../../src/internet/hub/bundled-source";
@@ -12,18 +13,21 @@ export interface BundledImage {
     /** In the words of the table, without `ref`. */
     configuration: Omit<PromisedConfiguration, "ref">;
     labels: Readonly<Record<string, string>>;
-    /** Digests, the lowest first. */
-    layers: readonly string[];
+    /** The lowest first; `size` is in bytes, compressed. */
+    layers: readonly { digest: string; size: number }[];
+    /** The engine's name for the top layer with all below it. */
+    chainId: string;
 }
 
 interface Manifest {
     manifests?: { digest: string }[];
     config: { digest: string };
-    layers: { digest: string }[];
+    layers: { digest: string; size: number }[];
 }
 
 interface Configuration {
     architecture: string;
+    rootfs: { diff_ids: string[] };
     config: {
         Entrypoint?: string[];
         Cmd?: string[];
@@ -68,12 +72,13 @@ export class BundledImages {
         if (digest === undefined) throw new Error(`The hub has no ${ref}.`);
         const first = await this.#json<Manifest>(digest);
         const manifest = first.manifests ? await this.#json<Manifest>(first.manifests[0]!.digest) : first;
-        const { architecture, config } = await this.#json<Configuration>(manifest.config.digest);
+        const { architecture, config, rootfs } = await this.#json<Configuration>(manifest.config.digest);
         return {
             architecture,
             configuration: inTheTablesWords(config),
             labels: config.Labels ?? {},
-            layers: manifest.layers.map(layer => layer.digest),
+            layers: manifest.layers.map(({ digest, size }) => ({ digest, size })),
+            chainId: rootfs.diff_ids.reduce(chain),
         };
     }
 
@@ -81,6 +86,9 @@ export class BundledImages {
         return JSON.parse(decodeText(await readAll(await this.#source.open(parseDigest(digest)!)))) as Shape;
     }
 }
+
+const chain = (parent: string, layer: string): string =>
+    `sha256:${createHash("sha256").update(`${parent} ${layer}`).digest("hex")}`;
 
 function inTheTablesWords(config: Configuration["config"]): BundledImage["configuration"] {
     const version = config.Labels?.["org.opencontainers.image.version"];

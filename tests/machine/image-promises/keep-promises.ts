@@ -1,6 +1,6 @@
 /** Declares a test for each promise of a list of images. They share a machine; an image's promises are all checked before its tests. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { startWithInternet, type StartedMachine } from "../machine";
+import { nativeIfPossible, startWithInternet, type StartedMachine } from "../machine";
 import { quoted, type ImagePromises } from "./promises";
 
 /** Seconds that a promise may take. */
@@ -37,7 +37,7 @@ function outcomes(said: string, promises: Promises): Outcomes {
 export function keepPromises(images: readonly ImagePromises[]): void {
     let machine: StartedMachine;
     beforeAll(async () => {
-        machine = await startWithInternet([]);
+        machine = await startWithInternet([], { native: nativeIfPossible });
     });
     afterAll(async () => machine?.stop());
 

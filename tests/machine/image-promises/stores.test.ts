@@ -1,4 +1,5 @@
 /** The promises of the images that keep things: databases, caches, queues, and a registry. */
+// @tests-packs redis memcached registry postgres
 import { keepPromises } from "./keep-promises";
 import { has, logs, once } from "./promises";
 

@@ -1,4 +1,5 @@
 /** The promises of the images that programs are made in: systems, languages, compilers. */
+// @tests-packs core alpine-like apt node gcc golang go-modules openjdk ruby
 import { keepPromises } from "./keep-promises";
 import { alpineCommands, has } from "./promises";
 

@@ -1,4 +1,5 @@
 /** The promises of the images that serve pages. */
+// @tests-packs nginx httpd php haproxy adminer apt
 import { keepPromises } from "./keep-promises";
 import { alpineCommands, has, logs, once, phpHas } from "./promises";
 
