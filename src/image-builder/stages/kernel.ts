@@ -1,4 +1,4 @@
-import { cp, readdir, readFile, rm } from "node:fs/promises";
+import { cp, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../base/errors";
@@ -9,6 +9,7 @@ import type { Inputs } from "./inputs";
 import { checkKernelConfig, unpackKernel } from "./kernel-source";
 
 const CONFIG = join(root, "vm-images/kernel.config");
+const COMPILER = join(root, "vm-images/kernel-cc.sh");
 
 /** Objects that a 32-bit build of kernel.config compiles; only for the displayed percentage. */
 const OBJECTS = 1650;
@@ -18,7 +19,7 @@ export async function kernelStage({ workshop, lock, debian }: Inputs): Promise<S
     return defineStage(workshop, {
         name: "kernel",
         version: 1,
-        inputs: [JSON.stringify(lock.debian.kernelSource), await hashPath(CONFIG)],
+        inputs: [JSON.stringify(lock.debian.kernelSource), await hashPath(CONFIG), await hashPath(COMPILER)],
         needs: [],
         async run({ out, log, signal, progress }) {
             const context = { log, signal };
@@ -38,13 +39,17 @@ export async function kernelStage({ workshop, lock, debian }: Inputs): Promise<S
                 KBUILD_BUILD_HOST: "drydock",
                 KBUILD_BUILD_TIMESTAMP: "2025-01-01",
                 KCONFIG_ALLCONFIG: CONFIG,
+                PCH_FOLDER: join(work, "pch"),
             };
-            await run("make", ["-s", "-C", tree, "ARCH=i386", "allnoconfig"], { ...context, env });
+            await mkdir(env.PCH_FOLDER);
+            // a copy, because make splits a path with spaces
+            await cp(COMPILER, join(work, "cc"));
+            const make = ["-C", tree, "ARCH=i386", `CC=${join(work, "cc")}`];
+            await run("make", ["-s", ...make, "allnoconfig"], { ...context, env });
             checkKernelConfig(await readFile(CONFIG, "utf8"), await readFile(join(tree, ".config"), "utf8"));
             let objects = 0;
-            // ahead of the stages that run beside it: the snapshot waits longest for the kernel, and everything waits
-            // for the snapshot
-            await run("nice", ["-n", "-5", "make", "-C", tree, "ARCH=i386", `-j${availableParallelism()}`, "bzImage"], {
+            // behind the stages that run beside it: they form a chain that uses one core, and make fills whatever is left
+            await run("nice", ["-n", "5", "make", ...make, `-j${availableParallelism()}`, "bzImage"], {
                 ...context,
                 env,
                 onLine: line => {
