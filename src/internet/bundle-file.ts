@@ -16,7 +16,7 @@ export async function sendBundleFile(
         "Content-Type": type,
         ETag: tag,
         "Accept-Ranges": "bytes",
-        "Cache-Control": "max-age=31536000, immutable",
+        "Cache-Control": "no-cache",
     };
     if (request.headers.get("If-None-Match")?.includes(tag)) return new Response(null, { status: 304, headers });
     let file: Awaited<ReturnType<Bundle["open"]>>;

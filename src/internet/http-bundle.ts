@@ -1,6 +1,7 @@
 /** The bundle's files from the web server. */
 import { DrydockError, isAbort, messageOf } from "../base/errors";
 import type { Bytes } from "../base/bytes";
+import { isContentAddressed } from "../base/content-addressed";
 import type { Bundle } from "./internet";
 
 /** `base` is the address of the folder that holds image.json, ending in "/". */
@@ -10,7 +11,9 @@ export function createHttpBundle(base: string): Bundle {
             const address = new URL(path, base).href;
             let response: Response;
             try {
-                response = await fetch(address, signal ? { signal } : {});
+                // release 318b8ed served fixed names as immutable, and browsers hold those copies for a year
+                const cache = isContentAddressed(path) ? "default" : "no-cache";
+                response = await fetch(address, { cache, signal } as RequestInit);
             } catch (thrown) {
                 if (isAbort(thrown)) throw thrown;
                 throw new DrydockError(

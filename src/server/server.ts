@@ -1,5 +1,4 @@
 /** The web server: the page on one port, the preview's own origin on the next. */
-import { readFile } from "node:fs/promises";
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { DrydockError, messageOf } from "../base/errors";
@@ -20,7 +19,9 @@ import {
     previewOrigins,
     tabPolicy,
 } from "./headers";
+import { answerPack, type ServedPacks } from "./pack-routes";
 import { previewTab } from "./preview-tab";
+import { currentImageId, findVmFile, type ServedImages } from "./vm-files";
 
 /** Files by the id of what they belong to, and their path in it. */
 export interface ServedFiles {
@@ -29,7 +30,7 @@ export interface ServedFiles {
     file(id: string, path: string): Promise<string | Uint8Array | undefined>;
 }
 
-export interface ServerOptions {
+export interface ServerOptions extends ServedImages {
     /** First port to try, default 5173; the next free pair is used. 0 lets the system choose. */
     port?: number;
     /** Default: the port after the page's. */
@@ -38,8 +39,8 @@ export interface ServerOptions {
     host?: string;
     /** Folder of the built page. */
     dist: string;
-    /** Folder of the VM image (with image.json). */
-    image: string;
+    /** Builds the packs that the image lacks. */
+    packs?: ServedPacks;
     /** Courses beside the page's own, below /courses/<id>/. */
     courses?: ServedFiles;
     version?: string;
@@ -175,6 +176,10 @@ async function servePage(
             .end(tab);
     }
     if (options.author && path.startsWith("/author/")) return options.author(request, response);
+    if (path.startsWith("/packs/")) {
+        const answer = await answerPack(request, path.slice("/packs/".length), options.packs);
+        return "refused" in answer ? plain(response, answer.refused, answer.text) : sendJson(response, answer);
+    }
     if (options.middleware && path !== "/config.json" && !/^\/(vm|courses)\//.test(path))
         return options.middleware(request, response);
     if (refused(request, response)) return;
@@ -187,9 +192,9 @@ async function servePage(
     if (path.startsWith("/vm/")) {
         // an author's lessons change while they are shown: their scenes are set as they are now
         const isOutdated = options.author !== undefined && path.startsWith("/vm/prepared/");
-        const file = isOutdated ? undefined : await locate(options.image, path.slice("/vm".length));
-        if (!file) return plain(response, 404, "The VM image has no such file.");
-        return sendFile(request, response, file, { cache: path === "/vm/image.json" ? "revalidate" : "forever" });
+        const found = isOutdated ? undefined : await findVmFile(options, path.slice("/vm/".length));
+        if (!found) return plain(response, 404, "The VM image has no such file.");
+        return sendFile(request, response, found.file, { cache: found.cache });
     }
     // The preview's files belong to the other origin only.
     const file = path.startsWith("/preview/")
@@ -232,18 +237,19 @@ async function servePreview(
     return sendFile(request, response, waiting, { cache: "revalidate" });
 }
 
-async function sendConfig(response: ServerResponse, origins: Origins, options: ServerOptions): Promise<void> {
-    const image = await imageId(options.image);
+function sendJson(response: ServerResponse, value: object): void {
     response.writeHead(200, { "Content-Type": "application/json; charset=utf-8", "Cache-Control": "no-store" });
-    response.end(
-        JSON.stringify({
-            previewOrigins: origins.previews,
-            version: options.version ?? "development",
-            image,
-            courses: options.courses?.ids ?? [],
-            ...(options.author && { author: true }),
-        }),
-    );
+    response.end(JSON.stringify(value));
+}
+
+async function sendConfig(response: ServerResponse, origins: Origins, options: ServerOptions): Promise<void> {
+    sendJson(response, {
+        previewOrigins: origins.previews,
+        version: options.version ?? "development",
+        image: await currentImageId(options),
+        courses: options.courses?.ids ?? [],
+        ...(options.author && { author: true }),
+    });
 }
 
 /** By the ending of a course's files: what `packCourse` writes, and its pictures. */
@@ -266,16 +272,4 @@ async function sendCourseFile(
     // a picture opened as a page of its own must not run what its author wrote into it
     response.setHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox");
     response.writeHead(200, { "Content-Type": type!, "Cache-Control": "no-cache" }).end(content);
-}
-
-/** Read on each request: the image may be built while the server runs. */
-async function imageId(folder: string): Promise<string | undefined> {
-    try {
-        const manifest: unknown = JSON.parse(await readFile(join(folder, "image.json"), "utf8"));
-        return typeof manifest === "object" && manifest !== null && "id" in manifest && typeof manifest.id === "string"
-            ? manifest.id
-            : undefined;
-    } catch {
-        return undefined; // no image yet; the page says so when it looks for it
-    }
 }

@@ -35,7 +35,7 @@ export const IMAGE_FORMAT = 2;
 
 export interface ImageManifest {
     format: typeof IMAGE_FORMAT;
-    /** Content id of the whole image: the same inputs give the same id. */
+    /** Identifies the base together with its packs. Checkpoints depend on the base alone: see base.ts. */
     id: string;
     emulator: { version: string; /** patched libv86.mjs */ module: ImageFile; /** patched v86.wasm */ wasm: ImageFile };
     bios: ImageFile;
@@ -70,6 +70,9 @@ export interface ImageManifest {
         /** Go modules */ go: ImageFile;
         /** Docker Hub's images */ hub: ImageFile;
     };
+    /** The packs that it has, each with a hash of its content. An image from before there were packs has them all. */
+    packs?: { name: string; id: string; bytes: number }[];
+    /** When the base was built. */
     builtAt: string;
 }
 

@@ -1,0 +1,44 @@
+/** All images in the cache. Students' checkpoints need the bases of earlier ones, so they stay until they are pruned. */
+import { readdir, readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { baseIdOf } from "../vm/image/base";
+import type { ImageManifest } from "../vm/image/image";
+import { parseManifest } from "../vm/image/manifest";
+import { imagesFolder } from "./cache";
+
+export interface StoredImage {
+    id: string;
+    folder: string;
+    /** When it last became current, in milliseconds since 1970. */
+    used: number;
+    /** When it was assembled. */
+    created: number;
+}
+
+/** The most recently used first. */
+export async function storedImages(): Promise<StoredImage[]> {
+    const entries = await readdir(imagesFolder(), { withFileTypes: true }).catch(() => []); // none built yet
+    const images = await Promise.all(
+        entries
+            .filter(entry => !entry.isFile() && !entry.name.endsWith(".part"))
+            .map(async ({ name }) => {
+                const folder = join(imagesFolder(), name);
+                const found = await stat(folder).catch(() => undefined); // pruned meanwhile
+                const manifest = await stat(join(folder, "image.json")).catch(() => found); // damaged
+                return found ? [{ id: name, folder, used: found.mtimeMs, created: manifest!.mtimeMs }] : [];
+            }),
+    );
+    return images.flat().sort((one, other) => other.used - one.used);
+}
+
+/** undefined: the folder holds no image that this version can read. */
+export const manifestIn = (folder: string): Promise<ImageManifest | undefined> =>
+    readFile(join(folder, "image.json"), "utf8")
+        .then(parseManifest)
+        .catch(() => undefined);
+
+/** The ids by which checkpoints may name the base of the image in `folder`. */
+export async function namesOfBase(folder: string): Promise<string[]> {
+    const manifest = await manifestIn(folder);
+    return manifest ? [baseIdOf(manifest), manifest.id] : [];
+}

@@ -1,0 +1,46 @@
+/** The files below /vm/: those of the current image, and the bases of earlier ones, on which checkpoints resume. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { isContentAddressed } from "../base/content-addressed";
+import { locate } from "../host/files";
+import { namesOfBase } from "../host/stored-images";
+
+export interface ServedImages {
+    /** Folder of the VM image (with image.json), or a function that tells which one is current. */
+    image: string | (() => Promise<string>);
+    /** Folders of other images whose bases are served too, the preferred first. */
+    earlier?: () => Promise<string[]>;
+}
+
+export interface VmFile {
+    file: string;
+    cache: "forever" | "revalidate";
+}
+
+const currentFolder = async ({ image }: ServedImages): Promise<string> => (typeof image === "string" ? image : image());
+
+/** `path`: below /vm/, still percent-encoded. undefined: no image has it. */
+export async function findVmFile(images: ServedImages, path: string): Promise<VmFile | undefined> {
+    const base = /^bases\/([\w-]+)\.json$/.exec(path)?.[1];
+    const immutable = isContentAddressed(path);
+    const find = async (folder: string): Promise<string | undefined> => {
+        if (base === undefined) return locate(folder, path);
+        return (await namesOfBase(folder)).includes(base) ? locate(folder, "image.json") : undefined;
+    };
+    let file = await find(await currentFolder(images));
+    if (!file && (immutable || base !== undefined))
+        for (const folder of (await images.earlier?.()) ?? []) if ((file = await find(folder))) break;
+    return file === undefined ? undefined : { file, cache: immutable ? "forever" : "revalidate" };
+}
+
+/** Read on each request: the image may be built while the server runs. */
+export async function currentImageId(images: ServedImages): Promise<string | undefined> {
+    try {
+        const manifest: unknown = JSON.parse(await readFile(join(await currentFolder(images), "image.json"), "utf8"));
+        return typeof manifest === "object" && manifest !== null && "id" in manifest && typeof manifest.id === "string"
+            ? manifest.id
+            : undefined;
+    } catch {
+        return undefined; // no image yet; the page says so when it looks for it
+    }
+}
