@@ -39,6 +39,7 @@ import { MachineKeeper } from "./machine-keeper";
 import { mark } from "./marks";
 import { openLesson } from "./open-lesson";
 import { OpenedCourses } from "./opened-courses";
+import { PagePacks } from "./packs";
 import { pageMemoryOf } from "./page-memory";
 import { recalled, recalledTerminals } from "./recall";
 import { saveAgain } from "./save-again";
@@ -179,8 +180,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     // so that a reload and a bookmark lead here, and not to the list of courses
     if (location.hash.length < 2) history.replaceState(history.state, "", addressOf(loaded.lesson.id));
     const standIns = new StandInChoice(kept);
+    const bundle = createHttpBundle(base);
+    const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init));
     const network = createNetwork(
-        createInternet(createHttpBundle(base), {
+        createInternet(bundle, {
+            buildPack: packs.build,
             hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
             standIns: standIns.on,
             report: tell,
@@ -192,6 +196,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const open = async (lesson: LoadedLesson) => {
         const opened = await openLesson(lesson, storage, surroundings, tell);
         keeper?.follow(opened);
+        // a site that cannot be reached is reported by whatever needs it first
+        packs.forLesson(lesson.lesson).catch((thrown: unknown) => {
+            if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) tell(thrown);
+            else console.warn("The lesson's packs could not be requested.", thrown);
+        });
         return opened;
     };
     const present = await open(loaded);
@@ -253,7 +262,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         },
     });
     await breath();
-    mount(App, { target, props: { workbench } });
+    mount(App, { target, props: { workbench, packs: packs.awaited } });
     mark("shown");
     await breath();
     workbench.start((chosen ?? opening).step, chosen !== undefined);

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { DrydockError, messageOf } from "../base/errors";
+import { tagsOf } from "../internet/hub/blob-source";
 import { bundledSource } from "../internet/hub/bundled-source";
 import { familiar } from "../internet/hub/names";
 import { callerPath } from "../host/caller-path";
@@ -25,8 +26,8 @@ export async function bundledImages(option: string | undefined): Promise<Bundled
     try {
         const { folder, manifest } = await currentImage();
         const repositories = await bundledSource(createFileBundle(folder), "internet/hub").repositories();
-        const pulled = [...repositories.values()].flatMap(({ name, tags }) =>
-            [...tags.keys()].map(tag => `${familiar(name)}:${tag}`),
+        const pulled = [...repositories.values()].flatMap(repository =>
+            tagsOf(repository).map(tag => `${familiar(repository.name)}:${tag}`),
         );
         return here([...manifest.preloaded.map(({ ref }) => ref), ...pulled]);
     } catch (thrown) {

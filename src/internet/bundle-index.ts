@@ -7,6 +7,10 @@ import type { Bundle } from "./internet";
 /** Bytes; an index of a thousand packages is 300 kB to 2 MB. */
 const LARGEST_INDEX = 16 << 20;
 
+/** An index without the field has this format. */
+export const INDEX_FORMAT = 1;
+const versioned = v.object({ format: v.optional(v.number(), INDEX_FORMAT) });
+
 /**
  * `what`: "Python packages". Rejects with "internet.damaged" if the index is not in the form that the image build
  * writes.
@@ -20,7 +24,10 @@ export async function readIndex<S extends v.GenericSchema>(
 ): Promise<v.InferOutput<S>> {
     const { body } = await bundle.open(path, signal);
     try {
-        return v.parse(schema, JSON.parse(decodeText(await readAll(body, LARGEST_INDEX))));
+        const index: unknown = JSON.parse(decodeText(await readAll(body, LARGEST_INDEX)));
+        const { format } = v.parse(versioned, index);
+        if (format > INDEX_FORMAT) throw new Error(`its format is ${format}, which needs a newer Drydock`);
+        return v.parse(schema, index);
     } catch (thrown) {
         throw new DrydockError(
             "internet.damaged",

@@ -11,11 +11,13 @@ import type { Readable } from "../base/store";
 import { debianLab } from "./debian-lab";
 import { installerHost, installerScript } from "./docker-installer";
 import { goLab } from "./go-lab";
+import type { BlobSource } from "./hub/blob-source";
 import { bundledSource } from "./hub/bundled-source";
 import { blobHost, createHub, hubHosts } from "./hub/hub";
 import { memoryStorage, type HubStorage } from "./hub/storage";
 import type { Bundle, Internet } from "./internet";
 import { nodeLab } from "./node-lab";
+import { cannotBuild, waitingForIndexes, type BuildPack } from "./packs/unbuilt";
 import { pythonLab } from "./python-lab";
 import { untold } from "./told";
 
@@ -37,6 +39,8 @@ export interface InternetOptions {
     hubStorage?: () => Promise<HubStorage>;
     /** Whether images and versions of packages may answer in the place of those that are not here. Off unless given. */
     standIns?: Readable<boolean>;
+    /** Called for a request that needs a pack which the bundle lacks. Such requests fail unless given. */
+    buildPack?: BuildPack;
     /** Called with what went wrong inside; the guest gets an answer even so. */
     report?: (error: DrydockError) => void;
 }
@@ -44,18 +48,27 @@ export interface InternetOptions {
 /** Answers by host, http and https alike. */
 export function createInternet(
     bundle: Bundle,
-    { hubStorage = async () => memoryStorage(), standIns, report = () => undefined }: InternetOptions = {},
+    {
+        hubStorage = async () => memoryStorage(),
+        standIns,
+        buildPack = cannotBuild,
+        report = () => undefined,
+    }: InternetOptions = {},
 ): Internet {
     const sites = new Map<string, Internet>();
     for (const [host, { open }] of Object.entries(hosts)) {
-        const app = open(bundle, { standIns });
-        app.onError(thrown => failure(host, thrown));
+        const app = open(waitingForIndexes(bundle, buildPack), { standIns });
+        app.onError(thrown => {
+            // apt and npm do not show the response's text
+            if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) report(thrown);
+            return failure(host, thrown);
+        });
         app.notFound(({ req }) => text(404, `${host} (inside the page) has no ${req.path}.\n${offer()}`));
         sites.set(host, async request => app.fetch(request));
     }
     sites.set(ownPythonHost, sites.get("python.lab")!);
     sites.set(installerHost, async () => text(200, installerScript));
-    const hub = lazyHub(bundle, hubStorage, standIns, report);
+    const hub = lazyHub(bundledSource(bundle, "internet/hub", buildPack), hubStorage, standIns, report);
     for (const host of hubHosts) sites.set(host, hub);
     return async (request, tell = untold) => {
         const { hostname, pathname } = new URL(request.url);
@@ -72,7 +85,7 @@ export function createInternet(
 
 /** If the storage fails to open, the next request tries again. */
 function lazyHub(
-    bundle: Bundle,
+    source: BlobSource,
     storage: () => Promise<HubStorage>,
     standIns: Readable<boolean> | undefined,
     report: (error: DrydockError) => void,
@@ -82,7 +95,7 @@ function lazyHub(
         try {
             opened ??= storage().then(storage =>
                 createHub({
-                    source: bundledSource(bundle, "internet/hub"),
+                    source,
                     storage,
                     standIns,
                     report,

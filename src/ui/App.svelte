@@ -1,5 +1,6 @@
 <script lang="ts">
     import { untrack } from "svelte";
+    import type { Readable } from "../base/store";
     import AuthorStrip from "./author/AuthorStrip.svelte";
     import { oneByOne } from "./common/one-by-one.svelte";
     import QuestionDialog from "./common/QuestionDialog.svelte";
@@ -11,6 +12,8 @@
     import Printing from "./lesson/Printing.svelte";
     import KeptDialog from "./kept/KeptDialog.svelte";
     import Layout from "./Layout.svelte";
+    import type { AwaitedPack } from "./packs/awaited-pack";
+    import PackStrip from "./packs/PackStrip.svelte";
     import SearchDialog from "./search/SearchDialog.svelte";
     import FailurePanel from "./status/FailurePanel.svelte";
     import NoticeList from "./status/NoticeList.svelte";
@@ -19,7 +22,7 @@
     import TranscriptDialog from "./transcript/TranscriptDialog.svelte";
     import type { Workbench } from "./workbench.svelte";
 
-    let { workbench }: { workbench: Workbench } = $props();
+    let { workbench, packs }: { workbench: Workbench; packs?: Readable<readonly AwaitedPack[]> } = $props();
     setWorkbench(untrack(() => workbench));
     /** After the frame come the panes, then what is not visible at first. */
     const parts = oneByOne(2);
@@ -45,6 +48,7 @@
     <Header />
     <FailurePanel />
     {#if workbench.author}<AuthorStrip news={workbench.author} />{/if}
+    {#if packs}<PackStrip {packs} />{/if}
     {#if parts.made === 0}<main class="space"></main>{:else}<Layout />{/if}
     <StatusLine />
 </div>

@@ -10,7 +10,15 @@ export interface BundledRepository {
     tags: ReadonlyMap<string, Digest>;
     /** Every manifest that can be requested by digest, with its media type: indexes and the manifests they list. */
     manifests: ReadonlyMap<Digest, string>;
+    /** Tags whose pack is not built yet. Once the function has resolved, the source lists the tag in `tags`. */
+    unbuilt?: ReadonlyMap<string, () => Promise<void>>;
 }
+
+/** Built or not. */
+export const tagsOf = (repository: BundledRepository | undefined): string[] => [
+    ...(repository?.tags.keys() ?? []),
+    ...(repository?.unbuilt?.keys() ?? []),
+];
 
 /** The images that came with the site. */
 export interface BlobSource {

@@ -1,15 +1,24 @@
 import { DrydockError } from "../../base/errors";
 import { decodeText, readAll, type Bytes } from "../../base/bytes";
 import type { Bundle } from "../internet";
+import { cannotBuild, readUnbuilt, type BuildPack, type UnbuiltPack } from "../packs/unbuilt";
 import type { BlobSource, BundledRepository } from "./blob-source";
 import { parseCatalogue } from "./catalogue";
 import type { Digest } from "./digest";
 
 /** The images in a folder of the bundle: `catalogue.json` and `blobs/`. A bundle without the folder has no images. */
-export function bundledSource(bundle: Bundle, folder = "hub"): BlobSource {
+export function bundledSource(bundle: Bundle, folder = "hub", build: BuildPack = cannotBuild): BlobSource {
     let read: Promise<Contents> | undefined;
+    const readAnew = async (): Promise<Contents> => {
+        // in this order: a pack that is built between the two reads is then in both, and not in neither
+        const unbuilt = await readUnbuilt(bundle);
+        return withUnbuilt(await readContents(bundle, folder), unbuilt, async pack => {
+            await build(pack);
+            read = undefined;
+        });
+    };
     const contents = (): Promise<Contents> => {
-        read ??= readContents(bundle, folder).catch((thrown: unknown) => {
+        read ??= readAnew().catch((thrown: unknown) => {
             read = undefined; // the network may be back by the next request
             throw thrown;
         });
@@ -25,6 +34,23 @@ export function bundledSource(bundle: Bundle, folder = "hub"): BlobSource {
 interface Contents {
     repositories: ReadonlyMap<string, BundledRepository>;
     blobs: ReadonlyMap<Digest, number>;
+}
+
+function withUnbuilt({ repositories, blobs }: Contents, packs: readonly UnbuiltPack[], build: BuildPack): Contents {
+    const all = new Map(repositories);
+    for (const pack of packs)
+        for (const { name, description, tags } of pack.repositories) {
+            const known: BundledRepository = all.get(name) ?? {
+                name,
+                description,
+                tags: new Map(),
+                manifests: new Map(),
+            };
+            const unbuilt = new Map(known.unbuilt);
+            for (const tag of tags) if (!known.tags.has(tag)) unbuilt.set(tag, () => build(pack));
+            all.set(name, { ...known, unbuilt });
+        }
+    return { repositories: all, blobs };
 }
 
 async function readContents(bundle: Bundle, folder: string): Promise<Contents> {

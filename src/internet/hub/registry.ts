@@ -1,6 +1,6 @@
 import type { DrydockError } from "../../base/errors";
 import { readAll, type Bytes } from "../../base/bytes";
-import type { BlobSource, BundledRepository } from "./blob-source";
+import { tagsOf, type BlobSource, type BundledRepository } from "./blob-source";
 import type { Draft } from "./blob-store";
 import { algorithmOf, digestOf, parseDigest, type Digest } from "./digest";
 import { longestManifest, parseManifest, type Manifest } from "./manifest";
@@ -65,7 +65,7 @@ export class Registry {
     /** The tags of all repositories, by name. */
     async shelf(): Promise<ReadonlyMap<string, readonly string[]>> {
         const shelf = new Map<string, string[]>();
-        for (const [name, { tags }] of await this.bundled()) shelf.set(name, [...tags.keys()]);
+        for (const [name, repository] of await this.bundled()) shelf.set(name, tagsOf(repository));
         for (const { key } of await this.storage.records.list("tags", "")) {
             const [name = ""] = key.split("\n");
             shelf.set(name, [...new Set([...(shelf.get(name) ?? []), lastOf(key)])]);
@@ -76,7 +76,7 @@ export class Registry {
     /** In no particular order. */
     async tags(name: string): Promise<string[]> {
         const pushed = (await this.storage.records.list("tags", keyOf(name, ""))).map(({ key }) => lastOf(key));
-        return [...new Set([...((await this.bundled()).get(name)?.tags.keys() ?? []), ...pushed])];
+        return [...new Set([...tagsOf((await this.bundled()).get(name)), ...pushed])];
     }
 
     /**
@@ -84,6 +84,7 @@ export class Registry {
      * copy is damaged.
      */
     async manifest(name: string, reference: string): Promise<FoundManifest | undefined> {
+        await (await this.bundled()).get(name)?.unbuilt?.get(reference)?.();
         const bundled = (await this.bundled()).get(name);
         const digest =
             parseDigest(reference) ??

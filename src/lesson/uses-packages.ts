@@ -1,0 +1,16 @@
+import type { Lesson } from "./lesson";
+
+/** Commands that ask one of the sandbox's package indexes, by the index's folder in the VM image. */
+const clients = {
+    debian: /\b(apt|apt-get|apk) (-\S+ )*(update|install|add)\b/,
+    node: /\b(npm (install|i|ci|add)|npx)\b/,
+    go: /\bgo (get|install|mod)\b/,
+};
+
+/** The indexes that a command anywhere in the lesson asks. pip's is left out: every image has it. */
+export function indexesUsedBy(lesson: Lesson): string[] {
+    // in JSON the line break before a command is "\n", whose letter would join the command's name
+    const text = JSON.stringify(lesson, (_, value: unknown) => (ArrayBuffer.isView(value) ? undefined : value));
+    const words = text.replace(/\\[nt]/g, " ");
+    return Object.entries(clients).flatMap(([index, client]) => (client.test(words) ? [index] : []));
+}

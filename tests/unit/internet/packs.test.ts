@@ -1,0 +1,160 @@
+/** Requests of the guest, and lessons, that need a pack which the image does not have yet. */
+import { afterEach, expect, test, vi } from "vitest";
+import { PagePacks } from "../../../src/app/packs";
+import { encodeText } from "../../../src/base/bytes";
+import { DrydockError } from "../../../src/base/errors";
+import type { PackStatus } from "../../../src/base/pack-status";
+import { Store } from "../../../src/base/store";
+import { digestOf } from "../../../src/internet/hub/digest";
+import type { Bundle } from "../../../src/internet/internet";
+import type { UnbuiltPack } from "../../../src/internet/packs/unbuilt";
+import { createInternet, type InternetOptions } from "../../../src/internet/router";
+import { parseCourse } from "../../../src/lesson/parse";
+import { course, kinds } from "../lesson/fixture";
+
+const redis: UnbuiltPack = {
+    name: "redis",
+    summary: "a store",
+    repositories: [{ name: "library/redis", description: "a store", tags: ["8", "latest"] }],
+};
+const go: UnbuiltPack = { name: "go-modules", summary: "modules", index: "go", repositories: [] };
+
+/** An image without these two packs, to which `add` adds one. */
+function site(options: InternetOptions = {}) {
+    const files = new Map<string, object>([
+        ["internet/unbuilt.json", { format: 1, packs: [redis, go] }],
+        ["internet/hub/catalogue.json", { format: 1, repositories: [], blobs: {} }],
+        ["internet/go/index.json", { modules: {} }],
+    ]);
+    const bundle: Bundle = {
+        async open(path) {
+            if (!files.has(path)) throw new DrydockError("internet.missing", path, "");
+            const bytes = encodeText(JSON.stringify(files.get(path)));
+            return { bytes: bytes.length, body: new Response(bytes).body! };
+        },
+    };
+    const put = (blob: object) => {
+        const bytes = encodeText(JSON.stringify(blob));
+        files.set(`internet/hub/blobs/${digestOf(bytes).replace(":", "/")}`, blob);
+        return { digest: digestOf(bytes), size: bytes.length };
+    };
+    const built: string[] = [];
+    async function add({ name }: UnbuiltPack) {
+        built.push(name);
+        files.set("internet/unbuilt.json", { packs: [redis, go].filter(pack => !built.includes(pack.name)) });
+        if (name === "go-modules")
+            return void files.set("internet/go/index.json", {
+                modules: { "a.b/c": { versions: ["v1.0.0"], named: [] } },
+            });
+        const mediaType = "application/vnd.oci.image.manifest.v1+json";
+        const config = put({});
+        const { digest, size } = put({ schemaVersion: 2, mediaType, config, layers: [] });
+        files.set("internet/hub/catalogue.json", {
+            format: 1,
+            repositories: [
+                {
+                    name: "library/redis",
+                    description: "",
+                    tags: { 8: digest, latest: digest },
+                    manifests: { [digest]: mediaType },
+                },
+            ],
+            blobs: { [digest]: size, [config.digest]: config.size },
+        });
+    }
+    const internet = createInternet(bundle, { buildPack: add, ...options });
+    return { bundle, files, built, get: (url: string) => internet(new Request(url)) };
+}
+
+const manifestOf = (ref: string) => `http://hub.lab/v2/library/${ref.replace(":", "/manifests/")}`;
+
+afterEach(() => void vi.useRealTimers());
+
+test("a pull waits for its pack and then succeeds; the next one asks for nothing", async () => {
+    const { get, built } = site();
+    expect((await get(manifestOf("redis:8"))).status).toBe(200);
+    expect((await get(manifestOf("redis:latest"))).status).toBe(200);
+    expect(built).toEqual(["redis"]);
+});
+
+test("a stand-in waits for its pack too", async () => {
+    const { get, built } = site({ standIns: new Store(true) });
+    expect((await get(manifestOf("redis:7"))).status).toBe(200);
+    expect(built).toEqual(["redis"]);
+});
+
+test("tag lists, searches and suggestions know an image before it is built, and build nothing", async () => {
+    const { get, built } = site();
+    expect(await (await get("http://hub.lab/v2/library/redis/tags/list")).text()).toContain('"8"');
+    expect(await (await get("https://index.docker.io/v1/search?q=redis")).text()).toContain("a store");
+    expect(await (await get("https://registry-1.docker.io/v2/library/reddis/manifests/latest")).text()).toContain(
+        "Did you mean redis",
+    );
+    expect(built).toEqual([]);
+});
+
+test("a package index waits for its pack", async () => {
+    const { get, built } = site();
+    expect(await (await get("http://go.lab/a.b/c/@v/list")).text()).toContain("v1.0.0");
+    expect(built).toEqual(["go-modules"]);
+});
+
+test("where nothing can be built, the response and the page name the command that builds the pack", async () => {
+    const reported: string[] = [];
+    const { get } = site({ buildPack: undefined, report: error => reported.push(error.code) });
+    expect(await (await get(manifestOf("redis:8"))).text()).toContain("image build redis");
+    expect(await (await get("http://go.lab/a.b/c/@v/list")).text()).toContain("image build go-modules");
+    expect(reported).toEqual(["pack.not-built", "pack.not-built"]);
+});
+
+test("an index of a newer format is refused", async () => {
+    const { get, files } = site();
+    files.set("internet/unbuilt.json", { format: 2, packs: [] });
+    expect((await get("http://go.lab/")).status).toBe(500);
+});
+
+/** The page, with a server that gives these statuses in turn and then stays with the last. */
+function page(...statuses: PackStatus[]) {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    const asked: string[] = [];
+    const shown: string[] = [];
+    const packs = new PagePacks(site().bundle, async (path, { method }) => {
+        asked.push(`${method} ${path}`);
+        const status = statuses.length > 1 ? statuses.shift() : statuses[0];
+        return status ? Response.json(status) : new Response("No such page.", { status: 404 });
+    });
+    packs.awaited.subscribe(list => shown.push(list.map(one => `${one.name}: ${one.progress}`).join()));
+    async function outcome(waiting: Promise<void>): Promise<unknown> {
+        let result: unknown;
+        waiting.then(
+            () => (result = "built"),
+            (thrown: unknown) => (result = thrown),
+        );
+        while (result === undefined) await vi.advanceTimersByTimeAsync(1000);
+        return result;
+    }
+    return { packs, asked, shown, outcome };
+}
+
+test("a lesson asks for its packs, and the page shows their progress until they are built", async () => {
+    const { packs, asked, shown, outcome } = page(
+        { state: "queued" },
+        { state: "idle" },
+        { state: "building", progress: "compressing" },
+        { state: "built" },
+    );
+    const lesson = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
+    const requires = { ...lesson.requires, images: ["busybox", "redis:8"] };
+    expect(await outcome(packs.forLesson({ ...lesson, requires }))).toBe("built");
+    expect(asked).toEqual(["POST", "GET", "POST", "GET"].map(method => `${method} packs/redis`));
+    expect([...new Set(shown)]).toEqual(["redis: waiting for its turn", "redis: compressing", ""]);
+});
+
+test.each<[string, PackStatus[], string]>([
+    ["pack.failed", [{ state: "failed", cause: "no space left" }], "no space left"],
+    ["pack.slow", [{ state: "queued" }], "still building"],
+    ["pack.not-built", [], "is not built"],
+])("a pull that cannot get its pack ends with %s", async (code, statuses, words) => {
+    const { packs, outcome } = page(...statuses);
+    expect(await outcome(packs.build(redis))).toMatchObject({ code, message: expect.stringContaining(words) });
+});
