@@ -7,6 +7,7 @@ import type { Command } from "./command";
 import { cacheFolder } from "../host/cache";
 import { usage } from "../host/usage";
 import { DOCKER_HUB, resolveImage } from "../image-builder/bundle/images";
+import { ADDED_IMAGES, CORE } from "../image-builder/packs/list";
 import {
     bundleKinds,
     bytesOf,
@@ -143,6 +144,9 @@ function remove(lock: BundleLock, kind: BundleKind, names: readonly string[]): [
     return [{ format: 1, items: lock.items.filter(item => !removed.includes(item)) }, removed];
 }
 
+/** The pack that holds the items of each kind. */
+const packOf: Record<BundleKind, string> = { image: ADDED_IMAGES, wheel: CORE, deb: "apt", npm: "npm" };
+
 const size = (bytes: number): string =>
     bytes < 1e6 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 
@@ -165,6 +169,6 @@ function report(
                 : `  ${size(after)} in all`,
         );
     console.log(
-        `The bundle had ${size(before)} and now has ${size(after)}. Run \`npm run drydock -- image build\` to make an image with it.`,
+        `The bundle had ${size(before)} and now has ${size(after)}. Run \`npm run drydock -- image build ${packOf[items[0]!.kind]}\` to make an image with it. Students' checkpoints still resume.`,
     );
 }

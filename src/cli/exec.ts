@@ -3,6 +3,9 @@ import { parseArgs } from "node:util";
 import { Readable, Writable } from "node:stream";
 import { DrydockError } from "../base/errors";
 import type { Command } from "./command";
+import { canAddPacks, withBuilder } from "./build/builder";
+import { currentImage, type BuiltImage } from "../host/current-image";
+import { notBuilt, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { openHeadless } from "../host/headless";
 import { usage } from "../host/usage";
 
@@ -12,10 +15,12 @@ export const exec: Command = {
     help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--json] -- <shell command>
 
 Starts the VM from its snapshot, runs the command with bash in /workspace, streams its output and exits with its status.
+A pack that the command needs is built first.
 
   --memory MB   guest memory; any size but the snapshot's boots cold (about 15 s longer)
-  --native      run the guest's programs on this computer's own processor and kernel: seconds instead of minutes, but without
-                limits on memory and processors. Needs Linux on x86-64 and root
+  --native      run the command AS ROOT ON THIS COMPUTER'S KERNEL instead of in the emulator: seconds instead of minutes, but in
+                namespaces that are no security boundary, and without limits on memory and CPUs. Only for commands that you
+                trust. Needs Linux on x86-64 and root
   --stand-ins   let other images answer for those that the sandbox lacks
   --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming
 
@@ -39,7 +44,7 @@ Starts the VM from its snapshot, runs the command with bash in /workspace, strea
             throw usage("exec", "--memory takes a whole number of MB from 128 to 2000");
         const command = argv.slice(split + 1).join(" ");
 
-        const guest = await openHeadless({ memory, native: values.native, standIns: values["stand-ins"] });
+        const guest = await openHeadless({ memory, native: values.native, standIns: values["stand-ins"], buildPack });
         try {
             await guest.engineReady();
             const before = await guest.machine.statistics();
@@ -72,6 +77,11 @@ Starts the VM from its snapshot, runs the command with bash in /workspace, strea
         }
     },
 };
+
+async function buildPack(pack: UnbuiltPack): Promise<BuiltImage> {
+    if (!(await canAddPacks(await currentImage()))) throw notBuilt(pack);
+    return withBuilder((builder, building) => builder.image({ packs: [pack.name], anyBase: true }, building));
+}
 
 function passInput(to: WritableStream<Uint8Array<ArrayBuffer>>): void {
     const from = Readable.toWeb(process.stdin) as unknown as ReadableStream<Uint8Array<ArrayBuffer>>;

@@ -1,55 +1,51 @@
-/** `image build`, `image prepare`, `image use`, `image lock`, `image prune`, `image packages`. */
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+/** `image build`, `image packs`, `image prepare`, `image use`, `image lock`, `image prune`, `image packages`. */
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { prepareLessons } from "../authoring/prepared/prepare-lessons";
 import type { Command } from "./command";
 import { usage } from "../host/usage";
 import { cacheFolder } from "../host/cache";
 import { currentImage, makeCurrent, openImage, type BuiltImage } from "../host/current-image";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { installDebianPackages } from "../host/debian-packages";
+import { packNamed, packs } from "../image-builder/packs/list";
 import { writeLock } from "../image-builder/pins/lock";
-import { buildImage, findBuilt } from "../image-builder/pipeline";
-import { prune } from "../image-builder/workshop/prune";
-import { createReporter, megabytes, silentReporter, type Reporter } from "../image-builder/workshop/reporter";
+import { createReporter, megabytes } from "../image-builder/workshop/reporter";
+import { withBuilder } from "./build/builder";
+import { pruneCommand } from "./prune";
 
 export const image: Command = {
     name: "image",
-    summary: "build the VM image, pin its inputs, clean up old builds",
-    help: `npm run drydock -- image <build|prepare|use|lock|prune|packages>
+    summary: "build the VM image and its packs, pin its inputs, clean up old builds",
+    help: `npm run drydock -- image <build|packs|prepare|use|lock|prune|packages>
 
-  build      build what is missing and make it the current image (needs root; fifteen minutes or more from scratch on two cores)
-    --force    build every stage again
-    --locked   use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
-    --json     print {id, folder} at the end
-  prepare    set the scenes of lessons that have them set ahead, and keep the result with the image; \`npm start\` does it too
-  use ID     use an image that is in the cache already, such as one copied from another computer
-  lock       pin the package versions that the mirrors have today, in vm-images/image.lock.json
-  prune      remove old builds
-    --keep N   how many outputs of each stage, and images, to keep (default 3)
-  packages   list the Debian packages that a build needs and this computer lacks
+  build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
+                 named packs ("core" alone is the least). Needs root, and calls sudo for it
+    --all        everything: the lessons' prebuilt checkpoints too
+    --force      build every stage again
+    --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
+    --json       print {id, folder} at the end
+  packs          list the packs, and which of them the current image has
+  prepare        prebuild lesson checkpoints for the current image; \`npm start\` does it too
+  use ID         use an image that is in the cache already, such as one copied from another computer
+  lock           pin the package versions that the mirrors have today, in vm-images/image.lock.json
+  prune          remove old builds. Students' checkpoints on a removed base no longer resume, so on a terminal it asks first
+    --keep N     how many bases, and outputs of each stage, to keep (default 3)
+    --dry-run    only say what would go, and what that costs
+    --yes        do not ask
+  packages       list the Debian packages that a build needs and this computer lacks
 
 The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
 
     async run([action, ...rest]) {
         switch (action) {
-            case "build": {
-                const { values } = parseArgs({
-                    args: rest,
-                    options: {
-                        force: { type: "boolean", default: false },
-                        locked: { type: "boolean", default: false },
-                        json: { type: "boolean", default: false },
-                    },
-                });
-                installDebianPackages(await imageHostPackages());
-                const built = await build(values);
-                console.log(values.json ? JSON.stringify({ id: built.id, folder: built.folder }) : describe(built));
+            case "build":
+                return build(rest);
+            case "packs":
+                console.log(listPacks(await currentImage()));
                 return 0;
-            }
             case "prepare":
-                await prepare(await currentImage());
+                await withBuilder((builder, building) => builder.checkpoints("all", building));
                 return 0;
             case "use": {
                 if (rest.length !== 1)
@@ -61,15 +57,8 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
             }
             case "lock":
                 return lock();
-            case "prune": {
-                const { values } = parseArgs({ args: rest, options: { keep: { type: "string", default: "3" } } });
-                const keep = Number(values.keep);
-                if (!Number.isInteger(keep) || keep < 1)
-                    throw usage("image", "--keep takes a whole number, at least 1");
-                const { removed, bytes } = await prune(keep);
-                console.log(`Removed ${removed} folders, ${megabytes(bytes)}.`);
-                return 0;
-            }
+            case "prune":
+                return pruneCommand(rest);
             case "packages":
                 for (const name of await imageHostPackages()) console.log(name);
                 return 0;
@@ -77,46 +66,43 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
                 throw usage(
                     "image",
                     action === undefined
-                        ? "choose build, prepare, use, lock, prune or packages"
+                        ? "choose build, packs, prepare, use, lock, prune or packages"
                         : `there is no "image ${action}"`,
                 );
         }
     },
 };
 
-/** The image for this source: from the cache, or built with visible progress. */
-export async function ensureImage(): Promise<BuiltImage> {
-    return (await findBuilt(silentReporter)) ?? build({});
+async function build(argv: string[]): Promise<number> {
+    const { values, positionals } = parseArgs({
+        args: argv,
+        allowPositionals: true,
+        options: {
+            all: { type: "boolean", default: false },
+            force: { type: "boolean", default: false },
+            locked: { type: "boolean", default: false },
+            json: { type: "boolean", default: false },
+        },
+    });
+    if (values.all && positionals.length > 0) throw usage("image", "--all builds every pack, so name none");
+    const wanted = (positionals.length > 0 ? positionals.map(packNamed) : packs).map(pack => pack.name);
+    installDebianPackages(await imageHostPackages());
+    const built = await withBuilder(async (builder, building) => {
+        const built = await builder.image({ packs: wanted, force: values.force, locked: values.locked }, building);
+        if (values.all) await builder.checkpoints("all", building);
+        return built;
+    });
+    console.log(values.json ? JSON.stringify({ id: built.id, folder: built.folder }) : describe(built));
+    return 0;
 }
 
-/** The states of lessons whose scenes are set ahead. `page`: the folder of the built page, which is new when lessons have changed. */
-export async function ensurePrepared(built: BuiltImage, page: string): Promise<void> {
-    const mark = join(page, ".prepared-for");
-    if ((await readFile(mark, "utf8").catch(() => "")) === built.id) return; // no file: not yet
-    await prepare(built);
-    await writeFile(mark, built.id);
-}
-
-const prepare = (built: BuiltImage): Promise<void> =>
-    reported((report, signal) => prepareLessons(built, { report, signal }));
-
-const build = (options: { force?: boolean; locked?: boolean }): Promise<BuiltImage> =>
-    reported((report, signal) => buildImage({ report, signal, ...options }));
-
-/** Shows how the work goes, and cancels it when the person interrupts. */
-async function reported<T>(work: (report: Reporter, signal: AbortSignal) => Promise<T>): Promise<T> {
-    const report = createReporter(process.stderr);
-    const stop = new AbortController();
-    const interrupt = () => stop.abort(new Error("interrupted"));
-    process.once("SIGINT", interrupt);
-    process.once("SIGTERM", interrupt);
-    try {
-        return await work(report, stop.signal);
-    } finally {
-        process.off("SIGINT", interrupt);
-        process.off("SIGTERM", interrupt);
-        report.end();
-    }
+function listPacks({ manifest }: BuiltImage): string {
+    const rows = packs.map(({ name, summary }) => {
+        const built = manifest.packs?.find(pack => pack.name === name);
+        const state = built ? megabytes(built.bytes) : manifest.packs ? "not built" : "built";
+        return `  ${name.padEnd(13)} ${state.padStart(9)}  ${summary}`;
+    });
+    return rows.join("\n");
 }
 
 function describe({ id, folder, manifest }: BuiltImage): string {

@@ -7,12 +7,13 @@ import { AuthorLink } from "../authoring/preview/author-link";
 import { lessonState } from "../authoring/preview/lesson-state";
 import { noteRunning } from "../authoring/preview/running";
 import { ServedCourses } from "../authoring/served-courses";
-import { currentImage } from "../host/current-image";
 import { interrupted } from "../host/interrupted";
 import { usage } from "../host/usage";
 import { inCourse } from "../lesson/lesson-address";
 import { ensurePage } from "../server/page";
 import { startServer } from "../server/server";
+import { Builder } from "./build/builder";
+import { openServedImage } from "./build/served-image";
 import type { Command } from "./command";
 import { port } from "./port";
 
@@ -41,7 +42,7 @@ page again. \`try-check\` tries one check in the page's machine.
             [Awaited<ReturnType<typeof ownCourse>>, Map<string, string>],
         ];
         const id = inCourse(values.course === undefined ? undefined : course.about.id, [...lessons.keys()][0]!);
-        const [images, { folder: image }] = await Promise.all([bundledImages(undefined), currentImage()]);
+        const [images, image] = await Promise.all([bundledImages(undefined), openServedImage(new Builder())]);
         const read = () => (values.course === undefined ? ownCourse() : readCourse(values.course));
         const link = new AuthorLink(async lesson => lessonState(lesson, await read(), images));
         const courses = await ServedCourses.open(named, () => undefined); // the page tells the mistakes
@@ -49,7 +50,7 @@ page again. \`try-check\` tries one check in the page's machine.
         const server = await startServer({
             port: port("preview", values.port, "--port"),
             dist: await ensurePage(),
-            image,
+            ...image.options,
             courses,
             author: link.handle,
             ...(own && { lessons: path => own.file(course.about.id, path) }),
@@ -63,7 +64,7 @@ page again. \`try-check\` tries one check in the page's machine.
         await followChanges([course.folder], () => link.saved(), end.signal);
         forget();
         link.close();
-        await server.close();
+        await Promise.all([image.close(), server.close()]);
         return 0;
     },
 };

@@ -6,7 +6,8 @@ import { DrydockError, messageOf } from "../base/errors";
 import { ServedCourses } from "../authoring/served-courses";
 import type { Command } from "./command";
 import { port } from "./port";
-import { currentImage } from "../host/current-image";
+import { Builder } from "./build/builder";
+import { openServedImage } from "./build/served-image";
 import { ensurePage } from "../server/page";
 import { root } from "../host/project";
 import { interrupted } from "../host/interrupted";
@@ -15,7 +16,10 @@ import { type RunningServer, startServer } from "../server/server";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--dev] [--json]
 
-Serves the page and the VM image. The preview has a port and a host name of its own, preview.localhost: what the guest serves
+Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
+pack that it lacks is built when a lesson or a pull needs it.
+
+The preview has a port and a host name of its own, preview.localhost: what the guest serves
 must neither run with the page's rights nor see the cookies of other programs on localhost.
 
   --course FOLDER   serve the course in this folder (anywhere, laid out like lessons/) beside Drydock's own; may be repeated.
@@ -60,30 +64,37 @@ export const serve: Command = {
     name: "serve",
     summary: "serve the page, the VM image and the preview",
     help,
-    async run(argv) {
-        const options = serveOptions(argv);
-        const courses = await ServedCourses.open(options.courses, text => console.error(text));
-        const { folder } = await currentImage();
-        const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
-        const development = options.dev ? await (await import("../server/develop")).develop() : undefined;
-        const dist = development?.dist ?? (await ensurePage());
-        const server = await startServer({
-            port: options.port,
-            previewPort: options.previewPort,
-            host: options.host,
-            dist,
-            image: folder,
-            courses,
-            version,
-            middleware: development?.middleware,
-        });
-        announce(server, options.json, options.host);
-        await interrupted();
-        await server.close();
-        await development?.close();
-        return 0;
-    },
+    run: async argv => serveUntilInterrupted(serveOptions(argv), new Builder()),
 };
+
+/** `background`: packs to build once the address is printed. Closes the builder. */
+export async function serveUntilInterrupted(
+    options: ReturnType<typeof serveOptions>,
+    builder: Builder,
+    background?: readonly string[],
+): Promise<number> {
+    const courses = await ServedCourses.open(options.courses, text => console.error(text));
+    const image = await openServedImage(builder);
+    const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
+    const development = options.dev ? await (await import("../server/develop")).develop() : undefined;
+    const dist = development?.dist ?? (await ensurePage());
+    const server = await startServer({
+        ...image.options,
+        port: options.port,
+        previewPort: options.previewPort,
+        host: options.host,
+        dist,
+        courses,
+        version,
+        middleware: development?.middleware,
+    });
+    announce(server, options.json, options.host);
+    if (background) void image.buildInBackground(background);
+    await interrupted();
+    await Promise.all([image.close(), server.close()]);
+    await development?.close();
+    return 0;
+}
 
 function announce({ url, previewUrl }: RunningServer, json: boolean, host: string | undefined): void {
     if (json) return console.log(JSON.stringify({ url, previewUrl }));

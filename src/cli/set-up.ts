@@ -1,14 +1,20 @@
 /**
- * Sets up what `npm start` and `npm test` need: Debian packages, the VM image, the built page, the states of lessons whose
- * scenes are set ahead. What is already there is not done again.
+ * Sets up what `npm start` and `npm test` need: Debian packages, the VM image with its packs and prebuilt checkpoints,
+ * and the built page. What is already there is not done again.
  */
 import { findProgram, installDebianPackages } from "../host/debian-packages";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
-import { ensureImage, ensurePrepared } from "./image";
 import { ensurePage } from "../server/page";
+import { withBuilder, type Builder } from "./build/builder";
 
 export interface Needs {
     image?: boolean;
+    /** Beyond the core. */
+    packs?: readonly string[];
+    /** As in `BuildRequest`. */
+    anyBase?: boolean;
+    /** Ids of lessons whose checkpoints are prebuilt. Their packs must be among `packs`. */
+    prebuilt?: readonly string[];
     page?: boolean;
     browser?: boolean;
     /** Go, for the agent's native tests. */
@@ -17,14 +23,18 @@ export interface Needs {
     skopeo?: boolean;
 }
 
-export async function setUp(needs: Needs): Promise<void> {
+export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
     const packages = new Set<string>();
     if (needs.browser && !findProgram("chromium")) packages.add("chromium");
     if (needs.skopeo && !findProgram("skopeo")) packages.add("skopeo");
     if (needs.image || needs.agent)
         for (const name of await imageHostPackages({ agentOnly: !needs.image })) packages.add(name);
     installDebianPackages([...packages]);
-    const image = needs.image ? await ensureImage() : undefined;
-    const page = needs.page ? await ensurePage() : undefined;
-    if (image && page !== undefined) await ensurePrepared(image, page);
+    const buildImage = () =>
+        withBuilder(async (builder, building) => {
+            await builder.image({ packs: needs.packs ?? [], anyBase: needs.anyBase }, building);
+            if (needs.prebuilt?.length) await builder.checkpoints(needs.prebuilt, building);
+        }, shared);
+    // the page takes the CPU time that the image's stages leave
+    await Promise.all([needs.image && buildImage(), needs.page && ensurePage({ lowPriority: needs.image })]);
 }

@@ -1,7 +1,10 @@
 /** `npm start`: from a clone to an address. */
 import type { Command } from "./command";
-import { readCourses } from "../authoring/course-folder";
-import { serve, serveOptions } from "./serve";
+import { ownCourse, readCourses } from "../authoring/course-folder";
+import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
+import { GENERAL_PACKS } from "../image-builder/packs/list";
+import { Builder } from "./build/builder";
+import { serveOptions, serveUntilInterrupted } from "./serve";
 import { setUp } from "./set-up";
 
 export const start: Command = {
@@ -9,12 +12,23 @@ export const start: Command = {
     summary: "install, build or reuse the VM image, serve, print the address",
     help: `npm start [-- serve options]
 
-Installs what is missing, builds the VM image (once; later starts reuse it) and the page, serves them and prints the address.
+Installs what is missing, builds the core of the VM image (once; later starts reuse it) and the page, serves them and prints the
+address. Then it builds the packs that the served courses need, in the background and at low priority. Other packs are built when a
+student first pulls them; before a class without a network, run \`npm run drydock -- image build --all\`.
+
 It takes the options of \`serve\`; see \`npm run drydock -- serve --help\`.`,
 
     async run(argv) {
-        await readCourses(serveOptions(argv).courses); // a misspelt folder is told before the long build
-        await setUp({ image: true, page: true });
-        return serve.run(argv);
+        const options = serveOptions(argv);
+        // a misspelt folder is told before the long build
+        const courses = [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()];
+        const builder = new Builder();
+        try {
+            await setUp({ image: true, anyBase: true, page: true }, builder);
+            const ofLessons = courses.flatMap(lessonsOf).flatMap(packsOfLesson);
+            return await serveUntilInterrupted(options, builder, [...new Set([...ofLessons, ...GENERAL_PACKS])]);
+        } finally {
+            await builder.close();
+        }
     },
 };

@@ -3,10 +3,11 @@ import { pathToFileURL } from "node:url";
 import { Store } from "../base/store";
 import { openGuest, type Guest } from "../guest/guest";
 import { memoryStorage, type HubStorage } from "../internet/hub/storage";
+import { cannotBuild, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { createInternet } from "../internet/router";
 import { createNodeMachine } from "../vm/node/node-machine";
 import type { MachineOptions } from "../vm/machine";
-import { currentImage } from "./current-image";
+import { currentImage, type BuiltImage } from "./current-image";
 import { createFileBundle } from "./file-bundle";
 import { createNativeMachine } from "./native-machine";
 
@@ -17,6 +18,10 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     hub?: HubStorage;
     /** Without the emulator: see native-machine.ts. The options of the machine do not apply then. */
     native?: boolean;
+    /** The current image when left out. */
+    image?: BuiltImage;
+    /** Builds a pack that a request needs, and resolves to an image that has it. Such requests fail when left out. */
+    buildPack?: (pack: UnbuiltPack) => Promise<BuiltImage>;
     /** As in `GuestOptions`. */
     page?: string | undefined;
     signal?: AbortSignal;
@@ -27,19 +32,34 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
  * its machine.
  */
 export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest> {
-    const { standIns = false, hub = memoryStorage(), native = false, page, signal, ...machineOptions } = options;
-    const image = await currentImage();
+    const {
+        standIns = false,
+        hub = memoryStorage(),
+        native = false,
+        page,
+        signal,
+        buildPack,
+        ...machineOptions
+    } = options;
+    const image = options.image ?? (await currentImage());
     const { folder } = image;
+    let files = createFileBundle(folder);
     const machine = native
         ? createNativeMachine(image)
         : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
     try {
         return await openGuest(machine, {
-            internet: createInternet(createFileBundle(folder), {
-                hubStorage: async () => hub,
-                standIns: new Store(standIns),
-                report: error => console.error(`${error.message} ${error.advice}`),
-            }),
+            internet: createInternet(
+                { open: (path, signal) => files.open(path, signal) },
+                {
+                    buildPack: buildPack
+                        ? async pack => void (files = createFileBundle((await buildPack(pack)).folder))
+                        : cannotBuild,
+                    hubStorage: async () => hub,
+                    standIns: new Store(standIns),
+                    report: error => console.error(`${error.message} ${error.advice}`),
+                },
+            ),
             signal,
             page,
             onHostKernel: native,

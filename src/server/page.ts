@@ -1,7 +1,9 @@
 /** The built page (dist/), which Vite rebuilds when its sources have changed. */
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
+import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { constants, setPriority } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../base/errors";
 import { PACKING, packFolder } from "../host/packed-files";
@@ -22,7 +24,7 @@ function fingerprint(): string {
 }
 
 /** Builds `dist/` unless it was built from exactly these sources. Rejects with "page.build-failed". */
-export async function ensurePage(): Promise<string> {
+export async function ensurePage({ lowPriority = false } = {}): Promise<string> {
     const folder = join(root, "dist");
     const wanted = fingerprint();
     if (existsSync(mark) && readFileSync(mark, "utf8") === wanted) return folder;
@@ -34,12 +36,14 @@ export async function ensurePage(): Promise<string> {
             ([name]) => !name.startsWith("VITEST") && name !== "NODE_ENV" && name !== "TEST",
         ),
     );
-    const built = spawnSync(
-        process.execPath,
-        [join(root, "node_modules/vite/bin/vite.js"), "build", "--logLevel", "warn"],
-        { cwd: root, env, stdio: ["ignore", "inherit", "inherit"] },
-    );
-    if (built.status !== 0)
+    const vite = spawn(process.execPath, [join(root, "node_modules/vite/bin/vite.js"), "build", "--logLevel", "warn"], {
+        cwd: root,
+        env,
+        stdio: ["ignore", "inherit", "inherit"],
+    });
+    if (lowPriority && vite.pid !== undefined) setPriority(vite.pid, constants.priority.PRIORITY_LOW);
+    const [status] = (await once(vite, "close")) as [number | null];
+    if (status !== 0)
         throw new DrydockError(
             "page.build-failed",
             "Vite could not build the page. Its message is above.",

@@ -6,6 +6,7 @@ import { until } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
 import { LESSON_SCENE, sceneMark } from "../../engine/lesson-scenes";
 import { setScene } from "../../engine/scene";
+import type { BuiltImage } from "../../host/current-image";
 import { openHeadless } from "../../host/headless";
 import type { Lesson } from "../../lesson/lesson";
 import { createMemoryStorage } from "../../storage/memory";
@@ -16,11 +17,11 @@ import { createWorkspace } from "../../workspace/create-workspace";
 import { sceneProblem } from "../solve-run";
 
 /** One file, from which a machine can start. Rejects with "prepared.scene-failed". */
-export async function makeState(lesson: Lesson, signal?: AbortSignal): Promise<Blob> {
+export async function makeState(lesson: Lesson, image?: BuiltImage, signal?: AbortSignal): Promise<Blob> {
     const { id, start, prepare, requires } = lesson;
     const folder = await mkdtemp(join(tmpdir(), "drydock-prepared-"));
     try {
-        const guest = await openHeadless({ signal, standIns: requires.standIns, pointsFolder: folder });
+        const guest = await openHeadless({ image, signal, standIns: requires.standIns, pointsFolder: folder });
         try {
             await guest.engineReady(signal);
             const { agent, machine } = guest;

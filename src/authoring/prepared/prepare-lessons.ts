@@ -1,97 +1,98 @@
 /**
- * The states of lessons whose scenes are set ahead. They lie in the image's folder, so they are served, copied and
- * removed with it. A lesson without its state sets its scene when it is opened: nothing here stops a set-up.
+ * Prebuilt checkpoints of lessons. Each is cached by itself, for one base and the lesson's packs, and linked into every
+ * image that has these. A lesson without one runs its setup when it is opened, so a failure here stops nothing.
  */
-import { mkdir, readdir, rename, rm, stat, utimes, writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import { inParallel } from "../../base/parallel";
+import { existsSync } from "node:fs";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { isAbort, messageOf } from "../../base/errors";
-import { checkKinds } from "../../checks/registry";
+import { inParallel } from "../../base/parallel";
 import type { BuiltImage } from "../../host/current-image";
-import { megabytes, type Reporter } from "../../image-builder/workshop/reporter";
+import { share } from "../../image-builder/formats/chunks";
+import { withNeeds } from "../../image-builder/packs/list";
+import { silentReporter } from "../../image-builder/workshop/reporter";
+import { defineStage, type Stage, type Workshop } from "../../image-builder/workshop/stage";
 import type { Lesson } from "../../lesson/lesson";
-import { parseCourse } from "../../lesson/parse";
-import { readLessons } from "../read-lessons";
+import { baseIdOf } from "../../vm/image/base";
+import { preparedPath } from "../../vm/machine";
+import { packsOfLesson } from "../lesson-packs";
 import { makeState } from "./make-state";
 import { preparedName } from "./name";
 
-const ENDING = ".point";
+const FILE = "checkpoint.point";
 
-/** How many states of one lesson stay, for clones with other versions of it. */
-const KEPT = 3;
-
-/** A machine keeps one core busy. */
-const AT_ONCE = 2;
-
-export interface Preparing {
-    report: Reporter;
-    signal: AbortSignal;
+export interface Preparing extends Workshop {
+    /** How many VMs run at a time; each keeps one core busy. */
+    atOnce: number;
     make?: typeof makeState;
 }
 
-/** Makes the states that the project's own lessons lack. Rejects only with the signal's reason. */
-export async function prepareLessons({ folder }: Pick<BuiltImage, "folder">, preparing: Preparing): Promise<void> {
-    const { course } = parseCourse(await readLessons(), checkKinds);
-    const lessons = course.parts.flatMap(part => part.lessons);
-    await prepareStates(lessons, join(folder, "prepared"), preparing);
+interface Wanted {
+    lesson: Lesson;
+    stage: Stage;
+    /** Its place in the image. */
+    file: string;
+    /** Packs of the lesson that the image lacks. */
+    lacking: string[];
 }
 
-/** Lessons whose state is not in `folder`, with the file that it goes to. */
-async function lacking(lessons: readonly Lesson[], folder: string): Promise<[Lesson, file: string][]> {
-    const present = new Set(await readdir(folder).catch(() => [])); // none made yet
-    const missing: [Lesson, string][] = [];
-    for (const lesson of lessons) {
+/** The checkpoints that are not in the image. */
+function wantedIn(image: BuiltImage, lessons: readonly Lesson[], workshop: Workshop, make = makeState): Wanted[] {
+    const { packs } = image.manifest;
+    return lessons.flatMap(lesson => {
         const name = preparedName(lesson);
-        if (name === undefined) continue;
-        const file = join(folder, name + ENDING);
-        if (!present.has(name + ENDING)) missing.push([lesson, file]);
-        else await utimes(file, new Date(), new Date()).catch(() => undefined); // another user's: its age stays
-    }
-    return missing;
+        if (name === undefined) return [];
+        const file = join(image.folder, preparedPath(name));
+        if (existsSync(file)) return [];
+        const needed = withNeeds(packsOfLesson(lesson));
+        const idOf = (pack: string) => (packs ? packs.find(one => one.name === pack)?.id : image.id);
+        const stage = defineStage(workshop, {
+            name: `lesson-${lesson.id.replace("/", "-")}`,
+            version: 1,
+            inputs: [name, baseIdOf(image.manifest), JSON.stringify(needed.map(idOf))],
+            needs: [],
+            async run({ out, signal, progress }) {
+                progress("prebuilding its checkpoint");
+                await writeFile(join(out, FILE), (await make(lesson, image, signal)).stream());
+            },
+        });
+        return [{ lesson, stage, file, lacking: needed.filter(pack => idOf(pack) === undefined) }];
+    });
 }
 
-export async function prepareStates(
+async function link({ stage, file }: Wanted): Promise<void> {
+    const folder = await stage.make();
+    await mkdir(dirname(file), { recursive: true });
+    await share(join(folder, FILE), file);
+}
+
+/** Links the checkpoints that the cache has into the image. Resolves to the lessons that still have none. */
+export async function linkPrebuilt(image: BuiltImage, lessons: readonly Lesson[]): Promise<Lesson[]> {
+    const wanted = wantedIn(image, lessons, { report: silentReporter, signal: new AbortController().signal });
+    for (const one of wanted) if (one.stage.isBuilt()) await link(one);
+    return wanted.filter(({ file }) => !existsSync(file)).map(({ lesson }) => lesson);
+}
+
+/** Builds the checkpoints that the image lacks. Rejects only with the signal's reason. */
+export async function prepareLessons(
+    image: BuiltImage,
     lessons: readonly Lesson[],
-    folder: string,
-    { report, signal, make = makeState }: Preparing,
+    preparing: Preparing,
 ): Promise<void> {
-    const missing = await lacking(lessons, folder);
-    await inParallel(AT_ONCE, missing, async ([lesson, file]) => {
-        const stage = report.begin(lesson.id);
-        stage.progress("setting its scene ahead");
+    const { report, signal, atOnce, make } = preparing;
+    await inParallel(atOnce, wantedIn(image, lessons, preparing, make), async wanted => {
+        const without = (cause: string) =>
+            report.note(
+                `  ${wanted.lesson.id} has no prebuilt checkpoint, so its setup runs when it is opened. ${cause}`,
+            );
+        if (wanted.lacking.length > 0)
+            return without(`Build its packs first: npm run drydock -- image build ${wanted.lacking.join(" ")}`);
         try {
-            const state = await make(lesson, signal);
-            await mkdir(folder, { recursive: true });
-            const part = `${file}.${process.pid}.part`; // another clone may be making the same state
-            await writeFile(part, state.stream());
-            await rename(part, file);
-            stage.done("built");
-            report.note(`    its state has ${megabytes(state.size)}`);
+            await link(wanted);
         } catch (thrown) {
-            stage.failed();
             signal.throwIfAborted();
             if (isAbort(thrown)) throw thrown;
-            report.note(
-                `    ${messageOf(thrown)}\n    The lesson works all the same: its scene is set when it is opened.`,
-            );
+            without(messageOf(thrown));
         }
     });
-    if (missing.length > 0) await removeOld(folder);
-}
-
-/** Removes all but the states of each lesson that were used last. */
-async function removeOld(folder: string): Promise<void> {
-    const names = await readdir(folder).catch(() => []); // nothing could be written
-    const states = await Promise.all(
-        names
-            .filter(name => name.endsWith(ENDING))
-            .map(async name => ({ name, used: (await stat(join(folder, name))).mtimeMs })),
-    );
-    const seen = new Map<string, number>();
-    for (const { name } of states.sort((one, other) => other.used - one.used)) {
-        const lesson = name.replace(/-[0-9a-f]+\.point$/, "");
-        const newer = seen.get(lesson) ?? 0;
-        seen.set(lesson, newer + 1);
-        if (newer >= KEPT) await rm(join(folder, name), { force: true });
-    }
 }

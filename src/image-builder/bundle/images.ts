@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { copyFile, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
@@ -12,6 +12,7 @@ import { parseCatalogue, type Catalogue } from "../../internet/hub/catalogue";
 import { isManifestType } from "../../internet/hub/manifest";
 import { isRepositoryName, isTag } from "../../internet/hub/names";
 import { findHostProgram } from "../workshop/host-packages";
+import { shareFolder } from "../formats/chunks";
 import { run } from "../workshop/program";
 import { defineStage, type Stage, type Workshop } from "../workshop/stage";
 import type { BundledImage } from "../pins/bundle-lock";
@@ -143,14 +144,22 @@ function no386(name: string, platforms: readonly string[]): DrydockError {
     );
 }
 
-/** Output: hub/ with catalogue.json and blobs/, as the page's Docker Hub reads it. */
-export function bundleImagesStage(workshop: Workshop, images: readonly BundledImage[]): Stage {
+/** Output: hub/ with catalogue.json and blobs/, as the page's Docker Hub reads it. `taken`: the names of Drydock's own images, built or not. */
+export function bundleImagesStage(
+    workshop: Workshop,
+    images: readonly BundledImage[],
+    taken: readonly string[],
+): Stage {
     return defineStage(workshop, {
         name: "bundle-images",
         version: 1,
         inputs: [JSON.stringify(images)],
         needs: [],
-        run: ({ out, log, signal, progress }) => fetchImages(images, join(out, "hub"), { log, signal, progress }),
+        async run({ out, log, signal, progress }) {
+            const clash = images.find(image => taken.includes(image.name));
+            if (clash) throw imageTaken(clash.name);
+            await fetchImages(images, join(out, "hub"), { log, signal, progress });
+        },
     });
 }
 
@@ -208,12 +217,16 @@ export async function mergeHub(hub: string, from: string): Promise<void> {
         ? parseCatalogue(await readFile(join(hub, "catalogue.json"), "utf8"))
         : { format: 1, repositories: [], blobs: {} };
     addCatalogue(catalogue, parseCatalogue(await readFile(join(from, "catalogue.json"), "utf8")));
-    for (const name of await readdir(join(from, "blobs/sha256"))) {
-        const target = join(hub, "blobs/sha256", name);
-        if (!existsSync(target)) await copyFile(join(from, "blobs/sha256", name), target);
-    }
+    await shareFolder(join(from, "blobs"), join(hub, "blobs"));
     await writeCatalogue(hub, catalogue);
 }
+
+const imageTaken = (ref: string): DrydockError =>
+    new DrydockError(
+        "bundle.image-taken",
+        `The page already has a different ${ref}.`,
+        "Remove yours with `npm run drydock -- bundle remove image`, or choose another tag.",
+    );
 
 /** Throws "bundle.image-taken" if a tag already names another image: lessons rely on those that come with the page. */
 function addCatalogue(to: Catalogue, { repositories, blobs }: Catalogue): void {
@@ -225,11 +238,7 @@ function addCatalogue(to: Catalogue, { repositories, blobs }: Catalogue): void {
         }
         for (const [tag, digest] of Object.entries(repository.tags)) {
             if (tag in known.tags && known.tags[tag] !== digest)
-                throw new DrydockError(
-                    "bundle.image-taken",
-                    `The page already has a different ${repository.name.replace(/^library\//, "")}:${tag}.`,
-                    "Remove yours with `npm run drydock -- bundle remove image`, or choose another tag.",
-                );
+                throw imageTaken(`${repository.name.replace(/^library\//, "")}:${tag}`);
             known.tags[tag] = digest;
         }
         Object.assign(known.manifests, repository.manifests);

@@ -58,6 +58,9 @@ export function writeArchive(members: readonly Member[]): Buffer {
     return Buffer.concat(parts);
 }
 
+/** Of zstd. Level 19 makes the packages an eighth smaller, and takes over ten times as long. */
+export const DEB_LEVEL = 9;
+
 interface Context {
     log: string;
     signal: AbortSignal;
@@ -96,7 +99,7 @@ export async function repackWithZstd(
                   name: `${tar}.zst`,
                   content: await filter(
                       "zstd",
-                      ["-q", "-c", "--no-check", "-19"],
+                      ["-q", "-c", "--no-check", `-${DEB_LEVEL}`],
                       tar === "control.tar" ? withNeeds(withoutByteCompiling(kept), needs) : kept,
                       context.signal,
                   ),

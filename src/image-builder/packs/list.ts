@@ -1,6 +1,7 @@
 /** Which pack holds what. A pack is built and cached by itself, and joins an image without changing its base. */
 import { DrydockError } from "../../base/errors";
-import { nameOf, offeredImages, type ContainerImage } from "../stages/container-images";
+import { parseImage } from "../../base/image-reference";
+import { nameOf, offeredImages, repositoryOf, type ContainerImage } from "../stages/container-images";
 
 /** The package indexes of the sandbox's internet, by their folders in an image. */
 export type PackageIndex = "python" | "debian" | "node" | "go";
@@ -20,6 +21,9 @@ export const CORE = "core";
 export const ADDED_IMAGES = "added-images";
 
 const ALPINE_LIKE = "alpine-like";
+
+/** Small packs that any course may use without naming an image: `npm start` builds them after the lessons' own. */
+export const GENERAL_PACKS = ["apt", "npm", ALPINE_LIKE, "dockerfile", ADDED_IMAGES];
 
 function packNameOf(image: ContainerImage): string {
     if (image.preloaded === "image") return CORE;
@@ -62,8 +66,8 @@ export function withNeeds(names: readonly string[]): string[] {
 /** The packs beyond the core that hold these images ("redis:8", "node"). Names that no pack has are left out. */
 export function packsOfImages(refs: readonly string[]): string[] {
     const names = refs.flatMap(ref => {
-        const [name, tag = ""] = ref.replace(/^(docker\.io\/)?(library\/)?/, "").split(/[:@]/);
-        const named = offeredImages.filter(image => nameOf(image) === name);
+        const { repository, tag = "" } = parseImage(ref);
+        const named = offeredImages.filter(image => repositoryOf(image) === repository);
         const variant = named.find(({ below }) => (below !== undefined) === tag.includes("alpine")) ?? named[0];
         return variant ? [packNameOf(variant)] : [];
     });

@@ -60,7 +60,7 @@ export async function containerImageStages(inputs: Inputs, needs: ContainerNeeds
 
 /** An image that is another with one layer on top. The layer is the same for all, so it is pulled once. */
 function stackedStage(inputs: Inputs, image: ContainerImage, below: Stage, top: Stage): Stage {
-    const refs = refsOf(image, versionOf(image, pinnedFor(image.below!, inputs)));
+    const refs = pinnedRefsOf(image, inputs);
     return defineStage(inputs.workshop, {
         name: `hub-${image.folder}`,
         version: 1,
@@ -69,6 +69,10 @@ function stackedStage(inputs: Inputs, image: ContainerImage, below: Stage, top: 
         run: ({ out }) => writeStacked(out, refs, { below: below.folder, top: top.folder }),
     });
 }
+
+/** All names of an image, known before it is built. */
+export const pinnedRefsOf = (image: ContainerImage, inputs: Inputs): string[] =>
+    refsOf(image, versionOf(image, pinnedFor(image.below ?? image.folder, inputs)));
 
 /** Versions of the packages that an image is made of. */
 function pinnedFor(folder: string, { lock }: Inputs): Versions {

@@ -9,8 +9,8 @@ import { repositoryOf, type ContainerImage } from "./container-images";
 import type { Inputs } from "./inputs";
 
 /**
- * Images as the files of a Docker Hub. Output: hub/ as the page's Docker Hub reads it (catalogue.json, blobs/). There
- * are two of these stages, because the disk needs only the images that the engine has from the start.
+ * Images as the files of a Docker Hub. Output: hub/ as the page's Docker Hub reads it (catalogue.json, blobs/),
+ * without the layers that they share with other images.
  */
 export function hubStage(
     { workshop }: Inputs,
@@ -32,11 +32,7 @@ export function hubStage(
                         await link(join(folder, "blobs/sha256", name), join(blobs, name));
                 manifests.push(...(await entriesOf(folder)));
             }
-            const descriptions = Object.fromEntries(
-                images
-                    .filter(([{ below }]) => below === undefined)
-                    .map(([image]) => [repositoryOf(image), image.contents]),
-            );
+            const descriptions = Object.fromEntries(images.map(([image]) => [repositoryOf(image), image.contents]));
             const read = async (path: string) =>
                 path === "index.json"
                     ? encodeText(JSON.stringify({ schemaVersion: 2, manifests }))

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { DrydockError } from "../../base/errors";
 import { root } from "../../host/project";
 import { run } from "../workshop/program";
+import type { Versions } from "../pins/debian";
 import { fetchWheels, writeWheelIndex } from "../pins/wheels";
 import { defineStage, hashPath, type Stage, type StageContext } from "../workshop/stage";
 import type { Inputs } from "./inputs";
@@ -13,53 +14,51 @@ const ADD_BYTECODE = join(root, "vm-images/wheels/add-bytecode.py");
 const MOST_TWICE = 300_000;
 
 /** Wheels with their bytecode, small ones also as PyPI has them, and their index. Output: python/. */
-export async function wheelsStage(
-    { workshop, lock, wishes }: Inputs,
-    needs: { base: Stage; debs: Stage },
-): Promise<Stage> {
+export async function wheelsStage({ workshop, lock, wishes, debian }: Inputs, base: Stage): Promise<Stage> {
+    const { python } = wishes.wheels;
+    const interpreter = interpreterPackages(python, lock.debian.archive);
     return defineStage(workshop, {
         name: "wheels",
-        version: 3,
-        inputs: [wishes.wheels.python, JSON.stringify(lock.wheels), await hashPath(ADD_BYTECODE)],
-        needs: Object.values(needs),
+        version: 4,
+        inputs: [python, JSON.stringify([lock.wheels, interpreter]), await hashPath(ADD_BYTECODE)],
+        needs: [base],
         async run(context) {
             const folder = join(context.out, "python");
             context.progress("fetching wheels");
-            await fetchWheels(lock.wheels, wishes.wheels.python, folder, context);
+            await fetchWheels(lock.wheels, python, folder, context);
             context.progress("compiling");
-            await addBytecode(folder, wishes.wheels.python, needs, context);
+            await addBytecode(folder, python, base, async to => (await debian()).download(interpreter, to), context);
             await writeWheelIndex(folder, context);
         },
     });
+}
+
+function interpreterPackages(python: string, archive: Versions): Versions {
+    const names = [`python${python}-minimal`, `libpython${python}-minimal`, `libpython${python}-stdlib`, "libexpat1"];
+    const missing = names.find(name => archive[name] === undefined);
+    if (missing !== undefined)
+        throw new DrydockError(
+            "image.no-package",
+            `debian.lab lacks ${missing}, which compiles the Python packages.`,
+            `Add python3 to "archive" in vm-images/packages.json and pin it: npm run drydock -- image lock`,
+        );
+    return Object.fromEntries(names.map(name => [name, archive[name]!]));
 }
 
 /** Bytecode fits only one version of Python, so the guest's own compiles it; a 64-bit host can run that too. */
 async function addBytecode(
     folder: string,
     python: string,
-    { base, debs }: { base: Stage; debs: Stage },
+    base: Stage,
+    downloadInterpreter: (to: string) => Promise<void>,
     context: StageContext,
 ): Promise<void> {
     const work = join(context.out, "work");
-    await mkdir(work);
+    const pool = join(work, "packages");
+    await mkdir(pool, { recursive: true });
     await run("tar", ["-xf", join(base.folder, "root.tar"), "-C", work, "--exclude=./dev/*"], context);
-    const pool = join(debs.folder, "debian/pool");
-    const files = await readdir(pool);
-    for (const name of [
-        `python${python}-minimal`,
-        `libpython${python}-minimal`,
-        `libpython${python}-stdlib`,
-        "libexpat1",
-    ]) {
-        const file = files.find(one => one.startsWith(`${name}_`));
-        if (!file)
-            throw new DrydockError(
-                "image.no-package",
-                `debian.lab lacks ${name}, which compiles the Python packages.`,
-                `Add python3 to "archive" in vm-images/packages.json and pin it: npm run drydock -- image lock`,
-            );
-        await run("dpkg-deb", ["--extract", join(pool, file), work], context);
-    }
+    await downloadInterpreter(pool);
+    for (const file of await readdir(pool)) await run("dpkg-deb", ["--extract", join(pool, file), work], context);
     await cp(folder, join(work, "from"), { recursive: true });
     await mkdir(join(work, "to"));
     await cp(ADD_BYTECODE, join(work, "add-bytecode.py"));

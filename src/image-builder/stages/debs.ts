@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
-import { repackWithZstd } from "../formats/deb-file";
+import { DEB_LEVEL, repackWithZstd } from "../formats/deb-file";
 import { fieldsOf, fileNameOf, packagesFile, releaseFile, sha256, type PackedDeb } from "../formats/deb-repository";
 import { ARCHITECTURE, SUITE } from "../pins/debian";
 import { SIGNED_AT, withKeyring } from "../formats/openpgp";
@@ -16,7 +16,7 @@ export function debsStage({ workshop, lock, wishes, debian }: Inputs, trust: Sta
     return defineStage(workshop, {
         name: "debs",
         version: 4,
-        inputs: [SUITE, JSON.stringify([archive, archiveNeeds, archiveWithout])],
+        inputs: [SUITE, String(DEB_LEVEL), JSON.stringify([archive, archiveNeeds, archiveWithout])],
         needs: [trust],
         async run(context) {
             const work = join(context.out, "work");

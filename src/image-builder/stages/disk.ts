@@ -5,7 +5,7 @@ import { epochOf } from "../pins/lock";
 import { run } from "../workshop/program";
 import { defineStage, hashPath, type Stage } from "../workshop/stage";
 import { preload } from "./preload";
-import { containerImages } from "./container-images";
+import { containerImages, type ContainerImage } from "./container-images";
 import type { Inputs } from "./inputs";
 
 const OVERLAY = join(root, "vm-images/rootfs");
@@ -24,12 +24,12 @@ export interface Preloaded {
 }
 
 const preloadedImages = containerImages.filter(image => image.preloaded === "image");
-const preloadedLayers = containerImages.filter(image => image.preloaded === "layers");
 
 /** Root, our files and the container images in one ext4. Output: disk.img, preloaded.json. */
 export async function diskStage(
     { workshop, lock }: Inputs,
     needs: { guestRoot: Stage; runtime: Stage; agent: Stage; preloaded: Stage; trust: Stage },
+    preloadedLayers: readonly ContainerImage[],
 ): Promise<Stage> {
     return defineStage(workshop, {
         name: "disk",

@@ -7,7 +7,7 @@ import { defineStage, type Stage, type StageContext } from "../workshop/stage";
 import type { Inputs } from "./inputs";
 
 /**
- * What the guest trusts, new for each build from scratch: ca.crt and ca.key (PEM) of the authority for the sandbox's
+ * What the guest trusts, new in each cache: ca.crt and ca.key (PEM) of the authority for the sandbox's
  * internet; archive.asc and archive-secret.asc (armored OpenPGP) for the package repository. Anyone who has the image
  * has these keys too: nothing but the guest of this image may trust them.
  */
@@ -17,6 +17,7 @@ export function trustStage({ workshop }: Inputs): Stage {
         version: 1,
         inputs: [AUTHORITY, ARCHIVE_NAME],
         needs: [],
+        permanent: true,
         async run(context) {
             await makeAuthority(context);
             await makeArchiveKey(context);

@@ -1,77 +1,128 @@
-/** Removes builds that nobody uses any more. */
+/** Removes builds that nobody uses any more. A base goes only on request, since students' checkpoints need it. */
 import { readdir, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { cacheFolder, imagesFolder, stagesFolder } from "../../host/cache";
+import { cacheFolder, stagesFolder } from "../../host/cache";
 import { imagesInUse } from "../../host/current-image";
+import { manifestIn, storedImages } from "../../host/stored-images";
+import { baseIdOf } from "../../vm/image/base";
+import { tryBuildLock } from "./build-lock";
 
-interface Folder {
-    path: string;
-    group: string;
+/** How many outputs of each stage a build leaves in the cache: going back to an earlier commit then costs nothing. */
+const KEPT_STAGES = 3;
+
+/** Milliseconds for which a superseded image stays: a command that started on it may still be reading it. */
+const GRACE = 24 * 3600_000;
+
+export interface StoredBase {
+    id: string;
+    /** When an image on it last became current, in milliseconds since 1970. */
     used: number;
+    /** Of the images on it, the most recently used first. */
+    folders: string[];
+    /** Those of them that nothing needs any more. */
+    superseded: string[];
+    inUse: boolean;
 }
 
-/**
- * Keeps the images in use and the `keep` most recently used images and outputs of each stage. Removes chunks that no
- * image uses. `imagesToo` false leaves the images alone: another clone's server may be reading one.
- */
-export async function prune(keep: number, imagesToo = true): Promise<{ removed: number; bytes: number }> {
-    const inUse = await imagesInUse();
-    const all = [
-        ...(imagesToo ? await foldersIn(imagesFolder(), () => "image") : []),
-        // "guest-root-<key>": the group is the part before the key; a ".part" is the remainder of an interrupted build
-        ...(await foldersIn(stagesFolder(), name => (name.endsWith(".part") ? "" : name.replace(/-[0-9a-f]+$/, "")))),
+export interface Pruning {
+    /** Checkpoints that were saved on these will no longer resume. */
+    lost: StoredBase[];
+    kept: StoredBase[];
+    folders: string[];
+    /** Chunks of the pool that no image needs afterwards. */
+    chunks: string[];
+    /** What the disk gains. */
+    bytes: number;
+}
+
+/** What goes if the bases in use stay, and the `keep` most recently used bases and outputs of each stage. */
+export async function planPruning(keep: number): Promise<Pruning> {
+    const bases = await storedBases();
+    const kept = bases.filter((base, place) => place < keep || base.inUse);
+    const lost = bases.filter(base => !kept.includes(base));
+    const folders = [
+        ...lost.flatMap(base => base.folders),
+        ...kept.flatMap(base => base.superseded),
+        ...(await oldStages(keep)),
     ];
-    // Node 20 lacks Map.groupBy
-    const groups = new Map<string, Folder[]>();
-    for (const folder of all) groups.set(folder.group, [...(groups.get(folder.group) ?? []), folder]);
-    let removed = 0;
-    let bytes = 0;
-    for (const [group, folders] of groups) {
-        const old = folders.sort((a, b) => b.used - a.used).slice(group === "" ? 0 : keep);
-        for (const { path } of old) {
-            if (inUse.includes(basename(path))) continue;
-            bytes += await sizeOf(path);
-            removed++;
-            await rm(path, { recursive: true });
-        }
-    }
-    return { removed, bytes: bytes + (imagesToo ? await pruneChunks() : 0) };
+    return { lost, kept, folders, ...(await freedBy(folders)) };
 }
 
-async function foldersIn(parent: string, groupOf: (name: string) => string): Promise<Folder[]> {
-    const entries = await readdir(parent, { withFileTypes: true }).catch(() => []); // nothing built yet
-    return Promise.all(
-        entries
-            .filter(entry => entry.isDirectory())
-            .map(async entry => {
-                const path = join(parent, entry.name);
-                return { path, group: groupOf(entry.name), used: (await stat(path)).mtimeMs };
-            }),
+export async function prune({ folders, chunks }: Pick<Pruning, "folders" | "chunks">): Promise<void> {
+    for (const path of [...folders, ...chunks]) {
+        const held = await tryBuildLock(basename(path, ".part"));
+        if (!held) continue; // a build is writing it
+        await rm(path, { recursive: true, force: true }).finally(() => held.close());
+    }
+}
+
+/** What each build does at its end. Every base stays. */
+export async function tidy(): Promise<void> {
+    const superseded = (await storedBases()).flatMap(base => base.superseded);
+    await prune({ folders: [...superseded, ...(await oldStages(KEPT_STAGES))], chunks: [] });
+}
+
+/** The most recently used first. */
+async function storedBases(): Promise<StoredBase[]> {
+    const inUse = await imagesInUse();
+    const bases = new Map<string, StoredBase>();
+    /** For each base, when the image that followed this one was assembled. */
+    const successor = new Map<string, number>();
+    for (const { id, folder, used, created } of await storedImages()) {
+        const manifest = await manifestIn(folder);
+        const baseId = manifest ? baseIdOf(manifest) : id;
+        const base = bases.get(baseId) ?? { id: baseId, used, folders: [], superseded: [], inUse: false };
+        // checkpoints name an image from before there were packs by its own id, so no other replaces it
+        const replaceable = base.folders.length > 0 && manifest?.packs !== undefined && !inUse.includes(id);
+        if (replaceable && Math.max(used, successor.get(baseId)!) < Date.now() - GRACE) base.superseded.push(folder);
+        successor.set(baseId, created);
+        base.folders.push(folder);
+        base.inUse ||= inUse.includes(id);
+        bases.set(baseId, base);
+    }
+    return [...bases.values()];
+}
+
+/** All but the `keep` most recently used outputs of each stage, and what interrupted builds have left. */
+async function oldStages(keep: number): Promise<string[]> {
+    const names = await readdir(stagesFolder()).catch(() => []); // nothing built yet
+    const stages = await Promise.all(
+        names.map(async name => {
+            const found = await stat(join(stagesFolder(), name)).catch(() => undefined); // finished meanwhile
+            return found?.isDirectory() ? [{ name, used: found.mtimeMs }] : [];
+        }),
     );
+    const seen = new Map<string, number>();
+    const old: string[] = [];
+    for (const { name } of stages.flat().sort((one, other) => other.used - one.used)) {
+        const stage = name.replace(/-[0-9a-f]+$/, ""); // "guest-root-<key>"
+        seen.set(stage, (seen.get(stage) ?? 0) + 1);
+        if (name.endsWith(".part") || seen.get(stage)! > keep) old.push(join(stagesFolder(), name));
+    }
+    return old;
 }
 
-/** A chunk that an image uses has a second name, in the image's folder. */
-async function pruneChunks(): Promise<number> {
-    const pool = join(cacheFolder(), "chunks");
+/** Files are shared through hard links, so one counts only when its last name goes. A chunk has one in the pool. */
+async function freedBy(folders: readonly string[]): Promise<Pick<Pruning, "chunks" | "bytes">> {
+    const namesLeft = new Map<number, number>();
     let bytes = 0;
-    const entries = await readdir(pool, { recursive: true, withFileTypes: true }).catch(() => []); // nothing built yet
-    for (const entry of entries) {
-        if (!entry.isFile()) continue;
-        const path = join(entry.parentPath, entry.name);
-        const { nlink, size } = await stat(path);
-        if (nlink > 1) continue;
-        bytes += size;
-        await rm(path);
+    for (const folder of folders.filter(one => !one.endsWith(".part")))
+        for (const path of await filesIn(folder)) {
+            const { ino, nlink, blocks } = await stat(path);
+            namesLeft.set(ino, (namesLeft.get(ino) ?? nlink) - 1);
+            if (namesLeft.get(ino) === 0) bytes += blocks * 512;
+        }
+    const chunks: string[] = [];
+    for (const path of await filesIn(join(cacheFolder(), "chunks"))) {
+        const { ino, nlink, blocks } = await stat(path);
+        if ((namesLeft.get(ino) ?? nlink) > 1) continue;
+        chunks.push(path);
+        bytes += blocks * 512;
     }
-    return bytes;
+    return { chunks, bytes };
 }
 
-async function sizeOf(folder: string): Promise<number> {
-    let bytes = 0;
-    for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-        if (!entry.isFile()) continue;
-        const { blocks, nlink } = await stat(join(entry.parentPath, entry.name));
-        if (nlink === 1) bytes += blocks * 512;
-    }
-    return bytes;
+async function filesIn(folder: string): Promise<string[]> {
+    const entries = await readdir(folder, { recursive: true, withFileTypes: true }).catch(() => []); // nothing built yet
+    return entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name));
 }

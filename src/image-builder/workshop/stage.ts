@@ -6,9 +6,11 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, readlink, rename, rm, stat, utimes } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { asDrydockError, DrydockError, isAbort, messageOf } from "../../base/errors";
+import { handBack } from "../../host/as-root";
 import { cacheFolder, stagesFolder } from "../../host/cache";
+import { withBuildLock } from "./build-lock";
 import type { Reporter } from "./reporter";
 
 export interface StageContext {
@@ -27,6 +29,9 @@ export interface Stage {
     folder: string;
     /** The output's folder. Builds what is missing, once, however many ask. */
     make(): Promise<string>;
+    isBuilt(): boolean;
+    /** Removes the output. */
+    discard(): Promise<void>;
 }
 
 export interface StageRecipe {
@@ -39,6 +44,8 @@ export interface StageRecipe {
     needs: readonly Stage[];
     /** Waits for this stage's turn among others of its kind, which would slow each other down. */
     turn?: <T>(job: () => Promise<T>) => Promise<T>;
+    /** Not built again even by force: earlier bases depend on this very output. */
+    permanent?: true;
     run(context: StageContext): Promise<void>;
 }
 
@@ -93,19 +100,36 @@ export function defineStage(workshop: Workshop, recipe: StageRecipe): Stage {
     ).slice(0, 20);
     const folder = join(stagesFolder(), `${recipe.name}-${key}`);
     let made: Promise<string> | undefined;
-    return { name: recipe.name, key, folder, make: () => (made ??= make(workshop, recipe, folder)) };
+    return {
+        name: recipe.name,
+        key,
+        folder,
+        make: () => (made ??= make(workshop, recipe, folder)),
+        isBuilt: () => existsSync(folder),
+        discard: () => withBuildLock(basename(folder), workshop, () => remove(folder)),
+    };
 }
 
 async function make(workshop: Workshop, recipe: StageRecipe, folder: string): Promise<string> {
-    if (existsSync(folder) && !workshop.force) {
+    const isDone = () => existsSync(folder) && (!workshop.force || recipe.permanent);
+    if (isDone()) {
         const now = new Date();
         await utimes(folder, now, now); // "last used", for prune
         return folder;
     }
     // all at once: independent stages run side by side
     await Promise.all(recipe.needs.map(stage => stage.make()));
-    const build = () => fill(workshop, recipe, folder);
+    const build = () =>
+        withBuildLock(basename(folder), workshop, async () => (isDone() ? folder : fill(workshop, recipe, folder)));
     return recipe.turn ? recipe.turn(build) : build();
+}
+
+/** Renamed first: a removal that is interrupted must not leave half an output under its final name. */
+async function remove(folder: string): Promise<void> {
+    if (!existsSync(folder)) return;
+    await rm(`${folder}.part`, { recursive: true, force: true });
+    await rename(folder, `${folder}.part`);
+    await rm(`${folder}.part`, { recursive: true });
 }
 
 async function fill(workshop: Workshop, recipe: StageRecipe, folder: string): Promise<string> {
@@ -120,6 +144,7 @@ async function fill(workshop: Workshop, recipe: StageRecipe, folder: string): Pr
     const report = workshop.report.begin(recipe.name);
     try {
         await recipe.run({ out: part, log, signal: workshop.signal, progress: text => report.progress(text) });
+        await handBack(part);
         await rm(folder, { recursive: true, force: true });
         await rename(part, folder);
     } catch (thrown) {

@@ -18,7 +18,7 @@ const inThisThread = oneAtATime();
 export async function withFolderLock<T>(folder: string, work: () => Promise<T>): Promise<T> {
     if (process.platform !== "linux") return inThisThread(work);
     const { dev, ino } = await stat(folder, { bigint: true });
-    const held = await until(() => take(`\0drydock-folder-${dev}-${ino}`), {
+    const held = await until(() => takeLock(`\0drydock-folder-${dev}-${ino}`), {
         every: 20,
         timeout: PATIENCE,
         what: `The release of ${folder} by another machine`,
@@ -31,7 +31,7 @@ export async function withFolderLock<T>(folder: string, work: () => Promise<T>):
 }
 
 /** undefined: somebody else has it. */
-async function take(name: string): Promise<Server | undefined> {
+export async function takeLock(name: string): Promise<Server | undefined> {
     const server = createServer(socket => socket.destroy());
     try {
         await once(server.listen(name), "listening");

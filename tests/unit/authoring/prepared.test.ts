@@ -1,17 +1,26 @@
-import { mkdtemp, readdir, readFile, rm, utimes } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { preparedName } from "../../../src/authoring/prepared/name";
-import { prepareStates } from "../../../src/authoring/prepared/prepare-lessons";
+import { linkPrebuilt, prepareLessons } from "../../../src/authoring/prepared/prepare-lessons";
+import type { BuiltImage } from "../../../src/host/current-image";
 import { silentReporter } from "../../../src/image-builder/workshop/reporter";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { parseCourse } from "../../../src/lesson/parse";
 import { course, kinds } from "../lesson/fixture";
+import { manifest } from "../vm/fake-manifest";
 
 let folder: string;
-beforeEach(async () => void (folder = await mkdtemp(join(tmpdir(), "drydock-prepared-test-"))));
-afterEach(() => rm(folder, { recursive: true, force: true }));
+beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), "drydock-prepared-test-"));
+    vi.stubEnv("DRYDOCK_CACHE", folder);
+});
+afterEach(async () => {
+    vi.unstubAllEnvs();
+    await rm(folder, { recursive: true, force: true });
+});
 
 const small = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
 const lesson = (id: string, command: string, more: Partial<Lesson> = {}): Lesson => ({
@@ -19,17 +28,33 @@ const lesson = (id: string, command: string, more: Partial<Lesson> = {}): Lesson
     id,
     ahead: true,
     prepare: { run: [command], files: [], hidden: false },
+    requires: { ...small.requires, images: ["labstore:1"] },
     ...more,
 });
 const shop = lesson("distributed/shop", "docker compose up -d");
 
-/** What was made and said when these lessons' states were asked for. */
-async function prepare(lessons: readonly Lesson[], fails?: string) {
+/** `packs`: the content id of each. */
+function image(id: string, packs: Record<string, string> = { labstore: "1" }, snapshot = "a"): BuiltImage {
+    const plain = manifest();
+    return {
+        id,
+        folder: join(folder, "images", id),
+        manifest: {
+            ...plain,
+            snapshot: { ...plain.snapshot, raw: { bytes: 1, sha256: snapshot.repeat(64) } },
+            packs: Object.entries({ core: "1", ...packs }).map(([name, id]) => ({ name, id, bytes: 1 })),
+        },
+    };
+}
+
+/** What was made and said when these lessons' checkpoints were asked for. */
+async function prepare(lessons: readonly Lesson[], built = image("first"), fails?: string) {
     const made: string[] = [];
     const said: string[] = [];
-    await prepareStates(lessons, folder, {
+    await prepareLessons(built, lessons, {
         report: { ...silentReporter, note: text => void said.push(text) },
         signal: new AbortController().signal,
+        atOnce: 2,
         make: async ({ id }) => {
             if (id === fails) throw new Error("no such image");
             made.push(id);
@@ -39,10 +64,12 @@ async function prepare(lessons: readonly Lesson[], fails?: string) {
     return { made, said: said.join("\n") };
 }
 
+const checkpointIn = ({ folder }: BuiltImage) => readFile(join(folder, `prepared/${preparedName(shop)}.point`), "utf8");
+
 test("a state is made once, under a name that the page knows", async () => {
     const { ahead: _, ...plain } = lesson("images/plain", "true");
     expect((await prepare([shop, plain])).made).toEqual(["distributed/shop"]);
-    expect(await readFile(join(folder, `${preparedName(shop)}.point`), "utf8")).toBe("distributed/shop");
+    expect(await checkpointIn(image("first"))).toBe("distributed/shop");
     expect((await prepare([shop, plain])).made).toEqual([]);
 });
 
@@ -59,24 +86,42 @@ test("its name changes with all that goes into it, and with nothing else", () =>
 });
 
 test("a lesson whose scene fails goes without, and the others have theirs", async () => {
-    const { made, said } = await prepare([lesson("a/broken", "false"), shop], "a/broken");
+    const { made, said } = await prepare([lesson("a/broken", "false"), shop], image("first"), "a/broken");
     expect(made).toEqual(["distributed/shop"]);
     expect(said).toContain("no such image");
-    expect(await readdir(folder)).toEqual([`${preparedName(shop)}.point`]);
+    expect(await readdir(join(image("first").folder, "prepared"))).toEqual([`${preparedName(shop)}.point`]);
 });
 
-test("the states used last stay, for clones with other versions of a lesson", async () => {
-    const versions = [1, 2, 3, 4].map(version => ({ ...shop, version }));
-    for (const [age, version] of versions.entries()) {
-        await prepare([version]);
-        await utimes(join(folder, `${preparedName(version)}.point`), age, age);
-    }
-    await prepare([lesson("distributed/shop-two", "true")]);
-    expect((await readdir(folder)).sort()).toEqual(
-        [...versions.slice(1).map(preparedName), preparedName(lesson("distributed/shop-two", "true"))]
-            .map(name => `${name}.point`)
-            .sort(),
-    );
+test("a checkpoint joins an image with a further pack, but none with another base or another version of its own pack", async () => {
+    await prepare([shop]);
+    const larger = image("larger", { labstore: "1", postgres: "1" });
+    expect(await linkPrebuilt(larger, [shop])).toEqual([]);
+    expect(await checkpointIn(larger)).toBe("distributed/shop");
+    expect(await linkPrebuilt(image("rebuilt", { labstore: "1" }, "b"), [shop])).toEqual([shop]);
+    expect(await linkPrebuilt(image("edited", { labstore: "2" }), [shop])).toEqual([shop]);
+});
+
+test("another version of a lesson does not replace the checkpoint of the first", async () => {
+    await prepare([shop]);
+    await prepare([{ ...shop, version: 2 }]);
+    expect(await linkPrebuilt(image("second"), [shop, { ...shop, version: 2 }])).toEqual([]);
+});
+
+test("a lesson whose pack is not built says which", async () => {
+    const { made, said } = await prepare([shop], image("core", {}));
+    expect(made).toEqual([]);
+    expect(said).toContain("image build labstore");
+});
+
+test("a lesson needs the packs of its images, and of the package managers that it runs", () => {
+    const requires = { ...small.requires, images: ["busybox:1.37", "docker.io/library/redis:8", "wordpress"] };
+    expect(packsOfLesson(lesson("a/b", "true\napt-get -y install jq", { requires }))).toEqual([
+        "alpine-like",
+        "redis",
+        "php",
+        "wordpress",
+        "apt",
+    ]);
 });
 
 test("an interrupted set-up ends", async () => {
@@ -85,9 +130,10 @@ test("an interrupted set-up ends", async () => {
         stop.abort(new Error("interrupted"));
         return Promise.reject(new Error("the machine was stopped"));
     });
-    const preparing = prepareStates([shop, lesson("a/b", "true"), lesson("a/c", "true")], folder, {
+    const preparing = prepareLessons(image("first"), [shop, lesson("a/b", "true"), lesson("a/c", "true")], {
         report: silentReporter,
         signal: stop.signal,
+        atOnce: 2,
         make,
     });
     await expect(preparing).rejects.toThrow("interrupted");

@@ -1,14 +1,15 @@
 /** The lock against a second build, cleaning up, and what a build reports. */
-import { existsSync, linkSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { spawnSync } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { withBuildLock } from "../../../src/image-builder/workshop/build-lock";
+import { tryBuildLock, withBuildLock } from "../../../src/image-builder/workshop/build-lock";
 import { currentImage, imagesInUse, makeCurrent } from "../../../src/host/current-image";
 import { IMAGE_FORMAT } from "../../../src/vm/image/image";
 import { image } from "../../../src/cli/image";
-import { prune } from "../../../src/image-builder/workshop/prune";
+import { planPruning, prune } from "../../../src/image-builder/workshop/prune";
 import { createReporter, seconds } from "../../../src/image-builder/workshop/reporter";
 
 let folder: string;
@@ -25,8 +26,7 @@ afterEach(() => {
 });
 
 describe("build lock", () => {
-    const quiet = { note: () => undefined };
-    const never = new AbortController().signal;
+    const quiet = { report: { note: () => undefined } };
 
     test("two builds take turns", async () => {
         const order: string[] = [];
@@ -35,39 +35,54 @@ describe("build lock", () => {
         let enters!: () => void;
         const waiting = new Promise<void>(resolve => (waits = resolve));
         const inside = new Promise<void>(resolve => (enters = resolve));
-        const first = withBuildLock(quiet, never, async () => {
+        const first = withBuildLock("disk", quiet, async () => {
             order.push("first in");
             enters();
             await new Promise<void>(resolve => (finish = resolve));
             order.push("first out");
         });
         await inside; // otherwise the second one might get in
-        const second = withBuildLock({ note: () => waits() }, never, async () => void order.push("second"));
+        const second = withBuildLock(
+            "disk",
+            { report: { note: () => waits() } },
+            async () => void order.push("second"),
+        );
         await waiting;
+        await withBuildLock("kernel", quiet, async () => void order.push("another stage"));
         finish();
         await Promise.all([first, second]);
-        expect(order).toEqual(["first in", "first out", "second"]);
-        expect(existsSync(join(folder, "build.lock"))).toBe(false);
+        expect(order).toEqual(["first in", "another stage", "first out", "second"]);
     });
 
-    test("the lock of a process that is gone is taken over", async () => {
-        const { pid } = spawnSync("true");
-        writeFileSync(join(folder, "build.lock"), String(pid));
-        expect(await withBuildLock(quiet, never, () => Promise.resolve("done"))).toBe("done");
-    });
+    test("the lock of a process that is killed is free again", async () => {
+        const hold = `import("./src/image-builder/workshop/build-lock.ts").then(m => m.tryBuildLock("disk")).then(() => console.log("held"))`;
+        const holder = spawn(process.execPath, ["--import", "tsx", "-e", hold]);
+        await once(holder.stdout, "data");
+        expect(await tryBuildLock("disk")).toBeUndefined();
+        holder.kill("SIGKILL");
+        expect(await withBuildLock("disk", quiet, () => Promise.resolve("done"))).toBe("done");
+    }, 120_000);
 
     test("waiting can be cancelled; the other's lock stays", async () => {
-        writeFileSync(join(folder, "build.lock"), String(process.pid));
+        const held = await tryBuildLock("disk");
         const stop = new AbortController();
-        await expect(
-            withBuildLock({ note: () => stop.abort(new Error("no more")) }, stop.signal, () => Promise.resolve()),
-        ).rejects.toThrow("no more");
-        expect(readFileSync(join(folder, "build.lock"), "utf8")).toBe(String(process.pid));
+        const report = { note: () => stop.abort(new Error("no more")) };
+        await expect(withBuildLock("disk", { report, signal: stop.signal }, () => Promise.resolve())).rejects.toThrow(
+            "no more",
+        );
+        expect(await tryBuildLock("disk")).toBeUndefined();
+        held!.close();
     });
 
     test("a failing build lets go", async () => {
-        await expect(withBuildLock(quiet, never, () => Promise.reject(new Error("broken")))).rejects.toThrow("broken");
-        expect(await withBuildLock(quiet, never, () => Promise.resolve(1))).toBe(1);
+        await expect(withBuildLock("disk", quiet, () => Promise.reject(new Error("broken")))).rejects.toThrow("broken");
+        expect(await withBuildLock("disk", quiet, () => Promise.resolve(1))).toBe(1);
+    });
+
+    test("prune leaves what a running build is writing", async () => {
+        mkdirSync(join(folder, "stages/disk-5e.part"), { recursive: true });
+        await withBuildLock("disk-5e", quiet, async () => prune(await planPruning(1)));
+        expect(existsSync(join(folder, "stages/disk-5e.part"))).toBe(true);
     });
 });
 
@@ -120,9 +135,10 @@ test("prune keeps the most recently used outputs of each stage, the current imag
     for (const name of ["shared", "alone"]) writeFileSync(join(folder, "chunks/zstd-19/aa", name), "chunk");
     linkSync(join(folder, "chunks/zstd-19/aa/shared"), join(folder, "images/1c/shared"));
 
-    const { removed, bytes } = await prune(1);
-    expect(removed).toBe(4);
-    expect(bytes).toBeGreaterThan(4 * 5000);
+    const pruning = await planPruning(1);
+    await prune(pruning);
+    expect(pruning.folders).toHaveLength(4);
+    expect(pruning.bytes).toBeGreaterThan(4 * 5000);
     const left = (path: string) => existsSync(join(folder, path));
     expect(
         ["stages/guest-root-1a", "stages/guest-9f", "images/1c", "images/3c", "chunks/zstd-19/aa/shared"].filter(
@@ -187,7 +203,13 @@ describe("what a build says", () => {
     });
 
     test("calls with wrong arguments are named", async () => {
-        for (const argv of [[], ["bake"], ["prune", "--keep", "none"], ["prune", "--keep", "0"]])
+        for (const argv of [
+            [],
+            ["bake"],
+            ["prune", "--keep", "none"],
+            ["prune", "--keep", "0"],
+            ["build", "--all", "redis"],
+        ])
             await expect(image.run(argv)).rejects.toMatchObject({ code: "cli.usage" });
     });
 });

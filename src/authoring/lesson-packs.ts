@@ -1,0 +1,17 @@
+import { checkKinds } from "../checks/registry";
+import { packs, packsOfImages } from "../image-builder/packs/list";
+import type { Lesson } from "../lesson/lesson";
+import { parseCourse } from "../lesson/parse";
+import { indexesUsedBy } from "../lesson/uses-packages";
+import type { CourseFolder } from "./course-folder";
+
+/** The packs beyond the core that a lesson needs. */
+export function packsOfLesson(lesson: Lesson): string[] {
+    const indexes = indexesUsedBy(lesson);
+    const ofPackages = packs.filter(({ index }) => index !== undefined && indexes.includes(index));
+    return [...packsOfImages(lesson.requires.images), ...ofPackages.map(pack => pack.name)];
+}
+
+/** In the course's order. */
+export const lessonsOf = ({ files }: Pick<CourseFolder, "files">): Lesson[] =>
+    parseCourse(files, checkKinds).course.parts.flatMap(part => part.lessons);

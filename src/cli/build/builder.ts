@@ -1,0 +1,81 @@
+/** Builds for the commands. Only the process that builds stages is root: the server and everything else are not. */
+import { join } from "node:path";
+import { ownCourse } from "../../authoring/course-folder";
+import { lessonsOf } from "../../authoring/lesson-packs";
+import { linkPrebuilt } from "../../authoring/prepared/prepare-lessons";
+import { asRoot } from "../../host/as-root";
+import { currentImage, type BuiltImage } from "../../host/current-image";
+import { installDebianPackages } from "../../host/debian-packages";
+import { root } from "../../host/project";
+import { isBuilt, type BuildRequest } from "../../image-builder/pipeline";
+import { imageHostPackages } from "../../image-builder/workshop/host-packages";
+import { createReporter, type Reporter } from "../../image-builder/workshop/reporter";
+import { runJob, type Job } from "./jobs";
+import { Worker } from "./worker";
+
+const WORKER = [
+    process.execPath,
+    ...["--import", "tsx", "--disable-warning=ExperimentalWarning"],
+    join(root, "src/cli/build/worker-main.ts"),
+];
+
+export interface Building {
+    report: Reporter;
+    /** At low priority. */
+    background?: boolean;
+}
+
+export class Builder {
+    /** Stays for later jobs, so that sudo asks once. */
+    readonly #privileged = new Worker(() => asRoot(WORKER));
+    readonly #plain = new Worker(() => WORKER);
+
+    /** Builds what the cache lacks, and makes the result the current image. */
+    async image(request: BuildRequest, { report, background = false }: Building): Promise<BuiltImage> {
+        const job: Job = { kind: "image", request, background };
+        if (await isBuilt(request)) await runJob(job, report, new AbortController().signal);
+        else {
+            if (!this.#privileged.isRunning) {
+                installDebianPackages(await imageHostPackages());
+                if (process.getuid?.() !== 0)
+                    report.note("The build needs root; sudo may ask for a password in the terminal.");
+            }
+            await this.#privileged.run(job, report);
+        }
+        return currentImage();
+    }
+
+    /** Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. */
+    async checkpoints(ids: readonly string[] | "all", { report, background = false }: Building): Promise<void> {
+        const lessons = lessonsOf(await ownCourse()).filter(({ id }) => ids === "all" || ids.includes(id));
+        const lacking = await linkPrebuilt(await currentImage(), lessons);
+        if (lacking.length > 0)
+            await this.#plain.run({ kind: "checkpoints", lessons: lacking.map(({ id }) => id), background }, report);
+    }
+
+    async close(): Promise<void> {
+        await Promise.all([this.#privileged.close(), this.#plain.close()]);
+    }
+}
+
+/** Shows the stages of `work` on the terminal. Without a `shared` builder, one is made for it and closed. */
+export async function withBuilder<T>(
+    work: (builder: Builder, building: Building) => Promise<T>,
+    shared?: Builder,
+): Promise<T> {
+    const builder = shared ?? new Builder();
+    const report = createReporter(process.stderr);
+    try {
+        return await work(builder, { report });
+    } finally {
+        report.end();
+        if (!shared) await builder.close();
+    }
+}
+
+/**
+ * Whether packs can be added to the current image here. They cannot to one that was copied from elsewhere, or built
+ * from other sources.
+ */
+export const canAddPacks = async ({ manifest }: BuiltImage): Promise<boolean> =>
+    manifest.packs !== undefined && (await isBuilt({ packs: [], anyBase: true }).catch(() => false)); // no build tools

@@ -1,0 +1,39 @@
+/** What a build worker does, and the messages between it and its parent: one line of JSON each. */
+import { ownCourse } from "../../authoring/course-folder";
+import { lessonsOf } from "../../authoring/lesson-packs";
+import { linkPrebuilt, prepareLessons } from "../../authoring/prepared/prepare-lessons";
+import { currentImage } from "../../host/current-image";
+import { buildImage, type BuildRequest } from "../../image-builder/pipeline";
+import type { Reporter } from "../../image-builder/workshop/reporter";
+
+export type Job = ({ kind: "image"; request: BuildRequest } | { kind: "checkpoints"; lessons: readonly string[] }) & {
+    /** Lowers the worker's priority, for good. */
+    background: boolean;
+};
+
+export interface ToWorker {
+    id: number;
+    job: Job;
+}
+
+export type JobEvent =
+    | { kind: "begin"; stage: string }
+    | { kind: "progress"; stage: string; text: string }
+    | { kind: "finish"; stage: string; how: "built" | "cached" | "failed" }
+    | { kind: "note"; text: string }
+    | { kind: "done" }
+    | { kind: "error"; code: string; message: string; advice: string; cause?: string };
+
+export type FromWorker = JobEvent & { id: number };
+
+export async function runJob(job: Job, report: Reporter, signal: AbortSignal): Promise<void> {
+    const lessons = lessonsOf(await ownCourse());
+    if (job.kind === "image")
+        await buildImage({ ...job.request, report, signal, complete: image => linkPrebuilt(image, lessons) });
+    else {
+        const chosen = lessons.filter(({ id }) => job.lessons.includes(id));
+        await prepareLessons(await currentImage(), chosen, { report, signal, atOnce: job.background ? 1 : 2 });
+        // a pack may have been built meanwhile, which makes another image current
+        await linkPrebuilt(await currentImage(), chosen);
+    }
+}

@@ -1,0 +1,84 @@
+/** The image as a server has it: always the current one, with earlier bases, and packs built while it runs. */
+import { currentImage } from "../../host/current-image";
+import { storedImages } from "../../host/stored-images";
+import { packs } from "../../image-builder/packs/list";
+import { seconds, type Reporter } from "../../image-builder/workshop/reporter";
+import type { ServedPacks } from "../../server/pack-routes";
+import type { ServerOptions } from "../../server/server";
+import { canAddPacks, type Builder } from "./builder";
+import { PackQueue } from "./pack-queue";
+
+export interface ServedImage {
+    options: Pick<ServerOptions, "image" | "earlier" | "packs">;
+    /** Builds these packs at low priority, then the base with their layers and the lessons' checkpoints. */
+    buildInBackground(names: readonly string[]): Promise<void>;
+    close(): Promise<void>;
+}
+
+const say = (text: string): void => console.error(text);
+
+const isInImage = async (name: string): Promise<boolean> =>
+    (await currentImage()).manifest.packs?.some(pack => pack.name === name) ?? true;
+
+/** Rejects as `currentImage` does. */
+export async function openServedImage(builder: Builder): Promise<ServedImage> {
+    const queue = new PackQueue({
+        async build(name, progress) {
+            if (await isInImage(name)) return; // along with another that needs it
+            const started = performance.now();
+            await builder.image({ packs: [name], anyBase: true }, { report: reporterTo(progress), background: true });
+            say(`  ✓ pack ${name}, ${seconds(performance.now() - started)}`);
+        },
+        async finish() {
+            let hasBuilt = false;
+            const report = reporterTo(() => {
+                if (!hasBuilt) say("  Preloading large images for fast pulls, and prebuilding lesson checkpoints ...");
+                hasBuilt = true;
+            });
+            await builder.image({ packs: [] }, { report, background: true });
+            await builder.checkpoints("all", { report, background: true });
+            if (hasBuilt) say("  ✓ The background build is done.");
+        },
+        failed: (name, cause) =>
+            say(
+                name === undefined ? `  ✗ Pulls and lesson setups stay slower: ${cause}` : `  ✗ pack ${name}: ${cause}`,
+            ),
+    });
+    const served: ServedPacks = {
+        async status(name) {
+            if (!packs.some(pack => pack.name === name)) return undefined;
+            return (await isInImage(name)) ? { state: "built" } : (queue.status(name) ?? { state: "idle" });
+        },
+        async want(name) {
+            if (!(await isInImage(name))) queue.want(name);
+        },
+    };
+    return {
+        options: {
+            image: async () => (await currentImage()).folder,
+            earlier: async () => (await storedImages()).map(image => image.folder),
+            packs: (await canAddPacks(await currentImage())) ? served : undefined,
+        },
+        buildInBackground: names => queue.start(names),
+        async close() {
+            queue.stop();
+            await builder.close();
+        },
+    };
+}
+
+/** Turns a build's stages into one line of progress. */
+function reporterTo(progress: (text: string) => void): Reporter {
+    return {
+        begin(stage) {
+            const show = (text: string): void => progress(`${stage.replace(/^hub-/, "")}: ${text}`);
+            show("starting");
+            return { progress: show, done: () => undefined, failed: () => undefined };
+        },
+        note(text) {
+            say(text);
+            progress(text.trim());
+        },
+        end: () => undefined,
+    };
+}

@@ -1,0 +1,49 @@
+/** The process that builds. It exits when its standard input closes: under sudo, its parent cannot signal it. */
+import { constants, setPriority } from "node:os";
+import { createInterface } from "node:readline";
+import { asDrydockError, messageOf } from "../../base/errors";
+import { interrupted } from "../../host/interrupted";
+import type { Reporter } from "../../image-builder/workshop/reporter";
+import { runJob, type JobEvent, type ToWorker } from "./jobs";
+
+console.log = console.error; // standard output carries the messages
+process.stdout.on("error", () => undefined); // the parent is gone, and standard input closes too
+
+const stop = new AbortController();
+
+function reporterFor(send: (event: JobEvent) => void): Reporter {
+    return {
+        begin(stage) {
+            send({ kind: "begin", stage });
+            return {
+                progress: text => send({ kind: "progress", stage, text }),
+                done: how => send({ kind: "finish", stage, how }),
+                failed: () => send({ kind: "finish", stage, how: "failed" }),
+            };
+        },
+        note: text => send({ kind: "note", text }),
+        end: () => undefined,
+    };
+}
+
+async function work({ id, job }: ToWorker): Promise<void> {
+    const send = (event: JobEvent): void => void process.stdout.write(`${JSON.stringify({ ...event, id })}\n`);
+    if (job.background) setPriority(constants.priority.PRIORITY_LOW);
+    try {
+        await runJob(job, reporterFor(send), stop.signal);
+        send({ kind: "done" });
+    } catch (thrown) {
+        const advice = "Run the command again; finished stages are not built again.";
+        const error = asDrydockError(thrown, "image.build-failed", "The build failed.", advice);
+        const cause = error.cause === undefined ? undefined : messageOf(error.cause);
+        send({ kind: "error", code: error.code, message: error.message, advice: error.advice, cause });
+    }
+}
+
+const jobs: Promise<void>[] = [];
+const lines = createInterface({ input: process.stdin });
+lines.on("line", line => jobs.push(work(JSON.parse(line) as ToWorker)));
+await Promise.race([new Promise(resolve => lines.once("close", resolve)), interrupted()]);
+stop.abort(new Error("interrupted"));
+await Promise.all(jobs);
+process.stdin.destroy();

@@ -1,0 +1,79 @@
+/** An image is a base and packs, linked into one self-contained folder. That takes a second and almost no space. */
+import { createHash } from "node:crypto";
+import { existsSync } from "node:fs";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { INDEX_FORMAT } from "../../internet/bundle-index";
+import { UNBUILT_PATH, type UnbuiltPack } from "../../internet/packs/unbuilt";
+import { baseIdOf } from "../../vm/image/base";
+import type { ImageFile, ImageManifest } from "../../vm/image/image";
+import { mergeHub } from "../bundle/images";
+import { shareFolder } from "../formats/chunks";
+import { readBase } from "../stages/base";
+import type { Reads } from "../stages/measure-reads";
+import { hashOf } from "../workshop/stage";
+import type { PackageIndex } from "./list";
+import { readPack } from "./pack-stage";
+
+export interface ImageContent {
+    /** Folders of finished stages. */
+    base: string;
+    packs: readonly string[];
+    unbuilt: readonly UnbuiltPack[];
+    /** undefined: not measured yet, so nothing is prefetched. */
+    reads: Reads | undefined;
+}
+
+/** The manifest names every index, so one whose pack is not built is there, and empty. */
+const EMPTY_INDEXES: Record<PackageIndex, object> = {
+    python: { packages: {} },
+    debian: { files: {}, packages: [] },
+    node: { packages: {} },
+    go: { modules: {} },
+};
+
+/** The manifest, as far as it is known without assembling the image. The id depends on content alone. */
+export async function describeImage(content: ImageContent): Promise<Omit<ImageManifest, "internet">> {
+    const { manifest } = await readBase(content.base);
+    const packs = await Promise.all(content.packs.map(readPack));
+    const prefetch = content.reads?.chunks ?? [];
+    const id = hashOf(baseIdOf(manifest), JSON.stringify([packs, content.unbuilt, prefetch])).slice(0, 20);
+    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, packs };
+}
+
+export async function assemble(folder: string, content: ImageContent): Promise<void> {
+    for (const name of ["files", "disk"]) await shareFolder(join(content.base, name), join(folder, name));
+    for (const pack of content.packs)
+        for (const name of await readdir(join(pack, "internet"))) {
+            const [from, to] = [join(pack, "internet", name), join(folder, "internet", name)];
+            await (name === "hub" ? mergeHub(to, from) : shareFolder(from, to));
+        }
+    const write = async (path: string, value: object): Promise<void> => {
+        await mkdir(dirname(join(folder, path)), { recursive: true });
+        await writeFile(join(folder, path), `${JSON.stringify(value, undefined, 1)}\n`);
+    };
+    const index = async (name: PackageIndex): Promise<ImageFile> => {
+        const path = `internet/${name}/index.json`;
+        if (!existsSync(join(folder, path))) await write(path, { format: INDEX_FORMAT, ...EMPTY_INDEXES[name] });
+        return fileInPlace(folder, path);
+    };
+    await write(UNBUILT_PATH, { format: INDEX_FORMAT, packs: content.unbuilt });
+    if (content.reads) await write("reads.json", content.reads.bytes);
+    const manifest: ImageManifest = {
+        ...(await describeImage(content)),
+        internet: {
+            python: await index("python"),
+            debian: await index("debian"),
+            node: await index("node"),
+            go: await index("go"),
+            hub: await fileInPlace(folder, "internet/hub/catalogue.json"),
+        },
+    };
+    await write("image.json", manifest);
+}
+
+/** A list stays in the same folder as the files it lists; its hash is in the manifest. */
+async function fileInPlace(folder: string, path: string): Promise<ImageFile> {
+    const bytes = await readFile(join(folder, path));
+    return { path, bytes: bytes.length, sha256: createHash("sha256").update(bytes).digest("hex") };
+}

@@ -1,0 +1,138 @@
+/** Which stage needs which. Planning only hashes inputs: it builds nothing and needs no network. */
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { cacheFolder } from "../host/cache";
+import type { UnbuiltPack } from "../internet/packs/unbuilt";
+import { bundleImagesStage, parseImageName } from "./bundle/images";
+import { ADDED_IMAGES, CORE, packs, type Pack } from "./packs/list";
+import { packStage } from "./packs/pack-stage";
+import { openDebian, type Debian } from "./pins/debian";
+import { checkPins, readPins } from "./pins/pins";
+import { baseStage, chunksStage } from "./stages/base";
+import { containerImageStages, pinnedRefsOf } from "./stages/container-image";
+import { repositoryOf } from "./stages/container-images";
+import { hubStage } from "./stages/containers";
+import { biosStage, wheelsStage } from "./stages/content";
+import { debianRootStage } from "./stages/debian-root";
+import { debsStage } from "./stages/debs";
+import { diskStage } from "./stages/disk";
+import { emulatorStage } from "./stages/emulator";
+import { goModulesStage } from "./stages/go-modules";
+import type { Inputs } from "./stages/inputs";
+import { kernelStage } from "./stages/kernel";
+import { npmPackagesStage } from "./stages/npm-packages";
+import { agentStage, runtimeStage } from "./stages/programs";
+import { readsStage } from "./stages/reads";
+import { snapshotStage } from "./stages/snapshot";
+import { trustStage } from "./stages/trust";
+import type { Stage, Workshop } from "./workshop/stage";
+
+export interface PlannedPack {
+    stage: Stage;
+    /** What an image says of the pack while it lacks it. */
+    unbuilt: UnbuiltPack;
+}
+
+export interface PlannedBase {
+    stage: Stage;
+    reads: Stage;
+    /** Only `stage` reads these. The snapshot fits the very disk that it booted, not another from the same inputs. */
+    disk: Stage;
+    snapshot: Stage;
+}
+
+export interface Plan {
+    packs: ReadonlyMap<string, PlannedPack>;
+    /** The base whose disk has the layers of those of these packs that ask for it. */
+    base(withPacks: readonly string[]): Promise<PlannedBase>;
+}
+
+export async function openAptIn(log: string, signal?: AbortSignal): Promise<Debian> {
+    await mkdir(join(cacheFolder(), "logs"), { recursive: true });
+    return openDebian({ log: join(cacheFolder(), "logs", log), signal });
+}
+
+export async function planImage(workshop: Workshop): Promise<Plan> {
+    const { lock, wishes, bundle } = await readPins();
+    let opened: Promise<Debian> | undefined;
+    const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openAndCheck()) };
+    async function openAndCheck(): Promise<Debian> {
+        const debian = await openAptIn("apt.log", workshop.signal);
+        await checkPins(lock, debian);
+        return debian;
+    }
+
+    const trust = trustStage(inputs);
+    const baseRoot = await debianRootStage(inputs, trust, "base-root", lock.debian.base);
+    const images = await containerImageStages(inputs, { base: baseRoot, trust });
+    const indexes = {
+        python: await wheelsStage(inputs, baseRoot),
+        debian: debsStage(inputs, trust),
+        node: npmPackagesStage(inputs),
+        go: goModulesStage(inputs),
+    };
+    const added = bundle.items.filter(item => item.kind === "image");
+
+    function planPack({ name, summary, index, images: own }: Pack): PlannedPack {
+        const parts = [
+            ...(own.length > 0
+                ? [
+                      hubStage(
+                          inputs,
+                          `images-${name}`,
+                          [...images].filter(([one]) => own.includes(one)),
+                      ),
+                  ]
+                : []),
+            ...(index ? [indexes[index]] : []),
+            ...(name === ADDED_IMAGES ? [bundleImagesStage(workshop, added, offeredRefs())] : []),
+        ];
+        const repositories =
+            name === ADDED_IMAGES
+                ? added
+                      .map(item => parseImageName(item.name))
+                      .map(({ repository, tag }) => ({ name: repository, description: "", tags: [tag] }))
+                : own.map(image => ({
+                      name: repositoryOf(image),
+                      description: image.contents,
+                      tags: pinnedRefsOf(image, inputs).map(ref => ref.slice(ref.indexOf(":") + 1)),
+                  }));
+        return { stage: packStage(workshop, name, parts), unbuilt: { name, summary, index, repositories } };
+    }
+    const offeredRefs = (): string[] => [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
+    const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
+
+    async function base(withPacks: readonly string[]): Promise<PlannedBase> {
+        const layered = packs.filter(
+            ({ name, images }) => withPacks.includes(name) && images.some(image => image.preloaded === "layers"),
+        );
+        const preloaded = [...images].filter(
+            ([image]) =>
+                image.preloaded === "image" ||
+                (image.preloaded === "layers" && layered.some(pack => pack.images.includes(image))),
+        );
+        const disk = await diskStage(
+            inputs,
+            {
+                guestRoot: await debianRootStage(inputs, trust, "guest-root", lock.debian.guest),
+                runtime: await runtimeStage(inputs),
+                agent: await agentStage(inputs),
+                preloaded: hubStage(inputs, "preloaded", preloaded),
+                trust,
+            },
+            preloaded.map(([image]) => image).filter(image => image.preloaded === "layers"),
+        );
+        const parts = {
+            emulator: await emulatorStage(inputs),
+            bios: await biosStage(inputs),
+            kernel: await kernelStage(inputs),
+            disk,
+        };
+        const snapshot = await snapshotStage(inputs, parts);
+        const names = layered.map(pack => pack.name);
+        const stage = baseStage(inputs, { parts, snapshot, chunks: chunksStage(inputs, disk) }, names);
+        return { stage, reads: readsStage(inputs, stage, planned.get(CORE)!.stage), disk, snapshot };
+    }
+
+    return { packs: planned, base };
+}

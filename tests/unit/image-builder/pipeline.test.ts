@@ -1,0 +1,243 @@
+/** From packs and bases to images, with stages that write a few bytes in place of the real ones. */
+import { randomBytes } from "node:crypto";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { pruneCommand } from "../../../src/cli/prune";
+import { currentImage, type BuiltImage } from "../../../src/host/current-image";
+import { createFileBundle } from "../../../src/host/file-bundle";
+import { storedImages } from "../../../src/host/stored-images";
+import { packs } from "../../../src/image-builder/packs/list";
+import { packStage } from "../../../src/image-builder/packs/pack-stage";
+import { buildImage, isBuilt, packKeys, type BuildRequest } from "../../../src/image-builder/pipeline";
+import { planImage, type Plan } from "../../../src/image-builder/plan";
+import { silentReporter } from "../../../src/image-builder/workshop/reporter";
+import { defineStage, type Stage, type Workshop } from "../../../src/image-builder/workshop/stage";
+import { readUnbuilt } from "../../../src/internet/packs/unbuilt";
+import { baseIdOf } from "../../../src/vm/image/base";
+import { parseManifest } from "../../../src/vm/image/manifest";
+import { manifest } from "../vm/fake-manifest";
+
+let cache: string;
+/** Names of the stages that ran. */
+let ran: string[];
+/** What a stage's key depends on, and whether it fails. */
+let versions: Record<string, string>;
+let broken: string | undefined;
+
+beforeEach(() => {
+    cache = mkdtempSync(join(tmpdir(), "drydock-pipeline-"));
+    vi.stubEnv("DRYDOCK_CACHE", cache);
+    [ran, versions, broken] = [[], {}, undefined];
+});
+afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+    rmSync(cache, { recursive: true });
+});
+
+async function plan(workshop: Workshop): Promise<Plan> {
+    const stage = (name: string, inputs: string[], needs: Stage[], files: () => Record<string, unknown>) =>
+        defineStage(workshop, {
+            name,
+            version: 1,
+            inputs: [versions[name] ?? "", ...inputs],
+            needs,
+            async run({ out }) {
+                if (broken === name) throw new Error("it broke");
+                ran.push(name);
+                for (const [path, content] of Object.entries(files())) {
+                    mkdirSync(dirname(join(out, path)), { recursive: true });
+                    writeFileSync(join(out, path), JSON.stringify(content));
+                }
+            },
+        });
+    const content = (name: string, index?: string) =>
+        stage(name, [], [], () => ({
+            "hub/catalogue.json": {
+                format: 1,
+                repositories: [{ name: `library/${name}`, description: "", tags: {}, manifests: {} }],
+                blobs: {},
+            },
+            [`hub/blobs/sha256/${Buffer.from(name).toString("hex")}`]: name,
+            ...(index && { [`${index}/index.json`]: { version: versions[name] } }),
+        }));
+    return {
+        packs: new Map(
+            packs.map(({ name, summary, index }) => [
+                name,
+                {
+                    stage: packStage(workshop, name, [content(name, index)]),
+                    unbuilt: { name, summary, index, repositories: [] },
+                },
+            ]),
+        ),
+        async base(withPacks) {
+            const layered = ["node", "postgres"].filter(name => withPacks.includes(name));
+            const disk = stage("disk", layered, [], () => ({}));
+            const snapshot = stage("snapshot", [], [disk], () => ({}));
+            const base = stage("base", [], [disk, snapshot], () => {
+                // as in a real build, no two snapshots are the same
+                const sha256 = randomBytes(32).toString("hex");
+                const { id: _id, internet: _internet, ...plain } = manifest();
+                return {
+                    "base.json": {
+                        manifest: { ...plain, snapshot: { ...plain.snapshot, raw: { bytes: 1, sha256 } } },
+                        layered,
+                    },
+                    [`files/${sha256.slice(0, 16)}-state.zst`]: "x".repeat(1e6),
+                    "disk/ab/ab.zst": "chunk",
+                };
+            });
+            const reads = stage("reads", [], [base], () => ({ "reads.json": { chunks: [3], bytes: [] } }));
+            return { stage: base, reads, disk, snapshot };
+        },
+    };
+}
+
+const build = (request: BuildRequest) => buildImage({ ...request, report: silentReporter, plan });
+const quickly = (...packs: string[]) => build({ packs, anyBase: true });
+const packsOf = ({ manifest }: BuiltImage) => manifest.packs!.map(pack => pack.name);
+const baseOf = ({ manifest }: BuiltImage) => baseIdOf(manifest);
+const storedIds = async () => (await storedImages()).map(image => image.id);
+
+test("the core alone is a whole image, which names what it lacks", async () => {
+    const image = await quickly();
+    expect(ran.sort()).toEqual(["base", "core", "disk", "snapshot"]);
+    expect(packsOf(image)).toEqual(["core"]);
+    expect(parseManifest(readFileSync(join(image.folder, "image.json"), "utf8"))).toEqual(image.manifest);
+    const unbuilt = await readUnbuilt(createFileBundle(image.folder));
+    expect(unbuilt.map(pack => pack.name)).toEqual(packs.slice(1).map(pack => pack.name));
+    expect((await currentImage()).id).toBe(image.id);
+});
+
+test("a pack is built with those it needs, and changes the image but not its base", async () => {
+    const core = await quickly();
+    ran = [];
+    const larger = await quickly("node");
+    expect(ran.sort()).toEqual(["alpine-like", "node"]);
+    expect(larger.id).not.toBe(core.id);
+    expect(baseOf(larger)).toBe(baseOf(core));
+    expect(readFileSync(join(larger.folder, "internet/hub/catalogue.json"), "utf8")).toContain("library/node");
+    expect(readFileSync(join(core.folder, "internet/hub/catalogue.json"), "utf8")).not.toContain("library/node");
+    expect(packsOf(await quickly("apt"))).toEqual(["core", "apt", "alpine-like", "node"]);
+});
+
+test("adding a package rebuilds its pack and keeps the base", async () => {
+    const before = await build({ packs: ["npm", "node"] });
+    [ran, versions.npm] = [[], "with lodash"];
+    const after = await build({ packs: ["npm", "node"] });
+    expect(ran).toEqual(["npm"]);
+    expect(baseOf(after)).toBe(baseOf(before));
+    expect(readFileSync(join(after.folder, "internet/node/index.json"), "utf8")).toContain("with lodash");
+});
+
+test("a base with the layers of large images replaces the core's, which stays in the cache", async () => {
+    const first = await quickly("node");
+    expect(await isBuilt({ packs: [], plan })).toBe(false);
+    const layered = await build({ packs: [] });
+    expect(baseOf(layered)).not.toBe(baseOf(first));
+    expect(layered.manifest.disk.prefetch).toEqual([3]);
+    expect(baseOf(await quickly("postgres"))).toBe(baseOf(layered));
+    expect(await storedIds()).toContain(first.id);
+});
+
+test("a build that finds everything builds nothing and gives the same image", async () => {
+    const first = await build({ packs: ["redis"] });
+    ran = [];
+    expect(await isBuilt({ packs: ["redis"], plan })).toBe(true);
+    expect((await build({ packs: ["redis"] })).id).toBe(first.id);
+    expect(ran).toEqual([]);
+});
+
+test("--force builds everything again over an existing image, and keeps the earlier base", async () => {
+    const first = await build({ packs: ["apt"] });
+    ran = [];
+    const forced = await build({ packs: [], force: true });
+    expect(ran.sort()).toEqual(["apt", "base", "core", "disk", "reads", "snapshot"]);
+    expect(baseOf(forced)).not.toBe(baseOf(first));
+    expect(await storedIds()).toEqual([forced.id, first.id]);
+});
+
+test("a failed build names its stage, and the next one continues where it stopped", async () => {
+    broken = "snapshot";
+    await expect(quickly()).rejects.toMatchObject({ message: 'The stage "snapshot" failed: it broke.' });
+    [ran, broken] = [[], undefined];
+    await quickly();
+    expect(ran).not.toContain("disk");
+    expect(ran).toContain("snapshot");
+});
+
+test("a snapshot is not used with a disk that was built again", async () => {
+    broken = "base";
+    await expect(quickly()).rejects.toThrow("it broke");
+    await (
+        await (await plan({ report: silentReporter, signal: new AbortController().signal })).base([])
+    ).disk.discard();
+    [ran, broken] = [[], undefined];
+    await quickly();
+    expect(ran.filter(name => name !== "core")).toEqual(["disk", "snapshot", "base"]);
+});
+
+test("two builds at once build each stage once, and the image has the packs of both", async () => {
+    await quickly();
+    ran = [];
+    await Promise.all([quickly("redis"), quickly("nginx")]);
+    expect(ran.sort()).toEqual(["alpine-like", "nginx", "redis"]);
+    expect(packsOf(await currentImage())).toEqual(["core", "alpine-like", "nginx", "redis"]);
+});
+
+test("an empty lock file of an earlier version stops no build", async () => {
+    writeFileSync(join(cache, "build.lock"), "");
+    expect(packsOf(await quickly())).toEqual(["core"]);
+});
+
+describe("earlier bases", () => {
+    const age = (image: BuiltImage, days: number) => {
+        const then = new Date(Date.now() - days * 86_400_000);
+        for (const path of [join(image.folder, "image.json"), image.folder]) utimesSync(path, then, then);
+    };
+    async function pruned(...argv: string[]): Promise<string> {
+        const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
+        await pruneCommand(argv);
+        return log.mock.calls.splice(0).join("\n");
+    }
+
+    test("builds remove superseded images, but no base, however old and however many", async () => {
+        const images: BuiltImage[] = [];
+        for (const version of [1, 2, 3, 4, 5]) {
+            versions.disk = String(version);
+            images.push(await quickly());
+            age(images.at(-1)!, 100 - version);
+        }
+        const superseding = await quickly("apt");
+        expect(await storedIds()).toHaveLength(6);
+        age(superseding, 2);
+        await quickly("npm");
+        expect(images.map(image => existsSync(image.folder))).toEqual([true, true, true, true, false]);
+        expect(existsSync(superseding.folder)).toBe(true);
+    });
+
+    test("prune says whose checkpoints it costs, and --dry-run removes nothing", async () => {
+        const first = await quickly();
+        age(first, 9);
+        versions.disk = "2";
+        const second = await quickly();
+        expect(await pruned()).toContain("every student's checkpoint still resumes");
+        const said = await pruned("--keep", "1", "--dry-run");
+        expect(said).toContain(`remove base ${baseOf(first).slice(0, 12)}`);
+        expect(said).toContain("will no longer resume");
+        expect(said).toMatch(/Would remove \d+ folders, 1\.0 MB/);
+        expect(await storedIds()).toHaveLength(2);
+        await pruned("--keep", "1", "--yes");
+        expect(await storedIds()).toEqual([second.id]);
+    });
+});
+
+test("the real plan has a stage for every pack, and knows the tags of images before they are built", async () => {
+    const real = await planImage({ report: silentReporter, signal: new AbortController().signal });
+    expect([...(await packKeys()).keys()]).toEqual(packs.map(pack => pack.name));
+    const tags = real.packs.get("postgres")!.unbuilt.repositories.flatMap(repository => repository.tags);
+    expect(tags).toEqual(expect.arrayContaining(["17", "latest", "17-alpine-like"]));
+});
