@@ -3,6 +3,7 @@ import { turns } from "../image-builder/workshop/turns";
 import type { Lesson } from "../lesson/lesson";
 import { FreshMachines } from "./fresh-machines";
 import { InTurn } from "./in-turn";
+import type { RanIn } from "./passes/pass";
 import { runProse, type ProseReport } from "./prose-run";
 import { resultsOf, runSolution, type StepReport } from "./solve-run";
 import { openTarget, type OpenTarget } from "./solve-target";
@@ -21,6 +22,9 @@ export interface SolvedLesson {
     prose: ProseReport[] | undefined;
     /** The solution works, and so does the text if it was followed. */
     passed: boolean;
+    ranIn: RanIn;
+    /** Why it failed natively, if it was then retried in the VM. */
+    nativeFailure?: string;
 }
 
 export interface HowToSolve {
@@ -122,7 +126,16 @@ export async function solveLesson(
             keptBytes,
         })),
     );
-    return { lesson: lesson.id, seconds, lostMachines: machines.lost, steps, results, prose, passed };
+    return {
+        lesson: lesson.id,
+        seconds,
+        lostMachines: machines.lost,
+        steps,
+        results,
+        prose,
+        passed,
+        ranIn: native ? "native" : "vm",
+    };
 }
 
 const isBroken = (reports: readonly { problem: string | undefined }[]): boolean =>

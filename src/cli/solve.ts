@@ -2,22 +2,25 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { messageOf } from "../base/errors";
 import type { Command } from "./command";
+import { setUp } from "./set-up";
 import { callerPath, writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
 import { formatProblems } from "../authoring/lint";
+import { packsOfLesson } from "../authoring/lesson-packs";
+import { runsForAlternatives } from "../authoring/passes/due";
 import { PassRecords } from "../authoring/passes/records";
 import { followChanges } from "../authoring/folder-changes";
 import { lessonsFolder } from "../authoring/read-lessons";
 import { locate } from "../authoring/course-folder";
 import { SolveWatch } from "../authoring/solve-watch";
 import { interrupted } from "../host/interrupted";
-import { canRunNatively } from "../host/native-machine";
+import { currentImage } from "../host/current-image";
 import { roomForMachines } from "../host/room";
 import { chooseLessons, type ChosenLesson } from "../authoring/solve-choice";
 import { costsTable, keptSizes } from "../authoring/solve-costs";
 import { solveLesson, type SolvedLesson, type SolveNews } from "../authoring/solve-lesson";
+import { isOwnCourse, solveQuickly } from "../authoring/solve-quickly";
 import { createReporter, type Reporter, type StageReport } from "../image-builder/workshop/reporter";
 import { turns } from "../image-builder/workshop/turns";
 
@@ -29,32 +32,36 @@ export const solve: Command = {
 
 Starts a fresh machine with the lesson's files. For each step, its checks must fail; then the step's section of solve.sh is typed
 into a terminal; then its checks must pass. If the machine stops answering on the way, because this computer is too busy, the lesson
-is tried once more in a fresh one. Each lesson runs twice, each time in a fresh machine; the second run types the other ways
-that a step accepts. Name a lesson by its id (images/flask) or its folder; without names it solves all. At the end it prints how long
-each step took, and the slowest commands.
+is tried once more in a fresh one. Each lesson runs at least twice, each time in a fresh machine; the later runs type the alternatives
+that a step accepts. Name a lesson by its id (images/flask) or its folder; without names it solves all. It first builds the packs that
+the lessons need and the image lacks. At the end it prints how long each step took, and the slowest commands.
 
 Exits with status 0 if every lesson is in order, and with 1 if one is broken or if called with wrong arguments.
 
   --course FOLDER   solve the course in this folder (anywhere, laid out like lessons/) instead of Drydock's own; may be repeated
   --watch           go on until Ctrl-C: solve a lesson again, once, when its solution, checks or start files have changed
-  --runs N          how many times (default 2; with --watch 1)
+  --runs N          how many times (default 2, or more if a step accepts more alternatives; with --watch 1). With --due or --record,
+                    never fewer than it takes to try every alternative
   --jobs N          how many machines at a time (default 1); each needs a processor and about 1 GB. "auto": as many as this computer has
                     room for now (default with --watch). With more than one, the lines of a lesson come together, when it is done.
                     Times and timeouts are those of a busy machine then
-  --record          write each lesson that passes to passes.json in the course's folder, with hashes of all that it depends on: its
-                    solution and checks, the images it requires, the code of its check kinds. A lesson that fails is removed there
-  --due             solve only what has no valid record there, and once a sixth of the others, another one each day. Unless it is
-                    its day, a lesson runs as with --quick
+  --record          write each lesson that passes to passes.json in the course's folder, with whether it ran in the VM or natively,
+                    and hashes of all that it depends on: its solution and checks, its packs, the guest, the lesson runner and the
+                    code of its check kinds. A lesson that fails is removed there
+  --due             solve only what has no valid record there; as with --quick, unless --record or --reloads is given
   --prose           afterwards type every \`run\` fence of the lesson's text into a fresh machine, and save its \`save=\` fences: each
                     command must end with exit status 0, or with another if the fence says "fails"; one that says "stays" may
                     go on. What works only after the student's own act is tried again after the step's solution
-  --native          run the guest's programs on this computer's own processor and kernel: seconds instead of minutes, for trying a
-                    lesson while you write it. It proves less, because nothing is slow or scarce there: solve it without --native in
-                    the end. Needs Linux on x86-64 and root
-  --quick           as --native, if this computer can; a lesson that fails so is solved in the real machine, which has the last word
+  --native          run the lesson's commands AS ROOT ON THIS COMPUTER'S KERNEL, without the emulator: seconds instead of minutes.
+                    Namespaces keep them apart from your files, but are no sandbox: a hostile lesson can take over the computer. Use
+                    it only for courses that you trust. It proves less, because nothing is slow or scarce there: solve the lesson
+                    without --native in the end. Needs Linux on x86-64 and root
+  --quick           as --native, if this computer can, and retry failures in the VM. Only for Drydock's own course: any other runs
+                    in the VM
   --reloads         after each step keep the machine, and go on in a new one that starts there, as a reload of the page does. At the
                     end it says how much the kept machines take. Not with --native
-  --json            print {lessons: [{lesson, seconds, steps, results}]}; results have the form of Exercism's results.json, version 3
+  --json            print {lessons: [{lesson, seconds, steps, results, ranIn, nativeFailure}]}; results have the form
+                    of Exercism's results.json, version 3
   --output FOLDER   also write <lesson>.results.json there
   --verbose         show what the terminal printed`,
 
@@ -109,15 +116,14 @@ function solveOptions(argv: string[]) {
     if (watches && (others.due || others.quick || others.record || others.json || others.output !== undefined))
         throw usage("solve", "--watch goes with --runs, --jobs, --prose, --native and --verbose only");
     const runs = whole("runs", others.runs ?? (watches ? "1" : "2"), 20);
+    const allAlternatives = others.due || others.record || (others.runs === undefined && !watches);
     const unreal = others.native ? "--native" : others.quick ? "--quick" : undefined;
-    if (others.record && unreal)
-        throw usage("solve", `--record needs the real machine, so it does not go with ${unreal}`);
     if (others.reloads && unreal)
         throw usage("solve", `only the real machine can be kept: --reloads does not go with ${unreal}`);
     if (others.native && others.quick) throw usage("solve", "choose --native or --quick");
     const wanted = others.jobs ?? (watches ? "auto" : "1");
     const jobs = wanted === "auto" ? roomForMachines() : whole("jobs", wanted, 16);
-    return { ...others, watch: watches, courses, words: positionals, runs, jobs };
+    return { ...others, watch: watches, courses, words: positionals, runs, allAlternatives, jobs };
 }
 
 /** To the person who waits: lines that stay, and what goes on. */
@@ -131,34 +137,28 @@ async function solveAll(
     options: Omit<SolveOptions, "courses" | "words" | "watch">,
     voice: Voice,
 ): Promise<SolvedLesson[]> {
-    const { runs, jobs, due, record, prose, native, reloads, verbose } = options;
+    const { jobs, due, record, prose, native, reloads, verbose } = options;
     const records = due || record ? await PassRecords.open() : undefined;
-    const dueNow = due ? records?.due(lessons, runs, voice.say) : undefined;
-    const wanted = lessons.flatMap((chosen, index) => {
-        const { runs: times, quick = options.quick } = dueNow?.[index] ?? { runs };
-        // a record is a pass of the real machine
-        return times === undefined
-            ? []
-            : [{ chosen, runs: times, quick: quick && !record && !reloads && canRunNatively() }];
-    });
+    const wanted = due ? records!.due(lessons, voice.say) : lessons;
+    await ensurePacks(wanted);
+    const quick = options.quick || (due && !record && !reloads && !native);
+    if (quick && wanted.some(({ course }) => !isOwnCourse(course)))
+        voice.say("Another course than Drydock's own runs in the VM, unless you pass --native: see --help.\n");
     const inRoom = turns(jobs);
     const stop = new AbortController();
-    const solveOne = async ({ chosen, runs: times, quick }: (typeof wanted)[number]): Promise<SolvedLesson> => {
+    const solveOne = async (chosen: ChosenLesson): Promise<SolvedLesson> => {
+        const { lesson } = chosen;
         const recorded = record ? records?.recorder(chosen) : undefined;
-        const how = { runs: times, prose, native, reloads, verbose };
-        const using = { inRoom, signal: stop.signal };
-        const solveIt = async (news: SolveNews) => {
-            if (quick) {
-                const solved = await solveLesson(chosen.lesson, { ...how, native: true }, news, using).catch(
-                    (thrown: unknown) => void news.say(`${messageOf(thrown)}\n`),
-                );
-                if (solved?.passed) return solved;
-                news.say("It failed without the emulator. The real machine has the last word.\n");
-            }
-            return solveLesson(chosen.lesson, how, news, using);
-        };
-        const solved = await followed(chosen.lesson.id, voice, jobs > 1, solveIt);
-        recorded?.(solved.passed);
+        const runs = Math.max(options.runs, options.allAlternatives ? runsForAlternatives(lesson) : 1);
+        const solved = await followed(lesson.id, voice, jobs > 1, news => {
+            const attempt = (natively: boolean): Promise<SolvedLesson> =>
+                solveLesson(lesson, { runs, prose, native: natively, reloads, verbose }, news, {
+                    inRoom,
+                    signal: stop.signal,
+                });
+            return quick ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
+        });
+        recorded?.(solved.passed ? solved.ranIn : undefined);
         return solved;
     };
     try {
@@ -167,6 +167,15 @@ async function solveAll(
         stop.abort(thrown);
         throw thrown;
     }
+}
+
+async function ensurePacks(lessons: readonly ChosenLesson[]): Promise<void> {
+    if (lessons.length === 0) return;
+    const packs = [...new Set(lessons.flatMap(({ lesson }) => packsOfLesson(lesson)))];
+    const built = (await currentImage()).manifest.packs;
+    // an image without a list of packs is older than packs, and has everything
+    if (built !== undefined && packs.some(name => !built.some(pack => pack.name === name)))
+        await setUp({ image: true, packs });
 }
 
 /**
@@ -217,6 +226,7 @@ async function watch(
         say,
         read: () => chooseLessons(courses, words),
         solve: async (chosen, signal) => {
+            await ensurePacks([chosen]);
             await followed(chosen.lesson.id, voice, jobs > 1 && lessons.length > 1, news =>
                 solveLesson(chosen.lesson, { runs, prose, native, reloads, verbose }, news, { signal }),
             );

@@ -3,7 +3,7 @@
  * without types, comments and line breaks. So a change to one kind does not touch the records of lessons without it.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import ts from "typescript";
 import { root } from "../../host/project";
 import { hashOf } from "../../image-builder/workshop/stage";
@@ -18,13 +18,37 @@ export function checkSources(folder = checksFolder): (kind: string) => string {
         programs.set(file, known);
         return known;
     };
-    return kind => {
-        const reached = new Set([join(folder, `${kind}.ts`)]);
-        for (const file of reached)
-            // goes on to what is added meanwhile
-            for (const next of programOf(file).imports) if (next.startsWith(`${folder}/`)) reached.add(next);
-        return hashOf(...[...reached].sort().map(file => programOf(file).code)).slice(0, 16);
-    };
+    return kind => hashOfCode([join(folder, `${kind}.ts`)], path => path.startsWith(`${folder}/`), programOf);
+}
+
+/** Where the code that solves and checks any lesson begins, below src. */
+const RUNNER = ["authoring/solve-run.ts", "authoring/solve-target.ts", "checks/run.ts", "lesson/solve-script.ts"];
+
+/** The registry leads to every check kind, and each of those has its own hash. */
+const IN_RUNNER = /^(authoring\/solve-|engine\/|checks\/(?!registry\.ts))/;
+
+/** The same kind of hash for the lesson runner. */
+export const runnerSource = (src = join(root, "src")): string =>
+    hashOfCode(
+        RUNNER.map(path => join(src, path)),
+        path => IN_RUNNER.test(relative(src, path)),
+        compile,
+    );
+
+function hashOfCode(
+    starts: string[],
+    follows: (file: string) => boolean,
+    programOf: (file: string) => Program,
+): string {
+    const reached = new Set(starts);
+    const code = new Map<string, string>();
+    // the loop also visits what it adds
+    for (const file of reached) {
+        const program = programOf(file);
+        code.set(file, program.code);
+        for (const next of program.imports.filter(follows)) reached.add(next);
+    }
+    return hashOf(...[...reached].sort().map(file => code.get(file)!)).slice(0, 16);
 }
 
 interface Program {

@@ -1,54 +1,36 @@
-/**
- * Which lessons `npm test` solves: those without a valid record, and each day another sixth of all in the real machine,
- * where a lesson takes minutes.
- */
+/** Which lessons must be solved: those without a valid recorded pass. */
+import type { Lesson } from "../../lesson/lesson";
 import { changesSince, type Pass } from "./pass";
-
-/** So many days pass until each lesson has been solved in the real machine again. */
-const ROUND = 6;
-const DAY = 86_400_000;
+import type { Passes } from "./pass-file";
 
 export interface Due {
     lesson: string;
-    /** undefined: it is left out. */
-    runs: number | undefined;
-    /** It does not have its turn in the real machine: the engine answers the same without the emulator, in seconds. */
-    quick?: true;
+    due: boolean;
     /** "has no recorded pass" */
     why: string;
 }
 
-/** `now`: milliseconds since 1970. The same day gives the same lessons on each computer. */
-export function chooseDue(
-    lessons: readonly { id: string; recorded: Pass | undefined; current: Pass }[],
-    { runs, now }: { runs: number; now: number },
-): Due[] {
-    const today = Math.floor(now / DAY) % ROUND;
-    return lessons.map(({ id: lesson, recorded, current }, index) => {
-        const quick = index % ROUND === today ? {} : { quick: true as const };
-        if (!recorded) return { lesson, runs, why: "has no recorded pass", ...quick };
-        const changes = changesSince(recorded, current);
-        if (changes.length > 0)
-            return { lesson, runs, why: `changed since its recorded pass: ${changes.join("; ")}`, ...quick };
-        return index % ROUND === today
-            ? { lesson, runs: 1, why: "has its turn today" }
-            : { lesson, runs: undefined, why: "nothing has changed since its recorded pass" };
-    });
+export function dueOf(lesson: string, recorded: Passes[string] | undefined, current: Pass): Due {
+    if (!recorded) return { lesson, due: true, why: "has no recorded pass" };
+    if (!("ranIn" in recorded)) return { lesson, due: true, why: "its pass was recorded by an earlier Drydock" };
+    const changes = changesSince(recorded, current);
+    return changes.length > 0
+        ? { lesson, due: true, why: `changed since its recorded pass: ${changes.join("; ")}` }
+        : { lesson, due: false, why: "nothing has changed since its recorded pass" };
 }
 
+/** The first run types the solution, and each further run the next alternative of every step that `accepts` one. */
+export const runsForAlternatives = ({ steps }: Pick<Lesson, "steps">): number =>
+    1 + Math.max(0, ...steps.map(({ accepts = [] }) => accepts.length));
+
 /** For people: what is solved and what is left out, each with its reason. */
-export function dueTable(due: readonly Due[]): string {
-    const width = Math.max(...due.map(({ lesson }) => lesson.length), 0);
-    const lines = (some: readonly Due[]) =>
-        some
-            .map(
-                ({ lesson, why, quick }) =>
-                    `  ${lesson.padEnd(width)}  ${why}${quick ? " (without the emulator, if this computer can)" : ""}\n`,
-            )
-            .join("");
-    const [solved, left] = [due.filter(({ runs }) => runs !== undefined), due.filter(({ runs }) => runs === undefined)];
+export function dueTable(all: readonly Due[]): string {
+    const width = Math.max(...all.map(({ lesson }) => lesson.length), 0);
+    const lines = (some: readonly Due[]): string =>
+        some.map(({ lesson, why }) => `  ${lesson.padEnd(width)}  ${why}\n`).join("");
+    const [solved, left] = [all.filter(({ due }) => due), all.filter(({ due }) => !due)];
     return [
-        `Solving ${solved.length} of ${due.length} lessons:\n${lines(solved)}`,
-        left.length === 0 ? "" : `Left out (each has its turn every ${ROUND} days):\n${lines(left)}`,
+        `Solving ${solved.length} of ${all.length} lessons:\n${lines(solved)}`,
+        left.length === 0 ? "" : `Left out:\n${lines(left)}`,
     ].join("");
 }

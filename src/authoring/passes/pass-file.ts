@@ -3,15 +3,25 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
-import type { Pass } from "./pass";
+import type { RecordedPass } from "./pass";
 
 const hashes = v.record(v.string(), v.string());
+const passSchema = v.object({
+    ranIn: v.picklist(["vm", "native"]),
+    lesson: v.string(),
+    runner: v.string(),
+    guest: hashes,
+    packs: hashes,
+    checks: hashes,
+});
+/** A pass of format 1. It has too few hashes to be valid, and stays in the file until its lesson is solved again. */
+const earlierSchema = v.object({ lesson: v.string(), engine: v.string(), images: hashes, checks: hashes });
 const schema = v.object({
-    format: v.literal(1),
-    lessons: v.record(v.string(), v.object({ lesson: v.string(), engine: v.string(), images: hashes, checks: hashes })),
+    format: v.picklist([1, 2]),
+    lessons: v.record(v.string(), v.union([passSchema, earlierSchema])),
 });
 
-export type Passes = Record<string, Pass>;
+export type Passes = v.InferOutput<typeof schema>["lessons"];
 
 export const passFile = (courseFolder: string): string => join(courseFolder, "passes.json");
 
@@ -34,10 +44,10 @@ export function readPasses(file: string): Passes {
  * Writes the pass of one lesson, or removes it (undefined). At once for each lesson, so that a run which is interrupted
  * keeps what it has proved.
  */
-export function recordPass(file: string, lesson: string, pass: Pass | undefined): void {
+export function recordPass(file: string, lesson: string, pass: RecordedPass | undefined): void {
     const { [lesson]: before, ...others } = readPasses(file);
     if (before === undefined && pass === undefined) return;
     const lessons = Object.entries(pass ? { ...others, [lesson]: pass } : others);
     lessons.sort(([one], [other]) => (one < other ? -1 : 1));
-    writeFileSync(file, `${JSON.stringify({ format: 1, lessons: Object.fromEntries(lessons) }, undefined, 4)}\n`);
+    writeFileSync(file, `${JSON.stringify({ format: 2, lessons: Object.fromEntries(lessons) }, undefined, 4)}\n`);
 }

@@ -1,7 +1,7 @@
 /** The recorded passes of the lessons that are to be solved: which of them are due, and what their runs proved. */
 import type { ChosenLesson } from "../solve-choice";
-import { chooseDue, dueTable, type Due } from "./due";
-import { currentPass } from "./pass";
+import { dueOf, dueTable, type Due } from "./due";
+import { currentPass, type RanIn } from "./pass";
 import { passFile, readPasses, recordPass } from "./pass-file";
 
 export class PassRecords {
@@ -11,23 +11,23 @@ export class PassRecords {
         return new PassRecords(await currentPass());
     }
 
-    /** What is due today, in the lessons' order; `say` gets the list for people. */
-    due(lessons: readonly ChosenLesson[], runs: number, say: (text: string) => void): Due[] {
-        const due = chooseDue(
-            lessons.map(({ lesson, course }) => ({
-                id: lesson.id,
-                recorded: readPasses(passFile(course))[lesson.id],
-                current: this.current(lesson),
-            })),
-            { runs, now: Date.now() },
-        );
-        say(dueTable(due));
-        return due;
+    dueOf({ lesson, course }: ChosenLesson): Due {
+        return dueOf(lesson.id, readPasses(passFile(course))[lesson.id], this.current(lesson));
     }
 
-    /** Call it before the lesson is solved: it returns what records the result, of the lesson as it was then. */
-    recorder({ lesson, course }: ChosenLesson): (passed: boolean) => void {
+    /** The lessons that are due; `say` gets the list for people. */
+    due(lessons: readonly ChosenLesson[], say: (text: string) => void): ChosenLesson[] {
+        const all = lessons.map(chosen => this.dueOf(chosen));
+        say(dueTable(all));
+        return lessons.filter((_chosen, index) => all[index]!.due);
+    }
+
+    /**
+     * Call it before the lesson is solved: it returns what records the result, of the lesson as it was then. That takes where
+     * the lesson passed, or undefined if it failed.
+     */
+    recorder({ lesson, course }: ChosenLesson): (ranIn: RanIn | undefined) => void {
         const pass = this.current(lesson);
-        return passed => recordPass(passFile(course), lesson.id, passed ? pass : undefined);
+        return ranIn => recordPass(passFile(course), lesson.id, ranIn && { ranIn, ...pass });
     }
 }

@@ -6,9 +6,9 @@ const SENTENCES = ["explain", "why"];
 
 /** The lesson without what only people read, as one text. */
 export function solvedPart({ requires, prepare, start, solution, steps }: Lesson): string {
-    const solved = steps.map(({ id, mode, needs, prepare: scene, expect, questions, solve, wrong }) => {
+    const solved = steps.map(({ id, mode, needs, prepare: scene, expect, questions, solve, wrong, accepts }) => {
         const asked = questions.map(({ id: question, choices, several }) => ({ question, choices, several }));
-        return { id, mode, needs, scene, expect, asked, solve, wrong };
+        return { id, mode, needs, scene, expect, asked, solve, wrong, accepts };
     });
     const { images, standIns, memory } = requires;
     // a folder's files come in the order of its file system

@@ -1,8 +1,8 @@
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { checkSources } from "../../../../src/authoring/passes/check-sources";
+import { checkSources, runnerSource } from "../../../../src/authoring/passes/check-sources";
 
 const files = {
     "http.ts": 'import { words } from "./words";\nexport const http = () => words;\n',
@@ -33,4 +33,28 @@ test("types, comments and line breaks do not count", () => {
             "spec.ts": "export interface Spec {\n    path: string;\n    name?: string;\n}\n",
         }),
     ).toEqual(before);
+});
+
+test("the runner's hash covers the code that runs any check, and no check kind", () => {
+    const runner = {
+        "authoring/solve-run.ts": 'import "../engine/attempt";',
+        "authoring/solve-target.ts": "",
+        "lesson/solve-script.ts": "",
+        "engine/attempt.ts": "",
+        "checks/run.ts": 'import "./registry";',
+        "checks/registry.ts": 'import "./http";',
+        "checks/http.ts": "",
+    };
+    const hashAfter = (changed?: string): string => {
+        const src = mkdtempSync(join(tmpdir(), "drydock-runner-"));
+        for (const [name, text] of Object.entries(runner)) {
+            mkdirSync(dirname(join(src, name)), { recursive: true });
+            writeFileSync(join(src, name), name === changed ? `${text}more();` : text);
+        }
+        return runnerSource(src);
+    };
+    expect(Object.keys(runner).filter(name => hashAfter(name) === hashAfter())).toEqual([
+        "checks/registry.ts",
+        "checks/http.ts",
+    ]);
 });

@@ -1,65 +1,45 @@
 import { expect, test } from "vitest";
-import { chooseDue, dueTable } from "../../../../src/authoring/passes/due";
-import type { Pass } from "../../../../src/authoring/passes/pass";
+import { dueOf, dueTable, runsForAlternatives } from "../../../../src/authoring/passes/due";
+import type { Pass, RecordedPass } from "../../../../src/authoring/passes/pass";
+import type { Step } from "../../../../src/lesson/lesson";
 
-const pass: Pass = { lesson: "1", engine: "2", images: { "busybox:latest": "3" }, checks: { http: "4" } };
-const lesson = (id: string, recorded: Pass | undefined = pass, current: Pass = pass) => ({ id, recorded, current });
-const day = (number: number) => ({ runs: 2, now: number * 86_400_000 + 1 });
+const pass: Pass = { lesson: "1", runner: "2", guest: { agent: "3" }, packs: { core: "4" }, checks: { http: "5" } };
+const recorded: RecordedPass = { ...pass, ranIn: "native" };
 
-test("a lesson without a valid record has all its runs, and the reason is told", () => {
-    const changed = { ...pass, lesson: "x", images: { "busybox:latest": "x" }, checks: { http: "x", file: "5" } };
-    expect(
-        chooseDue(
-            [{ ...lesson("a/new"), recorded: undefined }, lesson("a/changed", pass, changed), lesson("a/same")],
-            day(0),
-        ),
-    ).toEqual([
-        { lesson: "a/new", runs: 2, why: "has no recorded pass" },
-        {
-            lesson: "a/changed",
-            runs: 2,
-            why: "changed since its recorded pass: the lesson; the image busybox:latest; the code of the check http, file",
-            quick: true,
-        },
-        { lesson: "a/same", runs: undefined, why: "nothing has changed since its recorded pass" },
-    ]);
-});
-
-test("a lesson that is due runs in the real machine on its day, and quickly on others", () => {
-    const due = ["a", "b", "c"].map(id => ({ ...lesson(id), recorded: undefined }));
-    expect(chooseDue(due, day(1)).map(({ runs, quick }) => [runs, quick])).toEqual([
-        [2, true],
-        [2, undefined],
-        [2, true],
-    ]);
+test.each<[Partial<Pass>, string]>([
+    [{ lesson: "x" }, "the lesson"],
+    [{ runner: "x" }, "the lesson runner"],
+    [{ guest: { agent: "x" } }, "the guest's agent"],
+    [{ packs: { core: "4", redis: "x" } }, "the pack redis"],
+    [{ lesson: "x", checks: { http: "x", file: "x" } }, "the lesson; the code of the check http, file"],
+])("a change of %j makes a lesson due, and the reason is told", (change, why) => {
+    expect(dueOf("a/b", recorded, { ...pass, ...change })).toEqual({
+        lesson: "a/b",
+        due: true,
+        why: `changed since its recorded pass: ${why}`,
+    });
 });
 
 test("what a lesson no longer uses does not make it due", () => {
-    const recorded = {
-        ...pass,
-        images: { ...pass.images, "nginx:latest": "9" },
-        checks: { ...pass.checks, exec: "9" },
-    };
-    expect(chooseDue([lesson("a/one", recorded)], day(1))[0]).toMatchObject({ runs: undefined });
+    const more = { ...recorded, packs: { ...pass.packs, nginx: "9" }, checks: { ...pass.checks, exec: "9" } };
+    expect(dueOf("a/b", more, pass).due).toBe(false);
 });
 
-test("in six days each lesson has its turn once, with one run", () => {
-    const lessons = ["a", "b", "c", "d", "e", "f", "g"].map(id => lesson(id));
-    const turns = [100, 101, 102, 103, 104, 105].map(number =>
-        chooseDue(lessons, day(number)).flatMap(({ lesson: id, runs }) => (runs === 1 ? [id] : [])),
-    );
-    expect(turns.flat().sort()).toEqual(["a", "b", "c", "d", "e", "f", "g"]);
-    expect(turns.every(turn => turn.length >= 1)).toBe(true);
+test("there is a run for the solution and one for each alternative of the step that has most", () => {
+    const runs = (...counts: number[]): number =>
+        runsForAlternatives({ steps: counts.map(length => ({ accepts: Array.from({ length }) }) as Step) });
+    expect([runs(0, 0), runs(1, 0, 1), runs(1, 3)]).toEqual([1, 2, 4]);
 });
 
 test("the list says what is solved, what is left out, and why", () => {
-    const lessons = [{ ...lesson("images/new"), recorded: undefined }, lesson("images/one"), lesson("images/two")];
-    expect(dueTable(chooseDue(lessons, day(1)))).toMatchInlineSnapshot(`
+    const earlier = { lesson: "1", engine: "2", images: {}, checks: { http: "5" } };
+    const all = [dueOf("a/new", undefined, pass), dueOf("a/same", recorded, pass), dueOf("a/old", earlier, pass)];
+    expect(dueTable(all)).toMatchInlineSnapshot(`
       "Solving 2 of 3 lessons:
-        images/new  has no recorded pass (without the emulator, if this computer can)
-        images/one  has its turn today
-      Left out (each has its turn every 6 days):
-        images/two  nothing has changed since its recorded pass
+        a/new   has no recorded pass
+        a/old   its pass was recorded by an earlier Drydock
+      Left out:
+        a/same  nothing has changed since its recorded pass
       "
     `);
 });

@@ -1,7 +1,11 @@
-import { expect, test } from "vitest";
-import { sourceOf } from "../../../../src/authoring/passes/image-sources";
+import { appendFileSync, cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { guestSources } from "../../../../src/authoring/passes/guest-sources";
 import { currentPass } from "../../../../src/authoring/passes/pass";
 import { solvedPart } from "../../../../src/authoring/passes/solved-part";
+import { root } from "../../../../src/host/project";
 import { parseCourse } from "../../../../src/lesson/parse";
 import { checksYaml, course, kinds, lessonMd, solveSh } from "../../lesson/fixture";
 
@@ -38,30 +42,39 @@ test("the order in which the file system lists files does not matter", () => {
     expect(solvedPart(small(files))).toBe(solvedPart(small(reversed)));
 });
 
-test("an image is found by its name, a full version by its repository, a missing one by its stand-in", () => {
-    const sources = [
-        { ref: "me/app:1", source: "added" },
-        { ref: "nginx:latest", source: "nginx" },
-        { ref: "debian:trixie-slim", source: "debian" },
-    ];
-    const of = (ref: string) => sourceOf(ref, sources);
-    expect([of("nginx"), of("nginx:1.26.3"), of("me/app:1"), of("ubuntu:24.04"), of("me/other:1")]).toEqual([
-        "nginx",
-        "nginx",
-        "added",
-        "debian",
-        "missing",
-    ]);
+test("the alternatives that a step accepts matter", () => {
+    const [write, ...others] = small().steps;
+    const accepting = (line: string) =>
+        solvedPart({ ...small(), steps: [{ ...write!, accepts: [{ name: "other", run: [line] }] }, ...others] });
+    expect(accepting("docker ps")).not.toBe(accepting("docker container ls"));
 });
 
-test("the project's own sources give the same hashes each time, one for each image and kind", async () => {
+test("each part of the guest has its own hash, wherever the files are", async () => {
+    const copy = mkdtempSync(join(tmpdir(), "drydock-guest-"));
+    onTestFinished(() => rmSync(copy, { recursive: true }));
+    for (const name of ["agent", "kernel.config", "rootfs", "runtime"])
+        cpSync(join(root, "vm-images", name), join(copy, name), { recursive: true, verbatimSymlinks: true });
+    const changedBy = async (path: string): Promise<string[]> => {
+        const earlier = await guestSources(copy);
+        appendFileSync(join(copy, path), "more\n");
+        return Object.entries(await guestSources(copy)).flatMap(([name, hash]) => (earlier[name] === hash ? [] : name));
+    };
+    expect(await guestSources(copy)).toEqual(await guestSources());
+    expect(await changedBy("agent/main.go")).toEqual(["agent"]);
+    expect(await changedBy("agent/link_test.go")).toEqual([]);
+    expect(await changedBy("kernel.config")).toEqual(["kernel"]);
+    expect(await changedBy("rootfs/etc/hosts")).toEqual(["rootfs"]);
+    expect(await changedBy("runtime/shim.c")).toEqual(["runtime"]);
+});
+
+test("the project's own sources give the same hashes each time, one for each pack and kind", async () => {
     const [first, second] = [await currentPass(), await currentPass()];
-    const lesson = { ...small(), requires: { ...small().requires, images: ["nginx:latest", "busybox:latest"] } };
+    const lesson = { ...small(), requires: { ...small().requires, images: ["memcached:1.6", "busybox:latest"] } };
     const pass = first(lesson);
     expect(second(lesson)).toEqual(pass);
-    expect(Object.keys(pass.images)).toEqual(["busybox:latest", "nginx:latest"]);
+    expect(Object.keys(pass.packs)).toEqual(["alpine-like", "core", "memcached"]);
     expect(Object.keys(pass.checks)).toEqual(["answer", "file", "image"]);
-    const hashes = [pass.lesson, pass.engine, ...Object.values(pass.images), ...Object.values(pass.checks)];
+    const hashes = [pass.lesson, pass.runner, ...[pass.guest, pass.packs, pass.checks].flatMap(Object.values<string>)];
     expect(hashes.every(hash => /^[0-9a-f]{16}$/.test(hash))).toBe(true);
     expect(new Set(hashes).size).toBe(hashes.length);
 });
