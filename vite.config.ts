@@ -1,9 +1,10 @@
 import { join } from "node:path";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { svelteTesting } from "@testing-library/svelte/vite";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
 import { previewFiles } from "./src/server/preview-build.ts";
+import { projectFiles, type ProjectName } from "./tests/suites/projects.ts";
 
 /** Monaco, split into its own layers, each built on those before it: the page evaluates them one at a time (see `loadMonaco`). */
 const editorLayers = ["base", "platform", "editor/common"].map(layer => ({
@@ -26,13 +27,15 @@ const libraries = {
 
 const documents = ["index.html", "laptop.html"].map(name => join(import.meta.dirname, "src/app", name));
 
-// A quarter of an hour of guest time, so a suite of its own that runs when it is named.
-const promisesInTheGuest = ["tests/machine/image-promises/{systems,web,stores}.test.ts"];
+/** These projects import no Svelte. Without the page's plugins, each of their files starts seconds sooner. */
+const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteUserConfig => ({
+    test: { name, root: ".", ...projectFiles[name], environment: "node", hookTimeout: 600_000, ...options },
+});
 
 export default defineConfig({
     root: "src/app",
     publicDir: "../../static",
-    plugins: [svelte(), svelteTesting(), lessonFiles(), previewFiles()],
+    plugins: [svelte(), svelteTesting({ autoCleanup: false }), lessonFiles(), previewFiles()],
     // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
     resolve: { alias: { "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker" } },
     build: {
@@ -54,58 +57,20 @@ export default defineConfig({
                 test: {
                     name: "unit",
                     root: ".",
-                    include: ["tests/unit/**/*.test.ts", "tests/architecture.test.ts"],
+                    ...projectFiles.unit,
                     environment: "node",
+                    setupFiles: ["tests/unit/ui/set-up.ts"],
+                    // These limits only catch hangs: the tests share two cores with a guest or an image build.
+                    testTimeout: 60_000,
+                    hookTimeout: 60_000,
+                    expect: { poll: { timeout: 20_000 } },
                 },
             },
-            {
-                extends: true,
-                test: {
-                    name: "machine",
-                    root: ".",
-                    include: ["tests/machine/**/*.test.ts"],
-                    exclude: promisesInTheGuest,
-                    environment: "node",
-                    maxWorkers: 2, // a guest keeps one core busy, and 600 MB
-                    testTimeout: 600_000,
-                    hookTimeout: 600_000,
-                },
-            },
-            {
-                extends: true,
-                test: {
-                    name: "promises",
-                    root: ".",
-                    include: promisesInTheGuest,
-                    environment: "node",
-                    maxWorkers: 2,
-                    testTimeout: 600_000,
-                    hookTimeout: 600_000,
-                },
-            },
-            {
-                extends: true,
-                test: {
-                    name: "courses",
-                    root: ".",
-                    include: ["tests/courses/**/*.test.ts"],
-                    environment: "node",
-                    maxWorkers: 2,
-                    hookTimeout: 600_000,
-                },
-            },
-            {
-                extends: true,
-                test: {
-                    name: "e2e",
-                    root: ".",
-                    include: ["tests/e2e/**/*.test.ts"],
-                    environment: "node",
-                    fileParallelism: false,
-                    testTimeout: 1_200_000,
-                    hookTimeout: 600_000,
-                },
-            },
+            // a guest keeps one core busy, and 600 MB
+            guestProject("machine", { maxWorkers: 2, testTimeout: 600_000 }),
+            guestProject("promises", { maxWorkers: 2, testTimeout: 600_000 }),
+            guestProject("courses", { maxWorkers: 2 }),
+            guestProject("e2e", { fileParallelism: false, testTimeout: 1_200_000 }),
         ],
     },
 });
