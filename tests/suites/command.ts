@@ -1,56 +1,80 @@
-/** `npm test`: sets up what is missing, then runs everything that proves that Drydock works. */
-import { parseArgs } from "node:util";
+/** `npm test`: selects jobs, sets up what they need, and runs them two at a time. */
+import { join } from "node:path";
 import type { Command } from "../../src/cli/command";
-import { setUp } from "../../src/cli/set-up";
-import { usage } from "../../src/host/usage";
-import { suites, type Count } from "./suites";
+import { interrupted } from "../../src/host/interrupted";
+import { root } from "../../src/host/project";
+import { readDurations, recordDuration } from "./durations";
+import { hasPassed } from "./job";
+import { installTools, withSetup } from "./jobs/set-up";
+import { testOptions } from "./options";
+import { runJobs, type Finished } from "./run-jobs";
+import { planRun } from "./selection/plan";
+import { readProject } from "./selection/project";
+import { suiteNames, suites } from "./suites";
+import { omissionLines, summaryOf } from "./summary";
 
 export const test: Command = {
     name: "test",
-    summary: "set up what is missing, then run all tests",
-    help: `npm test [-- --only suite,suite]
+    summary: "set up what is missing, then run the tests",
+    help: `npm test [-- [--all | --changed | --since REVISION] [--only SUITE,…] [--record] [--list] [file | folder | lesson]…]
 
-Installs what is missing, builds or reuses the VM image and the page, runs every suite and ends with "N passed, N failed".
+Tests the core, and every pack and lesson that has changed since its recorded pass. Installs and builds what those tests need, runs
+two jobs at a time, names what it left out, and ends with "N passed, N failed". Each job's output is also in tests/output/logs.
 
-${suites.map(suite => `  ${suite.name.padEnd(8)} ${suite.summary}${suite.onRequest ? " (only when named)" : ""}`).join("\n")}`,
+  --all              everything: all packs, promises, courses, and every lesson both natively and in the VM
+  --changed          only what your changes can affect: the working tree, and commits that are not on main
+  --since REVISION   as --changed, against another git revision
+  --only SUITE,…     only these suites
+  --record           write each pass at once to lessons/passes.json or tests/suites/pack-passes.json, and each job's duration to
+                     tests/suites/durations.json; commit them. Partial runs add up. A failure removes the recorded pass
+  --list             print the jobs and what they need; run nothing
+  file, lesson       only these test files, folders of test files and lessons (images/flask), whether or not they have changed
+
+Suites:
+${suiteNames.map(name => `  ${name.padEnd(12)} ${suites[name]}`).join("\n")}
+
+A test file says what it needs in comments above its first import:
+  // @packs redis nginx      tests the core and uses these packs: always runs
+  // @tests-packs postgres   tests these packs: runs when they, the core or the file have changed since the recorded pass
+  // @alone                  needs both cores: no other job runs beside it`,
 
     async run(argv) {
-        const { values } = parseArgs({ args: argv, options: { only: { type: "string" } } });
-        const wanted = values.only?.split(",") ?? suites.filter(suite => !suite.onRequest).map(suite => suite.name);
-        for (const name of wanted)
-            if (!suites.some(suite => suite.name === name))
-                throw usage(
-                    "test",
-                    `there is no suite "${name}"; choose from ${suites.map(suite => suite.name).join(", ")}`,
-                );
-        const chosen = suites.filter(suite => wanted.includes(suite.name));
-
-        await setUp({
-            image: chosen.some(suite => suite.needsImage),
-            page: chosen.some(suite => suite.needsPage),
-            browser: chosen.some(suite => suite.needsPage),
-            agent: true,
-            skopeo: true,
-        });
-
-        const rows: (Count & { name: string; seconds: number })[] = [];
-        for (const suite of chosen) {
-            console.log(`\n=== ${suite.name}: ${suite.summary}`);
-            const started = performance.now();
-            const count = await suite.run();
-            rows.push({ ...count, name: suite.name, seconds: Math.round((performance.now() - started) / 1000) });
+        const started = performance.now();
+        const options = testOptions(argv);
+        const plan = planRun(options, await readProject(options));
+        const durations = readDurations();
+        const jobs = withSetup(plan.jobs).map(job => ({ ...job, seconds: durations[job.name] ?? job.seconds }));
+        if (options.list) {
+            for (const { suite, name, needs } of jobs)
+                console.log(`${suite.padEnd(12)} ${name}${needs?.packs?.length ? `  (${needs.packs.join(" ")})` : ""}`);
+            if (plan.omitted.length > 0) console.log(["\nNot run:", ...omissionLines(plan.omitted)].join("\n  "));
+            return 0;
         }
 
-        console.log("\nsuite     passed  failed  seconds");
-        for (const row of rows)
-            console.log(
-                `${row.name.padEnd(8)} ${String(row.passed).padStart(7)} ${String(row.failed).padStart(7)} ${String(row.seconds).padStart(8)}`,
-            );
-        const failures = rows.flatMap(row => row.failures);
-        for (const failure of failures) console.log(`  failed: ${failure}`);
-        const passed = rows.reduce((total, row) => total + row.passed, 0);
-        const failed = rows.reduce((total, row) => total + row.failed, 0);
-        console.log(`\n${passed} passed, ${failed} failed`);
-        return failed === 0 && passed > 0 ? 0 : 1;
+        await installTools(jobs);
+        const stop = new AbortController();
+        void interrupted().then(() => stop.abort());
+        const { finished, blocked } = await runJobs(jobs, {
+            logs: join(root, "tests/output/logs"),
+            print: text => void process.stdout.write(text),
+            onFinished: options.record ? record : () => undefined,
+            signal: stop.signal,
+        });
+        if (stop.signal.aborted) {
+            console.error(`\nInterrupted after ${finished.length} of ${jobs.length} jobs.`);
+            return 1;
+        }
+
+        const seconds = Math.round((performance.now() - started) / 1000);
+        console.log(summaryOf(finished, [...plan.omitted, ...blocked], seconds));
+        const nothingAffected = options.since !== undefined && jobs.length === 0;
+        return finished.every(hasPassed) && (nothingAffected || finished.some(({ passed }) => passed > 0)) ? 0 : 1;
     },
 };
+
+function record(finished: Finished): void {
+    const { job, seconds } = finished;
+    job.record?.(hasPassed(finished) && finished.passed > 0);
+    // the setup takes seconds or half an hour, depending on the cache
+    if (hasPassed(finished) && job.suite !== "setup") recordDuration(job.name, seconds);
+}

@@ -2,19 +2,13 @@
  * The page's Docker Hub against the distribution specification's own test suite, and against registry clients written
  * by others.
  */
-import { spawn } from "node:child_process";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../src/base/errors";
 import { root } from "../../src/host/project";
 import { serveHub } from "./hub-server";
-
-export interface ConformanceCount {
-    passed: number;
-    failed: number;
-    /** One line for each failure. */
-    failures: string[];
-}
+import type { JobContext, Outcome } from "./job";
+import { runProgram, type ProgramResult } from "./program";
 
 interface GoEvent {
     Action: string;
@@ -26,15 +20,17 @@ interface GoEvent {
  * Builds and runs `tests/conformance` (Go), then the specification's own suite, each against a separate hub. A skipped
  * test counts as failed. Rejects with "cli.no-go".
  */
-export async function runConformance(): Promise<ConformanceCount> {
-    const counts = [await againstHub(async url => counted(await goTest(url))), await againstHub(specification)];
+export async function runConformance(context: JobContext): Promise<Outcome> {
+    const counts = [
+        await againstHub(async url => counted(await goTest(url, context), context)),
+        await againstHub(url => specification(url, context)),
+    ];
     const failures = counts.flatMap(count => count.failures);
     const passed = counts.reduce((sum, count) => sum + count.passed, 0);
-    console.log(`conformance: ${passed} passed, ${failures.length} failed`);
-    return { passed, failed: failures.length, failures };
+    return { passed, failures };
 }
 
-async function againstHub(run: (url: string) => Promise<ConformanceCount>): Promise<ConformanceCount> {
+async function againstHub(run: (url: string) => Promise<Outcome>): Promise<Outcome> {
     const server = await serveHub();
     try {
         return await run(server.url);
@@ -51,7 +47,7 @@ const RESULTS = join(root, "tests/output/conformance");
  * (cancelled uploads, digest headers, tags as parameters) except one thing: a registry may refuse "sparse" manifests,
  * whose blobs do not exist. This one does, as Docker Hub does.
  */
-async function specification(url: string): Promise<ConformanceCount> {
+async function specification(url: string, context: JobContext): Promise<Outcome> {
     await rm(RESULTS, { recursive: true, force: true });
     await mkdir(RESULTS, { recursive: true });
     const choices = [
@@ -60,7 +56,7 @@ async function specification(url: string): Promise<ConformanceCount> {
         "API_MANIFESTS_DIGEST_HEADER",
         "API_MANIFESTS_TAG_PARAM",
     ];
-    const { code, text } = await go(["tool", "conformance"], {
+    const { code, text } = await go(["tool", "conformance"], context, {
         OCI_VERSION: "1.1",
         OCI_REGISTRY: new URL(url).host,
         OCI_TLS: "disabled",
@@ -78,12 +74,12 @@ async function specification(url: string): Promise<ConformanceCount> {
         .map(([, name, status]) => `conformance: ${name}: ${status}`);
     if (cases.length === 0 || (code !== 0 && failures.length === 0))
         failures.push(`conformance: the specification's suite ended with status ${code} and ${cases.length} results`);
-    if (failures.length > 0) console.log(text);
-    console.log(`  the specification's own: ${cases.length - failures.length} passed`);
-    return { passed: cases.filter(([, , status]) => status === "passed").length, failed: failures.length, failures };
+    if (failures.length > 0) context.log(text);
+    context.log(`the specification's own: ${cases.length - failures.length} passed\n`);
+    return { passed: cases.filter(([, , status]) => status === "passed").length, failures };
 }
 
-function goTest(url: string): Promise<GoRun> {
+function goTest(url: string, context: JobContext): Promise<ProgramResult> {
     const account = {
         OCI_ROOT_URL: url,
         OCI_NAMESPACE: "student/conformance",
@@ -91,45 +87,30 @@ function goTest(url: string): Promise<GoRun> {
         OCI_USERNAME: "student",
         OCI_PASSWORD: "correct horse",
     };
-    return go(["test", "-json", "-count=1", "-timeout=300s", "./..."], account);
+    return go(["test", "-json", "-count=1", "-timeout=300s", "./..."], context, account);
 }
 
-interface GoRun {
-    code: number;
-    /** Standard output. */
-    text: string;
-}
-
-function go(argv: string[], env: Record<string, string>): Promise<GoRun> {
-    return new Promise((resolve, reject) => {
-        const child = spawn("go", argv, {
-            cwd: MODULE,
-            env: { ...process.env, GOFLAGS: "-mod=readonly", ...env },
-            stdio: ["ignore", "pipe", "inherit"],
-        });
-        let text = "";
-        child.stdout.on("data", (chunk: Buffer) => (text += chunk.toString()));
-        child.on("error", cause =>
-            reject(
-                new DrydockError(
-                    "cli.no-go",
-                    "The conformance tests need Go, which does not start on this computer.",
-                    "Install Go (Debian: apt-get install golang) and run again.",
-                    { cause },
-                ),
-            ),
+async function go(argv: string[], context: JobContext, env: Record<string, string>): Promise<ProgramResult> {
+    const options = { cwd: MODULE, env: { GOFLAGS: "-mod=readonly", ...env }, capture: true };
+    try {
+        return await runProgram(["go", ...argv], context, options);
+    } catch (cause) {
+        throw new DrydockError(
+            "cli.no-go",
+            "The conformance tests need Go, which does not start on this computer.",
+            "Install Go (Debian: apt-get install golang) and run again.",
+            { cause },
         );
-        child.on("close", code => resolve({ code: code ?? 1, text }));
-    });
+    }
 }
 
-function counted({ code, text }: GoRun): ConformanceCount {
-    const count: ConformanceCount = { passed: 0, failed: 0, failures: [] };
+function counted({ code, text }: ProgramResult, { log }: JobContext): Outcome {
+    const count: Outcome = { passed: 0, failures: [] };
     const said = new Map<string, string>();
     const groups = new Map<string, number>();
     for (const line of text.split("\n")) {
         if (!line.startsWith("{")) {
-            if (line.trim() !== "") console.log(line);
+            if (line.trim() !== "") log(`${line}\n`);
             continue;
         }
         const event = JSON.parse(line) as GoEvent;
@@ -145,15 +126,14 @@ function counted({ code, text }: GoRun): ConformanceCount {
         }
         if (event.Action === "fail" || event.Action === "skip") {
             count.failures.push(`conformance: ${test}${event.Action === "skip" ? " was skipped" : ""}`);
-            console.log(said.get(test));
+            log(said.get(test) ?? "");
         }
     }
     if (code !== 0 && count.failures.length === 0) {
         count.failures.push(`conformance: go test ended with status ${code}`);
-        console.log([...said.values()].join(""));
+        log([...said.values()].join(""));
     }
     if (count.passed === 0 && count.failures.length === 0) count.failures.push("conformance: no test ran");
-    count.failed = count.failures.length;
-    for (const [group, passed] of groups) console.log(`  ${group}: ${passed} passed`);
+    for (const [group, passed] of groups) log(`${group}: ${passed} passed\n`);
     return count;
 }

@@ -1,0 +1,40 @@
+/** What the chosen jobs need: Debian packages first, then the image and the page as a job in the queue. */
+import { setUp, type Needs } from "../../../src/cli/set-up";
+import { findProgram, installDebianPackages } from "../../../src/host/debian-packages";
+import type { Job, JobNeeds } from "../job";
+import { runCheck, script } from "../program";
+
+export const SETUP = "setup";
+
+const needed = (jobs: readonly Job[], need: keyof JobNeeds): boolean => jobs.some(({ needs }) => needs?.[need]);
+
+/** Before the queue starts, because apt-get cannot run twice at the same time. */
+export async function installTools(jobs: readonly Job[]): Promise<void> {
+    if (needed(jobs, "shellcheck") && !findProgram("shellcheck")) installDebianPackages(["shellcheck"]);
+    await setUp({ agent: needed(jobs, "go"), skopeo: needed(jobs, "skopeo"), browser: needed(jobs, "page") });
+}
+
+/** The image with the packs and checkpoints of all these jobs, and the page; undefined if none needs an image. */
+export function buildNeeds(jobs: readonly Job[]): Needs | undefined {
+    if (!needed(jobs, "packs")) return undefined;
+    const all = (need: "packs" | "prebuilt"): string[] => [
+        ...new Set(jobs.flatMap(({ needs }) => needs?.[need] ?? [])),
+    ];
+    return { image: true, page: needed(jobs, "page"), packs: all("packs"), prebuilt: all("prebuilt") };
+}
+
+/** Adds the job that builds them, and makes the others that need them wait for it. */
+export function withSetup(jobs: readonly Job[]): Job[] {
+    const needs = buildNeeds(jobs);
+    if (!needs) return [...jobs];
+    // in a process of its own, because parts of the build block the event loop
+    const command = script("tests/suites/jobs/set-up-main.ts", JSON.stringify(needs));
+    const setup: Job = {
+        suite: "setup",
+        name: SETUP,
+        seconds: Infinity,
+        needs: { packs: needs.packs },
+        run: async context => ({ ...(await runCheck(SETUP, command, context)), passed: 0 }),
+    };
+    return [setup, ...jobs.map(job => (job.needs?.packs ? { ...job, after: [SETUP, ...(job.after ?? [])] } : job))];
+}

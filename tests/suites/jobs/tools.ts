@@ -1,0 +1,67 @@
+/** The jobs that are neither test files nor lessons. Their `seconds` are guesses, used until a duration is recorded. */
+import { runConformance } from "../conformance";
+import type { Job } from "../job";
+import { npmProgram, runCheck, script } from "../program";
+import type { Changes } from "../selection/changes";
+import type { SuiteName } from "../suites";
+import { goPrograms, runGoTests } from "./go";
+import { SETUP } from "./set-up";
+
+export interface Tool {
+    job: Job & { suite: SuiteName };
+    /** False if there are changes to compare with, and none of them can affect the job. */
+    affected: boolean;
+}
+
+export const TSC = "tsc";
+
+/** With `changes`, the formatter and the linters read only the files that those can affect. */
+export function toolJobs(shellScripts: readonly string[], changes: Changes | undefined): Tool[] {
+    const some = changes?.everything === false ? changes : undefined;
+    const changed = (pattern: RegExp): boolean => some?.paths.some(path => pattern.test(path)) ?? true;
+    const reaches = (path: string): boolean => some?.reach(path) ?? true;
+    const check = (suite: SuiteName, name: string, seconds: number, command: string[]): Tool["job"] => ({
+        suite,
+        name,
+        seconds,
+        run: context => runCheck(name, command, context),
+    });
+
+    const code = changed(/\.(ts|svelte|m?js)$|^(src|tests)\/.*\.json$/);
+    const formatted = some?.existing ?? ["."];
+    const linted = some?.sources ?? ["."];
+    const scripts = shellScripts.filter(path => some?.paths.includes(path) ?? true);
+    const svelteCheck = ["--tsconfig", "src/app/tsconfig.json", "--fail-on-warnings", "--output", "human"];
+    const prettier = [npmProgram("prettier"), "--check", "--ignore-unknown", "--log-level=warn", ...formatted];
+    const eslint = [npmProgram("eslint"), "--max-warnings=0", "--no-warn-ignored", ...linted];
+    return [
+        { job: check("types", TSC, 60, [npmProgram("tsc"), "-b"]), affected: code },
+        { job: check("types", "svelte-check", 60, [npmProgram("svelte-check"), ...svelteCheck]), affected: code },
+        { job: check("style", "prettier", 30, prettier), affected: formatted.length > 0 },
+        // ESLint reads the declarations that tsc writes
+        { job: { ...check("style", "eslint", 150, eslint), after: [TSC] }, affected: linted.length > 0 },
+        {
+            job: { ...check("style", "shellcheck", 5, ["shellcheck", ...scripts]), needs: { shellcheck: true } },
+            affected: scripts.length > 0,
+        },
+        ...Object.entries(goPrograms).map(([program, folder]): Tool => ({
+            job: {
+                suite: "agent",
+                name: `go test ${program}`,
+                seconds: 45,
+                needs: { go: true },
+                run: context => runGoTests(program, context),
+            },
+            affected: reaches(folder),
+        })),
+        {
+            job: { suite: "conformance", name: "conformance", seconds: 45, needs: { go: true }, run: runConformance },
+            affected: reaches("tests/suites/conformance.ts"),
+        },
+        {
+            // it reads the image if there is one, so it must not run while that is replaced
+            job: { ...check("lint", "lint", 10, script("src/cli/main.ts", "lint")), after: [SETUP] },
+            affected: reaches("src/cli/lint.ts"),
+        },
+    ];
+}

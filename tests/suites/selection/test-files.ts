@@ -1,0 +1,51 @@
+/** The test files, and what their comments say they need. */
+import { matchesGlob } from "node:path";
+import { DrydockError } from "../../../src/base/errors";
+import { packs as allPacks } from "../../../src/image-builder/packs/list";
+import { projectFiles, type ProjectName } from "../projects";
+
+export interface TestFile {
+    /** From the project's root. */
+    path: string;
+    project: ProjectName;
+    /** `@packs`: packs that it only uses. */
+    uses: string[];
+    /** `@tests-packs`: packs that it is there to test. */
+    tests: string[];
+    /** `@alone` */
+    alone: boolean;
+}
+
+/** Throws "test.bad-comment". */
+export function findTestFiles(paths: readonly string[], read: (path: string) => string): TestFile[] {
+    return paths.flatMap(path => {
+        const project = path.endsWith(".test.ts") ? projectOf(path) : undefined;
+        return project ? [{ path, project, ...directivesOf(path, read(path)) }] : [];
+    });
+}
+
+function projectOf(path: string): ProjectName | undefined {
+    const matches = (globs: string[]): boolean => globs.some(glob => matchesGlob(path, glob));
+    const names = Object.keys(projectFiles) as ProjectName[];
+    return names.find(name => matches(projectFiles[name].include) && !matches(projectFiles[name].exclude));
+}
+
+function directivesOf(path: string, source: string): Pick<TestFile, "uses" | "tests" | "alone"> {
+    const bad = (what: string, advice: string): DrydockError =>
+        new DrydockError("test.bad-comment", `${path}: ${what}.`, advice);
+    const found = { uses: [] as string[], tests: [] as string[], alone: false };
+    for (const [, name, rest] of source.matchAll(/^\/\/ *@([\w-]+)(.*)$/gm)) {
+        const words = rest!.match(/[^\s,]+/g) ?? [];
+        if (name === "alone") found.alone = true;
+        else if (name === "packs" || name === "tests-packs") {
+            const unknown = words.find(word => !allPacks.some(pack => pack.name === word));
+            if (unknown !== undefined || words.length === 0)
+                throw bad(
+                    unknown === undefined ? `@${name} names no pack` : `there is no pack "${unknown}"`,
+                    `Choose from: ${allPacks.map(pack => pack.name).join(", ")}.`,
+                );
+            found[name === "packs" ? "uses" : "tests"].push(...words);
+        } else if (name!.includes("pack")) throw bad(`@${name} is unknown`, "Write @packs or @tests-packs.");
+    }
+    return found;
+}
