@@ -1,15 +1,27 @@
 // The first thing that runs on a fresh machine: plain JavaScript, no dependencies. Installs the npm packages if they
-// are missing or older than the lock file, then hands over to the actual command line.
+// are missing or older than the lock file, then hands over to the actual command line. Its syntax must parse
+// in Node.js 12 (Ubuntu 22.04), or the message about the version never appears: no `??`, no `?.`.
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 
-const root = resolve(import.meta.dirname, "../..");
+const root = fileURLToPath(new URL("../..", import.meta.url));
+
+// `engines` has the form "^20.19.0 || ^22.13.0 || >=24.0.0": the versions that every locked package accepts.
+const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+const ranges = engines.node.split(" || ").map(range => {
+    const [major, minor] = range.match(/\d+/g).map(Number);
+    return { major, minor, open: range.startsWith(">=") };
+});
 const [major, minor] = process.versions.node.split(".").map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
+if (!ranges.some(range => (major === range.major ? minor >= range.minor : range.open && major > range.major))) {
+    const supported = ranges.map(range =>
+        range.open ? `${range.major}.${range.minor} or later` : `${range.major}.x from ${range.major}.${range.minor}`,
+    );
     console.error(
-        `Drydock needs Node.js 20.19 or later; this is ${process.versions.node}. Install a newer one and try again.`,
+        `Drydock does not run on Node.js ${process.versions.node}. Install one of these versions and try again: ${supported.join(", ")}.`,
     );
     process.exit(1);
 }
@@ -22,15 +34,20 @@ if (!existsSync(mark) || readFileSync(mark, "utf8") !== digest) {
     console.error("Installing npm packages (once; about half a minute) ...");
     const install = spawnSync("npm", ["ci", "--no-audit", "--no-fund", "--loglevel=error"], {
         cwd: root,
+        shell: process.platform === "win32", // npm is a .cmd file there
         stdio: ["ignore", "inherit", "inherit"],
     });
     if (install.status !== 0) {
         console.error(
-            "npm could not install the packages. Its message is above. Check that you can reach its registry, then run the command again.",
+            "npm could not install the packages. Its message above says why. Correct that and run the command again.",
         );
         process.exit(1);
     }
     writeFileSync(mark, digest);
+    // after `sudo npm start`, a plain `npm start` must still be able to write there
+    const { uid, gid } = statSync(root);
+    if (String(uid) === process.env.SUDO_UID && statSync(mark).uid !== uid)
+        spawnSync("chown", ["-hR", `${uid}:${gid}`, join(root, "node_modules")], { stdio: "inherit" });
 }
 
 const child = spawn(
@@ -45,4 +62,4 @@ const child = spawn(
     { stdio: "inherit" },
 );
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => child.kill(signal));
-child.on("exit", (code, signal) => process.exit(signal ? 1 : (code ?? 1)));
+child.on("exit", (code, signal) => process.exit(signal || code === null ? 1 : code));
