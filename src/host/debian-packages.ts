@@ -22,9 +22,13 @@ export function installDebianPackages(packages: string[]): void {
         throw new DrydockError(
             "host.no-apt",
             `Missing packages: ${packages.join(", ")}.`,
-            "These are names of Debian packages. Install the packages that have the same programs on this system.",
+            process.platform === "linux"
+                ? "These are names of Debian packages. The VM image is built with apt, so build it on Debian or Ubuntu."
+                : "The VM image can only be built on Linux. Use Debian or Ubuntu on x86-64, in a virtual machine if need be.",
         );
-    const sudo = process.getuid?.() === 0 ? [] : findProgram("sudo") ? ["sudo"] : undefined;
+    const proxies = Object.keys(process.env).filter(name => /_proxy$/i.test(name));
+    const preserve = proxies.length > 0 ? [`--preserve-env=${proxies.join(",")}`] : [];
+    const sudo = process.getuid?.() === 0 ? [] : findProgram("sudo") ? ["sudo", ...preserve] : undefined;
     if (!sudo) throw new DrydockError("host.not-root", `Missing packages: ${packages.join(", ")}.`, advice);
     console.error(`Installing from Debian: ${packages.join(" ")}`);
     const apt = (...argv: string[]) => {
@@ -35,6 +39,8 @@ export function installDebianPackages(packages: string[]): void {
             "apt-get",
             "-qq",
             "-o=Dpkg::Use-Pty=0",
+            // seconds; a freshly started Ubuntu is often busy with its automatic updates
+            "-o=DPkg::Lock::Timeout=300",
             ...argv,
         ];
         return spawnSync(program!, rest, { stdio: ["ignore", "ignore", "inherit"] }).status === 0;

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import compare from "semver/functions/compare";
 import { DrydockError } from "../../base/errors";
 import { escapedPath, type GoModule } from "../../internet/go-index";
-import { findHostProgram } from "../workshop/host-packages";
+import { ensureGo } from "../workshop/go-toolchain";
 import { run } from "../workshop/program";
 
 /** The Go of the golang image. */
@@ -21,13 +21,14 @@ async function withGo<T>(
     context: Context,
     use: (module: { folder: string; cache: string; go(...argv: string[]): Promise<string> }) => Promise<T>,
 ): Promise<T> {
+    const program = await ensureGo(context);
     const work = await mkdtemp(join(tmpdir(), "drydock-go-"));
     // beside the module: `go mod tidy` takes all below it for a part of it
     const [folder, cache] = [join(work, "module"), join(work, "cache")];
-    const env = { GOMODCACHE: cache, GOFLAGS: "-mod=mod -modcacherw", GOTOOLCHAIN: "local", GOWORK: "off" };
+    const env = { GOMODCACHE: cache, GOFLAGS: "-mod=mod -modcacherw", GOTOOLCHAIN: "local", GOWORK: "off", GOROOT: "" };
     const go = async (...argv: string[]): Promise<string> => {
         try {
-            return await run(findHostProgram("go") ?? "go", argv, { ...context, cwd: folder, env });
+            return await run(program, argv, { ...context, cwd: folder, env });
         } catch (thrown) {
             throw new DrydockError(
                 "image.go-modules",

@@ -1,8 +1,7 @@
 /** What the pipeline needs on the host, and which Debian packages contain it. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { root } from "../../host/project";
 
 export interface HostNeed {
     /** A program on PATH, or an absolute path that must exist. */
@@ -23,17 +22,15 @@ export const hostPackages: readonly HostNeed[] = [
     { find: "bison", debianPackage: "bison" },
     { find: "bc", debianPackage: "bc" },
     { find: "objcopy", debianPackage: "binutils" },
-    { find: "/usr/include/libelf.h", debianPackage: "libelf-dev" },
-    { find: "/usr/include/openssl/ssl.h", debianPackage: "libssl-dev" },
     { find: "zstd", debianPackage: "zstd" },
     { find: "xz", debianPackage: "xz-utils" },
     { find: "tar", debianPackage: "tar" },
     { find: "dpkg-deb", debianPackage: "dpkg" },
     { find: "perl", debianPackage: "perl" },
-    { find: "rsync", debianPackage: "rsync" },
     { find: "/usr/share/seabios/bios.bin", debianPackage: "seabios" },
     { find: "mke2fs", debianPackage: "e2fsprogs" },
     { find: "unshare", debianPackage: "util-linux" },
+    { find: "mount", debianPackage: "mount" },
     { find: "ip", debianPackage: "iproute2" },
     { find: "buildah", debianPackage: "buildah" },
     { find: "python3", debianPackage: "python3" },
@@ -67,7 +64,9 @@ export async function imageHostPackages(options: { agentOnly?: boolean } = {}): 
         for (const need of hostPackages) if (!present(need.find)) missing.add(need.debianPackage);
         if (!pipPython()) missing.add("python3-pip");
     }
-    if (!newEnoughGo()) missing.add("golang-go");
+    // any version will do: an old one downloads a newer one (go-toolchain.ts)
+    if (!present("go")) missing.add("golang-go");
+    if (!present("/etc/ssl/certs/ca-certificates.crt")) missing.add("ca-certificates");
     return [...missing];
 }
 
@@ -85,14 +84,4 @@ function succeeds(program: string, argv: string[]): boolean {
     } catch {
         return false; // a failure means no
     }
-}
-
-/** Whether Go can build the agent: as new as its go.mod requires, or new enough (1.21) to fetch that version. */
-function newEnoughGo(): boolean {
-    const go = findHostProgram("go");
-    if (!go) return false;
-    const wanted = /^go (\d+)\.(\d+)/m.exec(readFileSync(join(root, "vm-images/agent/go.mod"), "utf8"));
-    const have = /go(\d+)\.(\d+)/.exec(execFileSync(go, ["env", "GOVERSION"], { encoding: "utf8" }));
-    if (!have || !wanted) return have !== null;
-    return Number(have[1]) > Number(wanted[1]) || (have[1] === wanted[1] && Number(have[2]) >= Number(wanted[2]));
 }

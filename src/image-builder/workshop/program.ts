@@ -35,7 +35,13 @@ export function run(program: string, argv: readonly string[], options: RunOption
     return new Promise((resolve, reject) => {
         const child = spawn(program, argv, {
             cwd: options.cwd,
-            env: { ...process.env, LC_ALL: "C.UTF-8", ...options.env },
+            // chroot and mke2fs are in sbin, which root's PATH lacks after a plain `su`
+            env: {
+                ...process.env,
+                PATH: `${process.env.PATH ?? "/usr/bin"}:/usr/sbin:/sbin`,
+                LC_ALL: "C.UTF-8",
+                ...options.env,
+            },
             signal: options.signal,
             killSignal: "SIGTERM",
             stdio: ["pipe", "pipe", "pipe", ...(options.link ? (["pipe"] as const) : [])],
