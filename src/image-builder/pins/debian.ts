@@ -1,17 +1,22 @@
-/**
- * Debian packages for the guest, through a separate apt: lists, cache and package state are in the cache folder;
- * everything else (proxy, certificates, credentials, and the mirror's address) comes from the host's apt.
- */
+/** Debian packages for the guest, from a mirror that the host knows. */
 import { existsSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname } from "node:path";
 import { DrydockError } from "../../base/errors";
-import { cacheFolder } from "../../host/cache";
-import { run } from "../workshop/program";
+import { openApt, sourceLine, type Apt } from "./apt";
+import { fetchKey, HOST_KEYRING, readableCopy } from "./keyring";
+import { findMirrors } from "./mirrors";
 
 export const SUITE = "trixie";
 export const ARCHITECTURE = "i386";
-const KEYRING = "/usr/share/keyrings/debian-archive-keyring.gpg";
+
+/** What verifies a mirror: the host's keyring or, if that is too old, the key with this fingerprint. */
+export interface DebianKeys {
+    keyring: string;
+    fingerprint: string;
+}
+
+/** The fingerprint is that of "Debian Archive Automatic Signing Key (13/trixie)": change it together with SUITE. */
+const KEYS: DebianKeys = { keyring: HOST_KEYRING, fingerprint: "04B54C3CDCA79751B16BC6B5225629DF75B188BD" };
 
 export type Versions = Record<string, string>;
 
@@ -44,69 +49,49 @@ interface Context {
 }
 
 /**
- * The mirror in the host's own apt configuration ("debian.list": a file of mirrors); DRYDOCK_DEBIAN_MIRROR takes
- * precedence.
+ * Uses the first mirror whose lists carry Debian's signature. Rejects with "image.no-mirror", or with the first
+ * mirror's "image.mirror-unreachable" or "image.unknown-signature".
  */
-async function findMirror(context: Context): Promise<string> {
-    if (process.env.DRYDOCK_DEBIAN_MIRROR) return process.env.DRYDOCK_DEBIAN_MIRROR;
-    const repositories = await run(
-        "apt-get",
-        ["indextargets", "--format", "$(REPO_URI)", "Created-By: Packages"],
-        context,
-    );
-    const mirror = repositories.split("\n").find(address => /\/debian(\.list)?\/?$/.test(address.trim()));
-    if (mirror) return mirror.trim();
-    throw new DrydockError(
-        "image.no-mirror",
-        "The apt configuration of this computer has no Debian mirror.",
-        "Set one with DRYDOCK_DEBIAN_MIRROR=<address that ends in /debian>.",
-    );
+export async function openDebian(context: Context, keys: DebianKeys = KEYS): Promise<Debian> {
+    const failures: DrydockError[] = [];
+    for (const mirror of await findMirrors(context)) {
+        try {
+            return await openMirror(mirror, keys, context);
+        } catch (thrown) {
+            if (!(thrown instanceof DrydockError)) throw thrown;
+            failures.push(thrown);
+        }
+    }
+    const [first] = failures as [DrydockError];
+    throw new DrydockError(first.code, failures.map(failure => failure.message).join("\n"), first.advice, {
+        cause: first.cause,
+    });
 }
 
-export async function openDebian(context: Context): Promise<Debian> {
-    const folder = join(cacheFolder(), "apt");
-    await mkdir(join(folder, "lists/partial"), { recursive: true });
-    await mkdir(join(folder, "cache/archives/partial"), { recursive: true });
-    const mirror = await findMirror(context);
-    const source = `deb ${existsSync(KEYRING) ? `[signed-by=${KEYRING}] ` : ""}${mirror} ${SUITE} main`;
-    await writeFile(join(folder, "sources.list"), `${source}\n${source.replace(/^deb /, "deb-src ")}\n`);
-    await writeFile(join(folder, "status"), "");
-    const settings = {
-        "Dir::Etc::SourceList": join(folder, "sources.list"),
-        "Dir::Etc::SourceParts": "-",
-        "Dir::Etc::PreferencesParts": "-",
-        "Dir::State": folder,
-        "Dir::State::Lists": join(folder, "lists"),
-        "Dir::State::Status": join(folder, "status"),
-        "Dir::Cache": join(folder, "cache"),
-        "APT::Architecture": ARCHITECTURE,
-        "APT::Architectures::": ARCHITECTURE,
-        "APT::Install-Recommends": "false",
-        "APT::Sandbox::User": "root",
-        "Acquire::Languages": "none",
-        "Acquire::IndexTargets::deb::DEP-11::DefaultEnabled": "false",
-    };
-    const options = Object.entries(settings).flatMap(([name, value]) => ["-o", `${name}=${value}`]);
-    const apt = (program: string, argv: string[], more: { cwd?: string } = {}) =>
-        run(program, [...options, ...argv], { ...context, ...more });
-
+async function openMirror(mirror: string, keys: DebianKeys, context: Context): Promise<Debian> {
+    const keyring = existsSync(keys.keyring) ? keys.keyring : undefined;
+    const source = { mirror, suite: SUITE, architecture: ARCHITECTURE, keyring, sources: true };
     try {
-        await apt("apt-get", ["-q", "-o", "APT::Update::Error-Mode=any", "update"]);
+        return debianOf(await openApt(source, context), sourceLine(source));
     } catch (thrown) {
-        throw new DrydockError(
-            "image.mirror-unreachable",
-            `The Debian mirror ${mirror} did not provide a package list for ${SUITE}.`,
-            `Check the network and the mirror, or set another with DRYDOCK_DEBIAN_MIRROR. The full log: ${context.log}`,
-            { cause: thrown },
-        );
+        if (!(thrown instanceof DrydockError) || thrown.code !== "image.unknown-signature") throw thrown;
+        const newer = await fetchKey(keys.fingerprint, source, context).catch(() => {
+            context.signal?.throwIfAborted();
+            throw thrown; // the old keyring is what the user can fix; the log has the rest
+        });
+        const apt = await openApt({ ...source, keyring: undefined, trusted: dirname(newer) }, context);
+        return debianOf(apt, sourceLine({ ...source, keyring: readableCopy(newer) }));
     }
+}
 
+function debianOf(apt: Apt, source: string): Debian {
     let packages: Promise<Map<string, DebianPackage>> | undefined;
     return {
         source,
-        available: () => (packages ??= apt("apt-cache", ["dumpavail"]).then(parsePackages)),
+        // not logged: the list has tens of megabytes
+        available: () => (packages ??= apt.run("apt-cache", ["dumpavail"], { log: "/dev/null" }).then(parsePackages)),
         async resolve(names) {
-            const plan = await apt("apt-get", ["-s", "install", ...names]);
+            const plan = await apt.run("apt-get", ["-s", "install", ...names]);
             return Object.fromEntries(
                 [...plan.matchAll(/^Inst (\S+) \((\S+) /gm)]
                     .map(match => [match[1]!.replace(/:.*/, ""), match[2]!])
@@ -114,17 +99,17 @@ export async function openDebian(context: Context): Promise<Debian> {
             );
         },
         async download(versions, to) {
-            await apt(
+            await apt.run(
                 "apt-get",
                 ["-q", "download", ...Object.entries(versions).map(([name, version]) => `${name}=${version}`)],
                 { cwd: to },
             );
         },
         async sourceVersions(name) {
-            return parseSourceVersions(await apt("apt-cache", ["showsrc", "--only-source", name]));
+            return parseSourceVersions(await apt.run("apt-cache", ["showsrc", "--only-source", name]));
         },
         async downloadSource(name, version, to) {
-            await apt("apt-get", ["-q", "source", "--download-only", "--only-source", `${name}=${version}`], {
+            await apt.run("apt-get", ["-q", "source", "--download-only", "--only-source", `${name}=${version}`], {
                 cwd: to,
             });
         },
