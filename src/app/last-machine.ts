@@ -6,6 +6,9 @@ import type { KeptPoint, KeptPoints } from "../vm/kept/points";
 
 const KEY = "drydock.machine:";
 
+/** Notes of release 318b8ed have this form without the field. */
+const VERSION = 1;
+
 export interface MachineNote {
     /** The point that the machine started from; undefined: it was a fresh one. */
     from?: string | undefined;
@@ -15,19 +18,32 @@ export interface MachineNote {
     back?: boolean;
 }
 
+/** A note that is damaged or newer is copied aside, and the lesson resumes from its newest checkpoint. */
 export function readNote(lesson: string): MachineNote | undefined {
     try {
-        const note = JSON.parse(localStorage.getItem(KEY + lesson) ?? "null") as MachineNote | null;
-        return note && Array.isArray(note.before) ? note : undefined;
+        const text = localStorage.getItem(KEY + lesson);
+        if (text === null) return undefined;
+        const note = parseNote(text);
+        if (!note) localStorage.setItem(`${KEY}${lesson}.set-aside`, text);
+        return note ?? { before: [] };
     } catch (thrown) {
         console.warn("The browser does not tell which machine the lesson was in.", thrown);
         return undefined;
     }
 }
 
+function parseNote(text: string): MachineNote | undefined {
+    try {
+        const { version = VERSION, ...note } = JSON.parse(text) as MachineNote & { version?: number };
+        return version === VERSION && Array.isArray(note.before) ? note : undefined;
+    } catch {
+        return undefined; // not a JSON object
+    }
+}
+
 /** undefined removes it. Throws where the browser keeps nothing. */
 export function writeNote(lesson: string, note: MachineNote | undefined): void {
-    if (note) localStorage.setItem(KEY + lesson, JSON.stringify(note));
+    if (note) localStorage.setItem(KEY + lesson, JSON.stringify({ version: VERSION, ...note }));
     else localStorage.removeItem(KEY + lesson);
 }
 

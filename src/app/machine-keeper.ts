@@ -10,30 +10,32 @@ import { secureContext } from "../base/secure-context";
 import { Store } from "../base/store";
 import { onlyLooks } from "../engine/lost-work";
 import type { Difference, KeepState, KeptMachine, KeptMachines, StorageSpace } from "../ui/kept/kept";
+import type { SandboxState } from "../ui/sandbox";
 import type { TerminalMemory } from "../ui/terminal/terminal-tab.svelte";
-import type { KeptPoint, KeptPoints, PointLabel } from "../vm/kept/points";
+import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../vm/kept/points";
 import { KeepTimes } from "./keep-times";
 import { readNote, writeNote } from "./last-machine";
 import type { LessonInHand } from "./open-lesson";
 import { readPageMemory, writePageMemory } from "./page-memory";
 import type { Session } from "./session";
+import { reportSetAside, setAside } from "./set-aside";
+import type { GoneBases } from "./site-image";
 
 type KeptLesson = Pick<LessonInHand, "engine" | "workspace">;
 
 export interface MachineKeeperOptions {
-    session: Pick<Session, "state" | "keep" | "busy" | "commandsWait" | "worked" | "renewed">;
-    points(): Promise<KeptPoints>;
+    session: Pick<Session, "state" | "subscribe" | "keep" | "busy" | "commandsWait" | "worked" | "renewed">;
+    points: () => Promise<KeptPoints>;
     /** The lesson that the machine is in. */
     present(): KeptLesson;
     terminals(): readonly TerminalMemory[];
     /** The point that the page's first machine started from. */
     from: KeptPoint | undefined;
-    /** The id of the site's machine image, if it can be told. */
-    image(): Promise<string | undefined>;
+    goneBases: GoneBases;
     /** Saves what is in the editor, then loads the page anew, at this step. */
     load(lesson: string, step?: string): Promise<void>;
-    /** A machine could not be kept. Told once, until one is kept again. */
-    onProblem(error: DrydockError): void;
+    /** A machine could not be kept. Told once, until one is kept again. Or: a checkpoint is unreadable. */
+    onProblem: (error: DrydockError) => void;
 }
 
 export class MachineKeeper implements KeptMachines {
@@ -51,6 +53,8 @@ export class MachineKeeper implements KeptMachines {
     #turn: Promise<unknown> = Promise.resolve();
     /** All that has been begun is written, or has failed. */
     #ended: Promise<unknown> = Promise.resolve();
+    /** Ids of the checkpoints that the store had set aside when the page was loaded. */
+    #setAside: Promise<string[]> = Promise.resolve([]);
     #told: string | undefined;
     #leaving = false;
     /** How many machines there have been. */
@@ -79,7 +83,19 @@ export class MachineKeeper implements KeptMachines {
         this.#lifetime.add(() => removeEventListener("beforeunload", onLeave));
         this.#lifetime.add(() => document.removeEventListener("visibilitychange", onHide));
         this.#lifetime.add(() => this.#times.reset());
+        const { session, present, points, onProblem } = this.#options;
+        this.#lifetime.add(session.subscribe(state => this.#protectUnrestored(state)));
+        this.#setAside = reportSetAside(present().engine.state.lesson.id, points, onProblem);
         return this.#lifetime.end;
+    }
+
+    /** A fresh VM has started in place of the checkpoint, which its saves must not replace. */
+    #protectUnrestored(state: SandboxState): void {
+        const from = this.#from;
+        if (!from || state.kind !== "ready" || !state.fallback?.code.startsWith("point.")) return;
+        this.#from = undefined;
+        this.state.set({ kind: "resting", at: undefined });
+        this.#turn = this.#turn.then(() => setAside(from, "Could not be restored", this.#options.points));
     }
 
     /** Keeps the machine after each step that passes. */
@@ -121,8 +137,13 @@ export class MachineKeeper implements KeptMachines {
     }
 
     async list(): Promise<readonly KeptMachine[]> {
-        const [points, image] = await Promise.all([this.#points(), this.#options.image()]);
-        return points.map(point => kept(point, image));
+        const points = await this.#points();
+        const gone = await this.#options.goneBases(points.map(({ image }) => image));
+        return points.map(point => kept(point, gone));
+    }
+
+    async setAside(): Promise<readonly SetAsidePoint[]> {
+        return (await this.#options.points()).setAside();
     }
 
     async difference(id: string): Promise<Difference | undefined> {
@@ -146,7 +167,7 @@ export class MachineKeeper implements KeptMachines {
 
     async goBack(id: string): Promise<void> {
         const { lesson, step } = await this.#find(id);
-        const before = (await this.#points()).map(point => point.id);
+        const before = await this.#ids();
         const note = readNote(lesson);
         this.#write(lesson, { from: id, before, back: true });
         try {
@@ -178,7 +199,7 @@ export class MachineKeeper implements KeptMachines {
         const note = readNote(point.lesson);
         // the lesson goes on where it was, until the student goes to the machine that they have brought
         if (note) this.#write(point.lesson, { ...note, before: [...note.before, point.id] });
-        return kept(point, await this.#options.image());
+        return kept(point, await this.#options.goneBases([point.image]));
     }
 
     async space(): Promise<StorageSpace> {
@@ -291,7 +312,7 @@ export class MachineKeeper implements KeptMachines {
     async #note(lesson: string): Promise<void> {
         if (this.#noted.has(lesson)) return;
         const from = this.#from?.lesson === lesson ? this.#from.id : undefined;
-        this.#write(lesson, { from, before: (await this.#points()).map(({ id }) => id) });
+        this.#write(lesson, { from, before: await this.#ids() });
         this.#noted.add(lesson);
     }
 
@@ -307,6 +328,10 @@ export class MachineKeeper implements KeptMachines {
         return (await this.#options.points()).list();
     }
 
+    async #ids(): Promise<string[]> {
+        return [...(await this.#points()).map(({ id }) => id), ...(await this.#setAside)];
+    }
+
     async #find(id: string): Promise<KeptPoint> {
         const point = (await this.#points()).find(one => one.id === id);
         if (!point) throw missing();
@@ -314,9 +339,9 @@ export class MachineKeeper implements KeptMachines {
     }
 }
 
-const kept = (point: KeptPoint, image: string | undefined): KeptMachine => ({
+const kept = (point: KeptPoint, gone: ReadonlySet<string>): KeptMachine => ({
     ...point,
-    older: image !== undefined && image !== point.image,
+    older: gone.has(point.image),
 });
 
 let asked = false;

@@ -46,7 +46,7 @@ import { saveAgain } from "./save-again";
 import { Session } from "./session";
 import { keptCourseIds } from "./several";
 import { StandInChoice } from "./stand-ins";
-import { siteImage } from "./site-image";
+import { goneBases } from "./site-image";
 import { startMachine, type Starting } from "./starting";
 import { studentSeed } from "./student";
 import { tabName } from "./tab";
@@ -206,7 +206,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const present = await open(loaded);
     const begun = await first;
     const point = begun ? begun.point : await lastPoint(loaded.lesson.id, openPoints);
-    const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints) : undefined;
+    const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : undefined;
     const presentId = () => (changes?.present ?? present).engine.state.lesson.id;
     /** For the lesson that is open. */
     const machineFor = (needs: MachineNeeds, from?: StartFrom) =>
@@ -225,7 +225,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         present: () => changes?.present ?? present,
         terminals: () => workbench.terminals.memory,
         from: point,
-        image: siteImage(base),
+        goneBases: goneBases(base),
         load: async (lesson, step) => {
             await workbench.saveOrStay();
             history.replaceState(history.state, "", addressOf(lesson, step));

@@ -2,12 +2,14 @@
 import * as v from "valibot";
 import type { ShellMemory, ShellState } from "../agent/shell";
 import { encodeText } from "../base/bytes";
+import { DrydockError } from "../base/errors";
 import type { CommandRecord } from "../checks/check";
 import type { EngineMemory, Gap } from "../engine/engine";
 import type { FileContent } from "../lesson/file-tree";
 import { readBack, written } from "../lesson/written-content";
 import type { TerminalMemory } from "../ui/terminal/terminal-tab.svelte";
-import type { KeptPoint, KeptPoints } from "../vm/kept/points";
+import type { KeptPoint, KeptPoints, Unreadable } from "../vm/kept/points";
+import { setAside } from "./set-aside";
 
 export interface PageMemory {
     /** Proves to the machine's agent that it is the same page, whose terminals wait. */
@@ -25,6 +27,10 @@ export interface PageMemory {
 
 /** The machine stands still while this text is written: a larger workspace is kept only by the machine itself. Bytes. */
 const FILES_LIMIT = 4 << 20;
+
+const VERSION = 1;
+
+const newer = v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) });
 
 const number = v.number();
 const shellState = v.variant("kind", [
@@ -53,7 +59,7 @@ const command = v.looseObject({
 const file = v.union([v.string(), v.object({ base64: v.string() })]);
 
 const schema = v.object({
-    version: v.literal(1),
+    version: v.literal(VERSION),
     key: v.string(),
     since: number,
     gaps: v.array(v.object({ from: number, to: number })),
@@ -72,32 +78,57 @@ export function writePageMemory({ engine, files, ...rest }: PageMemory): string 
         files && bytes <= FILES_LIMIT
             ? Object.fromEntries([...files].map(([path, content]) => [path, written(content)]))
             : undefined;
-    return JSON.stringify({ version: 1, ...rest, progress, commands, files: kept });
+    return JSON.stringify({ version: VERSION, ...rest, progress, commands, files: kept });
 }
 
-/** What the page added to a point. Never rejects: the machine itself is worth more. */
+/**
+ * What the page added to a point. If that cannot be read, the point is set aside and `report` is called. Never rejects:
+ * the machine itself is worth more.
+ */
 export async function pageMemoryOf(
-    { id }: KeptPoint,
+    point: KeptPoint,
     open: () => Promise<KeptPoints>,
+    report: (error: DrydockError) => void,
 ): Promise<PageMemory | undefined> {
+    let memory: PageMemory | Unreadable;
     try {
-        return readPageMemory(await (await open()).page(id));
+        const text = await (await open()).page(point.id);
+        if (text === "") return undefined; // saved without a page
+        memory = parse(text);
     } catch (thrown) {
         console.warn("The browser does not give what the page had kept with its machine.", thrown);
-        return undefined;
+        if (!(thrown instanceof DrydockError && thrown.code === "point.damaged")) return undefined;
+        memory = "damaged";
     }
+    if (typeof memory === "object") return memory;
+    await setAside(point, "Not fully restored", open);
+    report(unreadable(memory));
+    return undefined;
 }
+
+const unreadable = (why: Unreadable): DrydockError =>
+    new DrydockError(
+        `point.page-${why}`,
+        `The terminals and progress in your checkpoint cannot be restored: ${why === "newer" ? "a newer version of Drydock saved them" : "that part is damaged"}.`,
+        "You continue with new terminals and your latest progress. The checkpoint has not been deleted.",
+    );
 
 /** undefined: another version of this page has written it, or it is damaged. */
 export function readPageMemory(text: string): PageMemory | undefined {
+    const memory = parse(text);
+    return typeof memory === "object" ? memory : undefined;
+}
+
+function parse(text: string): PageMemory | Unreadable {
     let value: unknown;
     try {
         value = JSON.parse(text);
     } catch {
-        return undefined;
+        return "damaged";
     }
+    if (v.is(newer, value)) return "newer";
     const read = v.safeParse(schema, value);
-    if (!read.success) return undefined;
+    if (!read.success) return "damaged";
     const { key, since, gaps, at, progress, commands, files, terminals } = read.output;
     return {
         key,

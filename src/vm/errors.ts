@@ -138,6 +138,9 @@ export const noRoomForPoint = (cause?: unknown) =>
 
 const STARTS_AFRESH = "The machine starts afresh, with your files and your progress.";
 
+const FRESH_VM =
+    "You are in a fresh VM with your files and progress, but without your containers and images. The checkpoint has not been deleted.";
+
 export const pointMissing = (id: string) =>
     new DrydockError("point.missing", "The kept machine is no longer in this browser.", STARTS_AFRESH, {
         cause: new Error(`there is no point ${id}`),
@@ -148,12 +151,26 @@ export const pointDamaged = (what: string, cause?: unknown) =>
         cause: new Error(what, { cause }),
     });
 
-export const pointOfOtherImage = (image: string) =>
+export const pointOfOtherImage = (base: string, cause?: unknown): DrydockError =>
     new DrydockError(
         "point.other-image",
-        "The kept machine belongs to another version of this site and cannot continue.",
-        STARTS_AFRESH,
-        { cause: new Error(`it is of the image ${image}`) },
+        "Your checkpoint cannot be restored: this site no longer has the VM image that it was saved on.",
+        FRESH_VM,
+        { cause: new Error(`it was saved on ${base}`, { cause }) },
+    );
+
+export const pointNewer = (): DrydockError =>
+    new DrydockError(
+        "point.newer",
+        "Your checkpoint cannot be restored: it was saved by a newer version of Drydock.",
+        FRESH_VM,
+    );
+
+export const pointFileNewer = (): DrydockError =>
+    new DrydockError(
+        "point.newer",
+        "This checkpoint file was saved by a newer version of Drydock.",
+        "Open it on the site where you saved it, or ask your instructor to update this one.",
     );
 
 export const notAPoint = (cause?: unknown) =>

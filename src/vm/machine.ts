@@ -11,7 +11,8 @@ import type { KeptPoint, PointLabel } from "./kept/points";
 
 /**
  * Where a machine starts from. "auto": from the image's snapshot, or cold if that is missing or does not fit. `point`:
- * the id of a kept point; if it cannot be used, the machine starts as with "auto" and says why in `fallback`.
+ * the id of a kept point, which resumes on its own base if the image's source still has that (`basePath`); if it cannot
+ * be used, the machine starts as with "auto" and says why in `fallback`.
  */
 export type StartFrom = "auto" | "snapshot" | "cold" | { point: string };
 

@@ -72,7 +72,7 @@ export interface V86Cpu {
     devices: {
         virtio_console: VirtioConsole;
         virtio_balloon?: { virtio: VirtioDevice };
-        virtio_net?: { virtio: VirtioDevice };
+        virtio_net?: { virtio: VirtioDevice; mac: Uint8Array };
         pci: { raise_irq(pciId: number): void };
     };
     mem8: Uint8Array;

@@ -78,7 +78,7 @@
                         >Keep this machine</button
                     >
                 </form>
-                {#if view.list?.length === 0}
+                {#if view.list?.length === 0 && view.setAside.length === 0}
                     <p class="none">
                         {view.state.kind === "failed"
                             ? `${view.state.error.message} ${view.state.error.advice}`
@@ -112,7 +112,7 @@
                                     <small
                                         >{moment(machine.at)} · {size(
                                             machine.bytes,
-                                        )}{#if lesson}{" · "}{lesson}{/if}{#if machine.older}{" · files and progress only: the site has a newer machine"}{/if}</small
+                                        )}{#if lesson}{" · "}{lesson}{/if}{#if machine.older}{" · files and progress only: this site does not have its VM image"}{/if}</small
                                     >
                                 </div>
                             {/if}
@@ -148,6 +148,23 @@
                                     onclick={() => view.remove(machine)}><Trash size={15} /></button
                                 >
                             </div>
+                        </li>
+                    {/each}
+                    {#each view.setAside as checkpoint (checkpoint.id)}
+                        {@const title =
+                            checkpoint.why === "newer" ? "Saved by a newer version of Drydock" : "Damaged checkpoint"}
+                        <li>
+                            <div class="what">
+                                <strong>{title}</strong>
+                                <small>{size(checkpoint.bytes)} · set aside: it cannot be restored here</small>
+                            </div>
+                            <button
+                                class="icon-button"
+                                aria-label="Remove {title}"
+                                title="Remove"
+                                disabled={view.doing !== undefined}
+                                onclick={() => view.remove(checkpoint)}><Trash size={15} /></button
+                            >
                         </li>
                     {/each}
                 </ul>

@@ -1,5 +1,6 @@
 import { isAbort, messageOf } from "../../base/errors";
 import { spoken } from "../../checks/outcome";
+import type { SetAsidePoint } from "../../vm/kept/points";
 import { explain } from "../common/explain";
 import { plural } from "../common/format";
 import type { Notices } from "../common/notices.svelte";
@@ -15,6 +16,7 @@ const BEFORE = "Before going back";
 export class KeptView {
     #shown = $state(false);
     #list = $state.raw<readonly KeptMachine[]>();
+    #setAside = $state.raw<readonly SetAsidePoint[]>([]);
     #space = $state.raw<StorageSpace>();
     /** What is being done, as the student reads it. */
     #doing = $state<string>();
@@ -39,6 +41,10 @@ export class KeptView {
     /** undefined: being read. */
     get list(): readonly KeptMachine[] | undefined {
         return this.#list;
+    }
+
+    get setAside(): readonly SetAsidePoint[] {
+        return this.#setAside;
     }
 
     get space(): StorageSpace | undefined {
@@ -66,12 +72,12 @@ export class KeptView {
         return this.#do("Renaming", () => this.kept.name(id, name));
     }
 
-    async remove({ id }: KeptMachine): Promise<void> {
+    async remove({ id }: KeptMachine | SetAsidePoint): Promise<void> {
         await this.#do("Removing", () => this.kept.remove(id));
     }
 
     async removeAll(): Promise<void> {
-        const list = this.#list ?? [];
+        const list = [...(this.#list ?? []), ...this.#setAside];
         this.#shown = false;
         const sure = await this.question.ask({
             title: "Remove all kept machines?",
@@ -142,7 +148,8 @@ export class KeptView {
         this.#doing = what;
         try {
             await work?.();
-            [this.#list, this.#space] = await Promise.all([this.kept.list(), this.kept.space()]);
+            const { kept } = this;
+            [this.#list, this.#setAside, this.#space] = await Promise.all([kept.list(), kept.setAside(), kept.space()]);
             return true;
         } catch (thrown) {
             explain(this.notices, thrown);
@@ -156,7 +163,7 @@ export class KeptView {
 export function backWords({ older }: Pick<KeptMachine, "older">, difference: Difference | undefined): string {
     const after = "The machine that runs now is kept first, so you can return to it.";
     if (older)
-        return `It was kept with an earlier version of this site's machine. Its files and progress can be used, its containers and images cannot. ${after}`;
+        return `This site does not have the VM image that it was saved on. Its files and progress can be used, its containers and images cannot. ${after}`;
     if (!difference) return `It belongs to another lesson, which opens with it. ${after}`;
     const { steps, files } = difference;
     const lost = [

@@ -1,7 +1,7 @@
 /** Kept machines as the interface sees them: the one that runs, and earlier ones. `app/machine-keeper.ts` is the real part. */
 import type { DrydockError } from "../../base/errors";
 import type { Readable } from "../../base/store";
-import type { KeptPoint } from "../../vm/kept/points";
+import type { KeptPoint, SetAsidePoint } from "../../vm/kept/points";
 
 /** `at`: when the machine that runs was kept last, in milliseconds since 1970; undefined: not yet. */
 export type KeepState =
@@ -9,7 +9,7 @@ export type KeepState =
     | { kind: "failed"; at: number | undefined; error: DrydockError };
 
 export interface KeptMachine extends KeptPoint {
-    /** The site has another machine image now: only files and progress of this one can be used. */
+    /** The site no longer has its base: only files and progress of this one can be used. */
     older: boolean;
 }
 
@@ -34,6 +34,8 @@ export interface KeptMachines {
     readonly state: Readable<KeepState>;
     /** Newest first, of all lessons. */
     list(): Promise<readonly KeptMachine[]>;
+    /** Checkpoints that cannot be read. `remove` takes their ids too. */
+    setAside(): Promise<readonly SetAsidePoint[]>;
     /** Keeps the machine that runs, until the student removes it. */
     keep(name: string): Promise<void>;
     /** Compared with now. undefined: it belongs to another lesson. */

@@ -2,6 +2,7 @@
 import { within } from "../../base/abort";
 import { toHex, type Bytes } from "../../base/bytes";
 import { DrydockError, isAbort } from "../../base/errors";
+import { basePath } from "./base";
 import { sha256 } from "./digest";
 import { damaged, unreachable, wrongFormat } from "../errors";
 import type { ImageFile, ImageManifest } from "./image";
@@ -18,6 +19,10 @@ export type FetchFile = (
 
 /** A server that has been silent for this many milliseconds is gone. */
 const SILENCE_LIMIT = 30_000;
+
+function refuseFailed({ ok, body, status }: Response, path: string): void {
+    if (!ok || !body) throw unreachable(path, new Error(`status ${status}`));
+}
 
 export class ImageLoader {
     /** Bytes fetched so far, whole image files only. */
@@ -36,14 +41,24 @@ export class ImageLoader {
     }
 
     async manifest(): Promise<ImageManifest> {
-        const url = new URL("image.json", this.base).href;
-        // the one file that is not named after its content: never take it from the cache without asking
-        const response = await this.#request(url, "image.json", "no-cache");
-        const text = await within(response.text(), this.silenceLimit, url).catch(thrown => {
-            throw unreachable("image.json", thrown);
+        // not named after its content: never take it from the cache without asking
+        return this.#readManifest(await this.#request("image.json", "no-cache"), "image.json");
+    }
+
+    /** The manifest of a base that the site may have besides that of image.json; undefined if it says that it has not. */
+    async baseManifest(id: string): Promise<ImageManifest | undefined> {
+        const path = basePath(id);
+        const response = await this.#request(path, "no-cache"); // a base may be pruned at any time
+        return response.status === 404 ? undefined : this.#readManifest(response, path);
+    }
+
+    async #readManifest(response: Response, path: string): Promise<ImageManifest> {
+        refuseFailed(response, path);
+        const text = await within(response.text(), this.silenceLimit, path).catch(thrown => {
+            throw unreachable(path, thrown);
         });
         this.fetchedBytes += text.length;
-        if (text.trimStart().startsWith("<")) throw wrongFormat("image.json is a web page");
+        if (text.trimStart().startsWith("<")) throw wrongFormat(`${path} is a web page`);
         return parseManifest(text);
     }
 
@@ -63,22 +78,21 @@ export class ImageLoader {
     }
 
     async #attempt(file: ImageFile, cache: RequestCache, onProgress: (loaded: number) => void): Promise<Bytes> {
-        const response = await this.#request(this.urlOf(file), file.path, cache);
+        const response = await this.#request(file.path, cache);
+        refuseFailed(response, file.path);
         const bytes = await this.#read(response, file, onProgress);
         if (toHex(await sha256(bytes)) !== file.sha256)
             throw damaged(file.path, new Error("its sha256 differs from the manifest's"));
         return bytes;
     }
 
-    async #request(url: string, what: string, cache: RequestCache): Promise<Response> {
-        let response: Response;
+    async #request(path: string, cache: RequestCache): Promise<Response> {
+        const url = new URL(path, this.base).href;
         try {
-            response = await within(this.fetchFile(url, { cache }), this.silenceLimit, url);
+            return await within(this.fetchFile(url, { cache }), this.silenceLimit, url);
         } catch (thrown) {
-            throw unreachable(what, thrown);
+            throw unreachable(path, thrown);
         }
-        if (!response.ok || !response.body) throw unreachable(what, new Error(`status ${response.status}`));
-        return response;
     }
 
     async #read(response: Response, file: ImageFile, onProgress: (loaded: number) => void): Promise<Bytes> {

@@ -7,7 +7,10 @@ import type { Exclusively } from "../../base/exclusively";
 import { secureContext } from "../../base/secure-context";
 import type { PointFiles } from "./point-files";
 
-/** A version that stores points in another form gives them another name: a tab of the old one would clear them away. */
+/**
+ * Records and state files carry their own versions. A record must name every file that it needs, so that earlier code
+ * leaves those alone; a format that cannot do so needs another folder and database.
+ */
 const FOLDER = "points-1";
 const DATABASE = "drydock-points-1";
 const LOCK = "drydock-points";

@@ -1,7 +1,7 @@
 /**
  * Copies of the disk's pages that kept machines have in memory. A point only names them, and their chunks can be
  * loaded again: hundreds of requests, which take longer than all else at a restore. So the copies lie beside the
- * points, once for all points of an image. They are only a convenience: what is missing or damaged is loaded.
+ * points, once for all points of a base. They are only a convenience: what is missing or damaged is loaded.
  *
  * Each batch is two files: the pages, then their numbers and hashes, which show that the pages are complete.
  */

@@ -25,7 +25,7 @@ export const DISK_ENTRY = 3;
 export interface PointDraft {
     label: PointLabel;
     page: string;
-    /** Id of the VM image. */
+    /** Id of the base. */
     image: string;
     /** MB of the guest's memory. */
     memory: number;

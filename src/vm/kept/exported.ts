@@ -1,9 +1,12 @@
 /** Several files as one, for a point that goes to another computer: a line that says what it is, their names and sizes, and their bytes. */
 import * as v from "valibot";
-import { decodeText, encodeText, type Bytes } from "../../base/bytes";
-import { notAPoint } from "../errors";
+import { decodeText, type Bytes } from "../../base/bytes";
+import { notAPoint, pointFileNewer } from "../errors";
 
-const FIRST_LINE = "Drydock: a kept machine, form 1\n";
+const VERSION = 1;
+const FIRST_LINE = `Drydock: a kept machine, form ${VERSION}\n`;
+const ANY_FIRST_LINE = /^Drydock: a kept machine, form (\d{1,6})\n/;
+const FIRST_LINE_BYTES = 64;
 
 const list = v.array(v.tuple([v.string(), v.pipe(v.number(), v.integer(), v.minValue(0))]));
 
@@ -14,12 +17,14 @@ export function exportFiles(files: readonly NamedFile[]): Blob {
     return new Blob([FIRST_LINE, sizes, "\n", ...files.map(([, bytes]) => bytes)]);
 }
 
-/** Rejects with "point.not-a-point". */
+/** Rejects with "point.not-a-point" or "point.newer". */
 export async function importFiles(exported: Blob): Promise<NamedFile[]> {
     const all = new Uint8Array(await exported.arrayBuffer());
-    const sizesAt = encodeText(FIRST_LINE).byteLength;
+    const [line = "", version] = ANY_FIRST_LINE.exec(decodeText(all.subarray(0, FIRST_LINE_BYTES))) ?? [];
+    if (Number(version) > VERSION) throw pointFileNewer();
+    const sizesAt = line.length;
     const sizesEnd = all.indexOf(10, sizesAt);
-    if (decodeText(all.subarray(0, sizesAt)) !== FIRST_LINE || sizesEnd < 0) throw notAPoint();
+    if (line !== FIRST_LINE || sizesEnd < 0) throw notAPoint();
     let sizes;
     try {
         sizes = v.parse(list, JSON.parse(decodeText(all.subarray(sizesAt, sizesEnd))));

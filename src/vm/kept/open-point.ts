@@ -1,6 +1,6 @@
 /** Reads the files of a point for a machine that starts from it. */
 import type { Bytes } from "../../base/bytes";
-import { pointDamaged, pointMissing } from "../errors";
+import { pointDamaged, pointMissing, pointNewer } from "../errors";
 import type { DiskPages } from "./disk-pages";
 import { DISK_ENTRY, type PointState } from "./draft";
 import { readPack } from "./pack";
@@ -27,15 +27,17 @@ export interface OpenPoint {
 
 type ReadFile = (name: string) => Promise<Bytes | undefined>;
 
-/** Rejects with "point.missing" or "point.damaged". */
+/** Rejects with "point.missing", "point.newer" or "point.damaged". */
 export async function openPoint(id: string, read: ReadFile): Promise<OpenPoint> {
     const file = await read(id + RECORD);
     if (!file) throw pointMissing(id);
     const record = await readRecord(file);
-    if (!record) throw pointDamaged("its record cannot be read");
+    if (record === "newer") throw pointNewer();
+    if (record === "damaged") throw pointDamaged("its record cannot be read");
     const stateFile = await read(id + STATE);
-    const state = stateFile && (await readState(stateFile));
-    if (!state) throw pointDamaged("its state cannot be read");
+    const state = stateFile ? await readState(stateFile) : "damaged";
+    if (state === "newer") throw pointNewer();
+    if (state === "damaged") throw pointDamaged("its state cannot be read");
     return { record, state, readPages: visit => readPages(record, state, read, visit) };
 }
 

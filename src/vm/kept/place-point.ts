@@ -22,7 +22,7 @@ export interface PlaceIn {
 }
 
 /** As many as a browser asks one server for; more would only wait, and hold memory. */
-const CHUNKS_AT_ONCE = 6;
+export const CHUNKS_AT_ONCE = 6;
 
 const ZEROS = new Uint8Array(PAGE_BYTES);
 

@@ -3,9 +3,10 @@
  * when it was kept; the other pages are in the packs of earlier points. The order of writing keeps all of them safe: first the new files, each read
  * back and compared; the record last, which makes the point; only then are the points that it replaces removed, records
  * first, and then the files that no record names any more. Wherever this is cut off, what a record names is there.
+ * A record that cannot be read is set aside with its files (point-scan.ts); only `remove` deletes it.
  */
 import { decodeText, encodeText, toHex } from "../../base/bytes";
-import { noPointStorage, noRoomForPoint, notAPoint, pointDamaged, pointMissing } from "../errors";
+import { noPointStorage, noRoomForPoint, notAPoint, pointDamaged, pointFileNewer, pointMissing } from "../errors";
 import { PAGE_BYTES } from "../image/saved-state";
 import { DiskPageFiles, type DiskPages } from "./disk-pages";
 import type { PackUse, PointDraft } from "./draft";
@@ -13,14 +14,12 @@ import { exportFiles, importFiles, type NamedFile } from "./exported";
 import { openPoint, RECORD, STATE, type OpenPoint } from "./open-point";
 import { packPages } from "./pack";
 import type { PointFiles } from "./point-files";
-import { readRecord, writeRecord, type PointRecord } from "./point-record";
-import type { KeptPoint, KeptPoints } from "./points";
+import { readRecord, RECORD_VERSION, writeRecord, type PointRecord } from "./point-record";
+import { filesOf, PACK, scanPoints, TEXT, type Scan } from "./point-scan";
+import type { KeptPoint, KeptPoints, SetAsidePoint } from "./points";
 import { seal, unseal } from "./sealed";
 import { KIND, kindOf, numberOf } from "./source";
 import { writeState } from "./state-file";
-
-const TEXT = ".text";
-const PACK = ".pages";
 
 export interface Written {
     point: KeptPoint;
@@ -59,20 +58,30 @@ export class PointStore implements KeptPoints {
             const present = await this.#files.list();
             if (!draft.packs.every(({ name }) => present.has(name))) return undefined;
             const order = await this.#nextOrder(present);
-            const record: PointRecord = { id, at: Date.now(), order, ...label, image, memory, onSnapshot, packs };
+            const record: PointRecord = {
+                version: RECORD_VERSION,
+                id,
+                at: Date.now(),
+                order,
+                ...label,
+                image,
+                memory,
+                onSnapshot,
+                packs,
+            };
             await this.#writeAll([...files, [id + RECORD, await writeRecord(record)]]);
-            await this.#clear(found => isReplaced(found, record));
+            await this.#clear(records => records.filter(found => isReplaced(found, record)).map(({ id }) => id));
             const uncopied = await this.#diskPages.missing(image, diskPagesOf(draft));
             return { point: await this.#listed(id), pack, uncopied };
         });
     }
 
-    /** Makes the next start from a point quicker. The copies stay as long as there is a point of the image. */
+    /** Makes the next start from a point quicker. The copies stay as long as there is a point of the base. */
     writeDiskPages(image: string, pages: DiskPages): Promise<void> {
         return this.#files.exclusively(() => this.#diskPages.write(image, pages));
     }
 
-    /** Rejects with "point.missing" or "point.damaged". */
+    /** Rejects with "point.missing", "point.newer" or "point.damaged". */
     async open(id: string): Promise<OpenPoint> {
         const point = await openPoint(id, name => this.#files.read(name));
         return { ...point, readDiskPages: visit => this.#diskPages.read(point.record.image, visit) };
@@ -80,21 +89,26 @@ export class PointStore implements KeptPoints {
 
     async list(): Promise<KeptPoint[]> {
         const sizes = await this.#files.list();
-        const records = await this.#records(sizes);
-        const users = new Map<string, number>();
-        for (const { packs } of records) for (const { name } of packs) users.set(name, (users.get(name) ?? 0) + 1);
-        return records
+        const scan = await scanPoints(this.#files, sizes);
+        const bytesOf = ownBytes(scan, sizes);
+        return scan.records
             .sort((one, other) => other.order - one.order || other.at - one.at)
-            .map(({ id, at, lesson, step, reason, name, image, packs }) => {
-                const own = [
-                    id + RECORD,
-                    id + TEXT,
-                    id + STATE,
-                    ...packs.map(pack => pack.name).filter(pack => users.get(pack) === 1),
-                ];
-                const bytes = own.reduce((sum, file) => sum + (sizes.get(file) ?? 0), 0);
+            .map(record => {
+                const { id, at, lesson, step, reason, name, image } = record;
+                const bytes = bytesOf(filesOf(record));
                 return { id, at, lesson, step, reason, ...(name !== undefined && { name }), image, bytes };
             });
+    }
+
+    async setAside(): Promise<SetAsidePoint[]> {
+        const look = async (): Promise<SetAsidePoint[]> => {
+            const sizes = await this.#files.list();
+            const scan = await scanPoints(this.#files, sizes);
+            const bytesOf = ownBytes(scan, sizes);
+            return scan.setAside.map(({ id, why, files }) => ({ id, why, bytes: bytesOf(files) }));
+        };
+        // without the lock, a point that is being written or removed may look damaged
+        return (await look()).length === 0 ? [] : this.#files.exclusively(look);
     }
 
     async bytes(): Promise<number> {
@@ -115,21 +129,17 @@ export class PointStore implements KeptPoints {
 
     name(id: string, name: string): Promise<void> {
         return this.#files.exclusively(async () => {
-            const file = await this.#files.read(id + RECORD);
-            const record = file && (await readRecord(file));
-            if (!record) throw pointMissing(id);
+            const record = await this.#record(id);
             await this.#writeAll([[id + RECORD, await writeRecord({ ...record, reason: "named", name })]]);
         });
     }
 
     remove(id: string): Promise<void> {
-        return this.#files.exclusively(() => this.#clear(record => record.id === id));
+        return this.#files.exclusively(() => this.#clear(() => [id]));
     }
 
     async export(id: string): Promise<Blob> {
-        const file = await this.#files.read(id + RECORD);
-        const record = file && (await readRecord(file));
-        if (!record) throw pointMissing(id);
+        const record = await this.#record(id);
         const files: NamedFile[] = [];
         for (const name of filesOf(record)) {
             const bytes = await this.#files.read(name);
@@ -144,7 +154,9 @@ export class PointStore implements KeptPoints {
         for (const [name, bytes] of files)
             if (!(await unseal(bytes))) throw pointDamaged(`${name} is altered or incomplete`);
         const record = files.length > 0 && (await readRecord(files.at(-1)![1]));
-        if (!record || filesOf(record).join() !== files.map(([name]) => name).join()) throw notAPoint();
+        if (record === "newer") throw pointFileNewer();
+        if (typeof record !== "object" || filesOf(record).join() !== files.map(([name]) => name).join())
+            throw notAPoint();
         return this.#files.exclusively(async () => {
             await this.#writeAll(await this.#damagedOf(files));
             const present = await this.#files.list();
@@ -156,7 +168,8 @@ export class PointStore implements KeptPoints {
 
     /** What is kept later counts as newer, even if somebody has set the clock back. */
     async #nextOrder(sizes: ReadonlyMap<string, number>): Promise<number> {
-        return 1 + (await this.#records(sizes)).reduce((last, { order }) => Math.max(last, order), 0);
+        const { records } = await scanPoints(this.#files, sizes);
+        return 1 + records.reduce((last, { order }) => Math.max(last, order), 0);
     }
 
     async #listed(id: string): Promise<KeptPoint> {
@@ -192,40 +205,35 @@ export class PointStore implements KeptPoints {
         }
     }
 
-    /** Removes the records that `isObsolete` picks, and then every file that no record names. */
-    async #clear(isObsolete: (record: PointRecord) => boolean): Promise<void> {
+    /** Removes the points whose ids `pick` returns, records first, and then every file that no other point may need. */
+    async #clear(pick: (records: readonly PointRecord[]) => string[]): Promise<void> {
         const sizes = await this.#files.list();
-        const records = await this.#records(sizes);
-        for (const record of records) if (isObsolete(record)) await this.#files.remove(record.id + RECORD);
-        const left = records.filter(record => !isObsolete(record));
-        const needed = new Set(left.flatMap(filesOf));
+        const { records, setAside } = await scanPoints(this.#files, sizes);
+        const obsolete = pick(records);
+        const isLeft = ({ id }: { id: string }): boolean => !obsolete.includes(id);
+        for (const id of obsolete) if (sizes.has(id + RECORD)) await this.#files.remove(id + RECORD);
+        const left = records.filter(isLeft);
+        const needed = new Set([...left.flatMap(filesOf), ...setAside.filter(isLeft).flatMap(({ files }) => files)]);
         const images = new Set(left.map(({ image }) => image));
         for (const name of sizes.keys())
             if (!needed.has(name) && !DiskPageFiles.isOf(images, name)) await this.#files.remove(name);
     }
 
-    /** The points that are whole. */
-    async #records(sizes: ReadonlyMap<string, number>): Promise<PointRecord[]> {
-        const names = [...sizes.keys()].filter(name => name.endsWith(RECORD));
-        const records = await Promise.all(
-            names.map(async name => {
-                const file = await this.#files.read(name);
-                return file && readRecord(file);
-            }),
-        );
-        return records.filter(
-            record => record !== undefined && filesOf(record).every(name => sizes.has(name)),
-        ) as PointRecord[];
+    async #record(id: string): Promise<PointRecord> {
+        const file = await this.#files.read(id + RECORD);
+        const record = file && (await readRecord(file));
+        if (typeof record !== "object") throw pointMissing(id);
+        return record;
     }
 }
 
-/** The record last. */
-const filesOf = ({ id, packs }: PointRecord): string[] => [
-    ...packs.map(({ name }) => name),
-    id + STATE,
-    id + TEXT,
-    id + RECORD,
-];
+/** For the files of one point, the bytes of those that no other point needs. */
+function ownBytes({ records, setAside }: Scan, sizes: ReadonlyMap<string, number>): (files: string[]) => number {
+    const users = new Map<string, number>();
+    for (const name of [...records.flatMap(filesOf), ...setAside.flatMap(({ files }) => files)])
+        users.set(name, (users.get(name) ?? 0) + 1);
+    return files => files.reduce((sum, name) => sum + (users.get(name) === 1 ? sizes.get(name)! : 0), 0);
+}
 
 const isReplaced = (earlier: PointRecord, by: PointRecord): boolean =>
     earlier.id !== by.id &&

@@ -1,7 +1,13 @@
-import type { Bytes } from "../../base/bytes";
+import { decodeText, encodeText, type Bytes } from "../../base/bytes";
 import { deflate, inflate } from "./deflate";
 import type { PointState } from "./draft";
+import type { Unreadable } from "./points";
 import { seal, unseal } from "./sealed";
+
+/** Version 1 is the same without the first line. It cannot be mistaken for one: no deflate stream begins with "v". */
+const VERSION = 2;
+const FIRST_LINE = /^version (\d{1,6})\n/;
+const FIRST_LINE_BYTES = 16;
 
 const bytesOf = ({ buffer }: Uint32Array<ArrayBuffer>): Bytes => new Uint8Array(buffer);
 
@@ -9,14 +15,15 @@ const bytesOf = ({ buffer }: Uint32Array<ArrayBuffer>): Bytes => new Uint8Array(
 export async function writeState({ devices, memory, disk }: PointState): Promise<Bytes> {
     const sizes = Uint32Array.of(memory.length, disk.length);
     const raw = await new Blob([sizes, bytesOf(memory), bytesOf(disk), devices]).arrayBuffer();
-    return seal([await deflate(new Uint8Array(raw))]);
+    return seal([encodeText(`version ${VERSION}\n`), await deflate(new Uint8Array(raw))]);
 }
 
-/** undefined: damaged. */
-export async function readState(file: Bytes): Promise<PointState | undefined> {
-    const packed = await unseal(file);
-    if (!packed) return undefined;
-    const { buffer } = await inflate(packed);
+export async function readState(file: Bytes): Promise<PointState | Unreadable> {
+    const content = await unseal(file);
+    if (!content) return "damaged";
+    const [line = "", version = "1"] = FIRST_LINE.exec(decodeText(content.subarray(0, FIRST_LINE_BYTES))) ?? [];
+    if (Number(version) > VERSION) return "newer";
+    const { buffer } = await inflate(content.subarray(line.length));
     const [memory, disk] = new Uint32Array(buffer, 0, 2) as unknown as [number, number];
     const diskAt = 8 + 4 * memory;
     return {

@@ -2,7 +2,7 @@
  * One v86, set up the way the snapshots expect it: always with the same devices, since a state restores only into the
  * same set.
  */
-import type { Bytes } from "../../base/bytes";
+import { toHex, type Bytes } from "../../base/bytes";
 import type { DrydockError } from "../../base/errors";
 import { useBallast } from "../image/ballast";
 import { mergeModules, tableIndexOf } from "../image/compiled-code";
@@ -192,6 +192,11 @@ export class Emulator {
     get guestMemory(): GuestMemory {
         const { mem8, wasm_memory: memory } = this.#emulator.v86.cpu;
         return { memory, at: mem8.byteOffset, bytes: mem8.byteLength };
+    }
+
+    /** Of the network card, in hex. Random at a cold boot; a restored state brings its own. */
+    get macAddress(): string {
+        return toHex(this.#emulator.v86.cpu.devices.virtio_net!.mac);
     }
 
     get instructions(): number {

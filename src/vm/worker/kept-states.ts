@@ -83,12 +83,12 @@ function isWhole(access: FileSystemSyncAccessHandle, bytes: number, sha256: stri
     }
 }
 
-/** Writes what `pieces` yields, replacing every other state. Resolves to false if there is no room. */
+/** Writes what `pieces` yields, replacing all other states but the last one written. Resolves to false if there is no room. */
 export async function writeState({ bytes, sha256 }: StateContent, pieces: Iterable<Uint8Array>): Promise<boolean> {
     const { quota = 0, usage = 0 } = await secureContext.storageEstimate!();
     if (bytes > (quota - usage) * SHARE_OF_FREE_SPACE) return false;
-    await forgetStates();
     const folder = await folderOf(true);
+    await makeRoom(folder, sha256);
     const access = await openSync(await folder.getFileHandle(sha256, { create: true }));
     try {
         let at = 0;
@@ -103,6 +103,16 @@ export async function writeState({ bytes, sha256 }: StateContent, pieces: Iterab
     } finally {
         access.close();
     }
+}
+
+/** One other state stays: checkpoints resume on an earlier base while fresh VMs start on the current one. */
+async function makeRoom(folder: FileSystemDirectoryHandle, name: string): Promise<void> {
+    const files: File[] = [];
+    for await (const handle of folder.values()) files.push(await (handle as FileSystemFileHandle).getFile());
+    const [newest] = files
+        .filter(file => file.name !== name)
+        .sort((one, other) => other.lastModified - one.lastModified);
+    for (const file of files) if (file !== newest) await folder.removeEntry(file.name);
 }
 
 export async function forgetStates(): Promise<void> {

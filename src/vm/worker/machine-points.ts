@@ -2,7 +2,7 @@
 import { Queue } from "../../base/queue";
 import type { ChunkStore } from "../disk/chunk-store";
 import type { GuestDisk } from "../disk/guest-disk";
-import { noPointStorage } from "../errors";
+import { noPointStorage, pointOfOtherImage } from "../errors";
 import { PAGE_BYTES, type Run } from "../image/saved-state";
 import type { PointDraft } from "../kept/draft";
 import { placePoint } from "../kept/place-point";
@@ -10,6 +10,7 @@ import { PointMaker, type Stored } from "../kept/point-maker";
 import type { OpenPoint } from "../kept/open-point";
 import type { PointStore } from "../kept/point-store";
 import type { KeptPoint, PointLabel } from "../kept/points";
+import { refuseOtherDisk } from "../kept/version-1-base";
 import { TOUCHED_AT_START, type Emulator } from "./emulator";
 import { settled, valueOf } from "./settled";
 
@@ -33,7 +34,7 @@ type TakenPoint = Omit<PointDraft, "packs"> & { stored: Stored };
 export type StandStill = <T>(work: () => Promise<T>) => Promise<T>;
 
 export interface MachineParts {
-    emulator: Pick<Emulator, "guestMemory" | "saveDevices" | "advance">;
+    emulator: Pick<Emulator, "guestMemory" | "macAddress" | "saveDevices" | "advance">;
     disk: Pick<GuestDisk, "overlay">;
     chunks: Pick<ChunkStore, "table" | "load" | "onLoaded">;
 }
@@ -75,8 +76,14 @@ export class MachinePoints {
         chunks.onLoaded = (chunk, bytes) => maker.noteDisk((chunk * chunkBytes) / PAGE_BYTES, bytes);
     }
 
-    /** The machine must stand as `basis` says, and not have run yet. */
+    /**
+     * The machine must stand as `basis` says, and not have run yet. Rejects with "point.other-image" if a version 1
+     * checkpoint turns out to be of another build (version-1-base.ts); the machine must not run then.
+     */
     async restore({ record, state, readPages, readDiskPages }: OpenPoint): Promise<void> {
+        const namesImage = record.image !== this.#basis.image;
+        const checksMac = namesImage && record.onSnapshot;
+        const { macAddress } = this.#emulator;
         const stored = new Map<number, Uint8Array>();
         this.#maker.notePacks(record.packs);
         await readPages((first, pages) => {
@@ -86,9 +93,12 @@ export class MachinePoints {
         });
         const { memory, at, bytes } = this.#emulator.guestMemory;
         const copied = new Map<number, Uint8Array>();
-        await readDiskPages?.(pages => {
-            for (const [number, page] of this.#maker.noteDiskPages(pages)) copied.set(number, page);
-        });
+        // copies under an image id may be of any build with that id
+        if (!checksMac)
+            await readDiskPages?.(pages => {
+                for (const [number, page] of this.#maker.noteDiskPages(pages)) copied.set(number, page);
+            });
+        if (namesImage) await refuseOtherDisk(record, copied, this.#chunks);
         const guest = new Uint8Array(memory.buffer, at, bytes);
         if (!this.#basis.onSnapshot) guest.fill(0, 0, TOUCHED_AT_START);
         const changed = await placePoint(
@@ -105,6 +115,8 @@ export class MachinePoints {
             },
         );
         await this.#emulator.advance(state.devices, changed);
+        if (checksMac && this.#emulator.macAddress !== macAddress)
+            throw pointOfOtherImage(record.image, new Error("its snapshot is of another boot"));
     }
 
     /** As `restore`, from a point that is not kept where the next ones will be: those store its pages anew. */

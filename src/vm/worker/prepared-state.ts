@@ -15,7 +15,8 @@ export async function loadPrepared(
     { base, fetchFile }: Pick<ImageLoader, "base" | "fetchFile">,
     path: string,
 ): Promise<OpenPoint> {
-    const response = await fetchFile(new URL(path, base).href);
+    // the name stays when the base changes, and release 318b8ed served it as immutable
+    const response = await fetchFile(new URL(path, base).href, { cache: "no-cache" });
     if (!response.ok) throw unreachable(path, new Error(`status ${response.status}`));
     const files = new Map(await importFiles(await response.blob()));
     const record = [...files.keys()].find(name => name.endsWith(RECORD)) ?? "";
@@ -24,17 +25,18 @@ export async function loadPrepared(
 
 /**
  * The state, if a machine that stands as `basis` says can go on from it. By this point everything else is there: if the
- * state does not arrive within another `patience` milliseconds, it is given up.
+ * state does not arrive within another `patience` milliseconds, it is given up. `imageId`: what a version 1
+ * checkpoint names instead of the base.
  */
 export async function preparedFor(
-    basis: PointBasis,
+    basis: PointBasis & { imageId: string },
     loading: Promise<Settled<OpenPoint>>,
     patience: number,
 ): Promise<OpenPoint | undefined> {
     try {
         const point = valueOf(await within(loading, patience, "The lesson's prepared state"));
         const { image, memory, onSnapshot } = point.record;
-        if (image !== basis.image) throw pointOfOtherImage(image);
+        if (image !== basis.image && image !== basis.imageId) throw pointOfOtherImage(image);
         if (memory !== basis.memory || onSnapshot !== basis.onSnapshot)
             throw pointDamaged(`it is of a machine with ${memory} MB, ${onSnapshot ? "" : "not "}from the snapshot`);
         return point;

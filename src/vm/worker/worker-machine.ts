@@ -17,12 +17,11 @@ import {
     memoryDiffers,
     noPointStorage,
     notRunning,
-    pointOfOtherImage,
     restoreFailed,
     workerDied,
 } from "../errors";
+import { baseIdOf } from "../image/base";
 import type { ImageManifest } from "../image/image";
-import { refuseUnknownEmulator } from "../image/known-emulator";
 import { ImageLoader, type FetchFile } from "../image/loader";
 import type { Run } from "../image/saved-state";
 import type { KeptPoint } from "../kept/points";
@@ -42,6 +41,7 @@ import { settled, valueOf } from "./settled";
 import { loadCode, prepareCode } from "./snapshot-code";
 import { keepLater, loadState, restoreState } from "./snapshot-state";
 import { Standstill } from "./standstill";
+import { startingBase } from "./starting-base";
 
 export interface WorkerScope {
     post(message: FromWorker, moved?: Transferable[]): void;
@@ -168,10 +168,7 @@ export class WorkerMachine {
         const keeping = this.#scope.points?.(options.pointsFolder);
         const opening =
             typeof options.boot === "object" ? settled((keeping ?? nowhere).open(options.boot.point)) : undefined;
-        const manifest = await loader.manifest();
-        refuseUnknownEmulator(manifest.emulator);
-        const point = opening && valueOf(await opening);
-        if (point && point.record.image !== manifest.id) throw pointOfOtherImage(point.record.image);
+        const { manifest, point } = await startingBase(loader, opening);
         const memory =
             point?.record.memory ?? options.memory ?? Math.max(options.leastMemory ?? 0, manifest.snapshot.memory);
 
@@ -238,8 +235,11 @@ export class WorkerMachine {
             progress.enter("kernel");
             await this.#bootCold(machine, loader, progress);
         }
-        const basis = { image: manifest.id, memory, onSnapshot };
-        const prepared = preparing && onSnapshot && (await preparedFor(basis, preparing, loader.silenceLimit));
+        const basis = { image: baseIdOf(manifest), memory, onSnapshot };
+        const prepared =
+            preparing &&
+            onSnapshot &&
+            (await preparedFor({ ...basis, imageId: manifest.id }, preparing, loader.silenceLimit));
         if (keeping || prepared) {
             const parts = { emulator: this.#emulator!, disk: this.#disk!, chunks: this.#chunks };
             this.#points = await MachinePoints.create(keeping ?? nowhere, parts, basis, pages);

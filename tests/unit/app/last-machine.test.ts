@@ -54,3 +54,15 @@ test("a browser that does not give its points starts a fresh machine", async () 
     expect(warn).toHaveBeenCalledOnce();
     warn.mockRestore();
 });
+
+test.each(['{"version":2,"before":["point-1"]}', "{", "null"])(
+    "the note %s is set aside, and the lesson resumes from its newest checkpoint",
+    async text => {
+        const points = new FakePoints();
+        const point = points.add(label);
+        kept.set("drydock.machine:a/b", text);
+        expect(await lastPoint("a/b", async () => points)).toEqual(point);
+        writeNote("a/b", { before: [] });
+        expect(kept.get("drydock.machine:a/b.set-aside")).toBe(text);
+    },
+);

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { readNote } from "../../../src/app/last-machine";
+import { readNote, writeNote } from "../../../src/app/last-machine";
 import { CommandsWait } from "../../../src/app/commands-wait";
 import { MachineKeeper } from "../../../src/app/machine-keeper";
 import { newLife } from "../../../src/app/machine-life";
@@ -8,11 +8,11 @@ import { recalled, recallLesson } from "../../../src/app/recall";
 import { readPageMemory } from "../../../src/app/page-memory";
 import { deferred } from "../../../src/base/deferred";
 import { DrydockError } from "../../../src/base/errors";
-import { Signal } from "../../../src/base/store";
+import { Signal, Store } from "../../../src/base/store";
 import { createEngine } from "../../../src/engine/lesson-engine";
 import { createMemoryStorage } from "../../../src/storage/memory";
 import type { SandboxState } from "../../../src/ui/sandbox";
-import type { PointLabel } from "../../../src/vm/kept/points";
+import type { KeptPoint, PointLabel } from "../../../src/vm/kept/points";
 import type { Machine } from "../../../src/vm/machine";
 import { createWorkspace } from "../../../src/workspace/create-workspace";
 import { makeLesson, makeStep, passes } from "../ui/fakes";
@@ -21,14 +21,15 @@ import { FakePoints } from "../vm/fake-points";
 const lesson = makeLesson([makeStep("write"), makeStep("build"), makeStep("run")], { "app.py": "first" });
 const full = new DrydockError("point.no-room", "There is no room.", "Remove something.");
 
-async function make() {
+async function make(points = new FakePoints(), from?: KeptPoint) {
     const storage = createMemoryStorage();
     const engine = await createEngine({ lesson, progress: storage.progress, check: passes });
     const workspace = await createWorkspace({ lesson: lesson.id, start: lesson.start, store: storage.workspace });
-    const points = new FakePoints();
     const life = newLife();
+    const states = new Store<SandboxState>({ kind: "starting", stage: "agent", loaded: 0, total: 0 });
     const session = {
         state: { kind: "ready", docker: true, fallback: undefined } as SandboxState,
+        subscribe: (listener: (state: SandboxState) => void) => states.subscribe(listener),
         worked: new Signal<{ command: string; running: boolean }>(),
         renewed: new Signal<void>(),
         commandsWait: new CommandsWait(),
@@ -47,20 +48,20 @@ async function make() {
         points: async () => points,
         present: () => ({ engine, workspace }),
         terminals: () => [{ number: 1, active: true, screen: "$ " }],
-        from: undefined,
-        image: async () => "image",
+        from,
+        goneBases: async () => new Set(["older"]),
         load,
         onProblem: ({ code }) => void problems.push(code),
     });
     keeper.follow({ engine, workspace });
     const stop = keeper.start();
     const labels = async () => (await points.list()).map(({ reason, step, name }) => name ?? `${reason} ${step}`);
-    return { keeper, engine, workspace, points, session, load, loaded, problems, labels, life, stop };
+    return { keeper, engine, workspace, points, session, states, load, loaded, problems, labels, life, stop };
 }
 
 let stops: (() => void)[] = [];
-const opened = async () => {
-    const made = await make();
+const opened = async (...args: Parameters<typeof make>) => {
+    const made = await make(...args);
     stops.push(made.stop);
     return made;
 };
@@ -236,7 +237,33 @@ describe("the keeper of machines", () => {
         expect(readNote(lesson.id)).toEqual({ before: [] });
     });
 
-    test("a machine of an earlier image is marked", async () => {
+    test.each([
+        ["restored is replaced by", undefined, ["latest write"]],
+        ["not restored outlasts", "point.other-image", ["latest write", "Could not be restored"]],
+    ])("a checkpoint that was %s the next one", async (_, code, expected) => {
+        const points = new FakePoints();
+        const from = points.add({ lesson: lesson.id, step: "write", reason: "latest" });
+        const { keeper, session, states, labels } = await opened(points, from);
+        const fallback = code === undefined ? undefined : new DrydockError(code, "", "");
+        states.set({ kind: "ready", docker: true, fallback });
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await keeper.idle();
+        expect(await labels()).toEqual(expected);
+    });
+
+    test("a checkpoint that is set aside is reported until the lesson has a later one", async () => {
+        const points = new FakePoints();
+        points.unreadable = [{ id: "later", why: "newer", bytes: 1 }];
+        writeNote(lesson.id, { before: [] });
+        const first = await opened(points);
+        await first.keeper.keep("mine");
+        expect(first.problems).toEqual(["point.newer"]);
+        const second = await opened(points);
+        await second.keeper.keep("mine");
+        expect(second.problems).toEqual([]);
+    });
+
+    test("a machine whose base is gone is marked", async () => {
         const { keeper, points } = await opened();
         points.add({ lesson: lesson.id, step: "write", reason: "named" }, "", { image: "older" });
         points.add({ lesson: lesson.id, step: "write", reason: "latest" });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { encodeText } from "../../../src/base/bytes";
-import { readPageMemory, writePageMemory, type PageMemory } from "../../../src/app/page-memory";
+import { pageMemoryOf, readPageMemory, writePageMemory, type PageMemory } from "../../../src/app/page-memory";
+import { FakePoints } from "../vm/fake-points";
 
 const memory: PageMemory = {
     key: "me",
@@ -47,4 +48,20 @@ test("damaged text and another version's are nothing", () => {
     const text = writePageMemory(memory);
     for (const wrong of ["", text.slice(0, -9), text.replace('"version":1', '"version":2'), '{"version":1}'])
         expect(readPageMemory(wrong)).toBeUndefined();
+});
+
+test.each([
+    ["newer", '{"version":2}'],
+    ["damaged", '{"version":1}'],
+])("a checkpoint whose text is %s is reported, and outlasts the next save", async (why, text) => {
+    const points = new FakePoints();
+    const label = { lesson: "a/b", step: "one", reason: "latest" } as const;
+    const point = points.add(label, text);
+    const reported: string[] = [];
+    const open = async () => points;
+    expect(await pageMemoryOf(point, open, ({ code }) => void reported.push(code))).toBeUndefined();
+    const next = points.add(label, writePageMemory(memory));
+    expect(await pageMemoryOf(next, open, ({ code }) => void reported.push(code))).toEqual(memory);
+    expect(reported).toEqual([`point.page-${why}`]);
+    expect((await points.list()).map(({ id }) => id)).toEqual([next.id, point.id]);
 });

@@ -8,6 +8,7 @@ import type { Difference, KeepState, KeptMachine, KeptMachines } from "../../../
 import KeptDialog from "../../../src/ui/kept/KeptDialog.svelte";
 import { backWords } from "../../../src/ui/kept/kept-view.svelte";
 import QuestionDialog from "../../../src/ui/common/QuestionDialog.svelte";
+import type { SetAsidePoint } from "../../../src/vm/kept/points";
 import { expectAccessible } from "./accessible";
 import Bench from "./Bench.svelte";
 import { makeLesson, makeStep, makeWorkbench } from "./fakes";
@@ -26,10 +27,12 @@ const machine: KeptMachine = {
 class FakeKept implements KeptMachines {
     readonly state = new Store<KeepState>({ kind: "resting", at: 1 });
     machines: KeptMachine[] = [machine];
+    unreadable: SetAsidePoint[] = [];
     refuses: DrydockError | undefined;
     readonly done: string[] = [];
 
     list = async () => this.machines;
+    setAside = async () => this.unreadable;
     async keep(name: string): Promise<void> {
         if (this.refuses) throw this.refuses;
         this.done.push(`keep ${name}`);
@@ -44,6 +47,7 @@ class FakeKept implements KeptMachines {
     name = async (id: string, name: string) => void this.done.push(`name ${id} ${name}`);
     async remove(id: string): Promise<void> {
         this.machines = this.machines.filter(one => one.id !== id);
+        this.unreadable = this.unreadable.filter(one => one.id !== id);
     }
     export = async () => new Blob();
     import = async () => machine;
@@ -83,6 +87,18 @@ describe("kept machines", () => {
         await press("Keep this machine");
         await press("Remove mine");
         await waitFor(() => expect(screen.getAllByRole("listitem")).toHaveLength(1));
+    });
+
+    test("that are set aside are listed with the reason, and can only be removed", async () => {
+        const { kept, workbench } = await opened();
+        kept.machines = [];
+        kept.unreadable = [{ id: "2", why: "newer", bytes: 2_000_000 }];
+        await workbench.kept!.open();
+        await screen.findByText("Saved by a newer version of Drydock");
+        expect(screen.getByRole("listitem").textContent).toContain("2.0 MB · set aside");
+        expect(screen.queryByRole("button", { name: /^Go back/ })).toBeNull();
+        await press("Remove Saved by a newer version of Drydock");
+        await waitFor(() => expect(screen.queryByRole("listitem")).toBeNull());
     });
 
     test("going back says what would be lost, and keeps the present machine first", async () => {

@@ -1,10 +1,11 @@
-import type { KeptPoint, KeptPoints, PointLabel } from "../../../src/vm/kept/points";
+import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../../../src/vm/kept/points";
 
 /** Points without machines, in memory. `add` is what `Machine.keep` does. */
 export class FakePoints implements KeptPoints {
     #points: KeptPoint[] = [];
     #pages = new Map<string, string>();
     #count = 0;
+    unreadable: SetAsidePoint[] = [];
 
     add(label: PointLabel, page = "", rest: Partial<KeptPoint> = {}): KeptPoint {
         const point = {
@@ -29,6 +30,10 @@ export class FakePoints implements KeptPoints {
 
     async list(): Promise<KeptPoint[]> {
         return [...this.#points];
+    }
+
+    async setAside(): Promise<SetAsidePoint[]> {
+        return this.unreadable;
     }
 
     async bytes(): Promise<number> {

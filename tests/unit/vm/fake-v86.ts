@@ -89,7 +89,7 @@ export class FakeV86 implements V86 {
             devices: {
                 virtio_console: this.console,
                 virtio_balloon: { virtio: balloon },
-                virtio_net: { virtio: net },
+                virtio_net: { virtio: net, mac: new Uint8Array(6) },
                 pci: { raise_irq: id => void this.raised.push(id) },
             },
             mem8: this.#guest(memory),

@@ -20,6 +20,16 @@ class FakeFolder {
         return { createSyncAccessHandle: async () => this.#open(name) };
     }
 
+    /** Files count as modified in the order in which they were created. */
+    async *values() {
+        for (const [at, name] of [...this.files.keys()].entries())
+            yield { getFile: async () => new File([], name, { lastModified: at }) };
+    }
+
+    async removeEntry(name: string): Promise<void> {
+        if (!this.files.delete(name)) throw missing();
+    }
+
     #open(name: string) {
         if (this.locked) throw new DOMException("another tab", "NoModificationAllowedError");
         return {
@@ -95,11 +105,13 @@ test("a read beyond its end is an error, not zeros", async () => {
     expect(() => kept.read(new Uint8Array(content.bytes + 1000))).toThrow(RangeError);
 });
 
-test("a newer image's state takes the place of the older one's", async () => {
+test("the states of the last two bases stay", async () => {
+    await writeState({ ...content, sha256: "ef".repeat(32) }, pieces);
     await writeState(content, pieces);
     const newer = { ...content, sha256: "cd".repeat(32) };
     await writeState(newer, pieces);
-    expect([...file().keys()]).toEqual([newer.sha256]);
+    await writeState(newer, pieces);
+    expect([...file().keys()]).toEqual([content.sha256, newer.sha256]);
     await forgetStates();
     await forgetStates();
     expect(await readState(newer)).toBeUndefined();

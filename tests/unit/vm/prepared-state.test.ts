@@ -6,7 +6,7 @@ import { loadPrepared, preparedFor } from "../../../src/vm/worker/prepared-state
 import { randomNumbers } from "./fake-image";
 import { FakeGuest } from "./kept/fake-guest";
 
-const BASIS = { image: "image", memory: 1, onSnapshot: true };
+const BASIS = { image: "image", imageId: "id", memory: 1, onSnapshot: true };
 
 /** A guest that has worked, and its state as the one file that a server has. */
 async function prepare() {
@@ -20,8 +20,8 @@ async function prepare() {
         loadPrepared(
             {
                 base: "http://image.test/vm/",
-                fetchFile: async url => {
-                    asked.push(url);
+                fetchFile: async (url, options) => {
+                    asked.push(`${url} ${options?.cache}`);
                     return new Response(content, { status: content.byteLength > 0 ? 200 : 404 });
                 },
             },
@@ -42,7 +42,7 @@ describe("a prepared state", () => {
         const other = await FakeGuest.start(store);
         await other.points.restorePrepared(point!);
         expect(other.contents()).toBe(guest.contents());
-        expect(asked).toEqual(["http://image.test/vm/prepared/shop.point"]);
+        expect(asked).toEqual(["http://image.test/vm/prepared/shop.point no-cache"]);
 
         // what it brought is not among the student's points, so the first of these has everything
         const write = vi.spyOn(store, "write");
@@ -66,7 +66,7 @@ describe("a prepared state", () => {
     });
 
     test.each([
-        ["of another image", { ...BASIS, image: "other" }],
+        ["of another base", { ...BASIS, image: "other" }],
         ["of a machine with other memory", { ...BASIS, memory: 2 }],
         ["of a machine that did not start from the snapshot", { ...BASIS, onSnapshot: false }],
     ])("%s is done without", async (_, basis) => {

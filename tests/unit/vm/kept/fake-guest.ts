@@ -1,6 +1,6 @@
 /** A guest of 1 MB without a CPU: what points are taken of and put on. */
 import { createHash } from "node:crypto";
-import type { Bytes } from "../../../../src/base/bytes";
+import { toHex, type Bytes } from "../../../../src/base/bytes";
 import { ChunkStore } from "../../../../src/vm/disk/chunk-store";
 import { Overlay } from "../../../../src/vm/disk/overlay";
 import type { Run } from "../../../../src/vm/image/saved-state";
@@ -17,28 +17,41 @@ const IMAGE = fakeImage(CHUNKS, { zeroChunks: [3] });
 const noise = randomNumbers(7);
 const SNAPSHOT_CONTENT = new Uint8Array(SNAPSHOT.pages * PAGE).map(() => noise() * 256);
 
+export interface FakeBase {
+    id?: string;
+    /** The MAC address in its snapshot. */
+    mac?: readonly number[];
+    onSnapshot?: boolean;
+}
+
 export class FakeGuest {
     readonly #memory = new WebAssembly.Memory({ initial: 1 + (PAGES * PAGE) / 65_536 });
     readonly chunks = new ChunkStore({ base: BASE, table: IMAGE.table, fetchFile: IMAGE.fetchFile });
     readonly disk = { overlay: new Overlay() };
+    /** Three bytes of state, then the MAC address. */
     devices: Bytes = Uint8Array.of(1, 2, 3);
     changedPages: readonly number[] = [];
     points!: MachinePoints;
     #copying: Promise<void> | undefined;
 
     /** Started from the snapshot, or from a point. */
-    static async start(keeping: PointKeeping, point?: string): Promise<FakeGuest> {
+    static async start(keeping: PointKeeping, point?: string, base: FakeBase = {}): Promise<FakeGuest> {
+        const { id = "image", mac = [], onSnapshot = true } = base;
         const guest = new FakeGuest();
+        guest.devices = Uint8Array.of(...guest.devices, ...mac);
         guest.memory.set(SNAPSHOT_CONTENT, SNAPSHOT.page * PAGE);
         const emulator = {
             guestMemory: { memory: guest.#memory, at: GUEST_AT, bytes: PAGES * PAGE },
+            get macAddress() {
+                return toHex(guest.devices.subarray(3));
+            },
             saveDevices: async () => guest.devices.slice(),
             advance: async (devices: Bytes, changed: readonly number[]) => {
                 guest.devices = devices;
                 guest.changedPages = changed;
             },
         };
-        const basis = { image: "image", memory: 1, onSnapshot: true };
+        const basis = { image: id, memory: 1, onSnapshot };
         const watched: PointKeeping = {
             open: id => keeping.open(id),
             write: draft => keeping.write(draft),
@@ -60,7 +73,7 @@ export class FakeGuest {
     /** Some work: new pages, pages from the disk and from elsewhere, cleared ones, and writes to the disk. */
     async work(random: () => number): Promise<void> {
         const any = (count: number) => Math.floor(random() * count);
-        this.devices = Uint8Array.from([any(256), any(256), any(256)]);
+        this.devices = Uint8Array.from([any(256), any(256), any(256), ...this.devices.subarray(3)]);
         for (let step = 0; step < 12; step++) {
             const page = this.page(any(PAGES));
             const kind = any(5);
