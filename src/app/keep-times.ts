@@ -20,6 +20,8 @@ export class KeepTimes {
     /** When the first work was done that no point has; undefined if there is none. */
     #waiting: number | undefined;
     #running = false;
+    /** All that waits is a line at a shell's prompt. */
+    #onlyTyped = false;
     #kept = Number.NEGATIVE_INFINITY;
 
     /**
@@ -40,8 +42,27 @@ export class KeepTimes {
         const now = performance.now();
         this.#waiting ??= now;
         this.#running = running;
+        this.#onlyTyped = false;
         const pause = running ? RUNNING : PAUSE;
         this.#plan(Math.max(this.#kept + LEAST, Math.min(now + pause, this.#waiting + MOST)) - now);
+    }
+
+    /**
+     * Input in a terminal. In a running program (an editor, a shell in a container) any key may start something, so it
+     * counts like the start of a command. At the shell's prompt it does not postpone the save of earlier work.
+     */
+    typed(running: boolean): void {
+        if (running) return this.worked(true);
+        if (this.unkept) return;
+        this.worked(true);
+        this.#onlyTyped = true;
+    }
+
+    /** What was typed at the prompt has turned out to be a command that changes nothing. */
+    looked(): void {
+        if (!this.#onlyTyped) return;
+        this.#cancel();
+        this.#waiting = undefined;
     }
 
     /** Call it when a point is begun; call what it returns with whether there is one now, unless the machine is gone. */
@@ -52,6 +73,7 @@ export class KeepTimes {
         return kept => {
             this.#kept = performance.now();
             if (!kept) this.#waiting = before ?? this.#waiting;
+            if (!kept && before !== undefined) this.#onlyTyped = false;
             if (this.#waiting !== undefined) this.#plan(LEAST);
         };
     }

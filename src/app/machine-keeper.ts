@@ -24,7 +24,7 @@ import type { GoneBases } from "./site-image";
 type KeptLesson = Pick<LessonInHand, "engine" | "workspace">;
 
 export interface MachineKeeperOptions {
-    session: Pick<Session, "state" | "subscribe" | "keep" | "busy" | "commandsWait" | "worked" | "renewed">;
+    session: Pick<Session, "state" | "subscribe" | "keep" | "busy" | "commandsWait" | "worked" | "typed" | "renewed">;
     points: () => Promise<KeptPoints>;
     /** The lesson that the machine is in. */
     present(): KeptLesson;
@@ -66,8 +66,12 @@ export class MachineKeeper implements KeptMachines {
         this.state = new Store<KeepState>({ kind: "resting", at: options.from?.at });
         const { session } = options;
         this.#lifetime.add(
-            session.worked.listen(({ command, running }) => void (onlyLooks(command) || this.#times.worked(running))),
+            session.worked.listen(({ command, running }) => {
+                if (!onlyLooks(command)) this.#times.worked(running);
+                else if (running) this.#times.looked();
+            }),
         );
+        this.#lifetime.add(session.typed.listen(({ running }) => this.#times.typed(running)));
         this.#lifetime.add(session.renewed.listen(() => this.#renew()));
     }
 

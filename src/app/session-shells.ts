@@ -37,6 +37,8 @@ export interface ShellsListener {
     /** No prompt appears before the student's files are there. */
     filesReady(): Promise<void>;
     prompted(): void;
+    /** `running`: a command gets the input, not the shell. */
+    typed(running: boolean): void;
     started(command: string): void;
     /** Nothing runs in that terminal any more, for whatever reason. */
     over(): void;
@@ -119,6 +121,22 @@ export class SessionShells {
         const { state } = shell.state;
         if (state.kind === "running") started(state.command);
         shell.exit.then(ended, ended); // closed while a command was running: its end is not reported
-        return shell;
+        return reportingInput(shell, listener);
     }
 }
+
+const reportingInput = (shell: TerminalShell, listener: Pick<ShellsListener, "typed">): TerminalShell => ({
+    output: shell.output,
+    exit: shell.exit,
+    state: shell.state,
+    events: shell.events,
+    get memory() {
+        return shell.memory;
+    },
+    resize: (columns, rows) => shell.resize(columns, rows),
+    close: () => shell.close(),
+    write: data => {
+        listener.typed(shell.state.state.kind === "running");
+        return shell.write(data);
+    },
+});

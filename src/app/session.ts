@@ -80,6 +80,8 @@ export class Session implements Sandbox {
     #life = newLife();
     /** A command of the student's has begun, or ended. */
     readonly worked = new Signal<{ command: string; running: boolean }>();
+    /** A terminal has received input: for a running command, or else at the shell's prompt. */
+    readonly typed = new Signal<{ running: boolean }>();
     /** Another machine takes the place of the last one. */
     readonly renewed = new Signal<void>();
     #end: Stop = () => undefined;
@@ -97,6 +99,7 @@ export class Session implements Sandbox {
             guest: () => this.#guest.promise,
             filesReady: () => this.#filesReady.promise,
             prompted: () => this.#seePrompt(),
+            typed: running => this.typed.emit({ running }),
             started: command => {
                 this.#lull.commandStarted();
                 this.lab.commandStarted();

@@ -120,3 +120,30 @@ test("work done while a point is being made belongs to the next one", async () =
     done(true);
     expect(made.unkept).toBe(true);
 });
+
+test("typing at the prompt is saved, and does not postpone the save of earlier work", async () => {
+    const { times: made, at } = times();
+    made.typed(false);
+    await vi.advanceTimersByTimeAsync(100_000);
+    made.worked();
+    made.typed(false);
+    await vi.advanceTimersByTimeAsync(100_000);
+    expect(at).toEqual([20, 103]);
+});
+
+test("a command that only looks takes back its own line, but no other work", async () => {
+    const { times: made, at } = times(false);
+    made.typed(false);
+    made.looked();
+    await vi.advanceTimersByTimeAsync(100_000);
+    expect([made.unkept, at]).toEqual([false, []]);
+    made.typed(true);
+    made.typed(false);
+    made.looked();
+    expect(made.unkept).toBe(true);
+    const failed = made.begin();
+    made.typed(false);
+    failed(false);
+    made.looked();
+    expect(made.unkept).toBe(true);
+});

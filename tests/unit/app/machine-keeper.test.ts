@@ -31,6 +31,7 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
         state: { kind: "ready", docker: true, fallback: undefined } as SandboxState,
         subscribe: (listener: (state: SandboxState) => void) => states.subscribe(listener),
         worked: new Signal<{ command: string; running: boolean }>(),
+        typed: new Signal<{ running: boolean }>(),
         renewed: new Signal<void>(),
         commandsWait: new CommandsWait(),
         refuses: undefined as DrydockError | undefined,
@@ -136,6 +137,8 @@ describe("the keeper of machines", () => {
 
     test("asks before work is lost that is not kept yet; a command that only looks is none", async () => {
         const { keeper, session } = await opened();
+        session.typed.emit({ running: false });
+        session.worked.emit({ command: "docker ps", running: true });
         session.worked.emit({ command: "docker ps", running: false });
         expect(leaves()).toBe(true);
         session.worked.emit({ command: "docker run -d web", running: false });
@@ -143,6 +146,28 @@ describe("the keeper of machines", () => {
         await keeper.idle();
         expect(leaves()).toBe(true);
         expect(keeper.state.state).toMatchObject({ kind: "resting", at: expect.any(Number) });
+    });
+
+    test("typing in nano is saved every few minutes, and once more after the last key", async () => {
+        const { session } = await opened();
+        const keep = vi.spyOn(session, "keep");
+        vi.useFakeTimers();
+        try {
+            session.worked.emit({ command: "nano notes.txt", running: true });
+            await vi.advanceTimersByTimeAsync(60_000);
+            expect(keep).toHaveBeenCalledTimes(1);
+            for (let second = 0; second < 400; second += 2) {
+                session.typed.emit({ running: true });
+                await vi.advanceTimersByTimeAsync(2_000);
+            }
+            expect(keep).toHaveBeenCalledTimes(3);
+            expect(leaves()).toBe(false);
+            await vi.advanceTimersByTimeAsync(60_000);
+            expect(keep).toHaveBeenCalledTimes(4);
+            expect(leaves()).toBe(true);
+        } finally {
+            vi.useRealTimers();
+        }
     });
 
     test("a refusal is told once, stays visible, and leaves the earlier points", async () => {

@@ -259,6 +259,20 @@ describe("session", () => {
         expect(commands).toEqual(["docker ps: 3"]);
     });
 
+    test("input reaches the shell, and is reported with whether a command gets it", async () => {
+        const { session, run, shell, shells } = await makeSession();
+        const typed: boolean[] = [];
+        session.typed.listen(({ running }) => typed.push(running));
+        run();
+        const terminal = await shell();
+        const write = vi.spyOn(shells[0]!, "write");
+        await terminal.write("nano");
+        shells[0]!.state.set({ kind: "running", command: "nano" });
+        await terminal.write("x");
+        expect(typed).toEqual([false, true]);
+        expect(write.mock.calls).toEqual([["nano"], ["x"]]);
+    });
+
     test("a shell that comes too late for its caller is closed", async () => {
         const late = deferred<EventfulShell>();
         const openShell = vi.fn(() => late.promise);
