@@ -1,6 +1,6 @@
 /**
  * Lines of solve.sh that `solve` could never end. Without the linter an author would learn of them after minutes in the
- * machine.
+ * machine. They are notes: students can do such a lesson all the same.
  */
 import type { Problem } from "../lesson/lesson";
 import { parseSolveLine, splitSolveScript } from "../lesson/solve-script";
@@ -21,7 +21,14 @@ export const typedLines = (file: string, text: string | undefined): TypedLine[] 
         .map(line => ({ ...line, file }));
 
 export function lineProblem({ text, file, line }: TypedLine): Problem | undefined {
-    const problem = (code: string, message: string, advice: string): Problem => ({ file, line, code, message, advice });
+    const problem = (code: string, message: string, advice: string): Problem => ({
+        file,
+        line,
+        code,
+        message,
+        advice,
+        note: true,
+    });
     if (isUnfinished(text))
         return problem(
             "lesson.unfinished-line",

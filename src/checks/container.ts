@@ -34,20 +34,8 @@ const schema = v.strictObject({
     command: v.optional(words("The program and its arguments, entrypoint first.")),
     env: v.optional(pairs("Environment variables it must have.")),
     mounts: v.optional(
-        v.pipe(
-            v.record(
-                v.pipe(v.string(), v.regex(/^\//, "must be a whole path in the container, such as /data")),
-                v.pipe(
-                    v.string(),
-                    v.regex(
-                        /^(\/.*|[\w][\w.-]*)$/,
-                        "must be a volume's name, or a folder's whole path, such as /workspace/data",
-                    ),
-                ),
-            ),
-            v.description(
-                "Folders in the container, each with what is mounted there: a volume, or a folder of the machine with its whole path (`/workspace/data`).",
-            ),
+        pairs(
+            "Folders in the container, each with what is mounted there: a volume, or a folder of the machine with its whole path (`/workspace/data`).",
         ),
     ),
     networks: v.optional(texts("Networks it must be connected to.")),

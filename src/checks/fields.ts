@@ -12,7 +12,7 @@ export const wanted = (example: string) =>
             v.nonEmpty("must not be empty"),
             v.metadata({ wanted: true }),
             v.description(
-                `What it looks for, in words that the student understands; required with a regular expression, which the student never sees. It follows "This step asks for": "${example}".`,
+                `What it looks for, in words that the student understands; add it to a regular expression, which the student never sees. It follows "This step asks for": "${example}".`,
             ),
         ),
     );
@@ -38,18 +38,11 @@ export const port = (description: string) =>
         v.description(description),
     );
 
-/** Characters. */
-const LONGEST_PATTERN = 1_000;
-
 /**
  * Marks a regular expression for the linter: only the linter tries whether the expression can be used (remarks.ts). The
  * page loads no engine for expressions until the first is needed.
  */
-const patternText = v.pipe(
-    v.string(),
-    v.maxLength(LONGEST_PATTERN, `must have at most ${LONGEST_PATTERN} characters`),
-    v.metadata({ pattern: true }),
-);
+const patternText = v.pipe(v.string(), v.metadata({ pattern: true }));
 
 export const isPattern = (schema: v.GenericSchema): boolean => v.getMetadata(schema).pattern === true;
 
@@ -58,7 +51,14 @@ export const pattern = (description: string) => v.pipe(patternText, v.descriptio
 
 export const patterns = (description: string) =>
     v.pipe(
-        v.record(v.string(), v.pipe(patternText, v.description("A regular expression."))),
+        v.record(
+            v.string(),
+            v.pipe(
+                v.union([patternText, v.number()]),
+                v.description("A regular expression."),
+                v.transform(value => String(value)),
+            ),
+        ),
         v.description(description),
     );
 

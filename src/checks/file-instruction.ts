@@ -85,9 +85,12 @@ function fits(wanted: InstructionSpec, matching: Pattern | undefined, one: Instr
 function wrongArguments(wanted: InstructionSpec, same: readonly Instruction[], path: string): Fail {
     const found = same.map(one => `${one.name} ${one.arguments}`);
     const lines = same.map(one => one.line).join(", ");
+    const isDescribed = wanted.matches === undefined || wanted.wanted !== undefined;
     return fail("file.wrong-arguments", {
-        message: `${path} has ${wanted.name} (line ${lines}), but not \`${inWords(wanted)}\`. Correct it or add it, and save.`,
-        expected: inWords(wanted),
+        message: isDescribed
+            ? `${path} has ${wanted.name} (line ${lines}), but not \`${inWords(wanted)}\`. Correct it or add it, and save.`
+            : `${path} has ${wanted.name} (line ${lines}), but not with the arguments that this step asks for. Compare it with the text of the step, and save.`,
+        expected: isDescribed ? inWords(wanted) : `the ${wanted.name} that the text of the step describes`,
         found: found.join("; "),
         excerpt: same.map(one => `${one.line}  ${one.name} ${one.arguments}`).join("\n"),
         at: { path, line: same[0]!.line },

@@ -1,15 +1,18 @@
 /**
  * The regular expressions of lessons. The author of a lesson must not be able to hang the page, and with the browser's
  * own expressions `(a+)+$` takes longer than anybody lives. RE2's take a time that grows with the text and with the
- * expression, and no more.
+ * expression, and no more. What only JavaScript's syntax has, which lessons may use too, runs with a step limit.
  */
 import { DrydockError, messageOf } from "../base/errors";
+import { Matcher } from "./backtracking/matcher";
 import { loadPart } from "./part";
 
 /** Compiled. */
 export interface Pattern {
-    /** Whether it matches somewhere in `text`, or in the part of it that may be searched. */
+    /** Whether it matches somewhere in `text`, or in the part of it that may be searched. Throws "checks.slow-pattern". */
     test(text: string): boolean;
+    /** Why RE2 refuses it, if it runs by backtracking. */
+    readonly notLinear?: string;
 }
 
 /** Instructions that an expression may compile to: `[ab]{400}` compiles to some four hundred. */
@@ -21,6 +24,12 @@ export const LARGEST_PATTERN = 500;
  * milliseconds.
  */
 const MOST_STEPS = 4_000_000;
+
+/** Characters of an expression that RE2 is given: it compiles before the size can be known. */
+const LONGEST_PATTERN = 1_000;
+
+/** For a backtracking expression: the characters searched, and its steps in one check. */
+const BACKTRACKING = { characters: 200_000, steps: 4_000_000 };
 
 type Engine = typeof import("re2js");
 
@@ -37,17 +46,40 @@ export async function toPattern(source: string): Promise<Pattern> {
 
 /** Throws "checks.bad-pattern". */
 export function compilePattern({ RE2JS }: Engine, source: string): Pattern {
+    if (source.length > LONGEST_PATTERN) return backtracking(source, `it has more than ${LONGEST_PATTERN} characters`);
     let compiled;
     try {
         compiled = RE2JS.compile(source, RE2JS.MULTILINE);
     } catch (thrown) {
-        throw badPattern(source, whatIsWrong(source, messageOf(thrown)), thrown);
+        return backtracking(source, whatIsWrong(source, messageOf(thrown)));
     }
     const size = compiled.programSize();
     if (size > LARGEST_PATTERN)
-        throw badPattern(source, `it is too large: ${size} instructions, where ${LARGEST_PATTERN} are the most`);
+        return backtracking(source, `it is too large: ${size} instructions, where ${LARGEST_PATTERN} are the most`);
     const characters = Math.floor(MOST_STEPS / size);
     return { test: text => compiled.test(beginningOf(text, characters)) };
+}
+
+/** `notLinear`: why RE2 refuses it. */
+function backtracking(source: string, notLinear: string): Pattern {
+    let matcher: Matcher;
+    try {
+        matcher = new Matcher(source, BACKTRACKING.steps);
+    } catch (thrown) {
+        throw badPattern(source, notLinear, thrown);
+    }
+    return {
+        notLinear,
+        test(text) {
+            const found = matcher.test(beginningOf(text, BACKTRACKING.characters));
+            if (found !== undefined) return found;
+            throw new DrydockError(
+                "checks.slow-pattern",
+                `The regular expression ${source} takes too many steps on this text.`,
+                "Tell whoever wrote the lesson.",
+            );
+        },
+    };
 }
 
 /**
@@ -72,10 +104,10 @@ const badPattern = (source: string, why: string, cause?: unknown) =>
 
 /** What authors are likely to try, explained in words; otherwise the engine's own message is used. */
 const foreign: [found: RegExp, words: string][] = [
-    [/\(\?<?[=!]/, "look-ahead and look-behind, (?=...), (?!...), (?<=...), (?<!...), do not exist here"],
-    [/\\[1-9]|\\k</, "back-references, \\1 or \\k<name>, do not exist here"],
-    [/\\u[0-9a-fA-F]{4}/, "\\u0041 is written \\x{0041} here"],
-    [/\[\^?\]/, "an empty class, [] or [^], does not exist here; any character is [\\s\\S]"],
+    [/\(\?<?[=!]/, "look-ahead and look-behind, (?=...), (?!...), (?<=...), (?<!...), do not exist in RE2"],
+    [/\\[1-9]|\\k</, "back-references, \\1 or \\k<name>, do not exist in RE2"],
+    [/\\u[0-9a-fA-F]{4}/, "\\u0041 is written \\x{0041} in RE2"],
+    [/\[\^?\]/, "an empty class, [] or [^], does not exist in RE2; any character is [\\s\\S]"],
 ];
 
 function whatIsWrong(source: string, said: string): string {

@@ -34,17 +34,23 @@ export const lintedKinds: ReadonlyMap<string, LintedKind> = new Map(
             remarks: (written: unknown, spec: unknown) => [
                 ...patternRemarks(kind.schema, written),
                 ...wordsRemarks(kind.schema, written),
+                ...(name === "container" ? mountRemarks(spec as { mounts?: Record<string, string> }) : []),
                 ...actsRemarks(kind, written, spec),
             ],
         },
     ]),
 );
 
+const USE_RE2 =
+    "Write it in RE2's syntax, which takes linear time for any text: https://github.com/google/re2/wiki/Syntax";
+
 function patternRemarks(schema: GenericSchema, written: unknown): Remark[] {
     return patternsIn(schema as Level, written, []).flatMap(({ path, source }): Remark[] => {
         try {
-            compilePattern(re2, source);
-            return [];
+            const { notLinear } = compilePattern(re2, source);
+            if (notLinear === undefined) return [];
+            const message = `The regular expression ${source} runs by backtracking and may hit its step limit on a long text: ${notLinear}.`;
+            return [{ path, code: "lesson.slow-pattern", message, advice: USE_RE2, note: true }];
         } catch (thrown) {
             if (!(thrown instanceof DrydockError)) throw thrown;
             return [
@@ -52,14 +58,14 @@ function patternRemarks(schema: GenericSchema, written: unknown): Remark[] {
                     path,
                     code: "lesson.bad-pattern",
                     message: thrown.message,
-                    advice: "Write it in RE2's syntax, which takes linear time for any text: https://github.com/google/re2/wiki/Syntax",
+                    advice: USE_RE2,
                 },
             ];
         }
     });
 }
 
-/** An expression is for machines: where the student would read it, the author must say it in words. */
+/** An expression is for machines: where the student would read it, the author should say it in words. */
 function wordsRemarks(schema: GenericSchema, written: unknown): Remark[] {
     const speechless = patternsIn(schema as Level, written, [])
         .filter(({ unsaid }) => unsaid)
@@ -69,7 +75,22 @@ function wordsRemarks(schema: GenericSchema, written: unknown): Remark[] {
         code: "lesson.pattern-without-words",
         message: "This check has a regular expression, and no words for the student.",
         advice: 'Add "wanted:" beside it: what the check looks for, as it follows "This step asks for".',
+        note: true,
     }));
+}
+
+/** Docker reports both sides of a mount as absolute paths or volume names, so anything else never matches. */
+function mountRemarks({ mounts = {} }: { mounts?: Record<string, string> }): Remark[] {
+    return Object.entries(mounts).flatMap(([folder, source]): Remark[] => {
+        const advice = !folder.startsWith("/")
+            ? "Use an absolute path in the container, such as /data."
+            : /^(\/.*|\w[\w.-]*)$/.test(source)
+              ? undefined
+              : "Use a volume's name, or a folder's absolute path, such as /workspace/data.";
+        if (advice === undefined) return [];
+        const message = `No container can have "${source}" mounted at "${folder}", so this check never passes.`;
+        return [{ path: ["mounts", folder], code: "lesson.bad-mount", message, advice, note: true }];
+    });
 }
 
 function actsRemarks({ name, acts }: CheckKind, written: unknown, spec: unknown): Remark[] {
@@ -122,7 +143,9 @@ const saysInWords = (schema: Level): boolean =>
     isWanted(schema) || (schema.wrapped !== undefined && saysInWords(schema.wrapped));
 
 const couldBePattern = (schema: Level): boolean =>
-    isPattern(schema) || (schema.wrapped !== undefined && couldBePattern(schema.wrapped));
+    isPattern(schema) ||
+    (schema.wrapped !== undefined && couldBePattern(schema.wrapped)) ||
+    (schema.type === "union" && (schema.options ?? []).some(couldBePattern));
 
 const fieldOf = (written: unknown, name: string): unknown =>
     typeof written === "object" && written !== null ? Reflect.get(written, name) : undefined;

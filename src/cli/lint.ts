@@ -1,6 +1,8 @@
 /** `lint [lesson…]`: finds mistakes in lessons and prints file, line and what to do. */
 import { parseArgs } from "node:util";
+import { checkReference } from "../checks/reference";
 import { lintedKinds } from "../checks/remarks";
+import { lessonReference } from "../lesson/reference";
 import type { Command } from "./command";
 import { bundledImages } from "../authoring/bundled-images";
 import { formatProblems, lintCourse } from "../authoring/lint";
@@ -9,7 +11,7 @@ import { chooseFrom, inCourse, readCourses, remarkOnAbout } from "../authoring/c
 export const lint: Command = {
     name: "lint",
     summary: "check lessons and report file, line and what to do",
-    help: `npm run drydock -- lint [--course FOLDER]… [--images LIST] [--json] [lesson…]
+    help: `npm run drydock -- lint [--course FOLDER]… [--images LIST] [--strict] [--json] [--reference] [lesson…]
 
 Checks lessons without a machine: fields, ids, needs, checks, hints, solutions, links, pictures, fences, images. Name a lesson by
 its id (images/flask) or its folder; without names it checks all.
@@ -19,9 +21,11 @@ Exits with status 0 if there are no problems (notes do not count), and with 1 if
   --course FOLDER check the course in this folder (anywhere, laid out like lessons/) instead of Drydock's own; may be repeated
   --images LIST   the available container images, instead of those in the built VM image: "busybox:latest,nginx:1.29=amd64",
                   or a file with such a list, or with JSON: [{"ref": "busybox:latest", "architecture": "386"}]
+  --strict        count notes as problems
   --json          print {lessons, problems: [{file, line, column, code, message, advice, note}]} for editors and CI. Lines and
                   columns count from 1; "column" is there where it is known, "note" where nothing is wrong. Use
-                  npm run --silent, or npm's own lines come first`,
+                  npm run --silent, or npm's own lines come first
+  --reference     print the reference of all fields and checks, as \`docs\` does, and exit`,
 
     async run(argv) {
         const { values, positionals } = parseArgs({
@@ -31,8 +35,14 @@ Exits with status 0 if there are no problems (notes do not count), and with 1 if
                 course: { type: "string", multiple: true, default: [] },
                 images: { type: "string" },
                 json: { type: "boolean", default: false },
+                strict: { type: "boolean", default: false },
+                reference: { type: "boolean", default: false },
             },
         });
+        if (values.reference) {
+            console.log(`${lessonReference()}\n${checkReference()}`);
+            return 0;
+        }
         const chosen = chooseFrom("lint", positionals, await readCourses(values.course));
         const bundled = await bundledImages(values.images);
         const lessons = [...chosen.values()].flatMap(folders => [...folders.keys()]);
@@ -43,7 +53,9 @@ Exits with status 0 if there are no problems (notes do not count), and with 1 if
                 positionals.length === 0
                     ? [...remarkOnAbout(course), ...all]
                     : all.filter(({ file }) => within.some(folder => file.startsWith(folder)));
-            return wanted.map(problem => inCourse(course.shown, problem));
+            return wanted.map(({ note, ...problem }) =>
+                inCourse(course.shown, { ...problem, ...(note && !values.strict && { note }) }),
+            );
         });
 
         const wrong = problems.filter(problem => !problem.note).length;

@@ -7,6 +7,7 @@ import { DrydockError } from "../base/errors";
 import { readCourseFile } from "./course-file";
 import type { CourseAbout } from "./course-schema";
 import type { FileContent } from "./file-tree";
+import { NEWER_FORMAT } from "./format";
 import { readBack, written } from "./written-content";
 
 /** How a packed course's name ends. */
@@ -31,9 +32,17 @@ function isTree(paths: readonly string[]): boolean {
     });
 }
 
+const PACKAGE_VERSION = 1;
+
+/** All that is known of the packages of later releases. */
+const newerSchema = v.object({
+    format: v.literal("drydock-course"),
+    version: v.pipe(v.number(), v.gtValue(PACKAGE_VERSION)),
+});
+
 const packageSchema = v.object({
     format: v.literal("drydock-course"),
-    version: v.literal(1),
+    version: v.literal(PACKAGE_VERSION),
     files: v.pipe(
         v.record(v.string(), v.union([v.string(), v.object({ base64: v.pipe(v.string(), v.base64()) })])),
         v.check(files => Object.keys(files).every(isPath) && isTree(Object.keys(files))),
@@ -49,7 +58,11 @@ export interface OpenedPackage {
 /** `files`: as `parseCourse` takes them. Rejects with "course.too-large". */
 export async function writePackage(files: ReadonlyMap<string, FileContent>): Promise<Uint8Array<ArrayBuffer>> {
     const named = [...files].map(([path, content]) => [path.replace(/^lessons\//, ""), written(content)] as const);
-    const text = JSON.stringify({ format: "drydock-course", version: 1, files: Object.fromEntries(named) });
+    const text = JSON.stringify({
+        format: "drydock-course",
+        version: PACKAGE_VERSION,
+        files: Object.fromEntries(named),
+    });
     if (text.length > UNPACKED_LIMIT) throw tooLarge(`The course has ${inMegabytes(text.length)}`, UNPACKED_LIMIT);
     const packed = await new Response(
         new Blob([text]).stream().pipeThrough(new CompressionStream("gzip")),
@@ -60,17 +73,19 @@ export async function writePackage(files: ReadonlyMap<string, FileContent>): Pro
 }
 
 /**
- * Rejects with "course.too-large", with "course.damaged" if this is no packed course or a part of one, and with
- * "course.broken" if it has no course.yaml that can be read.
+ * Rejects with "course.too-large", with "course.damaged" if this is no packed course or a part of one, with
+ * "course.newer" if it needs a newer Drydock, and with "course.broken" if it has no course.yaml that can be read.
  */
 export async function readPackage(packed: Blob): Promise<OpenedPackage> {
     if (packed.size > PACKAGE_LIMIT) throw tooLarge(`The file has ${inMegabytes(packed.size)}`, PACKAGE_LIMIT);
     const text = await unpacked(packed);
     let content: v.InferOutput<typeof packageSchema>;
     try {
-        content = v.parse(packageSchema, JSON.parse(text));
+        const value: unknown = JSON.parse(text);
+        if (v.is(newerSchema, value)) throw newerCourse();
+        content = v.parse(packageSchema, value);
     } catch (thrown) {
-        throw damaged(thrown);
+        throw thrown instanceof DrydockError ? thrown : damaged(thrown);
     }
     const files = new Map(
         Object.entries(content.files).map(([path, one]) => [`lessons/${path}`, readBack(one)] as const),
@@ -79,6 +94,7 @@ export async function readPackage(packed: Blob): Promise<OpenedPackage> {
     const about = readCourseFile(files, problems);
     if (about) return { about, files };
     const [first] = problems;
+    if (first?.code === NEWER_FORMAT) throw newerCourse();
     throw new DrydockError(
         "course.broken",
         first
@@ -118,6 +134,13 @@ const tooLarge = (what: string, limit: number) =>
         "course.too-large",
         `${what}; ${inMegabytes(limit)} is the limit.`,
         "Make its pictures and start files smaller, or split the course.",
+    );
+
+export const newerCourse = (): DrydockError =>
+    new DrydockError(
+        "course.newer",
+        "This course needs a newer version of Drydock.",
+        "Ask whoever runs this site to update Drydock, then open the file again.",
     );
 
 const damaged = (cause: unknown) =>

@@ -1,8 +1,10 @@
 /** The fields of course.yaml: what a course says about itself, and the rules that it sets for all its lessons. */
 import * as v from "valibot";
+import { formatField } from "./format";
 import { line, name } from "./schema";
 
 export const courseSchema = v.strictObject({
+    format: formatField,
     id: v.pipe(
         name,
         v.description("Stable name of the course: it is in its lessons' addresses, and progress is kept under it."),

@@ -3,6 +3,7 @@ import { suggestion } from "../base/closest";
 import { isAhead } from "./ahead";
 import { parseDocument, type LessonDocument } from "./document";
 import { treeOf, type FileContent } from "./file-tree";
+import { isNewerFormat } from "./format";
 import { baseImages } from "./base-images";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
@@ -71,6 +72,8 @@ export function parseLesson(
     };
 
     const headerYaml = readHeader(at("lesson.md"), raw("lesson.md"));
+    if (headerYaml && isNewerFormat(headerYaml))
+        return { lesson: undefined, problems: headerYaml.problems, images: [], references: [] };
     if (raw("lesson.md") === undefined)
         missing("lesson.md", "Add it: front matter between two lines of ---, then the prose.");
     const header = headerYaml?.value === undefined ? undefined : headerYaml.check(headerSchema);
@@ -148,7 +151,7 @@ export function parseLesson(
         checkStepReferences(step, context);
         for (const question of typed.questions) {
             if (asked.has(question))
-                checks.problem(
+                checks.note(
                     [id, "questions", question],
                     "lesson.duplicate-id",
                     `Another step of this lesson asks a question "${question}", too.`,
@@ -167,6 +170,7 @@ export function parseLesson(
                 code: "lesson.unused-file",
                 message: "No scene puts this file anywhere.",
                 advice: 'Name it in "files" of a "prepare", or remove it.',
+                note: true,
             });
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
     checkHeldBefore(steps, checks);
@@ -205,7 +209,16 @@ export function parseLesson(
                 file: at("lesson.md"),
                 line: headerYaml.lineOf(["start", "from"]),
             });
-        const { file } = header.open;
+        const { file, panes } = header.open;
+        if (!panes.includes("editor") && !panes.includes("terminal")) {
+            header.open.panes = ["editor", "terminal", ...panes];
+            headerYaml.note(
+                ["open", "panes"],
+                "lesson.no-work-pane",
+                '"open.panes" names neither editor nor terminal, so both open.',
+                "Add the one that the lesson needs.",
+            );
+        }
         if (file !== undefined && !start.has(file) && !solution.has(file) && !solved.includes(file))
             headerYaml.problem(
                 ["open", "file"],
@@ -226,7 +239,7 @@ export function parseLesson(
 
     problems.push(...(headerYaml?.problems ?? []), ...checks.problems);
     const whole = header !== undefined && steps.length > 0 && steps.length === stepIds.length;
-    const { vars: _vars, prepare: _prepare, ...kept } = header ?? ({} as LessonHeader);
+    const { format: _format, vars: _vars, prepare: _prepare, ...kept } = header ?? ({} as LessonHeader);
     const lesson: Lesson | undefined = whole
         ? {
               ...kept,
@@ -335,7 +348,7 @@ function readSteps(
     return steps;
 }
 
-/** Hints are Markdown, too. */
+/** Hints are Markdown, too. The first release did not check them, so what is found here is a note. */
 function checkHints(checks: YamlFile, step: string, hints: readonly string[], around: LessonFiles): LessonReference[] {
     return hints.flatMap((hint, index) => {
         const first = checks.lineOf([step, "hints", index]);
@@ -344,6 +357,7 @@ function checkHints(checks: YamlFile, step: string, hints: readonly string[], ar
         /** A text of several lines begins below its "- |". */
         const placed = <Place extends { line: number }>(place: Place): Place => ({
             ...place,
+            note: true,
             line: hint.trimEnd().includes("\n") ? first + place.line : first,
         });
         checks.problems.push(...found.map(placed));

@@ -15,7 +15,7 @@ export function readSolve(
 ): Map<string, SolveSection> {
     const problem = (line: number, code: string, message: string, advice: string) =>
         problems.push({ file, line, code, message, advice });
-    const { sections, stray } = splitSolveScript(withHeadings(text, stepIds, problem));
+    const { sections, stray } = splitSolveScript(withHeadings(file, text, stepIds, problems));
     for (const { line } of stray)
         problem(line, "lesson.stray-line", "This line belongs to no step.", 'Put it below "## step: <id>".');
     const byStep = new Map<string, SolveSection>();
@@ -71,27 +71,29 @@ export function readSolve(
     return byStep;
 }
 
-/** The script with those headings put right that somebody meant and the format does not know; each is a problem. */
-function withHeadings(
-    text: string,
-    stepIds: readonly string[],
-    problem: (line: number, code: string, message: string, advice: string) => void,
-): string {
+/**
+ * The script with those headings put right that somebody meant and the format does not know; each is a problem. Unless
+ * its step lacks a section, such a line is a valid comment, and only noted.
+ */
+function withHeadings(file: string, text: string, stepIds: readonly string[], problems: Problem[]): string {
     const written = splitSolveScript(text).sections.map(section => section.step);
     return text
         .split("\n")
         .map((line, index) => {
             const [, word, id] = /^\s*##+\s*(steps?\b[\s:.=-]*)?([a-z0-9-]+):?\s*$/i.exec(line) ?? [];
             if (id === undefined || /^##\s*step:\s*\S/.test(line)) return line;
-            if (word === undefined && (!stepIds.includes(id) || written.includes(id))) return line; // a comment
+            const isComment = !stepIds.includes(id) || written.includes(id);
+            if (word === undefined && isComment) return line;
             const right = `## step: ${id}`;
-            problem(
-                index + 1,
-                "lesson.bad-heading",
-                `"${line.trim()}" does not begin a step${word?.includes(":") === false ? ": the colon is missing" : ""}.`,
-                `Write "${right}".`,
-            );
-            return right;
+            problems.push({
+                file,
+                line: index + 1,
+                code: "lesson.bad-heading",
+                message: `"${line.trim()}" does not begin a step${word?.includes(":") === false ? ": the colon is missing" : ""}.`,
+                advice: `Write "${right}".`,
+                ...(isComment && { note: true }),
+            });
+            return isComment ? line : right;
         })
         .join("\n");
 }

@@ -129,7 +129,7 @@ export function checkHeldBefore(steps: readonly Step[], yaml: YamlFile): void {
         if (!before || before.id === id || before.mode === "edge" || prepare || expect.length === 0) return;
         const held = new Set(before.expect.map(one => JSON.stringify(one)));
         if (expect.some(one => ofTheStep.includes(one.kind) || !held.has(JSON.stringify(one)))) return;
-        yaml.problem(
+        yaml.note(
             [id, "expect"],
             "lesson.holds-already",
             `All that the step "${id}" checks holds already when "${before.id}" has passed.`,

@@ -96,11 +96,10 @@ export function parseCourse(
         references.map(reference => ({ lesson, reference })),
     )) {
         const target = lessons.find(one => one.id === reference.lesson);
-        const { file, line, step } = reference;
+        const { lesson: _lesson, step, ...place } = reference;
         if (!target)
             problems.push({
-                file,
-                line,
+                ...place,
                 code: "lesson.dead-link",
                 message: `There is no lesson "${reference.lesson}".`,
                 advice: suggestion(
@@ -110,8 +109,7 @@ export function parseCourse(
             });
         else if (step !== undefined && !target.steps.some(one => one.id === step))
             problems.push({
-                file,
-                line,
+                ...place,
                 code: "lesson.dead-link",
                 message: `The lesson "${target.id}" has no step "${step}".`,
                 advice: suggestion(

@@ -12,6 +12,8 @@ export interface LessonReference {
     step: string | undefined;
     file: string;
     line: number;
+    /** If it leads nowhere, that is a note. */
+    note?: true;
 }
 
 export interface LessonFiles {
@@ -109,10 +111,13 @@ export function checkMarkdown(
                 "Put the file (svg, png, jpg or webp) beside lesson.md and use its relative path.",
             );
     }
-    checkPlacedQuestions(document, files.questions, problem);
+    // in the first release, {question: …} and {passed} were ordinary text
+    const note = (line: number, code: string, message: string, advice: string) =>
+        problems.push({ file, line, code, message, advice, note: true });
+    checkPlacedQuestions(document, files.questions, note);
     document.passed.forEach(({ alone, step, line }, index) => {
         if (alone && step >= 0 && !document.passed.slice(0, index).some(other => other.step === step)) return;
-        problem(
+        note(
             line,
             "lesson.misplaced-passed",
             "{passed} is a paragraph of its own, once in a step.",

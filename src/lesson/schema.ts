@@ -4,6 +4,7 @@
  */
 import * as v from "valibot";
 import { SEPARATOR } from "../base/several-choices";
+import { formatField } from "./format";
 import { prepareLesson, prepareStep } from "./scene-schema";
 import { accepts, wrong } from "./wrong-schema";
 
@@ -49,12 +50,15 @@ const variableSchema = v.strictObject({
 });
 
 export const headerSchema = v.strictObject({
+    format: formatField,
     id: v.pipe(lessonId, v.description('Stable: "part/name".')),
     title: v.pipe(line, v.description("The title that the student reads.")),
     summary: v.pipe(line, v.description("One sentence for the list of lessons.")),
     version: v.pipe(
         wholeNumber(1, 9999),
-        v.description("Raise it when a change means that old progress no longer counts."),
+        v.description(
+            "Raise it when a change means that old progress no longer counts. The earlier result stays on the student's record.",
+        ),
     ),
     difficulty: v.pipe(v.picklist(["beginner", "intermediate", "advanced"]), v.description("Who the lesson is for.")),
     minutes: v.pipe(wholeNumber(1, 90), v.description("How many minutes the lesson takes.")),
@@ -92,18 +96,13 @@ export const headerSchema = v.strictObject({
         v.optional(
             v.strictObject({
                 panes: v.pipe(
-                    v.optional(
-                        v.pipe(
-                            v.array(v.picklist(["editor", "terminal", "preview", "cluster", "lab"])),
-                            v.check(
-                                panes => panes.includes("editor") || panes.includes("terminal"),
-                                "needs editor or terminal",
-                            ),
-                        ),
-                        ["editor", "terminal", "preview"],
-                    ),
+                    v.optional(v.array(v.picklist(["editor", "terminal", "preview", "cluster", "lab"])), [
+                        "editor",
+                        "terminal",
+                        "preview",
+                    ]),
                     v.description(
-                        'Panes open at the start; the student can open the others. One is editor or terminal. In the place of the preview, "cluster" shows containers and the links between them, "lab" what the engine holds.',
+                        'Panes open at the start; the student can open the others. If it names neither editor nor terminal, both open. In the place of the preview, "cluster" shows containers and the links between them, "lab" what the engine holds.',
                     ),
                 ),
                 lab: v.pipe(

@@ -99,6 +99,11 @@ export class YamlFile {
         this.remark(path, { code, message, advice });
     }
 
+    /** For a rule that is newer than the format: lessons that break it stay valid. */
+    note(path: Path, code: string, message: string, advice: string): void {
+        this.remark(path, { code, message, advice, note: true });
+    }
+
     remark(path: Path, said: Omit<Problem, "file" | "line" | "column">): void {
         this.problems.push({ file: this.file, ...this.#placeOf(path), ...said });
     }

@@ -45,7 +45,7 @@ describe("what the linter says about a check", () => {
         ],
         ["one for a header", 'http: { port: 80, header: { Server: "[" }, wanted: a server }'],
         ["one that is too large", 'command: { matches: "([ab]?){500}", wanted: letters }'],
-    ])("an expression that cannot be used: %s", (_name, expectation) => {
+    ])("an expression that RE2 refuses: %s", (_name, expectation) => {
         expect(said(expectation)).toMatchSnapshot();
     });
 
@@ -56,7 +56,7 @@ describe("what the linter says about a check", () => {
         expect(said(expectation)).toMatchSnapshot();
     });
 
-    test("a regular expression without words for the student is a mistake, but not in an answer, whose check shows none", () => {
+    test("a regular expression without words for the student is a note, but not in an answer, whose check shows none", () => {
         expect(said('file: { path: Dockerfile, instruction: { name: CMD, matches: "a+" } }')).toMatchSnapshot();
         expect(said('answer: { question: why, matches: "a+" }')).not.toContain("lesson.pattern-without-words");
     });

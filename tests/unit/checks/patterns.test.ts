@@ -51,15 +51,37 @@ describe("a lesson's regular expressions", () => {
     });
 
     test.each([
-        ["(?=a)b", "look-ahead"],
-        ["(?<!a)b", "look-behind"],
-        ["(a)\\1", "back-references"],
-        ["(?<x>a)\\k<x>", "back-references"],
-        ["\\u0041", "\\x{0041}"],
-        ["[^]", "[\\s\\S]"],
+        ["(?=a)\\w", "look-ahead", "a", "b"],
+        ["(?<!a)b", "look-behind", "cb", "ab"],
+        ["(a)\\1", "back-references", "aa", "ab"],
+        ["(?<x>a)\\k<x>", "back-references", "aa", "ab"],
+        ["\\u0041", "\\x{0041}", "A", "a"],
+        ["a[^]b", "[\\s\\S]", "a\nb", "ab"],
+        ["a{1001}", "invalid repeat count", "a".repeat(1001), "a".repeat(1000)],
+        ["([ab]?){500}c", `${LARGEST_PATTERN} are the most`, "c", ""],
+        ["abc|".repeat(300) + "d", "more than 1000 characters", "d", "e"],
+    ])("what RE2 refuses runs by backtracking, and says why (%#)", async (source, words, good, bad) => {
+        const pattern = await toPattern(source);
+        expect(pattern.notLinear).toContain(words);
+        expect([pattern.test(good), pattern.test(bad)]).toEqual([true, false]);
+    });
+
+    test.each(["(?=a)(a+)+$", "(a*)*\\1b", "(?:(?=a)|){1000000000}b", "(?<=b(a+)+)!"])(
+        "%s stops at the step limit",
+        async source => {
+            const files = { long: `${"a".repeat(100_000)}!` };
+            expect(await check("file", { path: "long", matches: source }, { files })).toMatchObject({
+                status: "error",
+                code: "checks.slow-pattern",
+            });
+        },
+        60_000,
+    );
+
+    test.each([
         ["(", "missing closing )"],
-        ["a{1001}", "invalid repeat count"],
-        ["([ab]?){500}", `${LARGEST_PATTERN} are the most`],
+        ["(?i)(?=a)b", "look-ahead"],
+        ["a{2,1}", "invalid repeat count"],
     ])("%s is refused by name", async (source, words) => {
         await expect(toPattern(source)).rejects.toMatchObject({
             code: "checks.bad-pattern",

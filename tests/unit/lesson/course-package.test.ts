@@ -26,7 +26,6 @@ describe("a packed course", () => {
         ["bytes that are no text", new Blob([gzipSync(Buffer.from([0xff, 0xfe, 0xfd]))])],
         ["text that is no JSON", new Blob([gzipSync("{")])],
         ["another kind of file", gzipped({ format: "else", version: 1, files: {} })],
-        ["a later version", gzipped({ format: "drydock-course", version: 2, files: {} })],
         ["a path that leads out", packed({ "course.yaml": about, "../x": "" })],
         ["a path from the root", packed({ "course.yaml": about, "/etc/passwd": "" })],
         ["a path with an empty part", packed({ "course.yaml": about, "a//b": "" })],
