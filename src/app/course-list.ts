@@ -1,11 +1,12 @@
 /** The courses of the start page: the page's own, those that the server has beside it, and those opened from files. */
 import { asDrydockError } from "../base/errors";
 import { Store } from "../base/store";
+import { earlierResults } from "../engine/earlier-results";
 import type { CourseIndex } from "../lesson/packed";
 import type { SearchText } from "../lesson/search-texts";
-import type { ProgressStore } from "../storage/stores";
+import type { ProgressStore, StoredProgress } from "../storage/stores";
 import type { CourseList, CourseListState, CourseOnShow, Trouble } from "../ui/start/course-list";
-import { passedSteps, type PassedSteps } from "./finished";
+import { progressIn } from "./finished";
 import { lastLesson } from "./last-lesson";
 import type { Lessons } from "./lessons";
 import type { OpenedCourses } from "./opened-courses";
@@ -83,7 +84,7 @@ export class Courses extends Store<CourseListState> implements CourseList {
 
     async #read(id: string | undefined): Promise<CourseOnShow> {
         const index = await this.options.lessons.loadIndex(id);
-        return onShow(id, index, await passedSteps(index, this.options.progress));
+        return onShow(id, index, await progressIn(index, this.options.progress));
     }
 }
 
@@ -92,7 +93,11 @@ function troubleOf(thrown: unknown, otherwise: string, advice: string): Trouble 
     return { message: error.message, advice: error.advice };
 }
 
-function onShow(id: string | undefined, index: CourseIndex, passed: ReadonlyMap<string, PassedSteps>): CourseOnShow {
+function onShow(
+    id: string | undefined,
+    index: CourseIndex,
+    progress: ReadonlyMap<string, StoredProgress>,
+): CourseOnShow {
     const lessons = index.parts.flatMap(part => part.lessons);
     return {
         id,
@@ -103,9 +108,10 @@ function onShow(id: string | undefined, index: CourseIndex, passed: ReadonlyMap<
         parts: index.parts.map(part => ({
             ...part,
             lessons: part.lessons.map(lesson => {
-                const passedHere = passed.get(lesson.id) ?? {};
-                const steps = lesson.steps.map(step => ({ ...step, passedAt: passedHere[step.id]?.at }));
-                return { ...lesson, steps, finished: steps.every(step => step.passedAt !== undefined) };
+                const here = progress.get(lesson.id)!;
+                const steps = lesson.steps.map(step => ({ ...step, passedAt: here.passed[step.id]?.at }));
+                const finished = steps.every(step => step.passedAt !== undefined);
+                return { ...lesson, steps, finished, earlier: earlierResults(here) };
             }),
         })),
         images: [...new Set(lessons.flatMap(lesson => lesson.images.map(image => image.replace(/:latest$/, ""))))],

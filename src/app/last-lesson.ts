@@ -1,12 +1,13 @@
 /** The lesson that was open last in this browser. Small, because the first script asks for it. */
 import { PLAYGROUND } from "../lesson/lesson-address";
+import { localKey } from "../storage/local-format";
 
 const KEY = "drydock.last";
 
 /** Its id within the page. */
 export function lastLesson(): string | undefined {
     try {
-        return localStorage.getItem(KEY) ?? undefined;
+        return localStorage.getItem(localKey(localStorage, KEY)) ?? undefined;
     } catch {
         return undefined; // where a site's data is blocked, nothing is kept
     }
@@ -16,7 +17,7 @@ export function lastLesson(): string | undefined {
 export function noteLastLesson(id: string): void {
     if (id === PLAYGROUND) return;
     try {
-        localStorage.setItem(KEY, id);
+        localStorage.setItem(localKey(localStorage, KEY), id);
     } catch (thrown) {
         console.warn("The browser does not keep which lesson was open last.", thrown);
     }

@@ -27,6 +27,7 @@ export async function openLesson(
     const checker = createStepChecker(surroundings);
     const scenes = new LessonScenes(lesson);
     const transcript = new Transcript(lesson.id, keptTranscripts());
+    transcript.problems.listen(onProblem);
     const onCommand = (record: CommandRecord) => transcript.command(record);
     const mayCheck = (step: string) => scenes.allows(step);
     const [workspace, engine] = await Promise.all([

@@ -2,7 +2,8 @@
 import { toBase64 } from "../base/bytes";
 import { DrydockError } from "../base/errors";
 import { checkKinds } from "../checks/registry";
-import { readPackage } from "../lesson/course-package";
+import { newerCourse, readPackage } from "../lesson/course-package";
+import { NEWER_FORMAT } from "../lesson/format";
 import { packCourse } from "../lesson/pack";
 import { PACKED_FORMAT } from "../lesson/packed";
 import type { KeptCourses } from "../storage/kept-courses";
@@ -25,6 +26,8 @@ export class OpenedCourses {
     readonly #courses = new Map<string, Files | undefined>();
     /** Pictures of the lessons that were asked for, by address. */
     readonly #pictures = new Map<string, string | Uint8Array>();
+    /** Ids of stored courses that this version cannot read. */
+    readonly #unreadable = new Set<string>();
     #reading: Promise<void> | undefined;
 
     constructor(options: OpenedCoursesOptions) {
@@ -57,6 +60,8 @@ export class OpenedCourses {
                 "Use that one, or ask the file's author for another id.",
             );
         this.#courses.set(id, files);
+        if (this.#unreadable.has(id)) await this.#options.kept.setAside(id);
+        this.#unreadable.delete(id);
         await this.#keep(id, packed, files);
         this.#note();
         return id;
@@ -107,21 +112,14 @@ export class OpenedCourses {
                 try {
                     this.#courses.set(id, format === PACKED_FORMAT ? undefined : await this.#again(id));
                 } catch (thrown) {
-                    const advice = "Open its file again; it takes the place of the damaged one.";
-                    tell(
-                        new DrydockError(
-                            "course.damaged",
-                            `The course "${id}" that you opened cannot be read.`,
-                            advice,
-                            { cause: thrown },
-                        ),
-                    );
+                    this.#unreadable.add(id);
+                    tell(unreadable(id, thrown));
                 }
             }
         } catch (thrown) {
-            if (thrown instanceof DrydockError)
-                console.warn(thrown); // without storage nothing was kept
-            else throw thrown;
+            if (!(thrown instanceof DrydockError)) throw thrown;
+            if (thrown.code === "storage.newer") tell(thrown);
+            else console.warn(thrown); // without storage nothing was kept
         }
     }
 
@@ -148,6 +146,21 @@ export class OpenedCourses {
     }
 }
 
+const unreadable = (id: string, cause: unknown): DrydockError =>
+    cause instanceof DrydockError && cause.code === "course.newer"
+        ? new DrydockError(
+              "course.newer",
+              `The course "${id}" that you opened needs a newer version of Drydock.`,
+              "It stays in this browser and comes back when this site is updated.",
+              { cause },
+          )
+        : new DrydockError(
+              "course.damaged",
+              `The course "${id}" that you opened cannot be read.`,
+              "Open its file again. The damaged copy is then set aside in this browser, not deleted.",
+              { cause },
+          );
+
 const parts = (path: string): string[] => [...(/^\/?courses\/([a-z0-9-]+)\/(.+)$/.exec(path) ?? [])];
 
 const pictureType = (path: string): string => {
@@ -158,6 +171,7 @@ const pictureType = (path: string): string => {
 async function unpack(packed: Blob): Promise<{ id: string; files: Files }> {
     const { about, files } = await readPackage(packed);
     const course = packCourse(files, checkKinds);
+    if (course.problems.some(({ code }) => code === NEWER_FORMAT)) throw newerCourse();
     if (course.start.first === undefined)
         throw new DrydockError(
             "course.empty",

@@ -19,7 +19,10 @@ export async function saveAgain({ lessons, storage, keeper, tell }: SaveAgainPar
     for (const { workspace } of lessons) workspace.saveAgain();
     keeper.keepAgain();
     try {
-        for (const { engine } of lessons) await storage.progress.save(engine.memory.progress);
+        for (const { progress } of lessons.map(({ engine }) => engine.memory)) {
+            // a record that is still there may be one that could not be read
+            if ((await storage.progress.load(progress.lesson)) === undefined) await storage.progress.save(progress);
+        }
         tell(cleared());
     } catch (thrown) {
         tell(notSavedAgain(thrown));

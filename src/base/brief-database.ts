@@ -1,5 +1,9 @@
 import { openDB, type DBSchema, type IDBPDatabase, type OpenDBCallbacks } from "idb";
 
+/** Whether a database refused to open because a newer release has raised its version. */
+export const isNewerDatabase = (thrown: unknown): boolean =>
+    thrown instanceof DOMException && thrown.name === "VersionError";
+
 /**
  * A database that is open only while it is used, so that it never stands in another tab's way. Nothing is opened before
  * the first use.

@@ -4,6 +4,7 @@ import type { Stop } from "../base/lifetime";
 import type { Readable } from "../base/store";
 import type { Lesson, Step } from "../lesson/lesson";
 import type { StoredProgress } from "../storage/stores";
+import type { EarlierResult } from "./earlier-results";
 
 export type { ExpectationResult };
 
@@ -30,6 +31,8 @@ export interface LessonState {
     /** Scenes that were set for this student before, in this machine or another; see lesson-scenes.ts for the places. */
     scenesSet: Readonly<Record<string, boolean>>;
     points: { earned: number; possible: number };
+    /** Results in the lesson's other versions. */
+    earlier: readonly EarlierResult[];
     finished: boolean;
     /** Commands that bring back what the current step builds on, if that was lost with an earlier machine. */
     lost: readonly string[];
@@ -72,7 +75,7 @@ export interface Engine extends Readable<LessonState> {
     holdChecks(): Promise<Stop>;
     /** Resolves when no progress is waiting to be saved. */
     idle(): Promise<void>;
-    /** Forgets this lesson's progress (not the files). */
+    /** Forgets this lesson's progress (not the files, nor results in its other versions). */
     reset(): Promise<void>;
     /** Cancels the checks under way and starts no more until something asks again: the student is in another lesson. */
     rest(): void;

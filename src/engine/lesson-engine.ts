@@ -8,6 +8,7 @@ import type { Lesson, Step } from "../lesson/lesson";
 import { beganAt, StepRecord } from "./attempt";
 import { AutoCheck } from "./auto-check";
 import { checkInTime } from "./check-in-time";
+import { earlierResults } from "./earlier-results";
 import type { ProgressStore, StoredProgress } from "../storage/stores";
 import type { CheckStep, EngineMemory, Gap, LessonState, LiveEngine, Observed, StepState } from "./engine";
 import { lostWork } from "./lost-work";
@@ -35,7 +36,7 @@ export interface EngineOptions {
 /** Loads the lesson's progress and starts. Resolves even if the progress cannot be read; `onProblem` reports it. */
 export async function createEngine(options: EngineOptions): Promise<LiveEngine> {
     const loaded = await loadProgress(options.progress, options.lesson);
-    if (loaded.problem) options.onProblem?.(loaded.problem);
+    for (const problem of loaded.problems) options.onProblem?.(problem);
     return new LessonEngine(options, loaded);
 }
 
@@ -128,11 +129,13 @@ class LessonEngine implements LiveEngine {
 
     recall({ progress, commands }: Partial<EngineMemory>): void {
         if (commands) this.#commands = [...commands];
-        if (progress) {
+        const read = progress && readProgress(progress, this.#lesson);
+        // a checkpoint from another version of the lesson says nothing about this one
+        if (read?.savedIn === this.#lesson.version) {
             this.rest();
             this.#reanswered.clear();
             this.#chosen = undefined;
-            this.#progress = readProgress(progress, this.#lesson).progress;
+            this.#progress = this.#withEarlier(read.progress);
             this.#readRecords();
             this.#saver.save(this.#progress);
         }
@@ -193,19 +196,27 @@ class LessonEngine implements LiveEngine {
 
     async reset(): Promise<void> {
         this.rest();
-        this.#progress = noProgress(this.#lesson);
+        this.#progress = this.#withEarlier(noProgress(this.#lesson));
         this.#commands = [];
         this.#reanswered.clear();
         this.#chosen = undefined;
         this.#readRecords();
         this.#publish();
-        await this.#saver.clear(this.#lesson.id);
+        if (!this.#progress.earlier) return this.#saver.clear(this.#lesson.id);
+        this.#saver.save(this.#progress);
+        await this.#saver.idle();
+    }
+
+    /** Results of other versions outlive a reset and a return to a checkpoint. */
+    #withEarlier(progress: StoredProgress): StoredProgress {
+        const { earlier } = this.#progress;
+        return earlier ? { ...progress, earlier } : progress;
     }
 
     revise(lesson: Lesson): void {
         this.rest();
         const before = this.#records;
-        if (lesson.version !== this.#lesson.version) this.#progress = noProgress(lesson);
+        if (lesson.version !== this.#lesson.version) this.#progress = readProgress(this.#progress, lesson).progress;
         this.#lesson = lesson;
         this.#readRecords();
         // who has pressed Check before goes on seeing what is missing
@@ -376,6 +387,7 @@ class LessonEngine implements LiveEngine {
             answers: this.#progress.answers,
             scenesSet: this.#progress.scenes ?? {},
             points: { earned: sum(passed), possible: sum(records) },
+            earlier: earlierResults(this.#progress),
             finished: records.length > 0 && passed.length === records.length,
             lost: current && current.passedAt === undefined ? lostWork(current.step, records, machine) : [],
         };

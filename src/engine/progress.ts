@@ -2,22 +2,37 @@
 import * as v from "valibot";
 import { asDrydockError, DrydockError } from "../base/errors";
 import type { Lesson } from "../lesson/lesson";
-import type { ProgressStore, StoredProgress } from "../storage/stores";
+import type { ProgressStore, StoredProgress, VersionProgress } from "../storage/stores";
+import { versionNotice } from "./earlier-results";
+
+const PROGRESS_FORMAT = 1;
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 const passedSchema = v.object({ at: v.number(), attempts: count });
 
+const versionSchema = v.looseObject({ version: count });
+const recordSchema = v.looseObject({
+    format: v.optional(v.literal(PROGRESS_FORMAT)),
+    lesson: v.string(),
+    version: count,
+});
+const newerSchema = v.object({ format: v.pipe(v.number(), v.gtValue(PROGRESS_FORMAT)) });
+
+type StoredFields = v.InferOutput<typeof versionSchema>;
+
 /** What a lesson's progress depends on. */
 export interface ProgressSubject {
     id: string;
     version: number;
-    steps: readonly { id: string }[];
+    steps: readonly { id: string; points: number }[];
 }
 
 export const noProgress = (lesson: ProgressSubject): StoredProgress => ({
+    format: PROGRESS_FORMAT,
     lesson: lesson.id,
     version: lesson.version,
+    points: Object.fromEntries(lesson.steps.map(({ id, points }) => [id, points])),
     passed: {},
     hintsShown: {},
     solutionShown: {},
@@ -35,37 +50,70 @@ function entriesOf<T>(stored: unknown, schema: v.GenericSchema<unknown, T>, onDa
     return Object.fromEntries(good);
 }
 
-/**
- * Reads the progress of `lesson` from what a store returned, without steps that the lesson no longer has. If nothing is
- * stored, or it is for another version, there is none. Damaged parts are left out, even if that is all of it.
- */
-export function readProgress(stored: unknown, lesson: ProgressSubject): { progress: StoredProgress; damaged: boolean } {
-    const none = noProgress(lesson);
-    if (stored === undefined) return { progress: none, damaged: false };
-    const head = v.safeParse(v.object({ lesson: v.literal(lesson.id), version: count }), stored);
-    if (!head.success) return { progress: none, damaged: true };
-    if (head.output.version !== lesson.version) return { progress: none, damaged: false };
-    let damaged = false;
-    const onDamage = () => void (damaged = true);
-    const fields = stored as Record<keyof StoredProgress, unknown>;
-    const ids = new Set(lesson.steps.map(step => step.id));
-    const ofSteps = <T>(field: keyof StoredProgress, schema: v.GenericSchema<unknown, T>) =>
-        Object.fromEntries(Object.entries(entriesOf(fields[field], schema, onDamage)).filter(([id]) => ids.has(id)));
-    const progress: StoredProgress = {
-        ...none,
-        passed: ofSteps("passed", passedSchema),
-        hintsShown: ofSteps("hintsShown", count),
-        solutionShown: ofSteps("solutionShown", v.boolean()),
+/** The readable parts of one version's progress; `onDamage` is called if there are others. */
+function readVersion(fields: StoredFields, onDamage: () => void): VersionProgress {
+    const progress: VersionProgress = {
+        version: fields.version,
+        passed: entriesOf(fields.passed, passedSchema, onDamage),
+        hintsShown: entriesOf(fields.hintsShown, count, onDamage),
+        solutionShown: entriesOf(fields.solutionShown, v.boolean(), onDamage),
         answers: entriesOf(fields.answers, v.string(), onDamage),
     };
+    if (fields.points !== undefined) progress.points = entriesOf(fields.points, count, onDamage);
     if (fields.scenes !== undefined) progress.scenes = entriesOf(fields.scenes, v.boolean(), onDamage);
-    return { progress, damaged };
+    return progress;
+}
+
+const isBegun = ({ passed, hintsShown, solutionShown, answers }: VersionProgress): boolean =>
+    [passed, hintsShown, solutionShown, answers].some(entries => Object.keys(entries).length > 0);
+
+export interface ReadProgress {
+    progress: StoredProgress;
+    /** Why some or all of the record is not in `progress`. */
+    unreadable?: "damaged" | "newer";
+    /** The version of the lesson in which the record was last saved; absent if none of it could be read. */
+    savedIn?: number;
+}
+
+/**
+ * Reads the progress of `lesson` from what a store returned, without steps that the lesson no longer has. Progress in
+ * its other versions goes to `earlier`. Damaged parts are left out, even if that is all of it.
+ */
+export function readProgress(stored: unknown, lesson: ProgressSubject): ReadProgress {
+    const none = noProgress(lesson);
+    if (stored === undefined) return { progress: none };
+    if (v.is(newerSchema, stored)) return { progress: none, unreadable: "newer" };
+    if (!v.is(recordSchema, stored) || stored.lesson !== lesson.id) return { progress: none, unreadable: "damaged" };
+    let damaged = false;
+    const onDamage = () => void (damaged = true);
+    const listed: unknown[] = [stored.earlier ?? []].flat();
+    const others = listed.filter(one => v.is(versionSchema, one));
+    if (others.length < listed.length) onDamage();
+    const versions = [stored, ...others].map(fields => readVersion(fields, onDamage));
+    const current = versions.find(({ version }) => version === lesson.version) ?? none;
+    const earlier = versions.filter(one => one.version !== lesson.version && isBegun(one));
+    const ids = new Set(lesson.steps.map(step => step.id));
+    const ofSteps = <T>(entries: Record<string, T>) =>
+        Object.fromEntries(Object.entries(entries).filter(([id]) => ids.has(id)));
+    const progress: StoredProgress = {
+        ...none,
+        passed: ofSteps(current.passed),
+        hintsShown: ofSteps(current.hintsShown),
+        solutionShown: ofSteps(current.solutionShown),
+        answers: current.answers,
+        ...(current.scenes && { scenes: current.scenes }),
+        ...(earlier.length > 0 && { earlier }),
+    };
+    return { progress, savedIn: stored.version, ...(damaged ? { unreadable: "damaged" } : {}) };
 }
 
 export interface LoadedProgress {
     progress: StoredProgress;
-    /** "progress.damaged": part or all of it was set aside. "progress.unreadable": the store returned nothing. */
-    problem: DrydockError | undefined;
+    /**
+     * "progress.damaged", "progress.newer": part or all of it was set aside. "progress.unreadable": the store returned
+     * nothing. "progress.other-version": the lesson has another version now.
+     */
+    problems: DrydockError[];
     /** Something may be stored even so. */
     unread: boolean;
 }
@@ -78,32 +126,46 @@ export async function loadProgress(store: ProgressStore, lesson: Lesson): Promis
     } catch (thrown) {
         return {
             progress: noProgress(lesson),
-            problem: asDrydockError(
-                thrown,
-                "progress.unreadable",
-                "Your saved progress could not be read.",
-                "The lesson starts from its first step. Your files are not affected.",
-            ),
+            problems: [
+                asDrydockError(
+                    thrown,
+                    "progress.unreadable",
+                    "Your saved progress could not be read.",
+                    "The lesson starts from its first step. Your files are not affected.",
+                ),
+            ],
             unread: true,
         };
     }
-    const { progress, damaged } = readProgress(stored, lesson);
-    if (!damaged) return { progress, problem: undefined, unread: false };
+    const { progress, unreadable, savedIn = lesson.version } = readProgress(stored, lesson);
+    if (!unreadable && savedIn === lesson.version) return { progress, problems: [], unread: false };
+    let unread = unreadable !== undefined;
     try {
-        await store.setAside(lesson.id);
-        await store.save(progress);
+        if (unread) await store.setAside(lesson.id);
+        unread = false;
+        await store.save(progress); // so that the student is told only once
     } catch (thrown) {
-        return { progress, problem: damagedProgress(thrown), unread: true };
+        console.warn("The stored progress stays as it is until the next save.", thrown);
     }
-    return { progress, problem: damagedProgress(), unread: false };
+    const problems = [
+        unreadable && (unreadable === "newer" ? newerProgress() : damagedProgress()),
+        versionNotice(progress, savedIn),
+    ];
+    return { progress, problems: problems.filter(one => one !== undefined), unread };
 }
 
-const damagedProgress = (cause?: unknown) =>
+const newerProgress = () =>
+    new DrydockError(
+        "progress.newer",
+        "A newer version of Drydock saved your progress in this lesson, and this version cannot read it.",
+        "The lesson starts from its first step. The newer record is set aside in this browser, not deleted.",
+    );
+
+const damagedProgress = () =>
     new DrydockError(
         "progress.damaged",
         "Your saved progress of this lesson is damaged.",
         "What could be read of it is used. The damaged record is set aside in this browser, not deleted.",
-        { cause },
     );
 
 /** Saves the newest progress; intermediate states are not written. */
@@ -131,6 +193,7 @@ export class ProgressSaver {
     async clear(lesson: string): Promise<void> {
         this.#waiting = undefined;
         await this.#running;
+        if (this.#unread) await this.#setAsideUnread(lesson);
         await this.store.clear(lesson);
     }
 
@@ -139,14 +202,10 @@ export class ProgressSaver {
         await this.#running;
     }
 
-    async #setAside(lesson: string): Promise<void> {
+    /** Rejects if the record cannot be moved: it may be readable at the next visit, so nothing may replace it. */
+    async #setAsideUnread(lesson: string): Promise<void> {
+        await this.store.setAside(lesson);
         this.#unread = false;
-        try {
-            await this.store.setAside(lesson);
-        } catch (thrown) {
-            // what can be neither read nor moved is already lost; the student was told that it could not be read
-            console.warn("The unreadable progress could not be set aside.", thrown);
-        }
     }
 
     async #run(): Promise<void> {
@@ -154,7 +213,7 @@ export class ProgressSaver {
             const progress = this.#waiting;
             this.#waiting = undefined;
             try {
-                if (this.#unread) await this.#setAside(progress.lesson);
+                if (this.#unread) await this.#setAsideUnread(progress.lesson);
                 await this.store.save(progress);
             } catch (thrown) {
                 this.onProblem(

@@ -1,5 +1,7 @@
 /** What the student did in a lesson, and what the checks said: kept by the browser, for the student to pass on. */
 import * as v from "valibot";
+import { isNewerDatabase } from "../base/brief-database";
+import { DrydockError } from "../base/errors";
 import type { Stop } from "../base/lifetime";
 import { Signal, type Readable } from "../base/store";
 import type { CommandRecord } from "../checks/check";
@@ -48,6 +50,8 @@ const entrySchema = v.variant("kind", [
 
 export type TranscriptEntry = v.InferOutput<typeof entrySchema>;
 
+const isEntry = (entry: unknown): entry is TranscriptEntry => v.is(entrySchema, entry);
+
 export class Transcript {
     /** Of this visit, for where the browser keeps nothing. */
     readonly #here: TranscriptEntry[] = [];
@@ -55,6 +59,8 @@ export class Transcript {
     #refused = false;
     /** A command has ended in a terminal. */
     readonly commands = new Signal<CommandRecord>();
+    /** Stored entries cannot be read: "transcript.damaged", "transcript.newer". */
+    readonly problems = new Signal<DrydockError>();
 
     constructor(
         private readonly lesson: string,
@@ -93,9 +99,13 @@ export class Transcript {
         await this.#saving;
         if (this.#refused) return [...this.#here];
         try {
-            return (await this.kept.load(this.lesson)).filter(entry => v.is(entrySchema, entry));
+            const stored = await this.kept.load(this.lesson);
+            const entries = stored.filter(isEntry);
+            if (entries.length < stored.length) this.problems.emit(damaged());
+            return entries;
         } catch (thrown) {
             console.warn("The browser does not give what happened in earlier visits.", thrown);
+            if (isNewerDatabase(thrown)) this.problems.emit(newer(thrown));
             return [...this.#here];
         }
     }
@@ -105,11 +115,27 @@ export class Transcript {
         this.#saving = this.#saving.then(async () => {
             if (this.#refused) return;
             try {
-                await this.kept.add(this.lesson, entry);
+                await this.kept.add(this.lesson, entry, isEntry);
             } catch (thrown) {
                 console.warn("The browser does not keep what happens in the lesson.", thrown);
                 this.#refused = true;
+                if (isNewerDatabase(thrown)) this.problems.emit(newer(thrown));
             }
         });
     }
 }
+
+const damaged = () =>
+    new DrydockError(
+        "transcript.damaged",
+        "Some entries of this lesson's transcript cannot be read.",
+        "The transcript leaves them out. They stay in this browser.",
+    );
+
+const newer = (cause: unknown) =>
+    new DrydockError(
+        "transcript.newer",
+        "A newer version of Drydock saved your transcripts, and this version cannot read them.",
+        "Reload the page to get the newer version. They stay as they are; until then, the transcript shows only this visit.",
+        { cause },
+    );

@@ -2,9 +2,10 @@
  * Packed courses that the student has opened, in a database of their own: what is stored of progress and files does not
  * change with them. Beside each course is what the page has made of it, so that the next visit parses nothing.
  */
-import type { DBSchema } from "idb";
-import { asDrydockError } from "../base/errors";
-import { briefDatabase } from "../base/brief-database";
+import type { DBSchema, IDBPDatabase } from "idb";
+import { asDrydockError, DrydockError } from "../base/errors";
+import { briefDatabase, isNewerDatabase } from "../base/brief-database";
+import { asideKey, isAsideKey } from "./stores";
 
 type CourseFiles = ReadonlyMap<string, string | Uint8Array>;
 
@@ -17,15 +18,17 @@ export interface KeptCourse {
 }
 
 export interface KeptCourses {
-    /** In the order of their ids, each with the format of its made files, if it has any. Rejects with "storage.unavailable". */
+    /** In the order of their ids, each with the format of its made files, if it has any. Rejects with "storage.unavailable" or "storage.newer". */
     all(): Promise<{ id: string; format: string | undefined }[]>;
     /** The course's file; undefined: it is gone. */
     packed(id: string): Promise<Blob | undefined>;
     /** The made files whose path begins with `start`. */
     files(id: string, start: string): Promise<CourseFiles>;
-    /** Replaces the one with the same id. Rejects with "course.not-kept". */
+    /** Replaces the one with the same id. Rejects with "course.not-kept" or "storage.newer". */
     put(course: KeptCourse): Promise<void>;
     remove(id: string): Promise<void>;
+    /** Moves the course's file to a separate key, where it is neither read nor overwritten. */
+    setAside(id: string): Promise<void>;
 }
 
 interface Schema extends DBSchema {
@@ -37,16 +40,30 @@ interface Schema extends DBSchema {
 
 const below = (id: string, start = "") => IDBKeyRange.bound([id, start], [id, `${start}\uffff`]);
 
-export function keptCourses(name = "drydock-courses"): KeptCourses {
-    const use = briefDatabase<Schema>(name, 2, (database, before) => {
-        if (before < 1) database.createObjectStore("courses", { keyPath: "id" });
+/** Takes a database from the version `before` to version 2. */
+export function upgradeCourses(database: IDBPDatabase<Schema>, before: number): void {
+    if (before < 1) database.createObjectStore("courses", { keyPath: "id" });
+    if (before < 2) {
         database.createObjectStore("formats");
         database.createObjectStore("files");
-    });
+    }
+}
+
+const newer = (cause: unknown) =>
+    new DrydockError(
+        "storage.newer",
+        "A newer version of Drydock saved your imported courses, and this version cannot read them.",
+        "Reload the page to get the newer version. They stay as they are; a course that you import now lasts until you close this tab.",
+        { cause },
+    );
+
+export function keptCourses(name = "drydock-courses"): KeptCourses {
+    const use = briefDatabase<Schema>(name, 2, upgradeCourses);
     const named = async <T>(work: Promise<T>): Promise<T> => {
         try {
             return await work;
         } catch (thrown) {
+            if (isNewerDatabase(thrown)) throw newer(thrown);
             throw asDrydockError(
                 thrown,
                 "storage.unavailable",
@@ -59,7 +76,7 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
         all: () =>
             named(
                 use(async database => {
-                    const ids = await database.getAllKeys("courses");
+                    const ids = (await database.getAllKeys("courses")).filter(id => !isAsideKey(id));
                     return Promise.all(ids.map(async id => ({ id, format: await database.get("formats", id) })));
                 }),
             ),
@@ -98,6 +115,7 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
                     ]);
                 });
             } catch (thrown) {
+                if (isNewerDatabase(thrown)) throw newer(thrown);
                 throw asDrydockError(
                     thrown,
                     "course.not-kept",
@@ -106,6 +124,14 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
                 );
             }
         },
+        setAside: id =>
+            named(
+                use(async database => {
+                    const { store, done } = database.transaction("courses", "readwrite");
+                    const found = await store.get(id);
+                    await Promise.all([found && store.put({ ...found, id: asideKey(id) }), store.delete(id), done]);
+                }),
+            ),
         remove: id =>
             named(
                 use(async database => {

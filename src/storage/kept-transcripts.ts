@@ -1,11 +1,13 @@
 /** What happened in each lesson, in a database of its own: it only grows, and nothing that the page needs depends on it. */
 import type { DBSchema } from "idb";
 import { briefDatabase } from "../base/brief-database";
+import { asideKey } from "./stores";
 
 export interface KeptTranscripts {
     /** Entries as they were stored, oldest first. Rejects where the browser keeps nothing. */
     load(lesson: string): Promise<unknown[]>;
-    add(lesson: string, entry: unknown): Promise<void>;
+    /** The oldest entries make room: they are dropped if `isReadable` says so, and set aside otherwise. */
+    add(lesson: string, entry: unknown, isReadable: (entry: unknown) => boolean): Promise<void>;
 }
 
 /** For each lesson; older ones are dropped. A loop in a terminal must not fill the browser's storage. */
@@ -26,11 +28,15 @@ export function keptTranscripts(name = "drydock-transcripts"): KeptTranscripts {
             use(async database =>
                 (await database.getAllFromIndex("entries", "lesson", lesson)).map(({ entry }) => entry),
             ),
-        add: (lesson, entry) =>
+        add: (lesson, entry, isReadable) =>
             use(async database => {
                 await database.add("entries", { lesson, entry });
                 const keys = await database.getAllKeysFromIndex("entries", "lesson", lesson);
-                for (const key of keys.slice(0, -ENTRIES_KEPT)) await database.delete("entries", key);
+                for (const key of keys.slice(0, -ENTRIES_KEPT)) {
+                    const row = await database.get("entries", key);
+                    if (!row || isReadable(row.entry)) await database.delete("entries", key);
+                    else await database.put("entries", { ...row, lesson: asideKey(lesson) }, key);
+                }
             }),
     };
 }

@@ -2,6 +2,7 @@
  * Small values in localStorage, parsed when they are read. Where the browser blocks it, they last as long as the page.
  */
 import { DrydockError } from "../base/errors";
+import { FORMAT_KEY, LOCAL_FORMAT, localKey } from "./local-format";
 
 /** The part of `Storage` that is used here. */
 export interface TextStorage {
@@ -13,10 +14,13 @@ export interface TextStorage {
 export class KeptValues {
     #storage: TextStorage | undefined;
     readonly #memory = new Map<string, string>();
+    /** Keys of damaged values that could not be set aside, and so must not be overwritten. */
+    readonly #stuck = new Set<string>();
 
     /**
      * `open` may throw, as reading `localStorage` does where a site's data is blocked. `onDamage` is called for each
-     * damaged value ("storage.value-damaged") while `read` runs.
+     * damaged value ("storage.value-damaged") while `read` runs, and at the first visit to values in another format
+     * ("storage.values-newer").
      */
     constructor(
         open: () => TextStorage | undefined,
@@ -24,9 +28,17 @@ export class KeptValues {
     ) {
         try {
             this.#storage = open();
+            if (this.#storage) this.#markFormat(this.#storage);
         } catch (thrown) {
             console.warn("The browser gives this page no localStorage.", thrown);
         }
+    }
+
+    #markFormat(storage: TextStorage): void {
+        const key = localKey(storage, FORMAT_KEY);
+        if (storage.getItem(key) !== null) return;
+        if (key !== FORMAT_KEY) this.onDamage(newerValues());
+        this.write(FORMAT_KEY, LOCAL_FORMAT);
     }
 
     /**
@@ -39,8 +51,9 @@ export class KeptValues {
         try {
             return parse(text);
         } catch (thrown) {
-            this.write(`${key}.damaged-${new Date().toISOString()}`, text);
-            this.#remove(key);
+            if (this.#store(`${key}.damaged-${new Date().toISOString()}`, text)) this.#remove(key);
+            else this.#stuck.add(key);
+            this.#memory.delete(key);
             this.onDamage(
                 new DrydockError(
                     "storage.value-damaged",
@@ -55,16 +68,24 @@ export class KeptValues {
 
     write(key: string, text: string): void {
         this.#memory.set(key, text);
+        if (!this.#stuck.has(key)) this.#store(key, text);
+    }
+
+    /** False if the browser refuses. */
+    #store(key: string, text: string): boolean {
         try {
-            this.#storage?.setItem(key, text);
+            this.#storage?.setItem(localKey(this.#storage, key), text);
+            return true;
         } catch (thrown) {
             console.warn(`The browser does not keep ${key}; it lasts as long as the page.`, thrown);
+            return false;
         }
     }
 
     #get(key: string): string | undefined {
+        if (this.#stuck.has(key)) return this.#memory.get(key);
         try {
-            return this.#memory.get(key) ?? this.#storage?.getItem(key) ?? undefined;
+            return this.#memory.get(key) ?? this.#storage?.getItem(localKey(this.#storage, key)) ?? undefined;
         } catch (thrown) {
             console.warn(`The browser does not give ${key}.`, thrown);
             return undefined;
@@ -72,11 +93,17 @@ export class KeptValues {
     }
 
     #remove(key: string): void {
-        this.#memory.delete(key);
         try {
-            this.#storage?.removeItem(key);
+            this.#storage?.removeItem(localKey(this.#storage, key));
         } catch (thrown) {
             console.warn(`The browser does not remove ${key}.`, thrown);
         }
     }
 }
+
+const newerValues = () =>
+    new DrydockError(
+        "storage.values-newer",
+        "A newer version of Drydock saved your settings, and this version cannot read them.",
+        "This version starts with the default settings. The newer ones stay in this browser.",
+    );

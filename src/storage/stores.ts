@@ -1,15 +1,26 @@
 /** Where progress and files outlive the page: IndexedDB in the browser, memory in tests. */
 
-/** Progress of one lesson as stored. */
-export interface StoredProgress {
-    lesson: string;
+/** Progress in one version of a lesson. */
+export interface VersionProgress {
+    /** The lesson's. */
     version: number;
+    /** Points of all its steps, by id, so that a result can be shown when this version is gone. Older records lack it. */
+    points?: Record<string, number>;
     passed: Record<string, { at: number; attempts: number }>;
     hintsShown: Record<string, number>;
     solutionShown: Record<string, boolean>;
     answers: Record<string, string>;
     /** Scenes that have been set; left out if there are none. */
     scenes?: Record<string, boolean>;
+}
+
+/** Progress of one lesson as stored. */
+export interface StoredProgress extends VersionProgress {
+    /** Version of this record's format; absent means 1. */
+    format?: number;
+    lesson: string;
+    /** Progress in the lesson's other versions; left out if there is none. */
+    earlier?: VersionProgress[];
 }
 
 export interface ProgressStore {
@@ -46,3 +57,5 @@ export interface WorkspaceStore {
 
 /** The key under which damaged data of `lesson` is kept. */
 export const asideKey = (lesson: string): string => `${lesson}~damaged-${new Date().toISOString()}`;
+
+export const isAsideKey = (key: string): boolean => key.includes("~damaged-");

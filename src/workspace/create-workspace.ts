@@ -68,13 +68,14 @@ class KeptWorkspace implements Workspace {
             stored = await this.#read(this.lesson);
             this.canUndo.set((await this.store.load(this.#beforeReset)) !== undefined);
         } catch (thrown) {
+            if (!stored) this.#saver.protect();
             this.#notice(
                 "store",
                 asDrydockError(
                     thrown,
                     "workspace.unreadable",
                     "Your saved files could not be read.",
-                    "The lesson starts with its original files. Before you change them, reload the page to try again.",
+                    "The lesson starts with its original files. Before you change them, reload the page to try again. A saved file that you replace is set aside in this browser, not deleted.",
                 ),
             );
         }
@@ -106,6 +107,7 @@ class KeptWorkspace implements Workspace {
                 if (own && lesson === this.lesson) this.#saver.put(path, own);
                 this.#notice(`damaged ${path}`, damaged(path, own !== undefined));
             } catch (thrown) {
+                if (lesson === this.lesson) this.#saver.protect(path);
                 this.#notice(`damaged ${path}`, damaged(path, own !== undefined, thrown));
             }
         }

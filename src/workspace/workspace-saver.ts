@@ -9,12 +9,21 @@ export class WorkspaceSaver {
     /** By path; undefined: to be removed. */
     #waiting = new Map<string, Uint8Array | undefined>();
     #running: Promise<void> | undefined;
+    /** Whether the store may hold an unread file at a path. */
+    #isUnread: (path: string) => boolean = () => false;
+    readonly #setAside = new Set<string>();
 
     constructor(
         private readonly store: WorkspaceStore,
         private readonly lesson: string,
         private readonly onProblem: (error: DrydockError | undefined) => void,
     ) {}
+
+    /** The stored file at `path`, or without one every stored file, is set aside before anything replaces it. */
+    protect(path?: string): void {
+        const others = this.#isUnread;
+        this.#isUnread = one => path === undefined || one === path || others(one);
+    }
 
     put(path: string, bytes: Uint8Array | undefined): void {
         this.#waiting.delete(path);
@@ -33,6 +42,10 @@ export class WorkspaceSaver {
             for (const [path, bytes] of this.#waiting) {
                 this.#waiting.delete(path);
                 try {
+                    if (this.#isUnread(path) && !this.#setAside.has(path)) {
+                        await this.store.setAside(this.lesson, path);
+                        this.#setAside.add(path);
+                    }
                     await (bytes ? this.store.put(this.lesson, path, bytes) : this.store.remove(this.lesson, path));
                 } catch (thrown) {
                     if (!this.#waiting.has(path)) this.#waiting.set(path, bytes);

@@ -62,6 +62,9 @@ const ASIDE = "\u0001damaged ";
  * missing: it moves to a separate key, and `onDamage` is called.
  */
 export class DatabaseRecords implements Records {
+    /** Damaged rows that could not be set aside, as `table key`. */
+    readonly #stuck = new Set<string>();
+
     constructor(
         private readonly database: HubDatabase,
         private readonly onDamage: (error: DrydockError) => void = () => undefined,
@@ -76,26 +79,24 @@ export class DatabaseRecords implements Records {
         try {
             return parseRow(table, key, row);
         } catch (thrown) {
-            await this.#setAside(table, key);
+            await this.#setAside(table, key).catch((refusal: unknown) => {
+                console.warn("A damaged record could not be set aside; it stays where it is.", refusal);
+            });
             this.onDamage(damagedRow(table, key, thrown));
             return undefined;
         }
     }
 
     async #setAside(table: Table, key: string): Promise<void> {
-        try {
-            const transaction = this.database.transaction(table, "readwrite");
-            const row = await transaction.store.get(key);
-            await Promise.all([
-                row === undefined
-                    ? undefined
-                    : transaction.store.put(row, `${ASIDE}${new Date().toISOString()}\n${key}`),
-                transaction.store.delete(key),
-                transaction.done,
-            ]);
-        } catch (thrown) {
-            console.warn("A damaged record could not be set aside; it stays where it is.", thrown);
-        }
+        this.#stuck.add(`${table} ${key}`);
+        const transaction = this.database.transaction(table, "readwrite");
+        const row = await transaction.store.get(key);
+        await Promise.all([
+            row === undefined ? undefined : transaction.store.put(row, `${ASIDE}${new Date().toISOString()}\n${key}`),
+            transaction.store.delete(key),
+            transaction.done,
+        ]);
+        this.#stuck.delete(`${table} ${key}`);
     }
 
     async list<T extends Table>(table: T, prefix: string): Promise<{ key: string; row: Rows[T] }[]> {
@@ -112,6 +113,7 @@ export class DatabaseRecords implements Records {
     }
 
     async write(changes: readonly Change[]): Promise<void> {
+        for (const { table, key } of changes) if (this.#stuck.has(`${table} ${key}`)) await this.#setAside(table, key);
         const transaction = this.database.transaction(tables, "readwrite");
         const steps = changes.map(({ table, key, row }) => {
             const store = transaction.objectStore(table);

@@ -10,6 +10,7 @@
     /** What the student has passed in a course, on a sheet that can be printed. */
     let { course }: { course: CourseOnShow } = $props();
     const record = $derived(recordOf(course));
+    const hasEarlierPoints = $derived(!course.practice && record.earlier.some(({ result }) => result.totals));
     const day = new Intl.DateTimeFormat(undefined, { dateStyle: "long" });
     const short = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
     /** Neither kept nor sent: computers in a classroom are shared. */
@@ -33,7 +34,9 @@
     <h1 id="record-title" tabindex="-1" bind:this={heading} lang={course.language}>{course.title}</h1>
     {#if name.trim() !== ""}<p class="name">{name}</p>{/if}
     <p class="sum">
-        {#if record.parts.length === 0}
+        {#if record.parts.length === 0 && record.earlier.length > 0}
+            Nothing has been passed yet in the current versions of the lessons.
+        {:else if record.parts.length === 0}
             Nothing has been passed yet. Each step that you pass in a lesson appears here.
         {:else}
             {name.trim() === "" ? "Passed" : "passed"}
@@ -66,6 +69,36 @@
                     {/each}
                 </tbody>
             {/each}
+        </table>
+    {/if}
+    {#if record.earlier.length > 0}
+        <h2 id="earlier-title">Earlier results</h2>
+        <p class="about">These lessons have changed since, so the results do not count towards the total.</p>
+        <table aria-labelledby="earlier-title">
+            <thead>
+                <tr>
+                    <th scope="col">Lesson</th>
+                    <th scope="col" class="figure">Steps</th>
+                    {#if hasEarlierPoints}<th scope="col" class="figure">Points</th>{/if}
+                    <th scope="col" class="date">Last passed</th>
+                </tr>
+            </thead>
+            <tbody>
+                {#each record.earlier as { lesson, result }, index (index)}
+                    {@const { version, passed, at, totals } = result}
+                    <tr>
+                        <td>
+                            <span lang={course.language}>{lesson.title}</span>
+                            <span class="version">version {version}</span>
+                        </td>
+                        <td class="figure">{totals ? `${passed} of ${totals.steps}` : passed}</td>
+                        {#if hasEarlierPoints}
+                            <td class="figure">{totals ? `${totals.earned} of ${totals.possible}` : "unknown"}</td>
+                        {/if}
+                        <td class="date">{short.format(at)}</td>
+                    </tr>
+                {/each}
+            </tbody>
         </table>
     {/if}
     <footer>
@@ -141,6 +174,21 @@
     }
     .sum::first-letter {
         text-transform: uppercase;
+    }
+    h2 {
+        margin-top: 32px;
+        font-size: var(--text-prose);
+        break-after: avoid;
+    }
+    .about {
+        margin: 2px 0 8px;
+        color: var(--ink-2);
+        break-after: avoid;
+    }
+    .version {
+        display: block;
+        color: var(--ink-3);
+        font-size: var(--text-s);
     }
     table {
         width: 100%;

@@ -1,5 +1,6 @@
 /** What the pages outside a lesson show, and what can be done there. */
 import type { Readable } from "../../base/store";
+import type { EarlierResult } from "../../engine/earlier-results";
 import type { SearchText } from "../../lesson/search-texts";
 
 export interface StepOnShow {
@@ -21,6 +22,8 @@ export interface LessonOnShow {
     needs: string[];
     steps: StepOnShow[];
     finished: boolean;
+    /** Results in its other versions. */
+    earlier: readonly EarlierResult[];
 }
 
 export interface PartOnShow {

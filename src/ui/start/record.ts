@@ -1,4 +1,5 @@
 /** What the student has passed in a course, summed up. */
+import type { EarlierResult } from "../../engine/earlier-results";
 import type { CourseOnShow, LessonOnShow } from "./course-list";
 import { finishedIn, lessonsOf, passedIn } from "./way";
 
@@ -15,6 +16,8 @@ export interface LessonRecord {
 export interface CourseRecord {
     /** Lessons in which a step has been passed; parts without one are left out. */
     parts: { id: string; title: string; lessons: LessonRecord[] }[];
+    /** Results in lessons that have changed since; the sums leave them out. */
+    earlier: { lesson: LessonOnShow; result: EarlierResult }[];
     steps: number;
     allSteps: number;
     finished: number;
@@ -46,6 +49,7 @@ export function recordOf(course: CourseOnShow): CourseRecord {
     const begun = parts.flatMap(part => part.lessons);
     return {
         parts: parts.filter(part => part.lessons.length > 0),
+        earlier: all.flatMap(lesson => lesson.earlier.map(result => ({ lesson, result }))),
         steps: sum(all.map(passedIn)),
         allSteps: sum(all.map(lesson => lesson.steps.length)),
         finished: finishedIn(all),

@@ -1,7 +1,9 @@
 /** A lesson's transcript as text: Markdown for people, results.json for programs. */
 import { toResultsFile, type ResultsFile } from "../../checks/results";
+import type { EarlierResult } from "../../engine/earlier-results";
 import type { ExpectationResult, LessonState } from "../../engine/engine";
 import type { TranscriptEntry } from "../../engine/transcript";
+import { plural } from "../common/format";
 
 /** A failed check that the student thinks is wrong. */
 export interface Doubted {
@@ -32,8 +34,14 @@ function resultLines({ describes, result }: ExpectationResult): string[] {
     return lines;
 }
 
+function earlierLine({ version, passed, at, totals }: EarlierResult): string {
+    const steps = totals ? `${passed} of ${plural(totals.steps, "step")}` : plural(passed, "step");
+    const points = totals?.possible ? `, ${totals.earned} of ${plural(totals.possible, "point")}` : "";
+    return `- version ${version}: ${steps} passed${points}, last on ${time.format(at)}`;
+}
+
 export function transcriptMarkdown(
-    { lesson, steps, points }: LessonState,
+    { lesson, steps, points, earlier }: LessonState,
     entries: readonly TranscriptEntry[],
 ): string {
     const titleOf = (id: string) => lesson.steps.find(step => step.id === id)?.title ?? id;
@@ -65,6 +73,7 @@ export function transcriptMarkdown(
             return `${index + 1}. ${title}: ${when}`;
         }),
         "",
+        ...(earlier.length === 0 ? [] : ["## Earlier results", "", ...earlier.map(earlierLine), ""]),
         "## What happened",
         "",
         ...(entries.length === 0 ? ["Nothing yet."] : entries.flatMap(told)),
@@ -99,25 +108,30 @@ export function doubtMarkdown(state: LessonState, entries: readonly TranscriptEn
 
 /**
  * Exercism's results.json. A passed step has the results with which it passed, whatever holds now; if the browser does
- * not know them any more, its goal counts as one passed check.
+ * not know them any more, its goal counts as one passed check. Results in other versions of the lesson are in
+ * `earlier`, if there are any.
  */
-export function transcriptResults({ lesson, steps }: LessonState, entries: readonly TranscriptEntry[]): ResultsFile {
+export function transcriptResults(
+    { lesson, steps, earlier }: LessonState,
+    entries: readonly TranscriptEntry[],
+): ResultsFile & { earlier?: readonly EarlierResult[] } {
     const provenBy = (id: string) =>
         entries.findLast(entry => entry.kind === "check" && entry.step === id && entry.passed) as
             Extract<TranscriptEntry, { kind: "check" }> | undefined;
-    return toResultsFile(
+    const file = toResultsFile(
         lesson.steps.map(({ id, title, points, goal }) => {
             const state = steps[id];
-            const earlier: ExpectationResult[] = [
+            const forgotten: ExpectationResult[] = [
                 { kind: "step", describes: goal, result: { status: "pass", message: "Passed." } },
             ];
             const results =
                 state?.kind === "passed"
-                    ? (provenBy(id)?.results ?? earlier)
+                    ? (provenBy(id)?.results ?? forgotten)
                     : state && state.kind !== "locked"
                       ? state.results
                       : [];
             return { id, title, points, results };
         }),
     );
+    return earlier.length === 0 ? file : { ...file, earlier };
 }

@@ -45,7 +45,7 @@ test("a lesson turns them on for itself, and nothing of that is kept", () => {
     expect(choice.on.state).toBe(true);
     choice.lessonWants(false);
     expect([choice.state.state, choice.on.state]).toEqual(["off", false]);
-    expect([...values.values()]).toEqual(["off"]);
+    expect(Object.fromEntries(values)).toEqual({ "drydock.format": "1", "drydock.stand-ins": "off" });
 });
 
 test("a kept value that is none counts as off, and is told", () => {

@@ -490,10 +490,10 @@ describe("progress", () => {
         expect(engine.state.hintsShown).toEqual({ write: 3 });
     });
 
-    test("another version starts over, silently; steps that no longer exist do not count", async () => {
+    test("another version starts over, and says so; steps that no longer exist do not count", async () => {
         await storage.progress.save(saved({ version: 2 }));
         expect((await open()).state.points.earned).toBe(0);
-        expect(problems).toEqual([]);
+        expect(problems).toMatchObject([{ code: "progress.other-version" }]);
         await storage.progress.save(saved({ passed: { write: { at: 1, attempts: 1 }, old: { at: 1, attempts: 1 } } }));
         expect((await open()).state.points.earned).toBe(1);
     });

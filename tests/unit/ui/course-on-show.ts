@@ -15,6 +15,7 @@ export const lessonOnShow = (id: string, passed: number, more: Partial<LessonOnS
         passedAt: index < passed ? Date.UTC(2026, 0, 10 + index, 12) : undefined,
     })),
     finished: passed === 2,
+    earlier: [],
     ...more,
 });
 

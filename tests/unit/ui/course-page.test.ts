@@ -75,7 +75,15 @@ describe("course page", () => {
 describe("record", () => {
     test("sums up what was passed, and leaves out what was not begun", () => {
         const { parts, ...sums } = recordOf(course);
-        expect(sums).toEqual({ steps: 3, allSteps: 8, finished: 1, allLessons: 4, earned: 3, possible: 8 });
+        expect(sums).toEqual({
+            earlier: [],
+            steps: 3,
+            allSteps: 8,
+            finished: 1,
+            allLessons: 4,
+            earned: 3,
+            possible: 8,
+        });
         expect(parts.flatMap(({ lessons }) => lessons.map(one => [one.lesson.id, one.earned, one.at]))).toEqual([
             ["first/a", 2, Date.UTC(2026, 0, 11, 12)],
             ["first/b", 1, Date.UTC(2026, 0, 10, 12)],

@@ -1,0 +1,43 @@
+/** What a student achieved in other versions of a lesson. It no longer counts, but stays on their record. */
+import { DrydockError } from "../base/errors";
+import type { StoredProgress, VersionProgress } from "../storage/stores";
+
+export interface EarlierResult {
+    version: number;
+    /** Steps. */
+    passed: number;
+    /** When the last of them was passed; milliseconds since 1970. */
+    at: number;
+    /** Absent if the release that saved the result did not store the lesson's steps with it. */
+    totals?: { steps: number; earned: number; possible: number };
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
+
+/** The versions in which a step was passed, the highest first. */
+export function earlierResults({ earlier = [] }: StoredProgress): EarlierResult[] {
+    return earlier.flatMap(one => resultOf(one) ?? []).sort((one, other) => other.version - one.version);
+}
+
+function resultOf({ version, passed, points }: VersionProgress): EarlierResult | undefined {
+    const ids = Object.keys(passed);
+    if (ids.length === 0) return undefined;
+    const at = Math.max(...Object.values(passed).map(step => step.at));
+    if (!points) return { version, passed: ids.length, at };
+    const all = Object.values(points);
+    const totals = { steps: all.length, earned: sum(ids.map(id => points[id] ?? 0)), possible: sum(all) };
+    return { version, passed: ids.length, at, totals };
+}
+
+/** Tells the student that `progress` has replaced that of the version `before`; undefined if they had passed nothing. */
+export function versionNotice(progress: StoredProgress, before: number): DrydockError | undefined {
+    const result = earlierResults(progress).find(({ version }) => version === before);
+    if (!result) return undefined;
+    const steps = result.passed === 1 ? "The step" : `The ${result.passed} steps`;
+    const resumed = Object.keys(progress.passed).length > 0;
+    return new DrydockError(
+        "progress.other-version",
+        `This lesson has changed, so ${resumed ? `you continue where you left version ${progress.version}` : "it starts again at its first step"}.`,
+        `${steps} that you passed in version ${before} ${result.passed === 1 ? "stays" : "stay"} on your record. Your files are unchanged.`,
+    );
+}
