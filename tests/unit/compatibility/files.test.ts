@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { readLessons } from "../../../src/authoring/read-lessons";
+import { readBundleLock } from "../../../src/image-builder/pins/bundle-lock";
+import { readLock } from "../../../src/image-builder/pins/lock";
+import { readPackage } from "../../../src/lesson/course-package";
+import { fixture, releasesWith } from "./releases";
+
+const json = (path: string): object => JSON.parse(readFileSync(path, "utf8"));
+
+test.each(releasesWith("lab.drydock"))("a .drydock file of %s opens whole", async release => {
+    const { about, files } = await readPackage(new Blob([readFileSync(fixture(release, "lab.drydock"))]));
+    expect(about.id).toBe("lab");
+    expect(files).toEqual(await readLessons(fixture(release, "lessons")));
+});
+
+test.each([
+    ["container", { version: 2, files: "in another shape" }],
+    ["course.yaml", { files: { "course.yaml": "format: 2\nname: lab\n" } }],
+])("a .drydock file with a newer %s needs a newer Drydock", async (_name, change) => {
+    const content: object = JSON.parse(gunzipSync(readFileSync(fixture("318b8ed", "lab.drydock"))).toString());
+    await expect(readPackage(new Blob([gzipSync(JSON.stringify({ ...content, ...change }))]))).rejects.toMatchObject({
+        code: "course.newer",
+        message: "This course needs a newer version of Drydock.",
+    });
+});
+
+test.each(releasesWith("image.lock.json"))("the lock files of %s are read whole", async release => {
+    const [image, bundle] = [fixture(release, "image.lock.json"), fixture(release, "bundle.lock.json")];
+    expect(await readLock(image)).toMatchObject(json(image));
+    expect(await readBundleLock(bundle)).toMatchObject(json(bundle));
+});

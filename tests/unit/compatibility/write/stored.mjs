@@ -1,0 +1,127 @@
+/** `tsx stored.mjs TREE FOLDER` plays a short visit with that tree's own code and writes what it stored to FOLDER. */
+import "fake-indexeddb/auto";
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { dumpDatabases, toJson } from "../databases.ts";
+import { has, load, tree } from "./tree.mjs";
+
+const folder = resolve(process.argv[3]);
+mkdirSync(folder, { recursive: true });
+const local = {};
+globalThis.localStorage = {
+    getItem: key => local[key] ?? null,
+    setItem: (key, text) => void (local[key] = text),
+    removeItem: key => void delete local[key],
+};
+globalThis.$state = value => value; // the settings use runes, and nothing here observes them
+const now = () => Date.UTC(2026, 0, 15, 12);
+const bytes = text => new TextEncoder().encode(text);
+
+const { readLessons } = await load("src/authoring/read-lessons.ts", "src/cli/lesson/read-lessons.ts");
+const { parseCourse } = await load("src/lesson/parse.ts");
+const { checkKinds } = await load("src/checks/registry.ts");
+
+/** Passes the first step of images/flask, opens a hint, and saves two files. */
+async function work() {
+    const { openIndexedDb } = await load("src/storage/indexed-db.ts", "src/engine/storage/indexed-db.ts");
+    const { createEngine } = await load("src/engine/lesson-engine.ts");
+    const { createWorkspace } = await load("src/workspace/create-workspace.ts", "src/engine/create-workspace.ts");
+    const { course } = parseCourse(await readLessons(), checkKinds);
+    const lesson = course.parts.flatMap(part => part.lessons).find(({ id }) => id === "images/flask");
+    const storage = await openIndexedDb();
+    const [first, second] = lesson.steps;
+    const result = { status: "pass", message: "Passed." };
+    const check = async step => step.expect.map(({ kind }) => ({ kind, describes: kind, result }));
+    const engine = await createEngine({ lesson, progress: storage.progress, check, now });
+    let transcript;
+    if (has("src/engine/transcript.ts")) {
+        const { Transcript } = await load("src/engine/transcript.ts");
+        const { keptTranscripts } = await load("src/storage/kept-transcripts.ts");
+        transcript = new Transcript(lesson.id, keptTranscripts(), now);
+        transcript.follow(engine);
+        transcript.command({ at: now(), terminal: 1, command: "docker ps", code: 0 });
+    }
+    await engine.check(first.id);
+    engine.showHint(second.id);
+    engine.dispose();
+    await transcript?.entries();
+    const workspace = await createWorkspace({ lesson: lesson.id, start: {}, store: storage.workspace });
+    await workspace.write("Dockerfile", bytes("FROM python:3.13-slim\n"));
+    await workspace.write("static/logo.bin", Uint8Array.of(0, 255, 128));
+    while ((await storage.workspace.load(lesson.id))?.size !== 2);
+    while (!(await storage.progress.load(lesson.id))?.hintsShown[second.id]);
+}
+
+async function push() {
+    const { browserStorage } = await load("src/internet/hub/storage.ts");
+    const { makeHub, imageOf } = await load("tests/unit/internet/hub/fixtures.ts");
+    const hub = makeHub({ storage: await browserStorage() });
+    const layer = bytes("a layer");
+    const { config, manifest } = imageOf([layer]);
+    for (const blob of [layer, config]) await hub.pushBlob("student/app", blob);
+    await hub.pushManifest("student/app", "v1", manifest);
+}
+
+async function settings() {
+    const { Settings } = await load("src/ui/common/settings.svelte.ts");
+    const kept = has("src/storage/kept-values.ts")
+        ? new (await load("src/storage/kept-values.ts")).KeptValues(() => localStorage)
+        : undefined;
+    const chosen = new Settings(kept ?? localStorage);
+    chosen.chooseTheme("dark");
+    chosen.toggleScreenReader();
+    if (!kept) return;
+    (await load("src/app/student.ts")).studentSeed(kept);
+    new (await load("src/app/stand-ins.ts")).StandInChoice(kept).choose(true);
+    (await load("src/app/last-lesson.ts")).noteLastLesson("images/flask");
+}
+
+/** The release's own lessons if it cannot write a course; otherwise the skeleton of `new`, packed and imported. */
+async function course() {
+    if (!has("src/cli/new.ts")) return cpSync(join(tree, "lessons"), join(folder, "lessons"), { recursive: true });
+    const lessons = join(folder, "lessons");
+    const words = ["new", "course", lessons, "--id", "lab"];
+    if (!existsSync(lessons))
+        execFileSync(process.execPath, ["--import", "tsx", "src/cli/main.ts", ...words], { cwd: tree });
+    rmSync(join(lessons, "checks.schema.json"), { force: true }); // large, and only for editors
+    const { writePackage } = await load("src/lesson/course-package.ts");
+    const packed = await writePackage(await readLessons(lessons));
+    writeFileSync(join(folder, "lab.drydock"), packed);
+    const { OpenedCourses } = await load("src/app/opened-courses.ts");
+    const { keptCourses } = await load("src/storage/kept-courses.ts");
+    await new OpenedCourses({ kept: keptCourses(), served: Promise.resolve([]) }).add(new Blob([packed]));
+}
+
+/** lenient/ is not generated, so the release's own linter vouches for it. */
+async function lenient() {
+    if (!existsSync(join(folder, "lenient"))) return;
+    const { lintCourse } = await load("src/authoring/lint.ts", "src/cli/lesson/lint.ts");
+    const files = await readLessons(join(folder, "lenient"));
+    const { course, problems } = lintCourse(files, checkKinds, [{ ref: "busybox:latest", architecture: "386" }]);
+    if (problems.length > 0 || course.parts[0]?.id !== "old")
+        throw new Error(`The release refuses lenient/: ${JSON.stringify(problems, undefined, 1)}`);
+}
+
+/** The image's lock with one entry in each list, and a bundle's lock with one package. */
+async function locks() {
+    if (!has("src/image-builder/pins/lock.ts")) return;
+    const { readLock, saveLock } = await load("src/image-builder/pins/lock.ts");
+    const { writeBundleLock, readBundleLock } = await load("src/image-builder/pins/bundle-lock.ts");
+    const shortened = (_key, value) => {
+        if (Array.isArray(value)) return value.slice(0, 1);
+        const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];
+        return entries.length > 20 ? Object.fromEntries(entries.slice(0, 1)) : value;
+    };
+    const lock = JSON.parse(JSON.stringify(await readLock(), shortened));
+    const packages = [{ ...lock.npm[0], bytes: 1000 }];
+    await saveLock(lock, join(folder, "image.lock.json"));
+    await writeBundleLock(
+        { format: 1, items: [{ kind: "npm", name: lock.npm[0].name, packages }] },
+        join(folder, "bundle.lock.json"),
+    );
+    await Promise.all([readLock(join(folder, "image.lock.json")), readBundleLock(join(folder, "bundle.lock.json"))]);
+}
+
+for (const step of [work, push, settings, course, lenient, locks]) await step();
+writeFileSync(join(folder, "browser.json"), `${toJson({ databases: await dumpDatabases(), localStorage: local })}\n`);
