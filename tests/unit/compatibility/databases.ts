@@ -1,5 +1,6 @@
 /** The browser's databases as JSON, and back: fixtures hold what a release's own code has stored. */
 import { openDB, type IDBPDatabase } from "idb";
+import { fromBase64, toBase64 } from "../../../src/base/bytes";
 
 interface StoreDump {
     keyPath: string | string[] | null;
@@ -53,14 +54,14 @@ export async function restoreDatabases(dump: BrowserDump["databases"]): Promise<
 
 export const toJson = (dump: BrowserDump): string =>
     JSON.stringify(dump, (_key, value: unknown) => {
-        if (value instanceof Uint8Array) return { $bytes: Buffer.from(value).toString("base64") };
-        return value instanceof ArrayBuffer ? { $buffer: Buffer.from(value).toString("base64") } : value;
+        if (value instanceof Uint8Array) return { $bytes: toBase64(value) };
+        return value instanceof ArrayBuffer ? { $buffer: toBase64(new Uint8Array(value)) } : value;
     });
 
 export const fromJson = (text: string): BrowserDump =>
     JSON.parse(text, (_key, value: { $bytes?: string; $buffer?: string } | null) => {
         const base64 = value?.$bytes ?? value?.$buffer;
         if (base64 === undefined) return value;
-        const bytes = new Uint8Array(Buffer.from(base64, "base64"));
+        const bytes = fromBase64(base64);
         return value?.$bytes === undefined ? bytes.buffer : bytes;
     }) as BrowserDump;

@@ -5,6 +5,7 @@ import { readLessons } from "../../../src/authoring/read-lessons";
 import { readBundleLock } from "../../../src/image-builder/pins/bundle-lock";
 import { readLock } from "../../../src/image-builder/pins/lock";
 import { readPackage } from "../../../src/lesson/course-package";
+import { parseManifest } from "../../../src/vm/image/manifest";
 import { fixture, releasesWith } from "./releases";
 
 const json = (path: string): object => JSON.parse(readFileSync(path, "utf8"));
@@ -30,4 +31,9 @@ test.each(releasesWith("image.lock.json"))("the lock files of %s are read whole"
     const [image, bundle] = [fixture(release, "image.lock.json"), fixture(release, "bundle.lock.json")];
     expect(await readLock(image)).toMatchObject(json(image));
     expect(await readBundleLock(bundle)).toMatchObject(json(bundle));
+});
+
+test.each(releasesWith("image.json"))("the image.json of %s is read whole", release => {
+    const path = fixture(release, "image.json");
+    expect(parseManifest(readFileSync(path, "utf8"))).toMatchObject(json(path));
 });

@@ -10,7 +10,7 @@ import RecordPage from "../../../../src/ui/start/RecordPage.svelte";
 import { transcriptMarkdown, transcriptResults } from "../../../../src/ui/transcript/texts";
 import { expectAccessible } from "../../ui/accessible";
 import { courseOnShow } from "../../ui/course-on-show";
-import { browserOf } from "../releases";
+import { browserOf } from "../browsers";
 import { lessonOf, openEngine, progressIn, THEN, told, toldCodes } from "./student";
 
 const released = progressIn(browserOf("318b8ed"));

@@ -14,10 +14,8 @@ import { parseAddress, parsePageAddress } from "../../../../src/ui/address";
 import { Settings } from "../../../../src/ui/common/settings.svelte";
 import { createWorkspace } from "../../../../src/workspace/create-workspace";
 import { makeHub } from "../../internet/hub/fixtures";
-import { browserOf, releasesWith } from "../releases";
+import { browserOf, releases } from "../browsers";
 import { FLASK, lessonOf, openBrowser, openCourses, openEngine, progressIn, tell, THEN, told } from "./student";
-
-const releases = releasesWith("browser.json");
 
 describe.each(releases)("what %s stored opens whole", release => {
     test("progress", async () => {

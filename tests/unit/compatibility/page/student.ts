@@ -9,7 +9,7 @@ import { playground } from "../../../../src/lesson/playground";
 import { keptCourses } from "../../../../src/storage/kept-courses";
 import type { ProgressStore, StoredProgress } from "../../../../src/storage/stores";
 import type { BrowserDump } from "../databases";
-import { visit } from "../releases";
+import { visit } from "../browsers";
 
 export const FLASK = "images/flask";
 

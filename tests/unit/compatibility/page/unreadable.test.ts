@@ -1,5 +1,4 @@
 /** Data of a later release, or damaged data: the student is told, and the next save does not replace it. */
-import { readFileSync } from "node:fs";
 import { openDB } from "idb";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { noteLastLesson } from "../../../../src/app/last-lesson";
@@ -17,10 +16,11 @@ import { openStorage } from "../../../../src/storage/open";
 import { Settings } from "../../../../src/ui/common/settings.svelte";
 import { createWorkspace } from "../../../../src/workspace/create-workspace";
 import { dumpDatabases, type BrowserDump } from "../databases";
-import { browserOf, fixture } from "../releases";
+import { browserOf } from "../browsers";
 import { FLASK, lessonOf, openBrowser, openCourses, openEngine, progressIn, tell, toldCodes } from "./student";
 
-const lab = new Blob([readFileSync(fixture("318b8ed", "lab.drydock"))]);
+const [, imported] = browserOf("318b8ed").databases["drydock-courses"]!.stores.courses!.rows[0]!;
+const lab = new Blob([(imported as { packed: ArrayBuffer }).packed]);
 const lesson = lessonOf(progressIn(browserOf("318b8ed")));
 const command = { at: 1, terminal: 1, command: "ls", code: 0 };
 const refuse = () => Promise.reject(new DOMException("busy", "UnknownError"));

@@ -85,11 +85,14 @@ async function commands() {
     Object.assign(childProcess, programs);
     util.parseArgs = parseArgs;
     syncBuiltinESMExports();
-    const { suites } = await load("tests/suites/suites.ts", "src/cli/test/suites.ts");
+    const { suites, suiteNames = suites.map(({ name }) => name) } = await load(
+        "tests/suites/suites.ts",
+        "src/cli/test/suites.ts",
+    );
     const { scripts } = JSON.parse(readFileSync(join(tree, "package.json"), "utf8"));
     return [
         ...facts,
-        ...suites.map(({ name }) => `test --only ${name}`),
+        ...suiteNames.map(name => `test --only ${name}`),
         ...Object.keys(scripts).map(name => `npm run ${name}`),
     ];
 }
