@@ -6,7 +6,7 @@ import { root } from "../../src/host/project";
 import { readDurations, recordDuration } from "./durations";
 import { hasPassed } from "./job";
 import { installTools, withSetup } from "./jobs/set-up";
-import { testOptions } from "./options";
+import { testOptions, type TestOptions } from "./options";
 import { runJobs, type Finished } from "./run-jobs";
 import { planRun } from "./selection/plan";
 import { readProject } from "./selection/project";
@@ -57,7 +57,7 @@ A test file says what it needs in comments above its first import:
         const { finished, blocked } = await runJobs(jobs, {
             logs: join(root, "tests/output/logs"),
             print: text => void process.stdout.write(text),
-            onFinished: options.record ? record : () => undefined,
+            onFinished: one => (options.record ? record(one, options) : undefined),
             signal: stop.signal,
         });
         if (stop.signal.aborted) {
@@ -72,9 +72,9 @@ A test file says what it needs in comments above its first import:
     },
 };
 
-function record(finished: Finished): void {
+function record(finished: Finished, { since }: TestOptions): void {
     const { job, seconds } = finished;
     job.record?.(hasPassed(finished) && finished.passed > 0);
-    // the setup takes seconds or half an hour, depending on the cache
-    if (hasPassed(finished) && job.suite !== "setup") recordDuration(job.name, seconds);
+    // the setup's duration depends on the cache, and with --changed a job may read only a few files
+    if (hasPassed(finished) && job.suite !== "setup" && since === undefined) recordDuration(job.name, seconds);
 }
