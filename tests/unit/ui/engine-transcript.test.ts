@@ -51,8 +51,8 @@ describe("transcript", () => {
     });
 
     test("of one lesson has nothing of another; what is damaged is left out", async () => {
-        await keptTranscripts().add("other/one", { kind: "command", ...record });
-        await keptTranscripts().add(lesson.id, { kind: "command" });
+        await keptTranscripts().add("other/one", { kind: "command", ...record }, () => true);
+        await keptTranscripts().add(lesson.id, { kind: "command" }, () => true);
         const { engine, transcript } = await visit();
         engine.commandEnded(record);
         expect(await transcript.entries()).toEqual([{ kind: "command", ...record }]);
