@@ -245,6 +245,7 @@ function sendJson(response: ServerResponse, value: object): void {
 async function sendConfig(response: ServerResponse, origins: Origins, options: ServerOptions): Promise<void> {
     sendJson(response, {
         previewOrigins: origins.previews,
+        previewOrigin: origins.previews[0], // the first release's field
         version: options.version ?? "development",
         image: await currentImageId(options),
         courses: options.courses?.ids ?? [],

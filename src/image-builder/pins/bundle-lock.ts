@@ -8,6 +8,7 @@ import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
 import type { ImageLock } from "./lock";
+import { refuseNewerLock } from "./lock-format";
 import { root } from "../../host/project";
 
 const bytes = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -66,8 +67,11 @@ export const bundleLockPath = join(root, "vm-images/bundle.lock.json");
 export async function readBundleLock(path = bundleLockPath): Promise<BundleLock> {
     if (!existsSync(path)) return { format: 1, items: [] };
     try {
-        return v.parse(lockSchema, JSON.parse(await readFile(path, "utf8")));
+        const content: unknown = JSON.parse(await readFile(path, "utf8"));
+        refuseNewerLock(path, content);
+        return v.parse(lockSchema, content);
     } catch (thrown) {
+        if (thrown instanceof DrydockError) throw thrown;
         throw new DrydockError(
             "bundle.lock-unreadable",
             `${path} cannot be read.`,

@@ -6,6 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
+import { refuseNewerLock } from "./lock-format";
 import { root } from "../../host/project";
 import { openDebian, type Debian, type Versions } from "./debian";
 import { resolveGoModules } from "./go-modules";
@@ -81,6 +82,7 @@ async function read<S extends v.GenericSchema>(path: string, schema: S): Promise
             { cause: thrown },
         );
     }
+    refuseNewerLock(path, content);
     const parsed = v.safeParse(schema, content);
     if (parsed.success) return parsed.output;
     const problems = parsed.issues.map(issue => `${v.getDotPath(issue) ?? "top"}: ${issue.message}`).join("; ");
@@ -174,7 +176,10 @@ export async function writeLock(context: {
         goModules,
         npmProgram: await resolveNpmProgram(wishes.npmProgram, context),
     };
-    const before = await readLock().catch(() => undefined); // none yet, or in an older format: then everything is new
+    const before = await readLock().catch((thrown: unknown) => {
+        if (thrown instanceof DrydockError && thrown.code === "image.lock-newer") throw thrown;
+        return undefined; // none yet, or in an older format: then everything is new
+    });
     const changes = differences(before, lock);
     if (changes.length > 0) await saveLock(lock, lockPath);
     return changes;

@@ -88,6 +88,8 @@ export class StoredBlobs implements BlobStore {
         const old = (await this.files.list()).filter(file => file.touched < oldest && !this.#live.has(file.id));
         if (old.length === 0) return 0;
         const used = new Set((await this.records.list("blobs", "")).map(({ row }) => row.file));
+        // any of these files may belong to a row that was set aside
+        if (await this.records.hasSetAside?.("blobs")) return 0;
         const leftovers = old.filter(file => !used.has(file.id));
         for (const file of leftovers) await this.files.remove(file.id);
         return leftovers.length;

@@ -99,6 +99,11 @@ export class DatabaseRecords implements Records {
         this.#stuck.delete(`${table} ${key}`);
     }
 
+    async hasSetAside(table: Table): Promise<boolean> {
+        const aside = await this.database.count(table, IDBKeyRange.bound(ASIDE, `${ASIDE}\uffff`));
+        return aside > 0 || this.#stuck.size > 0;
+    }
+
     async list<T extends Table>(table: T, prefix: string): Promise<{ key: string; row: Rows[T] }[]> {
         const range = IDBKeyRange.bound(prefix, `${prefix}\uffff`);
         const transaction = this.database.transaction(table as Table);

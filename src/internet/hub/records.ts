@@ -32,6 +32,8 @@ export const tables: readonly Table[] = ["blobs", "links", "manifests", "tags", 
 export type Change = { [T in Table]: { table: T; key: string; row: Rows[T] | undefined } }[Table];
 
 export interface Records {
+    /** Whether a damaged row of `table` has been set aside. Absent where rows cannot be damaged. */
+    hasSetAside?(table: Table): Promise<boolean>;
     get<T extends Table>(table: T, key: string): Promise<Rows[T] | undefined>;
     /** The rows whose key begins with `prefix`, ordered by key. */
     list<T extends Table>(table: T, prefix: string): Promise<{ key: string; row: Rows[T] }[]>;

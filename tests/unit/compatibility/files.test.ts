@@ -1,4 +1,6 @@
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readLessons } from "../../../src/authoring/read-lessons";
@@ -36,4 +38,13 @@ test.each(releasesWith("image.lock.json"))("the lock files of %s are read whole"
 test.each(releasesWith("image.json"))("the image.json of %s is read whole", release => {
     const path = fixture(release, "image.json");
     expect(parseManifest(readFileSync(path, "utf8"))).toMatchObject(json(path));
+});
+
+test("a newer lock file needs a newer Drydock", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "drydock-lock-"));
+    const path = join(folder, "lock.json");
+    writeFileSync(path, '{"format":2}');
+    for (const read of [readLock, readBundleLock])
+        await expect(read(path)).rejects.toMatchObject({ code: "image.lock-newer" });
+    rmSync(folder, { recursive: true });
 });

@@ -22,8 +22,6 @@ describe.each(releasesWith("interface.json"))("what was written against %s keeps
         expect(facts).not.toEqual([]);
         // a required field may become optional
         const lost = facts.filter(fact => !today[subject]?.some(one => one === fact || one === `${fact}?`));
-        // the server sends only the list, `previewOrigins`
-        const known = release === "99c6034" && subject === "routes" ? ["config.json.previewOrigin: string"] : [];
-        expect(lost).toEqual(known);
+        expect(lost).toEqual([]);
     });
 });

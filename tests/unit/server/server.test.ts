@@ -146,6 +146,7 @@ describe("the page's origin", () => {
         for (const host of ["localhost", "127.0.0.1"]) {
             const { headers, body } = await get("/config.json", { Host: `${host}:5173` });
             expect(JSON.parse(body.toString())).toEqual({
+                previewOrigin: `http://preview.localhost:${port}`,
                 previewOrigins: ["preview", "preview-1", "preview-2", "preview-3"].map(
                     name => `http://${name}.localhost:${port}`,
                 ),

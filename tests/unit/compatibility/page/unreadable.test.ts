@@ -6,6 +6,8 @@ import { noteKeptCourses } from "../../../../src/app/several";
 import { studentSeed } from "../../../../src/app/student";
 import { encodeText } from "../../../../src/base/bytes";
 import { Transcript } from "../../../../src/engine/transcript";
+import { StoredBlobs } from "../../../../src/internet/hub/blob-store";
+import { DatabaseFiles } from "../../../../src/internet/hub/database-files";
 import { DatabaseRecords, openHubDatabase } from "../../../../src/internet/hub/database";
 import { browserStorage } from "../../../../src/internet/hub/storage";
 import { readPackage, writePackage } from "../../../../src/lesson/course-package";
@@ -158,6 +160,14 @@ test("a damaged row of a pushed image that could not be set aside at once is set
     expect([await records.get("links", "a"), toldCodes()]).toEqual([undefined, ["hub.record-damaged"]]);
     await records.write([{ table: "links", key: "a", row: { since: 1 } }]);
     expect(await valuesIn("drydock-hub", "links")).toEqual(["damaged", { since: 1 }]);
+});
+
+test("the layer of a damaged row is not swept away as a leftover", async () => {
+    dump.databases["drydock-hub"]!.stores.blobs!.rows[0]![1] = "damaged";
+    await openBrowser(dump);
+    const database = await openHubDatabase();
+    await new StoredBlobs(new DatabaseRecords(database), new DatabaseFiles(database), () => Infinity).sweep();
+    expect(await valuesIn("drydock-hub", "pieces")).toHaveLength(2);
 });
 
 describe("localStorage", () => {
