@@ -2,7 +2,10 @@
  * Sets up what `npm start` and `npm test` need: Debian packages, the VM image with its packs and prebuilt checkpoints,
  * and the built page. What is already there is not done again.
  */
+import { devNull } from "node:os";
+import { delimiter, dirname } from "node:path";
 import { findProgram, installDebianPackages } from "../host/debian-packages";
+import { ensureGo } from "../image-builder/workshop/go-toolchain";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { ensurePage } from "../server/page";
 import { withBuilder, type Builder } from "./build/builder";
@@ -30,6 +33,8 @@ export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
     if (needs.image || needs.agent)
         for (const name of await imageHostPackages({ agentOnly: !needs.image })) packages.add(name);
     installDebianPackages([...packages]);
+    // the suites spawn plain `go`
+    if (needs.agent) process.env.PATH = [dirname(await ensureGo({ log: devNull })), process.env.PATH].join(delimiter);
     const buildImage = () =>
         withBuilder(async (builder, building) => {
             await builder.image({ packs: needs.packs ?? [], anyBase: needs.anyBase }, building);

@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "
 import { constants, setPriority } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../base/errors";
+import { handBack } from "../host/as-root";
 import { PACKING, packFolder } from "../host/packed-files";
 import { root } from "../host/project";
 
@@ -51,5 +52,6 @@ export async function ensurePage({ lowPriority = false } = {}): Promise<string> 
         );
     await packFolder(folder, PACKING.page);
     writeFileSync(mark, wanted);
+    await handBack(folder);
     return folder;
 }

@@ -7,6 +7,7 @@ import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../base/errors";
+import { resolveDebItem } from "../pins/pins";
 import { openDebian } from "../pins/debian";
 import { pipPython } from "../workshop/host-packages";
 import { readLock, readWishes } from "../pins/lock";
@@ -110,15 +111,7 @@ export async function resolveDeb(name: string, context: Context): Promise<Bundle
             `Debian has no package ${name} for i386.`,
             "Search for it on a Debian system with apt-cache search.",
         );
-    const closure = await debian.resolve([...Object.keys(lock.debian.base), name]);
-    const packages = Object.entries(closure).filter(([needed]) => !(needed in lock.debian.base) || needed === name);
-    return {
-        kind: "deb",
-        name,
-        packages: Object.fromEntries(
-            packages.map(([needed, version]) => [needed, { version, bytes: available.get(needed)?.bytes ?? 0 }]),
-        ),
-    };
+    return resolveDebItem(debian, lock.debian.base, name);
 }
 
 /** `name` as npm takes it: "lodash", "express@4". Fetches it once to learn its size and hash. */

@@ -20,7 +20,8 @@ export async function withKeyring<T>(
     // gpg's agent listens on a socket in this folder, whose path has to be short
     const home = await mkdtemp(join(tmpdir(), "drydock-gpg-"));
     const context = { log, signal, env: { GNUPGHOME: home } };
-    const time = SIGNED_AT.toISOString().replace(/[-:]|\.\d+Z/g, ""); // 20000101T000000
+    // "20000101T000000!". The mark stops the clock: otherwise a key made on a busy computer is younger than its signature
+    const time = `${SIGNED_AT.toISOString().replace(/[-:]|\.\d+Z/g, "")}!`;
     try {
         return await use((...argv) =>
             run(
