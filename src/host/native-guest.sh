@@ -20,12 +20,9 @@ mkdir writes/upper writes/work
 mount -t overlay -o lowerdir=disk,upperdir=writes/upper,workdir=writes/work root root
 root=$work/root
 # overlay2 cannot keep a container's writes on another overlay, so the engine's folder is a copy on ext4. The layers' files, which are
-# nearly all of its size, are mounted into it; the engine unmounts them when it removes a layer.
+# nearly all of its size, are mounted into it below.
 tar -C disk/var/lib --anchored --no-wildcards-match-slash --exclude='docker/overlay2/*/diff/*' -c docker | tar -C writes -x
 mount --bind writes/docker root/var/lib/docker
-for layer in disk/var/lib/docker/overlay2/*/diff; do
-    mount --bind "$layer" "root/${layer#disk/}"
-done
 mount -t proc -o nosuid,nodev,noexec proc "$root/proc"
 mount -t sysfs -o nosuid,nodev,noexec sys "$root/sys"
 mount -t tmpfs -o nosuid,mode=755 tmpfs "$root/dev"
@@ -48,7 +45,8 @@ mount -t tmpfs -o nosuid,nodev,mode=1777,size=1G tmpfs "$root/tmp"
 mount -t cgroup2 -o nosuid,nodev,noexec cgroup2 "$root/sys/fs/cgroup"
 install -m 755 "$scripts/native-runtime.sh" "$root/usr/libexec/drydock/native-runtime"
 sed -i 's|/usr/libexec/drydock/runtime|/usr/libexec/drydock/native-runtime|' "$root/etc/docker/daemon.json"
-mkdir -p "$root/run/lock" "$root/run/user"
+mkdir -p "$root/run/lock" "$root/run/user" "$root/run/layers"
+mount --bind disk/var/lib/docker/overlay2 "$root/run/layers"
 hostname drydock
 ip link set lo up
 echo 1 >/proc/sys/net/ipv4/ip_forward 2>/dev/null || sysctl -qw net.ipv4.ip_forward=1
@@ -60,14 +58,22 @@ cd /
 umount -l /.host
 rmdir /.host
 # The clock is this computer's, and not for a guest to set.
+# bash makes background jobs ignore SIGINT and SIGQUIT, and their children inherit that: without `env`, Ctrl-C would do nothing.
 # shellcheck disable=SC2016 # the inner shell expands them
 exec setpriv --bounding-set=-sys_time,-sys_boot,-sys_module --inh-caps=-sys_time,-sys_boot,-sys_module /bin/bash -c '
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8
-/usr/libexec/drydock/agent -fd 3 -internet >/var/log/agent.log 2>&1 &
+env --default-signal=INT,QUIT /usr/libexec/drydock/agent -fd 3 -internet >/var/log/agent.log 2>&1 &
 agent=$!
 exec 3>&-
-for service in containerd dockerd; do
-    (while :; do /usr/libexec/drydock/start-$service 2>/dev/null; sleep 0.2; done) &
-done
+# The engine unmounts the files of a layer when it removes the layer, and those of all layers when it exits.
+mount_layers() {
+    for files in /run/layers/*/diff; do
+        target=/var/lib/docker/overlay2/${files#/run/layers/}
+        [ ! -d "$target" ] || [ "$files" -ef "$target" ] || mount --bind "$files" "$target"
+    done
+}
+run() { env --default-signal=INT,QUIT "/usr/libexec/drydock/start-$1" 2>/dev/null; sleep 0.2; }
+(while :; do run containerd; done) &
+(while :; do mount_layers; run dockerd; done) &
 wait $agent
 ' native-guest

@@ -60,7 +60,8 @@ describe("the engine's helpers", () => {
     afterAll(async () => machine?.stop());
 
     describe("what stands in front of containerd's shim", () => {
-        const sockets = async () => (await sh("ls /run/containerd/s")).split("\n").filter(Boolean);
+        const sockets = async () =>
+            (await sh("[ ! -d /run/containerd/s ] || ls /run/containerd/s")).split("\n").filter(Boolean);
 
         test("starts one for each container, which takes its socket with it", async () => {
             const before = await sockets();
