@@ -32,7 +32,29 @@ const shell = async ({ agent }: StartedMachine, command: string) => {
 const label: PointLabel = { lesson: "images/flask", step: "run", reason: "latest" };
 const ask = "curl -sf localhost:8080/hello.txt";
 
-test("containers, images and files are there again, and the machine works on", async () => {
+test("two machines run, are kept and go on side by side", async () => {
+    const names = ["one", "two"];
+    const points = await Promise.all(
+        names.map(async name => {
+            const first = await start();
+            await shell(first, `echo ${name} >/root/name && docker run -d --name ${name} busybox sleep 1000`);
+            return first.machine.keep({ ...label, lesson: name });
+        }),
+    );
+    await Promise.all(running.splice(0).map(started => started.stop()));
+    const again = await Promise.all(points.map(({ id }) => start({ boot: { point: id } })));
+    const found = again.map(started => shell(started, "cat /root/name; docker ps --format '{{.Names}}'"));
+    expect(await Promise.all(found)).toEqual(["one\none", "two\ntwo"]);
+});
+
+/** Resumed by the next test and used by the last one: the minute that it has to run passes during those in between. */
+let second: StartedMachine;
+/** Seconds of the guest's time. */
+let resumedAt: number;
+const uptime = async () => Number(await shell(second, "cut -d. -f1 /proc/uptime"));
+afterAll(() => second?.stop());
+
+test("containers, images and files are there again", async () => {
     const first = await start();
     await shell(
         first,
@@ -51,46 +73,12 @@ test("containers, images and files are there again, and the machine works on", a
     await shell(first, "docker rm -f web; rm -r /root/web");
     await first.stop();
 
-    const second = await start({ boot: { point: point.id } });
+    second = await startMachine({ pointsFolder: folder, boot: { point: point.id } });
+    await second.engineReady();
+    resumedAt = await uptime();
     expect(second.machine.state).toEqual({ kind: "running", from: "point" });
     expect(await shell(second, ask)).toBe("hello");
     expect(await shell(second, "docker run --rm web cat /www/hello.txt; cat /root/web/hello.txt")).toBe("hello\nhello");
-    // with its counter of time set wrongly, a guest hangs after some twenty seconds of its time
-    const uptime = async () => Number(await shell(second, "cut -d. -f1 /proc/uptime"));
-    const end = (await uptime()) + 70;
-    await until(
-        async () => ((await shell(second, `docker ps -q; ${ask}`)) && (await uptime()) > end ? true : undefined),
-        {
-            every: 1000,
-            timeout: 400_000,
-            what: "a minute of the guest's time",
-        },
-    );
-
-    // what has been changed since is in the next point, which the second machine's own save builds on
-    await shell(second, "echo again >/root/again; docker stop web");
-    const next = await second.machine.keep(label);
-    expect((await store.list()).map(({ id }) => id)).toEqual([next.id]);
-    await second.stop();
-    const third = await start({ boot: { point: next.id } });
-    expect(
-        await shell(third, "cat /root/again; docker ps -q; sync; echo 3 >/proc/sys/vm/drop_caches; docker start web"),
-    ).toBe("again\nweb");
-});
-
-test("two machines run, are kept and go on side by side", async () => {
-    const names = ["one", "two"];
-    const points = await Promise.all(
-        names.map(async name => {
-            const first = await start();
-            await shell(first, `echo ${name} >/root/name && docker run -d --name ${name} busybox sleep 1000`);
-            return first.machine.keep({ ...label, lesson: name });
-        }),
-    );
-    await Promise.all(running.splice(0).map(started => started.stop()));
-    const again = await Promise.all(points.map(({ id }) => start({ boot: { point: id } })));
-    const found = again.map(started => shell(started, "cat /root/name; docker ps --format '{{.Names}}'"));
-    expect(await Promise.all(found)).toEqual(["one\none", "two\ntwo"]);
 });
 
 test("a machine with more memory than the snapshot's can be kept too", async () => {
@@ -110,4 +98,27 @@ test("a point that is gone does not keep the machine from starting", async () =>
         from: "snapshot",
         fallback: { code: "point.missing" },
     });
+});
+
+test("the resumed machine still works after a minute, and can be saved and resumed again", async () => {
+    // with its counter of time set wrongly, a guest hangs after some twenty seconds of its time
+    await until(
+        async () =>
+            (await shell(second, `docker ps -q; ${ask}`)) && (await uptime()) > resumedAt + 70 ? true : undefined,
+        {
+            every: 1000,
+            timeout: 400_000,
+            what: "a minute of the guest's time",
+        },
+    );
+
+    // what has been changed since is in the next point, which the second machine's own save builds on
+    await shell(second, "echo again >/root/again; docker stop web");
+    const next = await second.machine.keep(label);
+    expect((await store.list()).filter(({ lesson }) => lesson === label.lesson).map(({ id }) => id)).toEqual([next.id]);
+    await second.stop();
+    const third = await start({ boot: { point: next.id } });
+    expect(
+        await shell(third, "cat /root/again; docker ps -q; sync; echo 3 >/proc/sys/vm/drop_caches; docker start web"),
+    ).toBe("again\nweb");
 });
