@@ -5,9 +5,9 @@ export type NewShell = "machine" | "asked" | "ended" | "lost";
 
 /**
  * What a program may have left behind on a screen that stays: the alternate screen, mouse reports, bracketed paste, a hidden cursor,
- * colours and modes.
+ * colours and modes. The cursor is saved first: leaving the alternate screen restores the saved one, even on the normal screen.
  */
-export const TIDY = "\x1b[?1049l\x1b[?1000l\x1b[?1002l\x1b[?1003l\x1b[?1006l\x1b[?2004l\x1b[?25h\x1b[!p\x1b[0m";
+export const TIDY = "\x1b7\x1b[?1049l\x1b[?1000l\x1b[?1002l\x1b[?1003l\x1b[?1006l\x1b[?2004l\x1b[?25h\x1b[!p\x1b[0m";
 
 const words: Record<Exclude<NewShell, "machine">, string> = {
     asked: "Shell restarted. Whatever was running in it has been stopped.",
