@@ -192,9 +192,8 @@ describe("the registry", () => {
         expect(issues("http", { port: 80, path: "x" })).toEqual(["path: must begin with /"]);
         expect(issues("file", { path: "../x" })).toEqual(["path: must stay inside the workspace"]);
         expect(issues("file", { path: "/etc/passwd" })).toEqual(["path: must stay inside the workspace"]);
-        expect(issues("file", { path: "a", matches: "a".repeat(1_001) })).toEqual([
-            "matches: must have at most 1000 characters",
-        ]);
+        // the first release had no limit, so a long expression is a note (patterns.test.ts)
+        expect(issues("file", { path: "a", matches: "a".repeat(1_001) })).toEqual([]);
         expect(issues("file", { path: "Dockerfile", instruction: { name: "COPPY" } })).not.toEqual([]);
         expect(issues("command", {})).toEqual([": needs `ran` or `matches`"]);
         expect(issues("exec", { argv: [] })).toEqual(["argv: must name a program"]);
@@ -203,7 +202,8 @@ describe("the registry", () => {
 
     test("every failure code of the sources is documented, and every documented one is used", () => {
         const folder = new URL("../../../src/checks/", import.meta.url);
-        const sources = readdirSync(folder)
+        const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
+            .filter(name => name.endsWith(".ts"))
             .map(name => readFileSync(new URL(name, folder), "utf8"))
             .join("\n");
         for (const kind of checkKinds.values())
