@@ -62,7 +62,7 @@ rmdir /.host
 # shellcheck disable=SC2016 # the inner shell expands them
 exec setpriv --bounding-set=-sys_time,-sys_boot,-sys_module --inh-caps=-sys_time,-sys_boot,-sys_module /bin/bash -c '
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8
-env --default-signal=INT,QUIT /usr/libexec/drydock/agent -fd 3 -internet >/var/log/agent.log 2>&1 &
+env --default-signal /usr/libexec/drydock/agent -fd 3 -internet >/var/log/agent.log 2>&1 &
 agent=$!
 exec 3>&-
 # The engine unmounts the files of a layer when it removes the layer, and those of all layers when it exits.
@@ -72,7 +72,7 @@ mount_layers() {
         [ ! -d "$target" ] || [ "$files" -ef "$target" ] || mount --bind "$files" "$target"
     done
 }
-run() { env --default-signal=INT,QUIT "/usr/libexec/drydock/start-$1" 2>/dev/null; sleep 0.2; }
+run() { env --default-signal "/usr/libexec/drydock/start-$1" 2>/dev/null; sleep 0.2; }
 (while :; do run containerd; done) &
 (while :; do mount_layers; run dockerd; done) &
 wait $agent
