@@ -15,19 +15,22 @@ const asked: string[] = [];
 /** If set, called before the real internet. */
 let instead: ((request: Request) => Promise<Response> | undefined) | undefined;
 
-beforeAll(async () => {
-    internet = createInternet(createFileBundle((await currentImage()).folder));
-    machine = await startMachine({
-        native: nativeIfPossible,
-        internet: async request => {
-            const response = await (instead?.(request) ?? internet(request));
-            asked.push(`${request.method} ${request.url} ${response.status}`);
-            return response;
-        },
+function useMachine(native: boolean): void {
+    beforeAll(async () => {
+        internet = createInternet(createFileBundle((await currentImage()).folder));
+        machine = await startMachine({
+            native,
+            internet: async request => {
+                const response = await (instead?.(request) ?? internet(request));
+                asked.push(`${request.method} ${request.url} ${response.status}`);
+                return response;
+            },
+        });
+        await machine.engineReady();
     });
-    await machine.engineReady();
-});
-afterAll(async () => machine?.stop());
+    afterAll(async () => machine?.stop());
+}
+
 afterEach(() => {
     instead = undefined;
     asked.length = 0;
@@ -41,6 +44,8 @@ async function sh(lines: string, code = 0): Promise<string> {
 }
 
 describe("docker", { timeout: 300_000 }, () => {
+    useMachine(nativeIfPossible);
+
     test("regards its first images as pulled, and needs no exception from TLS", async () => {
         expect(await sh("docker image inspect -f '{{index .RepoDigests 0}}' hello-world busybox")).toMatch(
             /^hello-world@sha256:[0-9a-f]{64}\nbusybox@sha256:[0-9a-f]{64}$/,
@@ -117,6 +122,11 @@ describe("docker", { timeout: 300_000 }, () => {
             /^NAME +DESCRIPTION +STARS +OFFICIAL\nbusybox +BusyBox with the applets/,
         );
     });
+});
+
+// Natively the stalled request stays open after Ctrl-C, so this needs the VM.
+describe("docker in the VM", { timeout: 300_000 }, () => {
+    useMachine(false);
 
     test("Ctrl-C during a pull stops the page's work too; the next pull works", async () => {
         await sh("docker rmi busybox");
@@ -161,6 +171,8 @@ describe("docker", { timeout: 300_000 }, () => {
 });
 
 describe("https", { timeout: 300_000 }, () => {
+    useMachine(nativeIfPossible);
+
     test("from the guest: every host, and the package index as over http", async () => {
         expect(await sh("curl -sS -w '%{http_code}' https://unknown.example")).toMatch(
             /^unknown\.example is not available[^]*python\.lab[^]*docker\.io[^]*404$/,

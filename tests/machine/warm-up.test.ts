@@ -1,15 +1,15 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 import { ownPythonHost } from "../../src/internet/own-host";
 import { createWarmUp, type WarmUp } from "../../src/guest/warm-up/warm-up";
 import type { DockerEvent } from "../../src/docker/docker";
-import { startWithInternet, type StartedMachine } from "./machine";
+import { nativeIfPossible, startWithInternet, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 let before: string;
 let warmUp: WarmUp;
 
-beforeAll(async () => {
-    machine = await startWithInternet([]);
+async function start(native: boolean): Promise<void> {
+    machine = await startWithInternet([], { native });
     // a student's build, whose cache must remain
     await sh(
         "mkdir -p /workspace/mine && printf 'FROM busybox\\nRUN echo mine\\n' > /workspace/mine/Dockerfile && cd /workspace/mine && docker build -t mine:1 .",
@@ -17,9 +17,9 @@ beforeAll(async () => {
     before = await traces();
     // enough for a slow machine to reach the last step
     warmUp = createWarmUp(machine.agent, { budget: 400_000, pythonHost: ownPythonHost, usesCompose: true });
-});
+}
 
-afterAll(async () => machine?.stop());
+afterEach(async () => machine?.stop());
 
 async function sh(line: string): Promise<string> {
     const { stdout, stderr, code } = await machine.agent.exec(["sh", "-c", line], { env: { HOME: "/root" } });
@@ -37,6 +37,7 @@ const traces = () =>
 const isWarming = () => expect.poll(() => warmUp.state.kind, { timeout: 30_000 }).toBe("warming");
 
 test("gives way in the middle of any of its commands and leaves nothing behind", async () => {
+    await start(false); // natively a command ends before it can be seen
     const events: DockerEvent[] = [];
     const stop = machine.docker.events(event => events.push(event));
     for (const inTheMiddleOf of ["docker run", "docker run", "docker compose", "docker build", "pip install"]) {
@@ -59,13 +60,15 @@ test("gives way in the middle of any of its commands and leaves nothing behind",
 });
 
 test("continues to the end, leaves nothing behind, and keeps the student's command history", async () => {
+    await start(nativeIfPossible);
+    warmUp.start();
+    await isWarming();
+    await warmUp.giveWay();
+    expect(warmUp.state.kind).toBe("yielded");
     warmUp.start();
     await expect
         .poll(() => warmUp.state, { timeout: 500_000, interval: 200 })
         .toEqual({ kind: "finished", problems: [] });
     expect(await traces()).toBe(before);
     expect(await sh("docker run --rm mine:1 echo hi")).toBe("hi\n");
-    const began = performance.now();
-    await sh("docker run --rm busybox true");
-    console.log(`docker run after the warm-up: ${((performance.now() - began) / 1000).toFixed(1)} s`);
 });
