@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page, Request } from "playwright-core";
+import { DrydockError } from "../../src/base/errors";
 import { openBrowser } from "../browser/chromium";
 import { Student } from "../browser/student";
 import type { Run, Runner } from "./runner";
@@ -66,8 +67,6 @@ export interface Visit {
 export interface BrowserBench extends Visit {
     first: StartFigures;
     again: StartFigures;
-    /** Ends the current visit. The next one, with the same profile, starts at a prompt with the engine up. */
-    visitAgain(): Promise<Visit>;
     close(): Promise<void>;
 }
 
@@ -77,6 +76,13 @@ export const visitOf = (student: Student): Visit => ({
         name: "chromium",
         async run(command): Promise<Run> {
             const measured = await student.type(command);
+            // A resumed terminal can report a command once more; every later figure would be that of the command before.
+            if (measured.command !== command)
+                throw new DrydockError(
+                    "bench.wrong-command",
+                    `The page measured \`${measured.command}\` instead of \`${command}\`.`,
+                    "Call skipEnded() after a reload, before the first command.",
+                );
             return {
                 seconds: measured.seconds,
                 code: measured.code,
@@ -126,7 +132,7 @@ export async function openBench(url: string): Promise<BrowserBench> {
     await one.page.waitForTimeout(FIRST_VISIT);
     await one.browser.close();
 
-    let last = await visit();
+    const last = await visit();
     const again = await startFigures(last.page, url);
     const student = new Student(last.page);
     await student.skipEnded();
@@ -134,14 +140,6 @@ export async function openBench(url: string): Promise<BrowserBench> {
         ...visitOf(student),
         first,
         again,
-        async visitAgain() {
-            await last.browser.close();
-            last = await visit();
-            const next = new Student(last.page);
-            await last.page.goto(url);
-            await next.ready();
-            return visitOf(next);
-        },
         close: async () => {
             await last.browser.close();
             rmSync(profile, { recursive: true, force: true });

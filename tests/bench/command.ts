@@ -14,34 +14,43 @@ import { root } from "../../src/host/project";
 import { startServer } from "../../src/server/server";
 import { setUp } from "../../src/cli/set-up";
 import { takeLongTasks, openBench } from "./browser";
-import { layInFlask, measureAll, median, succeed, type Measurement } from "./measure";
-import { startQemu } from "./qemu";
+import { measureAll, median, succeed, type Measurement } from "./measure";
+import { findQemu, startQemu } from "./qemu";
 import { bar, type Bar } from "./bars";
 import { bars, comparison } from "./report";
 import { agentRunner, type Run } from "./runner";
-import { measureScene, scenes } from "./scenes";
-import { flask } from "./workload";
+import { measureScene, sceneNeeds, scenes } from "./scenes";
 
 const DOCKER_RUN = "docker run --rm busybox true";
 
 /** Reading time that the bars allow for the warm-up, milliseconds. */
 const READING = 60_000;
 
+/** The scenes that `--scenes` names. Throws a usage error for an unknown one. */
+function sceneNames(option: string | undefined): string[] {
+    const known = Object.keys(scenes);
+    const names = option === "all" ? known : (option?.split(",") ?? []);
+    const unknown = names.find(name => !known.includes(name));
+    if (unknown !== undefined)
+        throw usage("bench", `there is no scene "${unknown}". Choose from: ${known.join(", ")}, all`);
+    return names;
+}
+
 export const bench: Command = {
     name: "bench",
     summary: "measure start, bytes, docker commands; Chromium, Node and QEMU side by side",
     help: `npm run drydock -- bench [--no-browser] [--no-node] [--no-qemu] [--json FILE]
-npm run drydock -- bench --scenes pulls,compose,store,kept,lab
+npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
 
 Measures, in one run on this machine:
   Chromium   navigation to prompt and to an answered \`docker ps\`, first visit and with a warm HTTP cache; bytes; \`docker run\`
              first, after the background warm-up, and twenty times in a row; the main thread's longest task; the workload below; and
-             in a separate visit, the lesson's Flask image after the warm-up
+             with a fresh profile, the lesson's Flask image after the warm-up
   Node       the workload: docker ps, run, exec, classic and BuildKit build, the Flask image and container
   QEMU       the same with the same disk and kernel under qemu-system-i386 (TCG), and the ratios
 
-  --scenes NAMES   instead of all this, in Chromium: pulls of large images, compose, five labstore nodes, a reload of a kept
-                   machine, the lab; "all" for all
+  --scenes NAMES   instead of all this, in Chromium: the Flask image, pulls of large images, compose, five labstore nodes, a
+                   reload of a kept machine, the lab; "all" for all
   --json FILE      write all results there`,
 
     async run(argv) {
@@ -55,7 +64,17 @@ Measures, in one run on this machine:
                 json: { type: "string" },
             },
         });
-        await setUp({ image: true, page: !values["no-browser"], browser: !values["no-browser"] });
+        const names = sceneNames(values.scenes);
+        const withQemu = !values["no-qemu"] && values.scenes === undefined;
+        const withBrowser = !values["no-browser"] || values.scenes !== undefined;
+        if (withQemu) findQemu();
+        await setUp({
+            image: true,
+            page: withBrowser,
+            browser: withBrowser,
+            packs: names.flatMap(name => sceneNeeds[name]?.packs ?? []),
+            prebuilt: names.flatMap(name => sceneNeeds[name]?.prebuilt ?? []),
+        });
         const { folder, manifest } = await currentImage();
         const solution = join(root, "lessons/02-images/02-flask/solution");
         const files = Object.fromEntries(
@@ -69,13 +88,6 @@ Measures, in one run on this machine:
         const limits: Bar[] = [];
 
         if (values.scenes !== undefined) {
-            const names = values.scenes === "all" ? Object.keys(scenes) : values.scenes.split(",");
-            const unknown = names.find(name => !(name in scenes));
-            if (unknown !== undefined)
-                throw usage(
-                    "bench",
-                    `there is no scene "${unknown}". Choose from: ${Object.keys(scenes).join(", ")}, all`,
-                );
             const server = await startServer({ port: 0, dist: await ensurePage(), image: folder });
             try {
                 for (const name of names) limits.push(...(await measureScene(server.url, name, { flask: files, say })));
@@ -104,21 +116,16 @@ Measures, in one run on this machine:
                 say(`chromium  twenty in a row: ${seconds.map(one => one.toFixed(1)).join(" ")} s`);
                 columns.chromium = await measureAll(runner, files, say);
                 const tasks = await takeLongTasks(student.page);
-                const last = await browser.visitAgain();
-                await last.student.page.waitForTimeout(READING);
-                await layInFlask(last.runner, files);
-                const image = await succeed(last.runner, flask.build);
-                say(
-                    `chromium  the Flask image after the warm-up: ${image.seconds.toFixed(1)} s, ${((image.instructions ?? 0) / 1e6).toFixed(0)} M instructions`,
-                );
-                tasks.push(...(await takeLongTasks(last.student.page)));
+                // This profile's next visit would resume a checkpoint with the image and its build cache in it.
+                await browser.close();
+                const flask = await measureScene(server.url, "flask", { flask: files, say });
                 limits.push(
                     bar("dockerPsAgain", again.dockerPs),
                     bar("bytesBeforePrompt", first.promptMegabytes),
                     bar("bytesBeforeDockerPs", first.dockerPsMegabytes),
                     bar("firstRun", cold.seconds),
                     bar("firstRunWarmedUp", warmed.seconds),
-                    bar("flaskImage", image.seconds),
+                    ...flask,
                     bar("warmRunInstructions", median(twenty.map(run => run.instructions ?? 0)) / 1e6),
                     bar("twentyRuns", Math.max(...seconds.slice(3)) / median(seconds.slice(3))),
                     bar("longestTask", Math.max(0, ...tasks)),
@@ -138,7 +145,7 @@ Measures, in one run on this machine:
                 await guest.machine.stop();
             }
         }
-        if (!values["no-qemu"] && values.scenes === undefined) {
+        if (withQemu) {
             const qemu = await startQemu(folder, manifest);
             try {
                 columns.qemu = await measureAll(agentRunner("qemu", qemu.agent), files, say);

@@ -48,6 +48,23 @@ export async function layInFlask(runner: Runner, files: Record<string, string>):
         await succeed(runner, `echo ${Buffer.from(text).toString("base64")} | base64 -d > ${flask.folder}/${name}`);
 }
 
+/** Runs `command`, which builds `image`. Rejects with "bench.cached-build" unless pip ran in that build. */
+export async function buildFlask(runner: Runner, command: string, image: string): Promise<Run> {
+    await succeed(runner, "date +%s >/tmp/bench-began");
+    const run = await succeed(runner, command);
+    // A layer from the cache keeps the time of the build that made it.
+    const history = `docker history --no-trunc --human=false --format '{{.CreatedAt}} {{.CreatedBy}}' ${image}`;
+    await succeed(runner, `${history} | grep 'pip install' | cut -d' ' -f1 | grep -m1 . >/tmp/bench-installed`);
+    const fresh = await runner.run("[ $(date -f /tmp/bench-installed +%s) -ge $(cat /tmp/bench-began) ]");
+    if (fresh.code !== 0)
+        throw new DrydockError(
+            "bench.cached-build",
+            `On ${runner.name} \`${command}\` took pip's layer from the build cache, so its time means nothing.`,
+            "Measure it in a VM that has not built this image and was not restored from a checkpoint.",
+        );
+    return run;
+}
+
 /** The whole workload. It needs an internet that answers pip; QEMU's guest has one too, through the same agent. */
 export async function measureAll(
     runner: Runner,
@@ -71,7 +88,7 @@ export async function measureAll(
     await layInFlask(runner, files);
     keep(
         summed("flaskBuildClassic", "Flask image, classic builder, pip install included", [
-            await succeed(runner, flask.buildClassic),
+            await buildFlask(runner, flask.buildClassic, "bench-flask"),
         ]),
     );
     keep(

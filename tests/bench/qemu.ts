@@ -48,8 +48,8 @@ async function assembleDisk(folder: string, manifest: ImageManifest, to: string)
     closeSync(file);
 }
 
-/** Boots the image cold under QEMU and connects to its agent over the same virtio port. */
-export async function startQemu(folder: string, manifest: ImageManifest): Promise<QemuGuest> {
+/** Throws "bench.no-qemu". */
+export function findQemu(): string {
     const program = findProgram("qemu-system-i386");
     if (!program)
         throw new DrydockError(
@@ -57,6 +57,12 @@ export async function startQemu(folder: string, manifest: ImageManifest): Promis
             "qemu-system-i386 is not installed.",
             "Install Debian's package qemu-system-x86, or use --no-qemu.",
         );
+    return program;
+}
+
+/** Boots the image cold under QEMU and connects to its agent over the same virtio port. */
+export async function startQemu(folder: string, manifest: ImageManifest): Promise<QemuGuest> {
+    const program = findQemu();
     const work = mkdtempSync(join(tmpdir(), "drydock-qemu-"));
     const disk = join(work, "disk.img");
     const path = join(work, "agent.sock");

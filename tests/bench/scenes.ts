@@ -4,7 +4,7 @@ import { openBrowser } from "../browser/chromium";
 import { Student } from "../browser/student";
 import { bar, type Bar } from "./bars";
 import { takeLongTasks, visitOf, watchLongTasks, type Visit } from "./browser";
-import { layInFlask, median, succeed } from "./measure";
+import { buildFlask, layInFlask, median, succeed } from "./measure";
 import { flask } from "./workload";
 
 export interface SceneParts {
@@ -24,7 +24,23 @@ const nodes = ["a", "b", "c", "d", "e"];
 /** How long the machine is kept after work: the pause, and writing it down. Milliseconds. */
 const KEPT_BY = 12_000;
 
+/** What scenes need beyond the core: packs, and the lessons whose prebuilt checkpoints they open. */
+export const sceneNeeds: Readonly<Record<string, { packs: string[]; prebuilt?: string[] }>> = {
+    pulls: { packs: ["node", "postgres", "gcc", "openjdk"] },
+    store: { packs: ["labstore"] },
+    ticks: { packs: ["nginx"], prebuilt: ["containers/data"] },
+};
+
 export const scenes: Record<string, Scene> = {
+    async flask({ runner }, { flask: files, say }) {
+        await layInFlask(runner, files);
+        const { seconds, instructions } = await buildFlask(runner, flask.build, "docker-flask:1.0");
+        say(
+            `chromium  the Flask image after the warm-up: ${seconds.toFixed(1)} s, ${million(instructions)} M instructions`,
+        );
+        return [bar("flaskImage", seconds)];
+    },
+
     async pulls({ runner }) {
         const seconds = async (image: string) => (await succeed(runner, `docker pull ${image}`)).seconds;
         return [
