@@ -59,7 +59,12 @@ export async function openServedImage(builder: Builder): Promise<ServedImage> {
             earlier: async () => (await storedImages()).map(image => image.folder),
             packs: (await canAddPacks(await currentImage())) ? served : undefined,
         },
-        buildInBackground: names => queue.start(names),
+        async buildInBackground(names) {
+            const built = (await currentImage()).manifest.packs?.map(pack => pack.name);
+            const lacking = names.filter(name => built?.includes(name) === false);
+            if (lacking.length > 0) say(`  Building these packs in the background: ${lacking.join(", ")}.`);
+            await queue.start(lacking);
+        },
         async close() {
             queue.stop();
             await builder.close();
