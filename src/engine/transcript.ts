@@ -1,5 +1,6 @@
 /** What the student did in a lesson, and what the checks said: kept by the browser, for the student to pass on. */
 import * as v from "valibot";
+import { adviceFor } from "../base/advice";
 import { isNewerDatabase } from "../base/brief-database";
 import { DrydockError } from "../base/errors";
 import type { Stop } from "../base/lifetime";
@@ -136,6 +137,9 @@ const newer = (cause: unknown) =>
     new DrydockError(
         "transcript.newer",
         "A newer version of Drydock saved your transcripts, and this version cannot read them.",
-        "Reload the page to get the newer version. They stay as they are; until then, the transcript shows only this visit.",
+        adviceFor({
+            page: "Reload the page to get the newer version. They stay as they are; until then, the transcript shows only this visit.",
+            commandLine: "Update Drydock. They stay as they are.",
+        }),
         { cause },
     );
