@@ -1,10 +1,10 @@
-/** What browsers and networks do to a machine while a student works in it. */
+/** What browsers and networks do to a machine while a student works in it. The tests build on each other. */
 import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { delay } from "../../src/base/abort";
 import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
-import { startServer } from "../../src/server/server";
+import { startServer, type RunningServer } from "../../src/server/server";
 import type { Student } from "../browser/student";
 import { SLOW, Visit } from "./visit";
 
@@ -18,48 +18,15 @@ const FREEZE = 60_000;
 
 const patience = { timeout: SLOW, interval: 200 };
 
-// Built once, before two visits ask for it at the same time.
-beforeAll(async () => void (await ensurePage()));
-
 beforeEach(({ task }) => console.log(`${new Date().toISOString().slice(11, 19)} ${task.name}`));
 
-// The outage is minutes of waiting for a paused VM, so it has a visit of its own beside the other tests.
-test.concurrent(
-    "the server goes away and comes back: the machine waits, says so, and goes on by itself",
-    async ({ expect, onTestFinished }) => {
-        const visit = await Visit.open();
-        onTestFinished(() => visit.close(), SLOW);
-        const { page, student } = visit;
-        await student.open(visit.url, LESSON);
-        await student.type("docker run -d --name web busybox sleep 100000");
-        const port = Number(new URL(visit.url).port);
-        const previewPort = Number(new URL(visit.server.previewUrl).port);
-        await visit.server.close();
-        await student.focusTerminal();
-        await page.keyboard.type("cat /usr/bin/* | wc -c\n"); // more than has been loaded
-        for (const text of ["Waiting for the network", `Waiting for the network · ${OUTAGE} min`])
-            await page.getByText(text).first().waitFor({ timeout: SLOW });
-        const { folder } = await currentImage();
-        const again = await startServer({ port, previewPort, dist: await ensurePage(), image: folder });
-        onTestFinished(() => again.close(), SLOW);
-        expect((await student.commandEnd({ timeout: SLOW })).code).toBe(0);
-        await student.type("clear; docker ps --format '{{.Names}} {{.State}}'");
-        await expect.poll(() => student.terminalText(), patience).toContain("web running");
-        expect(await page.getByText("Waiting for the network").count()).toBe(0);
-    },
-);
-
-describe.concurrent("beside the outage", () => {
-    describe("a machine at work", { concurrent: false }, machineAtWork);
-});
-
-/** One visit; the tests build on each other. */
-function machineAtWork(): void {
+describe("a machine at work", () => {
     let visit: Visit;
     let page: Page;
     let student: Student;
     let browser: CDPSession;
     let origin: string;
+    let again: RunningServer | undefined;
 
     beforeAll(async () => {
         visit = await Visit.open();
@@ -68,7 +35,10 @@ function machineAtWork(): void {
         origin = new URL(visit.url).origin;
         await student.open(visit.url, LESSON);
     });
-    afterAll(() => visit?.close());
+    afterAll(async () => {
+        await visit?.close();
+        await again?.close();
+    });
 
     const shows = (text: string | RegExp) => page.getByText(text).first().waitFor({ timeout: SLOW });
     const prints = async (command: string, text: string) => {
@@ -92,8 +62,23 @@ function machineAtWork(): void {
             return names.sort().at(-1);
         });
 
-    test("the tab is frozen and thawed: everything goes on", async () => {
+    test("the server goes away and comes back: the machine waits, says so, and goes on by itself", async () => {
         await keeps("docker run -d --name web busybox sleep 100000");
+        const { port } = new URL(visit.url);
+        const previewPort = Number(new URL(visit.server.previewUrl).port);
+        await visit.server.close();
+        await student.focusTerminal();
+        await page.keyboard.type("cat /usr/bin/* | wc -c\n"); // more than has been loaded
+        await shows("Waiting for the network");
+        await shows(`Waiting for the network · ${OUTAGE} min`);
+        const { folder } = await currentImage();
+        again = await startServer({ port: Number(port), previewPort, dist: await ensurePage(), image: folder });
+        expect((await student.commandEnd({ timeout: SLOW })).code).toBe(0);
+        await prints("docker ps --format '{{.Names}} {{.State}}'", "web running");
+        expect(await page.getByText("Waiting for the network").count()).toBe(0);
+    });
+
+    test("the tab is frozen and thawed: everything goes on", async () => {
         const system = await visit.browser.context.browser()!.newBrowserCDPSession();
         const { processInfo } = await system.send("SystemInfo.getProcessInfo");
         const renderers = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
@@ -152,4 +137,4 @@ function machineAtWork(): void {
         await student.ready();
         await prints("grep -c mine /workspace/mine.txt; docker ps --format '{{.Names}}'", "1\nfound");
     });
-}
+});
