@@ -29,7 +29,16 @@ const documents = ["index.html", "laptop.html"].map(name => join(import.meta.dir
 
 /** These projects import no Svelte. Without the page's plugins, each of their files starts seconds sooner. */
 const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteUserConfig => ({
-    test: { name, root: ".", ...projectFiles[name], environment: "node", hookTimeout: 600_000, ...options },
+    test: {
+        name,
+        root: ".",
+        ...projectFiles[name],
+        environment: "node",
+        hookTimeout: 600_000,
+        // Vitest's one second would judge by the clock: a guest shares the CPUs with another job.
+        expect: { poll: { timeout: 60_000 } },
+        ...options,
+    },
 });
 
 export default defineConfig({
