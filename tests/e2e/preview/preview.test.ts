@@ -20,6 +20,7 @@ beforeEach(async () => {
 });
 afterEach(async () => context.close());
 
+// Links and buttons in it are activated by keyboard: Chromium drops a click on a cross-site frame that it has not drawn yet.
 const shown = (): Frame => page.frame({ name: "shown" })!;
 
 async function open(port: number, path = "/"): Promise<Frame> {
@@ -50,11 +51,11 @@ describe("a site of the guest", () => {
 
     test("links from the root stay on their port, and the address bar follows", async () => {
         const frame = await open(5000);
-        await frame.getByRole("link", { name: "About" }).click();
+        await frame.getByRole("link", { name: "About" }).press("Enter");
         await page.getByText("5000 /about About").waitFor();
         expect(await textOf(shown(), "#host")).toBe("localhost:5000");
         expect(await textOf(shown(), "#referer")).toBe("http://localhost:5000/");
-        await shown().getByRole("link", { name: "Deeper" }).click();
+        await shown().getByRole("link", { name: "Deeper" }).press("Enter");
         await page.getByText("5000 /sub/page Deep").waitFor();
         await page.evaluate(() => window.preview.go(-1));
         await page.getByText("5000 /about About").waitFor();
@@ -71,7 +72,7 @@ describe("a site of the guest", () => {
 
     test("redirects lead to the preview's own addresses", async () => {
         const frame = await open(5000);
-        await frame.getByRole("link", { name: "Moved" }).click();
+        await frame.getByRole("link", { name: "Moved" }).press("Enter");
         await page.getByText("5000 /about About").waitFor();
         await page.evaluate(() => window.preview.open(5000, "/moved-full"));
         await page.getByText("5000 /about?from=full").waitFor();
@@ -91,7 +92,7 @@ describe("a site of the guest", () => {
 
     test("forms post with their length, origin and text", async () => {
         const frame = await open(5000);
-        await frame.getByRole("button", { name: "Send" }).click();
+        await frame.getByRole("button", { name: "Send" }).press("Enter");
         await page.getByText("5000 /form Form").waitFor();
         expect(await textOf(shown(), "#got")).toBe(
             "POST application/x-www-form-urlencoded http://localhost:5000 16 name=M%C3%BCller",
@@ -203,7 +204,7 @@ test("two tabs of Drydock, each with its own machine, do not mix", async () => {
     ] as const) {
         const frame = tab.frame({ name: "shown" })!;
         expect(await inFrame(frame, `fetch("/tab").then(r => r.text())`)).toContain(`tab ${name}`);
-        await frame.getByRole("link", { name: "Again" }).click();
+        await frame.getByRole("link", { name: "Again" }).press("Enter");
         await tab.getByText("5000 /tab?again Tab").waitFor();
         expect(await textOf(tab.frame({ name: "shown" })!, "h1")).toBe(`tab ${name}`);
     }
@@ -284,12 +285,12 @@ describe("a page that asks another port of the guest", () => {
                 `<form method="post" action="http://localhost:7000/form"><input name="a" value="b"><button>Send</button></form>`,
             ),
         );
-        await shown().getByRole("button", { name: "Send" }).click();
+        await shown().getByRole("button", { name: "Send" }).press("Enter");
         await page.getByText("7000 /form Form").waitFor();
         expect(await textOf(shown(), "#got")).toContain(
             "POST application/x-www-form-urlencoded http://localhost:5000 3 a=b",
         );
-        await (await open(5000)).getByRole("link", { name: "Other port" }).click();
+        await (await open(5000)).getByRole("link", { name: "Other port" }).press("Enter");
         await page.getByText("7000 / Other").waitFor();
         await inFrame(
             await open(5000, "/about"),

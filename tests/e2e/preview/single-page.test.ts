@@ -55,13 +55,13 @@ test("one page with its styles and pictures inside and a notice; no script runs"
 
 test("links, redirects, forms, cookies and the history work", async () => {
     await open(5000);
-    await shown().getByRole("link", { name: "Moved" }).click();
+    await shown().getByRole("link", { name: "Moved" }).press("Enter");
     await page.getByText("5000 /about About").waitFor();
-    await shown().getByRole("link", { name: "Deeper" }).click();
+    await shown().getByRole("link", { name: "Deeper" }).press("Enter");
     await page.getByText("5000 /sub/page Deep").waitFor();
     await page.evaluate(() => window.preview.go(-2));
     await page.getByText("5000 / Home").waitFor();
-    await shown().getByRole("button", { name: "Send" }).click();
+    await shown().getByRole("button", { name: "Send" }).press("Enter");
     await page.getByText("5000 /form Form").waitFor();
     expect(await shown().locator("#got").textContent()).toContain(
         "POST application/x-www-form-urlencoded;charset=UTF-8 http://localhost:5000 16 name=M%C3%BCller",
