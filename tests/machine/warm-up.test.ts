@@ -48,7 +48,7 @@ test("gives way in the middle of any of its commands and leaves nothing behind",
                 async () =>
                     (await sh("cat /proc/[0-9]*/cmdline 2>/dev/null | tr '\\0' ' '; true")).includes(inTheMiddleOf) ||
                     warmUp.state.kind === "finished",
-                { timeout: 60_000, interval: 100 },
+                { timeout: 300_000, interval: 100 }, // the steps before it take a minute beside another guest
             )
             .toBe(true);
         await warmUp.giveWay();
