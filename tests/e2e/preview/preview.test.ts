@@ -29,6 +29,8 @@ async function open(port: number, path = "/"): Promise<Frame> {
         place => document.getElementById("address")!.textContent?.startsWith(place),
         `${port} ${path}`,
     );
+    // the address bar changes when the response begins, before the document is parsed
+    await shown().waitForFunction(() => document.readyState !== "loading");
     return shown();
 }
 
