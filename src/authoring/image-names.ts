@@ -1,5 +1,5 @@
 /** Names of images in commands and compose files; those in a Dockerfile are in lesson/base-images.ts. */
-import { parseCommand, splitLine } from "../checks/command-line";
+import { parseCommand, splitLine } from "../checks/shell/command-line";
 import type { YamlFile } from "../lesson/yaml-file";
 
 /** `used`: images that the line's commands start from; `made`: names that they give to images. */

@@ -4,7 +4,7 @@
  */
 import type { Problem } from "../lesson/lesson";
 import { parseSolveLine, splitSolveScript } from "../lesson/solve-script";
-import { parseCommand, splitLine, type Command } from "../checks/command-line";
+import { parseCommand, splitLine, type Command } from "../checks/shell/command-line";
 
 /** Where a typed line stands. */
 export interface TypedLine {

@@ -1,6 +1,6 @@
 /** One automatic run through a lesson: each step must fail, then its solution is typed, then the step must pass. */
 import type { CommandRecord, ExpectationResult } from "../checks/check";
-import { toResultsFile, type ResultsFile } from "../checks/results";
+import { toResultsFile, type ResultsFile } from "../checks/runner/results";
 import { DrydockError, messageOf } from "../base/errors";
 import { plainText } from "../base/plain-text";
 import { beganAt, StepRecord } from "../engine/attempt";

@@ -1,4 +1,4 @@
-/** The interface of a check kind. Each kind is one file, registered once in registry.ts. */
+/** The interface of a check kind. Each kind has a folder in kinds/, and is registered once in registry.ts. */
 import type { GenericSchema } from "valibot";
 import type { Agent, GuestFiles } from "../agent/agent";
 import type { MissedImage } from "../base/missing-image";

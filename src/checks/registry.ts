@@ -1,20 +1,20 @@
 /** Every check kind, registered once. The parser, the linter, the runner and the reference page read this list. */
-import { answer } from "./answer";
+import { answer } from "./kinds/answer/answer";
 import type { CheckKind } from "./check";
-import { command } from "./command";
-import { compose } from "./compose";
-import { container } from "./container";
-import { event } from "./event";
-import { exec } from "./exec";
-import { file } from "./file";
-import { history } from "./history";
-import { http } from "./http";
-import { image } from "./image";
-import { link } from "./link";
-import { network } from "./network";
-import { script } from "./script";
-import { service } from "./service";
-import { volume } from "./volume";
+import { command } from "./kinds/command/command";
+import { compose } from "./kinds/compose/compose";
+import { container } from "./kinds/container/container";
+import { event } from "./kinds/event/event";
+import { exec } from "./kinds/exec/exec";
+import { file } from "./kinds/file/file";
+import { history } from "./kinds/history/history";
+import { http } from "./kinds/http/http";
+import { image } from "./kinds/image/image";
+import { link } from "./kinds/link/link";
+import { network } from "./kinds/network/network";
+import { script } from "./kinds/script/script";
+import { service } from "./kinds/service/service";
+import { volume } from "./kinds/volume/volume";
 
 const all: readonly CheckKind[] = [
     container,

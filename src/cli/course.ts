@@ -4,7 +4,7 @@ import { inCourse, readCourse, refuseBroken } from "../authoring/course-folder";
 import { formatProblems, lintCourse } from "../authoring/lint";
 import { PLACEHOLDER } from "../authoring/lint-placeholders";
 import { bundledImages } from "../authoring/bundled-images";
-import { lintedKinds } from "../checks/remarks";
+import { lintedKinds } from "../checks/authors/remarks";
 import { COURSE_FILE } from "../lesson/course-file";
 import { PACKAGE_ENDING, writePackage } from "../lesson/course-package";
 import { DrydockError, messageOf } from "../base/errors";

@@ -1,7 +1,7 @@
 /** `docs`: what authors look up, made from the parser's schemas and the registry of checks. */
 import { parseArgs } from "node:util";
 import { isSchemaName, jsonSchemaOf, schemaNames } from "../authoring/json-schema";
-import { checkReference } from "../checks/reference";
+import { checkReference } from "../checks/authors/reference";
 import { suggestion } from "../base/closest";
 import { writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";

@@ -8,7 +8,7 @@ import { write } from "../authoring/import/placed";
 import { readSource } from "../authoring/import/source";
 import { formatProblems, lintCourse } from "../authoring/lint";
 import { readLessons } from "../authoring/read-lessons";
-import { lintedKinds } from "../checks/remarks";
+import { lintedKinds } from "../checks/authors/remarks";
 import { callerPath } from "../host/caller-path";
 import { usage } from "../host/usage";
 import type { Command } from "./command";

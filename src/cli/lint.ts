@@ -1,7 +1,7 @@
 /** `lint [lesson…]`: finds mistakes in lessons and prints file, line and what to do. */
 import { parseArgs } from "node:util";
-import { checkReference } from "../checks/reference";
-import { lintedKinds } from "../checks/remarks";
+import { checkReference } from "../checks/authors/reference";
+import { lintedKinds } from "../checks/authors/remarks";
 import { lessonReference } from "../lesson/reference";
 import type { Command } from "./command";
 import { bundledImages } from "../authoring/bundled-images";

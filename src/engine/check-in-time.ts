@@ -2,7 +2,7 @@ import { limited } from "../base/abort";
 import { adviceFor, RUN_AGAIN } from "../base/advice";
 import { asDrydockError, DrydockError, isAbort } from "../base/errors";
 import type { ExpectationResult } from "../checks/check";
-import { stepLimit } from "../checks/run";
+import { stepLimit } from "../checks/runner/run";
 import type { Step } from "../lesson/lesson";
 import type { CheckStep, Observed } from "./engine";
 

@@ -4,7 +4,7 @@
  */
 import type { CommandRecord } from "../checks/check";
 import type { Gap, LessonState } from "./engine";
-import { parseCommand, splitLine } from "../checks/command-line";
+import { parseCommand, splitLine } from "../checks/shell/command-line";
 import type { Step } from "../lesson/lesson";
 import { solveActions } from "../lesson/solve-script";
 

@@ -1,6 +1,6 @@
 /** Notes what a check asks and what it is answered, for the lesson's author. */
 import { shellWords } from "../checks/outcome";
-import type { CheckSources } from "../checks/run";
+import type { CheckSources } from "../checks/runner/run";
 
 export interface Seen {
     /** `docker.containers.inspect("web")` */

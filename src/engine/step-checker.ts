@@ -5,7 +5,7 @@ import type { Stop } from "../base/lifetime";
 import type { MissedImage } from "../base/missing-image";
 import type { Feed } from "../base/store";
 import type { ExpectationResult, RunningCommand } from "../checks/check";
-import { runChecks, type CheckSources } from "../checks/run";
+import { runChecks, type CheckSources } from "../checks/runner/run";
 import type { Docker, DockerEvent } from "../docker/docker";
 import type { Expectation } from "../lesson/lesson";
 import type { Tried } from "./author";

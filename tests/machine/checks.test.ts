@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { CheckResult, CommandRecord } from "../../src/checks/check";
 import { checkKinds } from "../../src/checks/registry";
-import { runChecks } from "../../src/checks/run";
+import { runChecks } from "../../src/checks/runner/run";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;

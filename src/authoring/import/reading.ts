@@ -1,5 +1,5 @@
 /** Whether a script only reads. In doubt it does not: a check that changes something must not run by itself. */
-import { parseCommand, splitLine } from "../../checks/command-line";
+import { parseCommand, splitLine } from "../../checks/shell/command-line";
 
 const readers = new Set(
     (

@@ -1,5 +1,5 @@
 /** Shell text as a person types it: which lines belong together, and what can be typed by a machine. */
-import { parseCommand, splitLine } from "../../checks/command-line";
+import { parseCommand, splitLine } from "../../checks/shell/command-line";
 
 /** Commands of one line or more, without comments, empty lines and a leading "$ ". */
 export function commandUnits(code: string): string[] {

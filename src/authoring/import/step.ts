@@ -1,5 +1,5 @@
 /** What a step needs besides its prose: checks, and the lines of its solution. */
-import { splitLine } from "../../checks/command-line";
+import { splitLine } from "../../checks/shell/command-line";
 import { onlyReads } from "./reading";
 import type { ImportReport, Place } from "./report";
 import { asOneLine, waits } from "./shell-lines";

@@ -18,11 +18,17 @@ export function checkSources(folder = checksFolder): (kind: string) => string {
         programs.set(file, known);
         return known;
     };
-    return kind => hashOfCode([join(folder, `${kind}.ts`)], path => path.startsWith(`${folder}/`), programOf);
+    return kind =>
+        hashOfCode([join(folder, `kinds/${kind}/${kind}.ts`)], path => path.startsWith(`${folder}/`), programOf);
 }
 
 /** Where the code that solves and checks any lesson begins, below src. */
-const RUNNER = ["authoring/solve-run.ts", "authoring/solve-target.ts", "checks/run.ts", "lesson/solve-script.ts"];
+const RUNNER = [
+    "authoring/solve-run.ts",
+    "authoring/solve-target.ts",
+    "checks/runner/run.ts",
+    "lesson/solve-script.ts",
+];
 
 /** The registry leads to every check kind, and each of those has its own hash. */
 const IN_RUNNER = /^(authoring\/solve-|engine\/|checks\/(?!registry\.ts))/;

@@ -1,5 +1,5 @@
 /** What an author must know about a lesson as it is on disk now. */
-import { lintedKinds } from "../../checks/remarks";
+import { lintedKinds } from "../../checks/authors/remarks";
 import type { AuthorState } from "../../engine/author";
 import { courseOf } from "../../lesson/lesson-address";
 import { inCourse, type CourseFolder } from "../course-folder";

@@ -5,7 +5,7 @@
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import type { ExpectationResult } from "../../checks/check";
     import { comparison } from "../../checks/comparison";
-    import { verdicts } from "../../checks/verdicts";
+    import { verdicts } from "../../checks/runner/verdicts";
     import { getWorkbench } from "../context";
     import Sentence from "./Sentence.svelte";
 

@@ -1,4 +1,4 @@
-import { verdicts } from "../../checks/verdicts";
+import { verdicts } from "../../checks/runner/verdicts";
 import type { Engine, LessonState, StepState } from "../../engine/engine";
 import { LESSON_SCENE, type Scenes, type SceneState } from "../../engine/lesson-scenes";
 import type { Lesson, Step } from "../../lesson/lesson";

@@ -1,4 +1,4 @@
-import { parseCommand, splitLine } from "../../checks/command-line";
+import { parseCommand, splitLine } from "../../checks/shell/command-line";
 
 /** Programs with a prompt of their own. */
 const talking = [

@@ -1,5 +1,5 @@
 /** What a terminal says about the command that has just ended in it. */
-import { meant } from "../../checks/mistyped";
+import { meant } from "../../checks/explain/mistyped";
 import { WORKSPACE } from "../../workspace/workspace";
 
 export interface Remark {

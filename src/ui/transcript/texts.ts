@@ -1,5 +1,5 @@
 /** A lesson's transcript as text: Markdown for people, results.json for programs. */
-import { toResultsFile, type ResultsFile } from "../../checks/results";
+import { toResultsFile, type ResultsFile } from "../../checks/runner/results";
 import type { EarlierResult } from "../../engine/earlier-results";
 import type { ExpectationResult, LessonState } from "../../engine/engine";
 import type { TranscriptEntry } from "../../engine/transcript";

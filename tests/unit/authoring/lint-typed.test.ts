@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lintedKinds } from "../../../src/checks/remarks";
+import { lintedKinds } from "../../../src/checks/authors/remarks";
 import { formatProblems, lintCourse } from "../../../src/authoring/lint";
 import { lineProblem } from "../../../src/authoring/lint-typed";
 import { broken, kinds } from "../lesson/fixture";

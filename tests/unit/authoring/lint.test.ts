@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { lintedKinds } from "../../../src/checks/remarks";
+import { lintedKinds } from "../../../src/checks/authors/remarks";
 import { nameOf, offeredImages } from "../../../src/image-builder/stages/container-images";
 import { formatProblems, lintCourse, parseImageList } from "../../../src/authoring/lint";
 import { readLessons } from "../../../src/authoring/read-lessons";

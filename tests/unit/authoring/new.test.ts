@@ -8,7 +8,7 @@ import { formatProblems, lintCourse } from "../../../src/authoring/lint";
 import { newCourse, newLesson, newPart } from "../../../src/authoring/new/create";
 import { newStep } from "../../../src/authoring/new/step";
 import { titleOf } from "../../../src/authoring/new/texts";
-import { lintedKinds } from "../../../src/checks/remarks";
+import { lintedKinds } from "../../../src/checks/authors/remarks";
 import { solveActions } from "../../../src/lesson/solve-script";
 
 let home: string;

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
-import { answer } from "../../../src/checks/answer";
-import { runChecks } from "../../../src/checks/run";
-import { typedNumber } from "../../../src/checks/typed-number";
+import { answer } from "../../../src/checks/kinds/answer/answer";
+import { runChecks } from "../../../src/checks/runner/run";
+import { typedNumber } from "../../../src/checks/kinds/answer/typed-number";
 import { sourcesOf } from "./fakes";
 
 const given = async (fields: Record<string, unknown>, text: string) => {

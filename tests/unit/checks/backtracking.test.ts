@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Matcher } from "../../../src/checks/backtracking/matcher";
+import { Matcher } from "../../../src/checks/patterns/matcher";
 
 let seed = 1;
 function pick<T>(options: readonly T[]): T {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseCommand, splitLine } from "../../../src/checks/command-line";
+import { parseCommand, splitLine } from "../../../src/checks/shell/command-line";
 import { check } from "./fakes";
 
 const ran = (wanted: string, typed: string, code = 0) =>

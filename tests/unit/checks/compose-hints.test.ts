@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { composeHints } from "../../../src/checks/compose-hints";
+import { composeHints } from "../../../src/checks/kinds/compose/hints";
 
 const files = (...paths: string[]) => paths.map(path => ({ path, kind: "file" as const }));
 

@@ -5,7 +5,7 @@ import { encodeText } from "../../../src/base/bytes";
 import { DrydockError } from "../../../src/base/errors";
 import type { CheckResult, CommandRecord } from "../../../src/checks/check";
 import { checkKinds } from "../../../src/checks/registry";
-import { runChecks, type CheckSources } from "../../../src/checks/run";
+import { runChecks, type CheckSources } from "../../../src/checks/runner/run";
 import { sameImage } from "../../../src/base/image-reference";
 import type {
     ContainerDetails,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseDockerfile } from "../../../src/checks/dockerfile";
+import { parseDockerfile } from "../../../src/checks/kinds/file/dockerfile";
 import { check } from "./fakes";
 
 const flask = `# syntax of today

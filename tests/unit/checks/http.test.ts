@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { DrydockError } from "../../../src/base/errors";
-import { parseListeners } from "../../../src/checks/listeners";
+import { parseListeners } from "../../../src/checks/explain/listeners";
 import { check, port, type FakeContainer, type World } from "./fakes";
 
 const spec = { port: 5000, contains: "Docker and Flask are working!", wait: 0 };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { meant } from "../../../src/checks/mistyped";
+import { meant } from "../../../src/checks/explain/mistyped";
 
 test.each<[typed: string, code: number, command: string | undefined]>([
     ["dokcer ps -a", 127, "docker ps -a"],

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import { LARGEST_PATTERN, toPattern } from "../../../src/checks/patterns";
+import { LARGEST_PATTERN, toPattern } from "../../../src/checks/patterns/patterns";
 import { check } from "./fakes";
 
 const matches = async (source: string, text: string) => (await toPattern(source)).test(text);
@@ -98,7 +98,7 @@ describe("a lesson's regular expressions", () => {
         vi.doMock("re2js", () => {
             throw new Error("offline");
         });
-        const fresh = await import("../../../src/checks/patterns");
+        const fresh = await import("../../../src/checks/patterns/patterns");
         await expect(fresh.toPattern("a")).rejects.toMatchObject({ code: "checks.unreachable" });
         vi.doUnmock("re2js");
     });

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import * as v from "valibot";
 import { readdirSync, readFileSync } from "node:fs";
-import { checkReference, fieldsOf } from "../../../src/checks/reference";
+import { checkReference, fieldsOf } from "../../../src/checks/authors/reference";
 import { checkKinds } from "../../../src/checks/registry";
-import { toResultsFile } from "../../../src/checks/results";
+import { toResultsFile } from "../../../src/checks/runner/results";
 import { CHECK_LIMIT, LONGEST_WAIT_SECONDS, REPLY_LIMIT, waitingCheckLimit } from "../../../src/checks/limits";
-import { runChecks, stepLimit } from "../../../src/checks/run";
+import { runChecks, stepLimit } from "../../../src/checks/runner/run";
 import { check, sourcesOf } from "./fakes";
 
 const never = () => new Promise<Response>(() => undefined);

@@ -1,8 +1,8 @@
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { DrydockError } from "../../../src/base/errors";
-import { runChecks, stepLimit } from "../../../src/checks/run";
-import { script } from "../../../src/checks/script";
+import { runChecks, stepLimit } from "../../../src/checks/runner/run";
+import { script } from "../../../src/checks/kinds/script/script";
 import { sourcesOf, type World } from "./fakes";
 
 const name = "a backup of the database";

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { comparable, comparison } from "../../../src/checks/comparison";
-import { hindrances } from "../../../src/checks/hindrance";
+import { hindrances } from "../../../src/checks/explain/hindrance";
 import { checkKinds } from "../../../src/checks/registry";
 import { historyCases, linkCases } from "./cluster-cases";
 import { composeFailing } from "./compose-cases";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { CheckResult, ExpectationResult } from "../../../src/checks/check";
-import { runChecks } from "../../../src/checks/run";
-import { verdicts } from "../../../src/checks/verdicts";
+import { runChecks } from "../../../src/checks/runner/run";
+import { verdicts } from "../../../src/checks/runner/verdicts";
 import { sourcesOf } from "./fakes";
 
 const fail = (message: string): CheckResult => ({ status: "fail", code: "x", message, expected: "a", found: "b" });

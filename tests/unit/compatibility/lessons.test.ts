@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from "vitest";
 import { formatProblems, lintCourse } from "../../../src/authoring/lint";
 import { readLessons } from "../../../src/authoring/read-lessons";
 import { checkKinds } from "../../../src/checks/registry";
-import { lintedKinds } from "../../../src/checks/remarks";
+import { lintedKinds } from "../../../src/checks/authors/remarks";
 import { lint } from "../../../src/cli/lint";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { lessonPath } from "../../../src/lesson/lesson-address";

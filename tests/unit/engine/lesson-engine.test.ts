@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { CheckResult, ExpectationResult } from "../../../src/checks/check";
-import { stepLimit } from "../../../src/checks/run";
+import { stepLimit } from "../../../src/checks/runner/run";
 import type { CheckStep } from "../../../src/engine/engine";
 import type { ProgressStore, StoredProgress } from "../../../src/storage/stores";
 import { createEngine } from "../../../src/engine/lesson-engine";

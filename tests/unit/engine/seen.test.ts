@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { CheckSources } from "../../../src/checks/run";
+import type { CheckSources } from "../../../src/checks/runner/run";
 import { noted, type Seen } from "../../../src/engine/seen";
 
 const sources = {

@@ -1,6 +1,6 @@
 /** Marks in compose files what their schema cannot know: see `composeHints`. */
 import type * as Monaco from "monaco-editor/editor/editor.api";
-import { composeHints } from "../../../checks/compose-hints";
+import { composeHints } from "../../../checks/kinds/compose/hints";
 import type { WorkspaceEntry } from "../../../workspace/workspace";
 import { onPause, rangeBetween } from "../problems";
 

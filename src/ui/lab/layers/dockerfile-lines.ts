@@ -1,5 +1,5 @@
 /** Finds the lines of a Dockerfile that made an image. The engine notes each instruction, but neither file nor line. */
-import { parseDockerfile, type Instruction } from "../../../checks/dockerfile";
+import { parseDockerfile, type Instruction } from "../../../checks/kinds/file/dockerfile";
 
 export interface MadeBy {
     path: string;

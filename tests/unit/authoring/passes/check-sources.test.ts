@@ -5,15 +5,18 @@ import { expect, test } from "vitest";
 import { checkSources, runnerSource } from "../../../../src/authoring/passes/check-sources";
 
 const files = {
-    "http.ts": 'import { words } from "./words";\nexport const http = () => words;\n',
-    "file.ts": 'import type { Spec } from "./spec";\nexport const file = (spec: Spec) => spec.path;\n',
+    "kinds/http/http.ts": 'import { words } from "../../words";\nexport const http = () => words;\n',
+    "kinds/file/file.ts": 'import type { Spec } from "../../spec";\nexport const file = (spec: Spec) => spec.path;\n',
     "words.ts": 'export const words = "no answer";\n',
     "spec.ts": "export interface Spec {\n    path: string;\n}\n",
 };
 
 function hashes(change: Record<string, string> = {}): { http: string; file: string } {
     const folder = mkdtempSync(join(tmpdir(), "drydock-checks-"));
-    for (const [name, text] of Object.entries({ ...files, ...change })) writeFileSync(join(folder, name), text);
+    for (const [name, text] of Object.entries({ ...files, ...change })) {
+        mkdirSync(dirname(join(folder, name)), { recursive: true });
+        writeFileSync(join(folder, name), text);
+    }
     const hash = checkSources(folder);
     return { http: hash("http"), file: hash("file") };
 }
@@ -29,7 +32,7 @@ test("a kind's hash changes with the code that it imports, and with no other", (
 test("types, comments and line breaks do not count", () => {
     expect(
         hashes({
-            "http.ts": `/** Asks. */\nimport { words } from "./words";\n// soon\n\nexport const http = (): string => words;\n`,
+            "kinds/http/http.ts": `/** Asks. */\nimport { words } from "../../words";\n// soon\n\nexport const http = (): string => words;\n`,
             "spec.ts": "export interface Spec {\n    path: string;\n    name?: string;\n}\n",
         }),
     ).toEqual(before);
@@ -41,9 +44,9 @@ test("the runner's hash covers the code that runs any check, and no check kind",
         "authoring/solve-target.ts": "",
         "lesson/solve-script.ts": "",
         "engine/attempt.ts": "",
-        "checks/run.ts": 'import "./registry";',
-        "checks/registry.ts": 'import "./http";',
-        "checks/http.ts": "",
+        "checks/runner/run.ts": 'import "../registry";',
+        "checks/registry.ts": 'import "./kinds/http/http";',
+        "checks/kinds/http/http.ts": "",
     };
     const hashAfter = (changed?: string): string => {
         const src = mkdtempSync(join(tmpdir(), "drydock-runner-"));
@@ -55,6 +58,6 @@ test("the runner's hash covers the code that runs any check, and no check kind",
     };
     expect(Object.keys(runner).filter(name => hashAfter(name) === hashAfter())).toEqual([
         "checks/registry.ts",
-        "checks/http.ts",
+        "checks/kinds/http/http.ts",
     ]);
 });

@@ -1,0 +1,170 @@
+/**
+ * Why a command failed, by the message that it printed itself. A check guesses no cause that this file can read. undefined
+ * when we do not know the message: then the student reads it in the terminal.
+ */
+import type { CheckContext, CommandRecord } from "../check";
+import { parseCommand, splitLine } from "../shell/command-line";
+import { holderOf, callOf } from "../inspect/look";
+import { meant } from "./mistyped";
+import { lastLines } from "../outcome";
+
+type Explain = (found: RegExpExecArray, record: CommandRecord, context: CheckContext) => Explained | Promise<Explained>;
+/** undefined: the message has another cause. */
+type Explained = string | undefined;
+
+/** What is wrong, and what to do. */
+export async function whyItFailed(record: CommandRecord, context: CheckContext): Promise<string | undefined> {
+    if (record.code === 0) return undefined;
+    const slip = meant(record);
+    if (slip) return `${slip.why} Did you mean \`${slip.command}\`?`;
+    for (const [pattern, explain] of known) {
+        const found = pattern.exec(record.printed ?? "");
+        const words = found && (await explain(found, record, context));
+        if (words) return words;
+    }
+    return record.code === 130
+        ? "You stopped it with Ctrl+C before it was done. Run it again and let it end."
+        : undefined;
+}
+
+/** A line that Compose draws again and again while it works. The error itself comes after the last of them. */
+const progress = /^\s*(?:\[\+\]|[\u2800-\u28ff✔✘]) .*(?:\n|$)/gmu;
+
+/** The last lines that a failed command printed, few enough to be read without scrolling. */
+export function endOf({ printed = "" }: CommandRecord): string {
+    return lastLines(printed.replace(progress, "").trim() || printed, 8);
+}
+
+/** In the order in which a student can fix them. */
+const known: [pattern: RegExp, explain: Explain][] = [
+    [
+        /no space left on device/i,
+        () =>
+            "The machine's disk is full. Remove what you no longer need: `docker system prune -af` removes stopped containers and unused images.",
+    ],
+    [
+        // only as the last words: programs that try again by themselves print it, too, and go on
+        /(?:TLS handshake timeout|i\/o timeout|Client\.Timeout exceeded|connection reset by peer|unexpected EOF)[^]{0,200}$/,
+        () => "The connection was too slow, or was lost. Your command is right: run it again.",
+    ],
+    [
+        /Cannot connect to the Docker daemon/,
+        () =>
+            "The Docker engine was not running. It starts again by itself: wait a few seconds, then run the command again.",
+    ],
+    [/"docker (?:buildx |image )?build" requires exactly 1 argument/, (_, { command }) => folderOfBuild(command)],
+    [
+        /"docker ([\w ]+)" requires (?:exactly|at least) \d+ arguments?/,
+        ([, name]) => `\`docker ${name}\` needs to know which one: write the name after it.`,
+    ],
+    [
+        /(?:failed to read dockerfile: open|resolve : lstat|Dockerfile path: lstat) (\S*?):? no such file or directory/,
+        noDockerfile,
+    ],
+    [/path "([^"]+)" not found/, ([, path]) => `There is no folder \`${path}\` here. \`ls\` shows what there is.`],
+    [
+        /dockerfile parse error (?:on )?line (\d+): (.+)/i,
+        ([, line, words]) =>
+            `Line ${line} of the Dockerfile is wrong: ${words!.trim()}. Correct it, save, and build again.`,
+    ],
+    [
+        /(?:COPY|ADD) failed: .*?stat ([^\s:]+)|"\/([^"]+)": not found/,
+        ([, one, other]) =>
+            `The Dockerfile copies \`${one ?? other}\`, but the folder that you build from has no such file. Compare the names, and look with \`ls\`.`,
+    ],
+    [
+        /(?:process "|The command ')(?:\/bin\/sh -c )?([^"']+)["'] (?:did not complete successfully: exit code|returned a non-zero code): (\d+)/,
+        ([, words, code]) =>
+            `The instruction \`RUN ${words}\` of the Dockerfile failed with exit code ${code}. The lines above its last message say why.`,
+    ],
+    [
+        /container name "\/?([^"]+)" is already in use/,
+        ([, name]) =>
+            `There is a container called ${name} already, running or stopped. Remove it with \`docker rm -f ${name}\`, then run the command again.`,
+    ],
+    [
+        /Bind for \S+?:(\d+) failed: port is already allocated|listen tcp\S* \S*?:(\d+): bind: address already in use/,
+        portTaken,
+    ],
+    [
+        /unknown (?:shorthand )?flag: (?:'\w' in )?(-\S+)/,
+        ([, name]) => `Docker does not know the option \`${name}\` there. Compare it with the text, letter by letter.`,
+    ],
+    [
+        /invalid reference format/,
+        () => "Docker cannot read the name of the image there: such names have no capital letters and no spaces.",
+    ],
+    [
+        /exec: "([^"]+)": executable file not found/,
+        ([, name]) =>
+            `There is no program \`${name}\` in the container. Compare it with the text; Docker's own options come before the name of the image or container.`,
+    ],
+    [/can't (?:open|access|cd to)|No such file or directory/, volumeForFolder],
+    [
+        /No such container: (\S+)/,
+        ([, name]) => `There is no container called ${name}. \`docker ps -a\` lists the ones that exist.`,
+    ],
+    [/No such image: (\S+)/, ([, name]) => `There is no image ${name}. \`docker images\` lists the ones that exist.`],
+    [
+        /container (\S+) is not running/i,
+        ([, name]) =>
+            `The container ${name} is not running. \`docker ps -a\` says since when, and \`docker start\` starts it.`,
+    ],
+    [
+        /cannot remove (?:a running )?container "?\/?([^\s":]*)"?.*(?:is running|force)/i,
+        () => "A running container cannot be removed. Stop it first, or write `-f` after `docker rm`.",
+    ],
+    [
+        /unable to remove repository reference|image is being used by|image is referenced/,
+        () => "Containers still use this image. Remove them first: `docker ps -a` lists them, the stopped ones too.",
+    ],
+    [
+        /no configuration file provided: not found/,
+        async (_found, _record, context) =>
+            (await inWorkspace(context, ["compose.yaml", "compose.yml", "docker-compose.yml"]))
+                ? "There is no compose file in the folder where you typed the command. Yours is in /workspace: run `cd /workspace`, then the command again."
+                : "There is no compose file yet. Write `compose.yaml` in the editor and save it.",
+    ],
+    [
+        /(?:yaml: |compose project\b.*|validating \S+: |refers to undefined ).*/,
+        ([words]) => `The compose file has a mistake: ${words.trim()}. Correct it, save, and run the command again.`,
+    ],
+];
+
+/** `-v photos:/srv`: the container sees an empty volume instead of the folder photos. */
+async function volumeForFolder(_found: RegExpExecArray, { command }: CommandRecord, context: CheckContext) {
+    const names = splitLine(command)
+        .flatMap(words => parseCommand(words).flags)
+        .flatMap(flag => /^-v=([\w-][\w.-]*):/.exec(flag)?.[1] ?? []);
+    for (const name of names)
+        if ((await context.workspace.stat(name))?.kind === "folder")
+            return `After \`-v\`, a folder begins with \`./\` or \`/\`: \`${name}\` is an empty volume. Write \`./${name}\`.`;
+    return undefined;
+}
+
+function folderOfBuild(command: string): string {
+    const words = splitLine(command)
+        .map(parseCommand)
+        .find(({ verb }) => verb.join(" ") === "docker build")?.words;
+    return words && words.length > 1
+        ? `\`docker build\` takes one folder, but the line has ${words.length} words that are no options: ${words.map(word => `\`${word}\``).join(" ")}.`
+        : "`docker build` needs to know the folder with your files. Write a dot at the end of the line; it stands for the folder that you are in.";
+}
+
+async function noDockerfile([, path = ""]: RegExpExecArray, _record: CommandRecord, context: CheckContext) {
+    const name = path.slice(path.lastIndexOf("/") + 1) || "Dockerfile";
+    return (await inWorkspace(context, [name]))
+        ? `Docker found no ${name} where you started the build: you are in another folder. Run \`cd /workspace\`, then build again.`
+        : `There is no file called ${name}. Write it in the editor, with that name and without an extension, and save it.`;
+}
+
+const inWorkspace = async ({ workspace }: CheckContext, names: readonly string[]): Promise<boolean> =>
+    (await Promise.all(names.map(name => workspace.stat(name)))).some(entry => entry !== undefined);
+
+async function portTaken([, one, other]: RegExpExecArray, _record: CommandRecord, context: CheckContext) {
+    const port = Number(one ?? other);
+    const holder = await holderOf(context, port);
+    return holder
+        ? `Port ${port} of the machine belongs to the container ${callOf(holder)}. Remove that one with \`docker rm -f ${callOf(holder)}\`, or choose another port; then run the command again.`
+        : `Port ${port} of the machine was in use. Run the command again; if it fails once more, choose another port.`;
+}

@@ -1,0 +1,58 @@
+/**
+ * Things that stop a student whatever the step asks for: the command went to the wrong place, or the disk is full. Told in
+ * place of a check's own reason, which would send them looking for something else. Only what the terminals prove.
+ */
+import type { CheckContext } from "../check";
+import type { Fail } from "../outcome";
+
+/** Codes with their meanings, for the reference. An author cannot replace these sentences: they are not about the lesson. */
+export const hindrances = {
+    "machine.disk-full": "The student's last command failed because the machine's disk is full.",
+    "terminal.in-container": "The student typed Docker's commands into a shell inside a container.",
+} as const;
+
+/** What a shell without Docker says when it is asked for it. */
+const noDocker = /\bdocker(?:-compose)?: (?:command )?not found/;
+
+const intoContainer = /\bdocker(?:-|\s+)(?:.*\s)?(?:run|exec|attach|start)\s/;
+
+export function hindranceOf({
+    commands,
+    running,
+    began,
+}: Pick<CheckContext, "commands" | "running" | "began">): Fail | undefined {
+    const inside = running.find(
+        one =>
+            intoContainer.test(one.command) &&
+            noDocker.test(one.printed) &&
+            !commands.some(other => other.at > one.since), // they have found another terminal
+    );
+    if (inside)
+        return {
+            status: "fail",
+            code: "terminal.in-container",
+            message: `Terminal ${inside.terminal} is in the shell of a container, and there is no Docker inside. Leave it with \`exit\`, then type the command again.`,
+            expected: "the command at the machine's own prompt",
+            found: `typed in \`${inside.command.trim()}\``,
+        };
+    const last = commands.at(-1);
+    if (!last || last.code === 0 || last.at <= began) return undefined;
+    if (/no space left on device/i.test(last.printed ?? ""))
+        return {
+            status: "fail",
+            code: "machine.disk-full",
+            message: `The machine's disk is full, so \`${last.command.trim()}\` failed. \`docker system df\` shows what takes the space; \`docker system prune -af\` removes stopped containers and unused images. Then run your command again.`,
+            expected: "free space on the disk",
+            found: "no space left on device",
+        };
+    if (intoContainer.test(last.command) && noDocker.test(last.printed ?? ""))
+        return {
+            status: "fail",
+            code: "terminal.in-container",
+            message:
+                "You typed Docker's command into the shell of a container, and there is no Docker inside. You have left that shell: type the command again now.",
+            expected: "the command at the machine's own prompt",
+            found: `typed in \`${last.command.trim()}\``,
+        };
+    return undefined;
+}

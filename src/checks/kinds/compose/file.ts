@@ -1,0 +1,140 @@
+/** Finds and reads the compose file of a folder. */
+import type { Document, LineCounter } from "yaml";
+import { decodeText } from "../../../base/bytes";
+import { closest } from "../../../base/closest";
+import type { CheckContext } from "../../check";
+import { fail } from "./failures";
+import { isMap } from "./shapes";
+import { around, spoken, type Fail } from "../../outcome";
+import { loadPart } from "../../part";
+
+/** The order in which Compose looks for them. */
+const names = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+
+export interface ComposeFile {
+    /** In the workspace. */
+    path: string;
+    text: string;
+    /** As the student wrote it. */
+    value: Record<string, unknown>;
+    /** Line, from 1, of what stands at this path, or of the nearest thing above it. */
+    lineOf(path: readonly string[]): number;
+}
+
+export const isFail = (found: object): found is Fail => "status" in found;
+
+export const readComposeFile = (dir: string, context: CheckContext): Promise<ComposeFile | Fail> =>
+    context.memo(`compose file ${dir}`, () => read(dir, context));
+
+async function read(dir: string, context: CheckContext): Promise<ComposeFile | Fail> {
+    const inDir = (name: string) => (dir === "." ? name : `${dir}/${name}`);
+    for (const name of names) {
+        const path = inDir(name);
+        if ((await context.workspace.stat(path))?.kind !== "file") continue;
+        return parse(
+            path,
+            decodeText(
+                await context.memo(`file ${path}`, () => context.workspace.read(path, { signal: context.signal })),
+            ),
+        );
+    }
+    return missing(dir, inDir("compose.yaml"), context);
+}
+
+async function missing(dir: string, path: string, context: CheckContext): Promise<Fail> {
+    const entries = await context.memo("workspace", () =>
+        context.workspace.list("", { recursive: true, signal: context.signal }),
+    );
+    const files = entries.filter(entry => entry.kind === "file").map(entry => entry.path);
+    const here = files.filter(one => folderOf(one) === dir);
+    const near =
+        here.find(one => /^(docker-)?compose\b.*\.(ya?ml)?/i.test(baseName(one)) && !/override/.test(one)) ??
+        here.find(one => closest(baseName(one), names) !== undefined);
+    if (near !== undefined)
+        return fail("compose.similar-file", {
+            message: `There is ${near}, but Compose does not read a file of that name. Rename it with \`mv ${near} ${path}\`.`,
+            expected: path,
+            found: near,
+        });
+    const elsewhere = files.find(one => names.includes(baseName(one)));
+    if (elsewhere !== undefined)
+        return fail("compose.file-elsewhere", {
+            message: `The compose file is in another folder: ${elsewhere}. Move it with \`mv ${elsewhere} ${path}\`.`,
+            expected: path,
+            found: elsewhere,
+        });
+    return fail("compose.no-file", {
+        message: `There is no compose file. Create ${path} in the editor and save it.`,
+        expected: path,
+        found: spoken(here) || "no files",
+    });
+}
+
+async function parse(path: string, text: string): Promise<ComposeFile | Fail> {
+    if (text.trim() === "")
+        return fail("compose.empty-file", {
+            message: `${path} is empty. Write it in the editor and save it.`,
+            expected: "services",
+            found: "an empty file",
+        });
+    const yaml = await loadYaml();
+    const lines = new yaml.LineCounter();
+    const document = yaml.parseDocument(text, { lineCounter: lines, prettyErrors: false, merge: true });
+    const [error] = document.errors;
+    if (error) return badYaml(path, text, lines.linePos(error.pos[0]).line, error.code, error.message);
+    let value: unknown;
+    try {
+        value = document.toJS();
+    } catch (thrown) {
+        // an alias to itself, or one that grows without end
+        return badYaml(path, text, 1, "", thrown instanceof Error ? thrown.message : String(thrown));
+    }
+    if (!isMap(value))
+        return fail("compose.not-a-mapping", {
+            message: `${path} must be made of names with values. Begin it with \`services:\` and write each service, indented, below that.`,
+            expected: "services:",
+            found: Array.isArray(value) ? "a list" : "a text",
+            excerpt: around(text, 1),
+        });
+    return { path, text, value, lineOf: at => lineOf(yaml, document, lines, at) };
+}
+
+function badYaml(path: string, text: string, line: number, code: string, said: string): Fail {
+    const written = text.split("\n")[line - 1] ?? "";
+    const why =
+        code === "DUPLICATE_KEY"
+            ? "the same name appears a second time at this level. Rename or remove one of them."
+            : code === "TAB_AS_INDENT" || /^ *\t/.test(written)
+              ? "the line is indented with a tab. Use spaces."
+              : `${said.replace(/ at line \d+.*$/s, "").replace(/\.$/, "")}. Look at the indentation, the colons and the quotes of this line and the one before it.`;
+    return fail("compose.bad-yaml", {
+        message: `${path} is not YAML in line ${line}: ${why}`,
+        expected: "YAML",
+        found: `a mistake in line ${line}`,
+        excerpt: around(text, line),
+        at: { path, line },
+    });
+}
+
+type Yaml = typeof import("yaml");
+
+/** Loaded with the first compose file: the start of the page does not need it. */
+const loadYaml = (): Promise<Yaml> => loadPart(import("yaml"));
+
+function lineOf(yaml: Yaml, document: Document, lines: LineCounter, path: readonly string[]): number {
+    let at: unknown = document.contents;
+    let offset = 0;
+    for (const name of path) {
+        if (yaml.isAlias(at)) at = at.resolve(document);
+        const pair = yaml.isMap(at)
+            ? at.items.find(item => yaml.isScalar(item.key) && String(item.key.value) === name)
+            : undefined;
+        if (!pair) break;
+        if (yaml.isNode(pair.key) && pair.key.range) offset = pair.key.range[0];
+        at = pair.value;
+    }
+    return lines.linePos(offset).line;
+}
+
+const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
+const folderOf = (path: string) => (path.includes("/") ? path.slice(0, path.lastIndexOf("/")) : ".");

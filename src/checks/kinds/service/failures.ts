@@ -1,0 +1,19 @@
+/** What each code means, for the reference of lessons. The sentence that a student reads is where the check fails. */
+import { failer } from "../../outcome";
+
+export const serviceFailures = {
+    "service.no-swarm": "The machine is not part of a swarm.",
+    "service.not-a-manager": "The machine is a worker, which does not know the services.",
+    "service.missing": "There is no service of that name.",
+    "service.still-there": "The service exists, but should be gone.",
+    "service.wrong-image": "Its tasks run another image.",
+    "service.wrong-replicas": "It was told to keep more or fewer tasks running.",
+    "service.starting": "Some of its tasks are still being started.",
+    "service.no-node": "The swarm finds no machine for a task.",
+    "service.no-image": "A machine could not get the image.",
+    "service.failing": "Its tasks end, and the swarm starts new ones.",
+    "service.too-few": "Fewer of its tasks run than it was told.",
+    "service.not-published": "A port does not lead to it.",
+};
+
+export const fail = failer(serviceFailures);
