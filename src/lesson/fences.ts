@@ -4,9 +4,10 @@ import { suggestion } from "../base/closest";
 export type FenceAction =
     /**
      * A click types it into a terminal; `interrupt` sends Ctrl-C first. For `solve --prose`, not for the student: `fails`
-     * says that it is meant to end with an error, `stays` that it goes on until it is interrupted.
+     * says that it is meant to end with an error, `stays` that it goes on until it is interrupted, and `observe`
+     * names what it prints.
      */
-    | { kind: "run"; /** from 1 */ terminal: number; interrupt: boolean; fails?: true; stays?: true }
+    | { kind: "run"; /** from 1 */ terminal: number; interrupt: boolean; fails?: true; stays?: true; observe?: string }
     /** A click saves it as `path` in the workspace, after showing the changes. */
     | { kind: "save"; path: string }
     /** A click runs it with the browser's own Node.js, in a new tab, if the student agrees to load that. */
@@ -75,7 +76,17 @@ export const spelledLanguage = (word: string): string => {
     return Object.hasOwn(spellings, lower) ? spellings[lower]! : lower;
 };
 
-const words = ["run", "browser", "copy", "save=<path>", "terminal=<number>", "interrupt", "fails", "stays"];
+const words = [
+    "run",
+    "browser",
+    "copy",
+    "save=<path>",
+    "terminal=<number>",
+    "interrupt",
+    "fails",
+    "stays",
+    "observe=<id>",
+];
 
 export function parseFence(info: string): Fence {
     const parts = info
@@ -97,12 +108,14 @@ export function parseFence(info: string): Fence {
     let interrupt = false;
     let fails = false;
     let stays = false;
+    let observe: string | undefined;
     for (const part of parts) {
         if (part === "run") actions.push({ kind: "run", terminal: 1, interrupt: false });
         else if (part === "browser" || part === "copy") actions.push({ kind: part });
         else if (part === "interrupt") interrupt = true;
         else if (part === "fails") fails = true;
         else if (part === "stays") stays = true;
+        else if (part.startsWith("observe=")) observe = part.slice("observe=".length);
         else if (part.startsWith("save=")) {
             const path = part.slice("save=".length);
             if (isWorkspacePath(path)) actions.push({ kind: "save", path });
@@ -128,6 +141,7 @@ export function parseFence(info: string): Fence {
         fence.action = { kind: "run", terminal: terminal ?? 1, interrupt };
         if (fails) fence.action.fails = true;
         if (stays) fence.action.stays = true;
+        if (observe !== undefined) fence.action.observe = observe;
         if (fails && stays) mistake("A command cannot fail and go on.", 'Keep one of "fails" and "stays".');
     } else {
         if (action) fence.action = action;
@@ -138,6 +152,7 @@ export function parseFence(info: string): Fence {
             );
         if (fails || stays)
             mistake("fails and stays work only with run.", 'Add the word "run", or remove fails and stays.');
+        if (observe !== undefined) mistake("observe= works only with run.", 'Add the word "run", or remove observe=.');
     }
     return fence;
 }

@@ -29,6 +29,10 @@ export interface Lesson {
     language?: string;
     /** No points are shown or counted. */
     practice?: boolean;
+    /** It gives no commands and shows no solutions. */
+    challenge?: true;
+    /** By variable: how many variants it has. Left out if no variable has any. */
+    variants?: Record<string, number>;
     objectives: string[];
     requires: {
         lessons: string[];
@@ -70,6 +74,8 @@ export interface Step {
     needs: string[];
     /** Set when the student reaches the step. */
     prepare?: Scene;
+    /** What opens when the student reaches the step. */
+    open?: "graph" | "layers" | "calls" | "cluster" | "preview";
     expect: Expectation[];
     /** An `answer` check looks at what the student answered. placed-questions.ts says where they stand. */
     questions: Question[];
@@ -83,6 +89,20 @@ export interface Step {
     wrong?: WrongAnswer[];
     /** Other right ways, which `solve` types in place of the solution in its later runs; left out if there are none. */
     accepts?: OtherWay[];
+    /** What `solve --prose` verifies; left out if there is nothing. */
+    observe?: Observation[];
+}
+
+/** A claim about what a command prints; observations/schema.ts describes the fields. */
+export interface Observation {
+    id: string;
+    first: string[];
+    run?: string | undefined;
+    prints: string[];
+    lacks: string[];
+    /** Seconds. */
+    within: number;
+    proves: Record<string, string>;
 }
 
 /** Lines as in solve.sh that pass the step too. */
@@ -111,6 +131,8 @@ export interface Question {
     choices: string[];
     /** Several may be chosen; the answer is one text, see several-choices.ts. */
     several?: true;
+    /** It is asked before the command that shows the answer, so a wrong answer is no mistake. */
+    prediction?: true;
 }
 
 /** One check of a step: the kind's name, and its fields as that kind's own schema parsed them. */

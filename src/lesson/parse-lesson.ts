@@ -1,6 +1,7 @@
 /** Parses one lesson's folder. Everything wrong with it becomes a problem; if all fields are readable, the lesson is returned too. */
 import { suggestion } from "../base/closest";
 import { isAhead } from "./ahead";
+import { checkChallenge } from "./challenge";
 import { parseDocument, type LessonDocument } from "./document";
 import { treeOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
@@ -8,6 +9,7 @@ import { baseImages } from "./base-images";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
 import { findCircle } from "./needs";
+import { parseObservations, predictionsOf } from "./observations/parse";
 import {
     checkHeldBefore,
     checkStepReferences,
@@ -111,7 +113,7 @@ export function parseLesson(
 
     const steps: Step[] = [];
     const asked = new Set<string>();
-    for (const { id, title, prose, after } of document.steps) {
+    for (const [place, { id, title, prose, after }] of document.steps.entries()) {
         const step = id === undefined ? undefined : fields.get(id);
         if (id === undefined) continue;
         const context = { id, stepIds, kinds, yaml: checks };
@@ -130,6 +132,7 @@ export function parseLesson(
         };
         const wrong = parseWrong(step.wrong, typed);
         const accepts = parseAccepts(step.accepts, typed);
+        const observe = parseObservations(step.observe, { ...typed, document, place, file: at("lesson.md"), problems });
         steps.push({
             id,
             title,
@@ -140,13 +143,15 @@ export function parseLesson(
             mode,
             needs,
             ...(scene && { prepare: scene }),
+            ...(step.open && { open: step.open }),
             why,
             hints,
             expect: parseExpectations(step, context),
-            questions: parseQuestions(step),
+            questions: parseQuestions(step, predictionsOf(document, place)),
             solve: solve?.get(id)?.lines.map(line => line.text) ?? [],
             ...(wrong.length > 0 && { wrong }),
             ...(accepts.length > 0 && { accepts }),
+            ...(observe.length > 0 && { observe }),
         });
         checkStepReferences(step, context);
         for (const question of typed.questions) {
@@ -174,6 +179,7 @@ export function parseLesson(
             });
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
     checkHeldBefore(steps, checks);
+    if (header && headerYaml) problems.push(...checkChallenge(header, steps, { header: headerYaml, checks, document }));
     const circle = findCircle(new Map(steps.map(step => [step.id, step.needs])));
     if (circle)
         checks.problem(
@@ -239,13 +245,17 @@ export function parseLesson(
 
     problems.push(...(headerYaml?.problems ?? []), ...checks.problems);
     const whole = header !== undefined && steps.length > 0 && steps.length === stepIds.length;
-    const { format: _format, vars: _vars, prepare: _prepare, ...kept } = header ?? ({} as LessonHeader);
+    const { format: _format, vars = {}, prepare: _prepare, ...kept } = header ?? ({} as LessonHeader);
+    const variants = Object.entries(vars).flatMap(([name, one]) =>
+        "variants" in one ? [[name, one.variants.length] as const] : [],
+    );
     const lesson: Lesson | undefined = whole
         ? {
               ...kept,
               open: { panes: kept.open.panes, lab: kept.open.lab, file: kept.open.file },
               ...(scene && { prepare: scene }),
               ...(ahead && { ahead }),
+              ...(variants.length > 0 && { variants: Object.fromEntries(variants) }),
               introduction: document.introduction,
               steps,
               start: treeOf(start),

@@ -50,12 +50,13 @@ export function parseExpectations(fields: Pick<StepFields, "expect">, { id, kind
     return expectations;
 }
 
-export function parseQuestions(fields: StepFields): Question[] {
+export function parseQuestions(fields: StepFields, predictions: readonly string[]): Question[] {
     return Object.entries(fields.questions).map(([id, question]) => ({
         id,
         ask: question.ask,
         choices: question.choices,
         ...(question.several && { several: true as const }),
+        ...(predictions.includes(id) && { prediction: true as const }),
     }));
 }
 

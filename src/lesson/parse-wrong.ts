@@ -48,7 +48,7 @@ export function parseAccepts(fields: readonly AcceptedFields[], context: WrongCo
     });
 }
 
-function checkLine(line: string, path: (string | number)[], { yaml, solution, questions }: WrongContext): void {
+export function checkLine(line: string, path: (string | number)[], { yaml, solution, questions }: WrongContext): void {
     const action = parseSolveLine(line);
     if (!action)
         yaml.problem(

@@ -5,7 +5,9 @@
 import * as v from "valibot";
 import { SEPARATOR } from "../base/several-choices";
 import { formatField } from "./format";
+import { observe } from "./observations/schema";
 import { prepareLesson, prepareStep } from "./scene-schema";
+import type { Variable } from "./variables";
 import { accepts, wrong } from "./wrong-schema";
 
 const text = v.pipe(v.string(), v.trim(), v.nonEmpty("must not be empty"));
@@ -41,13 +43,50 @@ export const partSchema = v.strictObject({
 /** MB of guest memory for a lesson that does not say. */
 export const USUAL_MEMORY = 512;
 
-const variableSchema = v.strictObject({
-    choose: v.pipe(
-        v.array(v.union([v.string(), v.number()])),
-        v.minLength(2, "needs at least two values"),
-        v.description("Each student gets one of these, and always the same one."),
-    ),
-});
+/** Each variant takes `solve` one more run. */
+const MOST_VARIANTS = 8;
+
+const value = v.union([v.string(), v.number()]);
+const fieldNames = (variant: object): string => Object.keys(variant).sort().join();
+
+const variableSchema = v.pipe(
+    v.strictObject({
+        choose: v.pipe(
+            v.optional(v.pipe(v.array(value), v.minLength(2, "needs at least two values"))),
+            v.description("Each student gets one of these, and always the same one."),
+        ),
+        range: v.pipe(
+            v.optional(
+                v.pipe(
+                    v.array(wholeNumber(0, 1_000_000_000)),
+                    v.check(
+                        ends => ends.length === 2 && ends[0]! < ends[1]!,
+                        "must be two numbers, the smaller one first",
+                    ),
+                ),
+            ),
+            v.description("Each student gets a whole number from the first to the second: `[8100, 8999]`."),
+        ),
+        variants: v.pipe(
+            v.optional(
+                v.pipe(
+                    v.array(v.record(name, value)),
+                    v.minLength(2, "needs at least two variants"),
+                    v.maxLength(MOST_VARIANTS, `must have at most ${MOST_VARIANTS} variants`),
+                    v.check(
+                        variants => new Set(variants.map(fieldNames)).size <= 1,
+                        "must have the same fields in every variant",
+                    ),
+                ),
+            ),
+            v.description(
+                "Each student gets one of these sets of values. The field `port` of the variable `fault` is written {{fault-port}}. `solve` tries every variant.",
+            ),
+        ),
+    }),
+    v.check(fields => Object.keys(fields).length === 1, "needs one of `choose`, `range` and `variants`"),
+    v.transform(fields => fields as Variable),
+);
 
 export const headerSchema = v.strictObject({
     format: formatField,
@@ -62,6 +101,12 @@ export const headerSchema = v.strictObject({
     ),
     difficulty: v.pipe(v.picklist(["beginner", "intermediate", "advanced"]), v.description("Who the lesson is for.")),
     minutes: v.pipe(wholeNumber(1, 90), v.description("How many minutes the lesson takes.")),
+    challenge: v.pipe(
+        v.optional(v.literal(true)),
+        v.description(
+            "true: the lesson states goals and gives no commands, shows no solutions, and checks only behaviour. It needs `vars`.",
+        ),
+    ),
     objectives: v.pipe(
         v.array(line),
         v.minLength(1, "needs at least one objective"),
@@ -181,6 +226,12 @@ export const stepSchema = v.strictObject({
     ),
     needs: v.pipe(v.optional(v.array(name), []), v.description("Ids of steps in this lesson to do first.")),
     prepare: prepareStep,
+    open: v.pipe(
+        v.optional(v.picklist(["graph", "layers", "calls", "cluster", "preview"])),
+        v.description(
+            "What opens beside the terminal when the student reaches the step: a view of the Inspector, the Cluster panel or the preview.",
+        ),
+    ),
     expect: v.pipe(
         v.array(
             v.pipe(
@@ -206,6 +257,7 @@ export const stepSchema = v.strictObject({
     ),
     wrong,
     accepts,
+    observe,
     hints: v.pipe(
         v.array(text),
         v.length(3, "needs three hints, from vague to exact"),

@@ -2,16 +2,36 @@
 
 export type Variables = ReadonlyMap<string, string>;
 
-export function chooseVariables(
-    vars: Readonly<Record<string, { choose: readonly (string | number)[] }>>,
-    seed: string,
-): Variables {
-    return new Map(
-        Object.entries(vars).map(([name, { choose }]) => [
-            name,
-            String(choose[hash(`${seed}\0${name}`) % choose.length]),
-        ]),
-    );
+type Value = string | number;
+
+export type Variable =
+    | { choose: readonly Value[] }
+    | { range: readonly [number, number] }
+    | { variants: readonly Readonly<Record<string, Value>>[] };
+
+export function chooseVariables(vars: Readonly<Record<string, Variable>>, seed: string): Variables {
+    return new Map(Object.entries(vars).flatMap(([name, variable]) => valuesOf(name, variable, seed)));
+}
+
+function valuesOf(name: string, variable: Variable, seed: string): [string, string][] {
+    // not `draw`: students' saved files hold the values that this gave them
+    if ("choose" in variable)
+        return [[name, String(variable.choose[hash(`${seed}\0${name}`) % variable.choose.length])]];
+    if ("range" in variable) {
+        const [least, most] = variable.range;
+        return [[name, String(least + draw(seed, name, most - least + 1))]];
+    }
+    const variant = variable.variants[draw(seed, name, variable.variants.length)]!;
+    return Object.entries(variant).map(([field, value]) => [`${name}-${field}`, String(value)]);
+}
+
+/** A whole number below `count`, fixed by the seed, and independent of those drawn under other names. */
+export function draw(seed: string, name: string, count: number): number {
+    // FNV's low bits depend only on the low bits of the input, so mix them with the others (MurmurHash3's finalizer)
+    let value = hash(`${seed}\0${name}`);
+    value = Math.imul(value ^ (value >>> 16), 0x85ebca6b);
+    value = Math.imul(value ^ (value >>> 13), 0xc2b2ae35);
+    return ((value ^ (value >>> 16)) >>> 0) % count;
 }
 
 /** Replaces `{{name}}` for existing variables only: `{{.Names}}` belongs to Docker. */
