@@ -9,6 +9,8 @@ export type LessonLink =
     | { kind: "lesson"; lesson: string; step: string | undefined }
     /** A step of the same lesson. */
     | { kind: "step"; step: string }
+    /** Opens a view of the Inspector. `image`: the one to select in "layers". */
+    | { kind: "inspector"; view: "graph" | "layers" | "calls"; image: string | undefined }
     /** Opens a new tab and leaves the sandbox. */
     | { kind: "web"; address: string };
 
@@ -31,6 +33,12 @@ export function parseLink(address: string): LessonLink | undefined {
     if (scheme === "lesson") {
         const [, lesson, step] = /^([a-z0-9-]+\/[a-z0-9-]+)(?:#([a-z0-9-]+))?$/.exec(rest) ?? [];
         return lesson === undefined ? undefined : { kind: "lesson", lesson, step };
+    }
+    if (scheme === "inspector") {
+        if (rest === "graph" || rest === "layers" || rest === "calls")
+            return { kind: "inspector", view: rest, image: undefined };
+        const [, image] = /^layers\/([a-z0-9][\w./:@-]*)$/.exec(rest) ?? [];
+        return image === undefined ? undefined : { kind: "inspector", view: "layers", image };
     }
     if (scheme === "http" || scheme === "https") return URL.canParse(address) ? { kind: "web", address } : undefined;
     return undefined;

@@ -100,6 +100,8 @@ function linkAttributes(link: LessonLink, address: string): Record<string, strin
             return { href: `#${address}`, "data-link": "lesson", "data-lesson": link.lesson, "data-step": link.step };
         case "step":
             return { href: address, "data-link": "step", "data-step": link.step };
+        case "inspector":
+            return { href: `#${address}`, "data-link": "inspector", "data-view": link.view, "data-image": link.image };
         case "web":
             return { href: address, "data-link": "web", target: "_blank", rel: "noopener noreferrer" };
     }

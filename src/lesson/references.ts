@@ -65,7 +65,7 @@ export function checkMarkdown(
                 line,
                 "lesson.dead-link",
                 `The link "${address}" is not one that lessons can use.`,
-                "Use file:Dockerfile#L3, port:5000, lesson:images/layers, #step-id or https://.",
+                "Use file:Dockerfile#L3, port:5000, inspector:graph, lesson:images/layers, #step-id or https://.",
             );
         } else if (link.kind === "file") {
             const content = files.solution.get(link.path) ?? files.start.get(link.path);

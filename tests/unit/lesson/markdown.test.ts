@@ -95,6 +95,10 @@ test.each([
     "port:70000",
     "port:abc",
     "lesson:images",
+    "inspector:",
+    "inspector:cluster",
+    "inspector:graph/web",
+    "inspector:layers/",
     "ftp://x",
     "//x",
     "app.py",
@@ -102,4 +106,13 @@ test.each([
     "https://",
 ])("%s is no link", address => {
     expect(parseLink(address)).toBeUndefined();
+});
+
+test.each([
+    ["inspector:graph", 'data-view="graph">'],
+    ["inspector:calls", 'data-view="calls">'],
+    ["inspector:layers", 'data-view="layers">'],
+    ["inspector:layers/localhost:5000/shop:1.6", 'data-view="layers" data-image="localhost:5000/shop:1.6">'],
+])("%s is a link to the Inspector", (address, attributes) => {
+    expect(renderMarkdown(`[see](${address})`)).toContain(`data-link="inspector" ${attributes}`);
 });
