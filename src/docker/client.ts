@@ -1,7 +1,7 @@
 /** Builds the Docker Engine client on top of the agent. */
 import type { GenericSchema, InferOutput } from "valibot";
 import { DrydockError } from "../base/errors";
-import { isOwn } from "./own";
+import { isOwn, isScratchName } from "./own";
 import { toDetails, toSummary } from "./containers";
 import type { Docker } from "./docker";
 import { followEvents, type Backoff } from "./events";
@@ -50,7 +50,7 @@ export function createDocker(agent: EngineSocket, options: { backoff?: Backoff }
             list: async ({ all = false, signal } = {}) =>
                 (await ask(replies.containerList, `/containers/json?all=${all ? 1 : 0}`, signal))
                     .map(toSummary)
-                    .filter(one => !isOwn(one.labels)),
+                    .filter(one => !isOwn(one.labels) && !one.names.some(isScratchName)),
             async inspect(nameOrId, signal) {
                 const found = await look(replies.container, pathOf("/containers/", nameOrId, "/json"), signal);
                 return found && toDetails(found);
@@ -69,7 +69,8 @@ export function createDocker(agent: EngineSocket, options: { backoff?: Backoff }
             list: async signal =>
                 (await ask(replies.imageList, "/images/json", signal))
                     .map(toImageSummary)
-                    .filter(one => !isOwn(one.labels)),
+                    .filter(one => !isOwn(one.labels) && !(one.tags.length > 0 && one.tags.every(isScratchName)))
+                    .map(one => ({ ...one, tags: one.tags.filter(tag => !isScratchName(tag)) })),
             async inspect(ref, signal) {
                 const found = await look(replies.image, pathOf("/images/", ref, "/json"), signal);
                 return found && toImageDetails(found);
@@ -85,14 +86,19 @@ export function createDocker(agent: EngineSocket, options: { backoff?: Backoff }
         },
         networks: {
             list: async signal =>
-                (await ask(replies.networkList, "/networks", signal)).map(toNetwork).filter(one => !isOwn(one.labels)),
+                (await ask(replies.networkList, "/networks", signal))
+                    .map(toNetwork)
+                    .filter(one => !isOwn(one.labels) && !isScratchName(one.name)),
             async inspect(name, signal) {
                 const found = await look(replies.network, pathOf("/networks/", name, ""), signal);
                 return found && toNetwork(found);
             },
         },
         volumes: {
-            list: async signal => (await ask(replies.volumeList, "/volumes", signal)).Volumes.map(toVolume),
+            list: async signal =>
+                (await ask(replies.volumeList, "/volumes", signal)).Volumes.map(toVolume).filter(
+                    one => !isScratchName(one.name),
+                ),
             async inspect(name, signal) {
                 const found = await look(replies.volume, pathOf("/volumes/", name, ""), signal);
                 return found && toVolume(found);

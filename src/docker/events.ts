@@ -7,7 +7,7 @@ import { delay } from "../base/abort";
 import { readAll } from "../base/bytes";
 import { DrydockError, asDrydockError } from "../base/errors";
 import type { Stop } from "../base/lifetime";
-import { isOwn, ownNetwork } from "./own";
+import { isOwn, isScratchName, ownNetwork } from "./own";
 import type { DockerEvent } from "./docker";
 import { event as eventReply, parseReply } from "./replies";
 import { refusal, type Transport } from "./transport";
@@ -78,6 +78,7 @@ async function readEvents(
         const raw = parseReply(eventReply, line, "GET /events");
         if (
             seen.isNew(raw.time, `${raw.timeNano} ${raw.Type} ${raw.Action} ${raw.Actor.ID}`) &&
+            !seen.isScratchTag(raw.Type, raw.Action, raw.Actor.ID, raw.Actor.Attributes) &&
             !seen.isOwn(raw.Actor.ID, raw.Actor.Attributes)
         )
             onEvent({
@@ -98,13 +99,29 @@ class Seen {
     since: number | undefined;
     #keys = new Set<string>();
     #own = new Set<string>();
+    /** Ids of images, once for each scratch tag that they have. */
+    #tagged: string[] = [];
+
+    /** A scratch tag may be put on an image of the student's, whose other events still count. `untag` names no tag. */
+    isScratchTag(type: string, action: string, id: string, attributes: Record<string, string>): boolean {
+        if (type !== "image" || isOwn(attributes)) return false;
+        if (isScratchName(attributes["name"])) {
+            if (action === "tag") this.#tagged.push(id);
+            return true;
+        }
+        if (action !== "untag" || !this.#tagged.includes(id)) return false;
+        this.#tagged.splice(this.#tagged.indexOf(id), 1);
+        return true;
+    }
 
     /**
      * True for a thing with our label, for our network, and for network and image events that belong to one: those
      * events name only the container or image.
      */
     isOwn(id: string, attributes: Record<string, string>): boolean {
-        if (isOwn(attributes) || attributes["name"] === ownNetwork) this.#own.add(id);
+        // a volume's id is its name
+        if (isOwn(attributes) || attributes["name"] === ownNetwork || isScratchName(attributes["name"] ?? id))
+            this.#own.add(id);
         return this.#own.has(id) || this.#own.has(attributes["container"] ?? "");
     }
 

@@ -94,7 +94,7 @@ function mountRemarks({ mounts = {} }: { mounts?: Record<string, string> }): Rem
 }
 
 function actsRemarks({ name, acts }: CheckKind, written: unknown, spec: unknown): Remark[] {
-    if (!acts?.with(spec) || fieldOf(written, "reads") !== undefined) return [];
+    if (!acts?.with(spec) || ["reads", "scratch"].some(field => fieldOf(written, field) !== undefined)) return [];
     return [
         {
             path: [],

@@ -201,8 +201,10 @@ export function sourcesOf(world: World): CheckSources {
         workspace: fakeWorkspace(world.files ?? {}),
         exec: async argv => ({ stdout: "", stderr: "", code: 0, ...world.exec?.(argv) }),
         http: async (address, request) => {
-            if (!world.http || address.network !== "tcp")
-                throw new DrydockError("agent.refused", "Nothing listens there.", "");
+            // the cleanup of a scratch run finds nothing
+            if (address.network === "unix")
+                return Response.json(request.url.endsWith("/volumes") ? { Volumes: [] } : []);
+            if (!world.http) throw new DrydockError("agent.refused", "Nothing listens there.", "");
             return world.http(request, address.port);
         },
         commands: (world.commands ?? []).map(([command, code, printed = ""], index): CommandRecord => ({

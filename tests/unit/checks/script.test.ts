@@ -157,6 +157,8 @@ test.each([
     ["a name of two lines", { name: "a\nb" }],
     ["an empty script", { run: "" }],
     ["a timeout that is too long", { timeout: 301 }],
+    ["a scratch run in a container", { scratch: "files", in: "web" }],
+    ["a scratch run that says it only reads", { scratch: "compose", reads: true }],
     ["a field that does not exist", { argv: ["sh"] }],
 ])("%s is a mistake", (_, fields) => {
     expect(v.safeParse(script.schema, { name, run: "true", ...fields }).success).toBe(false);

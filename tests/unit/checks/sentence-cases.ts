@@ -410,6 +410,12 @@ const programs: SentenceCase[] = [
         backup,
         { exec: () => ({ code: 1, stdout: "dump.sql is empty. Was the database running?" }) },
     ],
+    [
+        "script.bad-compose-file",
+        "script",
+        { ...backup, scratch: "compose" },
+        { exec: argv => (argv.includes("config") ? { code: 15, stderr: "no configuration file provided" } : {}) },
+    ],
     ["script.no-container", "script", { ...backup, in: "db" }, {}],
     ["script.not-running", "script", { ...backup, in: "web" }, ended()],
     ["script.cannot-start", "script", backup, { exec: () => ({ code: 2, stderr: "sh: 1: Syntax error: unexpected" }) }],

@@ -3,6 +3,7 @@
  * reason, so that an author can say what is wrong in words of their own.
  */
 import * as v from "valibot";
+import type { ExecOptions } from "../../../agent/agent";
 import { limited } from "../../../base/abort";
 import { DrydockError } from "../../../base/errors";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
@@ -10,8 +11,9 @@ import { flag, text } from "../../fields";
 import { LONGEST_WAIT_SECONDS, SCRIPT_SECONDS, scriptLimit } from "../../limits";
 import { failer, lastLines, pass } from "../../outcome";
 import { runningContainer } from "../../inspect/run-in";
+import { inScratch, SCRATCH_MARGIN } from "../../scratch/scratch";
 
-const schema = v.strictObject({
+const fields = v.strictObject({
     name: v.pipe(
         v.string(),
         v.trim(),
@@ -39,7 +41,23 @@ const schema = v.strictObject({
             "true: the script changes nothing, so the check may also run by itself after each command. Default: only on Check.",
         ),
     ),
+    scratch: v.optional(
+        v.pipe(
+            v.picklist(["files", "compose"]),
+            v.description(
+                "`files`: the script runs in a copy of the workspace, only on Check. `$SCRATCH` is a name: containers, images, volumes and networks whose names begin with it are removed afterwards, and other checks do not see them. `compose`: in addition, plain `docker compose` acts on a separate project `$SCRATCH`, resolved from the student's files before the script starts, with its own networks, volumes and built images and without published ports.",
+            ),
+        ),
+    ),
 });
+
+const schema = v.pipe(
+    fields,
+    v.check(
+        spec => spec.scratch === undefined || (spec.in === undefined && spec.reads !== true),
+        "`scratch` cannot be combined with `in` or `reads: true`",
+    ),
+);
 
 export type ScriptSpec = v.InferOutput<typeof schema>;
 
@@ -49,6 +67,7 @@ const failures = {
     "script.no-container": "The container to run it in does not exist.",
     "script.not-running": "The container to run it in is not running.",
     "script.cannot-start": "The script could not start: its container has no shell, or `sh` cannot read it.",
+    "script.bad-compose-file": "With `scratch: compose`: Compose rejects the student's files, or finds none.",
 };
 const fail = failer(failures);
 const places = { none: "script.no-container", stopped: "script.not-running" } as const;
@@ -62,13 +81,28 @@ export const script: CheckKind<ScriptSpec> = {
     acts: {
         when: "Runs only when the student presses Check, because a script may do anything. With `reads: true` it also runs by itself.",
         with: spec => spec.reads !== true,
-        because: () => "runs a script",
+        because: spec => (spec.scratch === undefined ? "runs a script" : "tries out a copy of your files"),
     },
-    limit: spec => scriptLimit(spec.timeout),
+    limit: spec => scriptLimit(spec.timeout) + (spec.scratch === undefined ? 0 : SCRATCH_MARGIN),
     run,
 };
 
 async function run(spec: ScriptSpec, context: CheckContext): Promise<CheckResult> {
+    if (spec.scratch === undefined) return runScript(spec, { cwd: "/workspace" }, context);
+    return inScratch(spec.scratch, context, {
+        run: place => runScript(spec, place, context),
+        rejected: said =>
+            fail("script.bad-compose-file", {
+                message:
+                    "Compose cannot load your project; its message is below. Fix that and save, then check again. `docker compose config` shows the same message.",
+                expected: "a valid Compose project",
+                found: "an error from Compose",
+                excerpt: said,
+            }),
+    });
+}
+
+async function runScript(spec: ScriptSpec, options: ExecOptions, context: CheckContext): Promise<CheckResult> {
     let argv = ["sh", "-c", spec.run];
     if (spec.in !== undefined) {
         const place = await runningContainer(context, spec.in, places);
@@ -85,7 +119,7 @@ async function run(spec: ScriptSpec, context: CheckContext): Promise<CheckResult
         });
     const late = () => new DrydockError("script.timeout", "The script did not end in time.", "Check again.");
     try {
-        const ended = await limited(signal => context.exec(argv, { cwd: "/workspace", signal }), {
+        const ended = await limited(signal => context.exec(argv, { ...options, signal }), {
             milliseconds: spec.timeout * 1_000,
             late,
             signal: context.signal,
