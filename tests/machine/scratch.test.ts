@@ -146,3 +146,49 @@ test("a timeout and an abort clean up too, and the next run waits for that", asy
     expect(await script("files", 'docker run --name "$SCRATCH" busybox true')).toMatchObject({ status: "pass" });
     expect(await everything()).toBe(before);
 });
+
+test("`compose.file` sees variables, .env, an override file, extends and include", async () => {
+    await write({
+        ".env": "MEMORY=64M\nCOMPOSE_PROJECT_NAME=bakery\n",
+        "base.yaml": "services: { base: { image: busybox, restart: always, build: . } }\n",
+        "more.yaml": "services: { store: { image: busybox, profiles: [later] } }\n",
+        "compose.override.yaml": "services: { web: { user: app, expose: !reset [] } }\n",
+        "compose.yaml": `include: [more.yaml]
+services:
+  web:
+    extends: { file: base.yaml, service: base }
+    user: root
+    expose: [80]
+    scale: \${COPIES:-3}
+    mem_limit: \${MEMORY}
+    ports: ["\${PORT:-8000}:80"]
+    volumes: ["data:/data/", "\${PWD}/proxy:/proxy:ro"]
+volumes: { data: , unused: }
+`,
+    });
+    const says = (web: object, more: object = {}) => check("compose", { file: { services: { web }, ...more } });
+    const right = {
+        build: ".",
+        restart: "always",
+        user: "app",
+        scale: 3,
+        mem_limit: "64m",
+        ports: ["8000:80", "${PORT:-8000}:80"],
+        volumes: ["data:/data", "./proxy:/proxy:ro"],
+        extends: true,
+        expose: false,
+        networks: false,
+    };
+    expect(await says(right, { name: "bakery", volumes: { data: { name: false }, unused: true } })).toMatchObject({
+        status: "pass",
+    });
+    expect(await check("compose", { file: { services: { store: { image: "busybox" } } } })).toMatchObject({
+        status: "pass",
+    });
+    for (const wrong of [{ user: "root" }, { restart: false }, { ports: ["9000:80"] }, { expose: [80] }])
+        expect(await says(wrong), JSON.stringify(wrong)).toMatchObject({ status: "fail" });
+    await sh("echo PORT=9000 >> .env");
+    expect(await says({ ports: ["9000:80"] })).toMatchObject({ status: "pass" });
+    await sh("sed -i s/9000/9001/ .env");
+    expect(await says({ ports: ["9001:80"] })).toMatchObject({ status: "pass" });
+});

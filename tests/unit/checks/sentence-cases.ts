@@ -383,6 +383,7 @@ const file: SentenceCase[] = [
 ];
 
 const ls = { in: "web", argv: ["ls", "/tmp/here"] };
+const ignoring = { path: ".dockerignore", ignores: "debug.log", keeps: "index.html" };
 const backup = { name: "a backup of the database", run: "test -s dump.sql" };
 
 const programs: SentenceCase[] = [
@@ -403,6 +404,10 @@ const programs: SentenceCase[] = [
         { ...ls, stdout: "x", wanted: "a number of visitors above 99" },
         { ...web(), exec: () => ({ stdout: "7" }) },
     ],
+    ["file.bad-ignore-pattern", "file", ignoring, { files: { ".dockerignore": "[a" } }],
+    ["file.not-ignored", "file", ignoring, { files: { ".dockerignore": "*.tmp" } }],
+    ["file.not-ignored", "file", ignoring, { files: { ".dockerignore": "*.log\n!debug.*" } }],
+    ["file.ignored", "file", ignoring, { files: { ".dockerignore": "*" } }],
     ["script.failed", "script", backup, { exec: () => ({ code: 1 }) }],
     [
         "script.failed",

@@ -4,18 +4,36 @@ import { decodeText } from "../../../base/bytes";
 import { closest } from "../../../base/closest";
 import type { CheckContext } from "../../check";
 import { fail } from "./failures";
+import { absolutePath } from "../../inspect/paths";
+import { refersOutside, resolvedConfig, withoutDefaults, withUnused } from "./resolve";
 import { isMap } from "./shapes";
 import { around, spoken, type Fail } from "../../outcome";
 import { loadPart } from "../../part";
 
 /** The order in which Compose looks for them. */
 const names = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+const overrides = [
+    "compose.override.yml",
+    "compose.override.yaml",
+    "docker-compose.override.yml",
+    "docker-compose.override.yaml",
+];
 
 export interface ComposeFile {
     /** In the workspace. */
     path: string;
     text: string;
+    /** Its folder in the guest. */
+    folder: string;
     /** As the student wrote it. */
+    written: Record<string, unknown>;
+    /** The override file, as written. */
+    override?: Record<string, unknown> | undefined;
+    /** What Compose resolves. Only where variables or other files are involved. */
+    resolved?: Record<string, unknown>;
+    /** Compose's message, if it was asked and could not resolve the project. */
+    rejected?: string;
+    /** The project: resolved if possible, else as written. */
     value: Record<string, unknown>;
     /** Line, from 1, of what stands at this path, or of the nearest thing above it. */
     lineOf(path: readonly string[]): number;
@@ -28,18 +46,31 @@ export const readComposeFile = (dir: string, context: CheckContext): Promise<Com
 
 async function read(dir: string, context: CheckContext): Promise<ComposeFile | Fail> {
     const inDir = (name: string) => (dir === "." ? name : `${dir}/${name}`);
-    for (const name of names) {
-        const path = inDir(name);
-        if ((await context.workspace.stat(path))?.kind !== "file") continue;
-        return parse(
-            path,
-            decodeText(
-                await context.memo(`file ${path}`, () => context.workspace.read(path, { signal: context.signal })),
-            ),
+    const isFile = async (name: string) => (await context.workspace.stat(inDir(name)))?.kind === "file";
+    const first = async (candidates: readonly string[]) => {
+        const path = candidates.map(inDir)[(await Promise.all(candidates.map(isFile))).indexOf(true)];
+        if (path === undefined) return undefined;
+        const bytes = await context.memo(`file ${path}`, () =>
+            context.workspace.read(path, { signal: context.signal }),
         );
-    }
-    return missing(dir, inDir("compose.yaml"), context);
+        return parse(path, decodeText(bytes));
+    };
+    const [file, second, hasEnv] = await Promise.all([first(names), first(overrides), isFile(".env")]);
+    if (!file) return missing(dir, inDir("compose.yaml"), context);
+    if (isFail(file) || !(second || hasEnv || refersOutside(file.written))) return file;
+    const config = await resolvedConfig(file.folder, context);
+    if ("rejected" in config) return { ...file, rejected: config.rejected };
+    const override = second && !isFail(second) ? second.written : undefined;
+    const resolved = withoutDefaults(config.model, defaultName(file.folder));
+    return { ...file, override, resolved, value: withUnused(resolved, [file.written, override ?? {}]) };
 }
+
+/** The name that Compose derives from the project's folder. */
+export const defaultName = (folder: string): string =>
+    baseName(folder)
+        .toLowerCase()
+        .replace(/[^-_a-z0-9]/g, "")
+        .replace(/^[-_]+/, "");
 
 async function missing(dir: string, path: string, context: CheckContext): Promise<Fail> {
     const entries = await context.memo("workspace", () =>
@@ -96,7 +127,8 @@ async function parse(path: string, text: string): Promise<ComposeFile | Fail> {
             found: Array.isArray(value) ? "a list" : "a text",
             excerpt: around(text, 1),
         });
-    return { path, text, value, lineOf: at => lineOf(yaml, document, lines, at) };
+    const folder = absolutePath("/workspace", folderOf(path));
+    return { path, folder, text, written: value, value, lineOf: at => lineOf(yaml, document, lines, at) };
 }
 
 function badYaml(path: string, text: string, line: number, code: string, said: string): Fail {

@@ -3,7 +3,7 @@ import type { ContainerSummary } from "../../../docker/docker";
 import type { CheckContext } from "../../check";
 import { endOf, whyItFailed } from "../../explain/command-error";
 import { fail } from "./failures";
-import type { ComposeFile } from "./file";
+import { defaultName, type ComposeFile } from "./file";
 import { isMap } from "./shapes";
 import type { ComposeSpec } from "./spec";
 import { allContainers, lastCommand, missedBy } from "../../inspect/look";
@@ -33,12 +33,7 @@ export function nameOf(spec: ComposeSpec, file: ComposeFile | undefined): string
     const written = file?.value["name"];
     if (spec.project !== undefined) return spec.project;
     if (typeof written === "string" && written !== "") return written;
-    const folder = folderOf(spec);
-    return folder
-        .slice(folder.lastIndexOf("/") + 1)
-        .toLowerCase()
-        .replace(/[^-_a-z0-9]/g, "")
-        .replace(/^[-_]+/, "");
+    return defaultName(folderOf(spec));
 }
 
 const ofServices = async (context: CheckContext): Promise<ContainerSummary[]> =>

@@ -1,25 +1,37 @@
 /** Whether a compose file says what a lesson asks for, and where it does not. */
 import { closest } from "../../../base/closest";
-import { sameImage } from "../../../base/image-reference";
+import { at, differenceIn, type Difference, type Path } from "./difference";
 import { fail } from "./failures";
 import type { ComposeFile } from "./file";
-import { inWords, isMap, uniform, type Shape, type ShapeMap } from "./shapes";
+import { inWords, type Shape } from "./shapes";
 import { around, spoken, type Fail } from "../../outcome";
 
-type Path = readonly string[];
-
-/** The first place where the file says something else. */
-type Difference =
-    | { kind: "missing"; path: Path; wanted: Shape; siblings: string[] }
-    | { kind: "item"; path: Path; wanted: Shape; found: Shape[] }
-    | { kind: "value"; path: Path; wanted: Shape; found: Shape }
-    | { kind: "unwanted"; path: Path };
-
 export function fileProblem(asked: Record<string, unknown>, file: ComposeFile): Fail | undefined {
-    const wanted = uniform(asked, true);
-    const found = uniform(file.value, false);
-    const difference = differenceOf(wanted, found, []);
-    return difference && problemOf(difference, asked, found, file);
+    const difference = differenceIn(file, asked);
+    if (!difference) return undefined;
+    const problem = problemOf(withScale(difference, asked, file), asked, file);
+    if (file.rejected !== undefined)
+        return {
+            ...problem,
+            message: `${problem.message} Compose also reports an error, which is below.`,
+            excerpt: file.rejected,
+        };
+    if (!file.resolved) return problem;
+    return {
+        ...problem,
+        message: `${problem.message} Variables and other files count too: \`docker compose config\` shows the result.`,
+    };
+}
+
+/** `scale` is compared as `deploy.replicas`, but the advice names it as the file or else the lesson does. */
+function withScale(difference: Difference, asked: Record<string, unknown>, file: ComposeFile): Difference {
+    const [section, service = "", key, inner = "replicas"] = difference.path;
+    if (section !== "services" || key !== "deploy" || inner !== "replicas") return difference;
+    const path = [section, service, "scale"];
+    const wanted = at(asked, path) as Shape | undefined;
+    if (difference.kind === "missing")
+        return wanted === undefined ? difference : { ...difference, path, wanted, siblings: [] };
+    return difference.path.length === 4 && at(file.value, path) !== undefined ? { ...difference, path } : difference;
 }
 
 /** Whether the file says this of the service already. */
@@ -27,37 +39,7 @@ export function saysOfService(file: ComposeFile | undefined, service: string, as
     return file !== undefined && fileProblem({ services: { [service]: asked } }, file) === undefined;
 }
 
-function differenceOf(
-    wanted: Shape,
-    found: Shape | undefined,
-    path: Path,
-    siblings: string[] = [],
-): Difference | undefined {
-    if (wanted === false) return found === undefined || found === "false" ? undefined : { kind: "unwanted", path };
-    if (found === undefined || (found === null && wanted !== null)) return { kind: "missing", path, wanted, siblings };
-    if (wanted === true) return found === "false" ? { kind: "value", path, wanted, found } : undefined;
-    if (wanted === null) return undefined;
-    if (Array.isArray(wanted)) {
-        if (!Array.isArray(found)) return { kind: "value", path, wanted, found };
-        const lacking = wanted.find(item => !found.some(one => differenceOf(item, one, path) === undefined));
-        return lacking === undefined ? undefined : { kind: "item", path, wanted: lacking, found };
-    }
-    if (isMap(wanted)) {
-        if (!isMap(found)) return { kind: "value", path, wanted, found };
-        for (const [key, inner] of Object.entries(wanted)) {
-            const there = Object.hasOwn(found, key) ? (found as ShapeMap)[key] : undefined;
-            const difference = differenceOf(inner as Shape, there, [...path, key], Object.keys(found));
-            if (difference) return difference;
-        }
-        return undefined;
-    }
-    return sameText(String(wanted), found, path.at(-1)) ? undefined : { kind: "value", path, wanted, found };
-}
-
-const sameText = (wanted: string, found: Shape, key: string | undefined): boolean =>
-    typeof found === "string" && (found === wanted || (key === "image" && sameImage(found, wanted)));
-
-function problemOf(difference: Difference, asked: Record<string, unknown>, found: ShapeMap, file: ComposeFile): Fail {
+function problemOf(difference: Difference, asked: Record<string, unknown>, file: ComposeFile): Fail {
     const { path } = difference;
     const line = file.lineOf(path);
     const key = path.at(-1)!;
@@ -74,7 +56,7 @@ function problemOf(difference: Difference, asked: Record<string, unknown>, found
         case "missing":
             return path.length === 2 && path[0] === "services"
                 ? noService(key, difference.siblings, file)
-                : missingKey(difference, written(asked, path, difference.wanted), found, file);
+                : missingKey(difference, written(asked, path, difference.wanted), file);
         case "item":
             return fail("compose.missing-item", {
                 message: `${place} lacks ${inWords(difference.wanted, key)} under \`${key}\` (line ${line}). It has ${spoken(difference.found.map(one => inWords(one, key))) || "nothing"} there. Add it, or correct what is there; then save.`,
@@ -107,13 +89,12 @@ export function noService(name: string, others: readonly string[], file: Compose
 function missingKey(
     { path, wanted, siblings }: Extract<Difference, { kind: "missing" }>,
     expected: string,
-    found: ShapeMap,
     file: ComposeFile,
 ): Fail {
     const key = path.at(-1)!;
     const near = closest(key, siblings);
     const line = near === undefined ? undefined : file.lineOf([...path.slice(0, -1), near]);
-    const outside = path.length > 2 && !["networks", "volumes"].includes(key) && key in found;
+    const outside = path.length > 2 && !["networks", "volumes"].includes(key) && key in file.written;
     const empty = siblings.includes(key);
     const advice = empty
         ? `Nothing stands after \`${key}:\` (line ${file.lineOf(path)}). Write its value there.`
@@ -147,9 +128,8 @@ function placeOf(path: Path, { path: file }: ComposeFile): string {
 
 /** A single value as its author wrote it ("30s"), all else in our spelling of it. */
 function written(value: unknown, path: Path, shape: Shape): string {
-    let at: unknown = value;
-    for (const name of path) at = isMap(at) ? at[name] : undefined;
-    return typeof at === "string" || typeof at === "number" || typeof at === "boolean"
-        ? String(at)
+    const found = at(value, path);
+    return typeof found === "string" || typeof found === "number" || typeof found === "boolean"
+        ? String(found)
         : inWords(shape, path.at(-1));
 }

@@ -7,6 +7,7 @@ import { engineNames, type Project } from "./project";
 import { saysOfService } from "./says";
 import type { ServiceSpec } from "./spec";
 import { allNetworks, allVolumes, callOf, holderOf, imageDetails } from "../../inspect/look";
+import { absolutePath, cleanPath, samePath } from "../../inspect/paths";
 import { spoken, type Fail } from "../../outcome";
 
 export async function settingsProblem(
@@ -97,10 +98,10 @@ async function volumeProblem(
         const what = /^[./]/.test(key) ? "folder" : "volume";
         const sources =
             what === "folder"
-                ? [inWorkspace(project.folder, key)]
+                ? [absolutePath(project.folder, key)]
                 : engineNames(project, "volumes", key, await allVolumes(context));
-        const there = mounts.filter(mount => sources.includes(mount.name ?? mount.source));
-        if (there.some(mount => folder === undefined || mount.destination === folder)) continue;
+        const there = mounts.filter(mount => sources.includes(mount.name ?? cleanPath(mount.source)));
+        if (there.some(mount => folder === undefined || samePath(mount.destination, folder))) continue;
         const found =
             spoken(mounts.map(mount => `${mount.name ?? mount.source} at ${mount.destination}`)) || "nothing mounted";
         return fail("compose.not-mounted", {
@@ -110,15 +111,6 @@ async function volumeProblem(
         });
     }
     return undefined;
-}
-
-/** "./page" in /workspace/app -> "/workspace/app/page" */
-function inWorkspace(folder: string, path: string): string {
-    const parts: string[] = [];
-    for (const part of (path.startsWith("/") ? path : `${folder}/${path}`).split("/"))
-        if (part === "..") parts.pop();
-        else if (part !== "" && part !== ".") parts.push(part);
-    return `/${parts.join("/")}`;
 }
 
 async function portProblem(

@@ -3,6 +3,7 @@
  * list or a map, and so on. Both the student's file and what a lesson asks for go through here before they are compared.
  */
 import { splitLine } from "../../shell/command-line";
+import { cleanPath, pathFrom } from "../../inspect/paths";
 import { shellWords } from "../../outcome";
 
 export type Shape = string | boolean | null | Shape[] | { [key: string]: Shape };
@@ -11,31 +12,39 @@ export type ShapeMap = Record<string, Shape>;
 export const isMap = (value: unknown): value is Record<string, unknown> =>
     typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** `wanted`: a lesson's side, where true and false stand for "present" and "absent", and defaults are left open. */
-export function uniform(document: Record<string, unknown>, wanted: boolean): ShapeMap {
+/**
+ * `wanted`: a lesson's side, where true and false stand for "present" and "absent", and defaults are left open.
+ * `home`: the project's folder in the guest; paths in it become relative.
+ */
+export function uniform(document: Record<string, unknown>, wanted: boolean, home?: string): ShapeMap {
     const shaped: Record<string, unknown> = { ...document };
     if (isMap(document["services"]))
         shaped["services"] = mapValues(document["services"], service =>
-            isMap(service) ? serviceShape(service, wanted) : service,
+            isMap(service) ? serviceShape(service, wanted, home) : service,
         );
     // "counter-vol:" without a value declares a volume
     for (const key of ["networks", "volumes", "configs", "secrets"])
-        if (isMap(document[key])) shaped[key] = mapValues(document[key], value => value ?? {});
+        if (isMap(document[key]))
+            shaped[key] = mapValues(document[key], value =>
+                isMap(value) && typeof value["file"] === "string"
+                    ? { ...value, file: folder(value["file"], home) }
+                    : (value ?? {}),
+            );
     return scalars(shaped, wanted) as ShapeMap;
 }
 
-function serviceShape(service: Record<string, unknown>, wanted: boolean): unknown {
+function serviceShape(service: Record<string, unknown>, wanted: boolean, home: string | undefined): unknown {
     const { scale, ...rest } = service;
     const shaped = mapValues(rest, (value, key) =>
-        value === null || typeof value === "boolean" ? value : (rules[key]?.(value, wanted) ?? value),
+        value === null || typeof value === "boolean" ? value : (rules[key]?.(value, wanted, home) ?? value),
     );
     if (scale === undefined) return shaped;
     return { ...shaped, deploy: { ...(isMap(shaped["deploy"]) ? shaped["deploy"] : {}), replicas: scale } };
 }
 
-const rules: Record<string, (value: unknown, wanted: boolean) => unknown> = {
+const rules: Record<string, (value: unknown, wanted: boolean, home: string | undefined) => unknown> = {
     ports: value => listOf(value, portShape),
-    volumes: value => listOf(value, mountShape),
+    volumes: (value, _wanted, home) => listOf(value, mount => mountShape(mount, home)),
     depends_on: (value, wanted) =>
         mapValues(named(value), one => ({
             ...(wanted ? {} : { condition: "service_started" }),
@@ -48,11 +57,11 @@ const rules: Record<string, (value: unknown, wanted: boolean) => unknown> = {
     extra_hosts: pairs,
     command: commandShape,
     entrypoint: commandShape,
-    build: (value, wanted) => {
+    build: (value, wanted, home) => {
         const build = isMap(value) ? value : { context: value };
         return {
             ...build,
-            ...("context" in build ? { context: folder(build["context"]) } : wanted ? {} : { context: "." }),
+            ...("context" in build ? { context: folder(build["context"], home) } : wanted ? {} : { context: "." }),
             ...("args" in build ? { args: pairs(build["args"]) } : {}),
         };
     },
@@ -63,7 +72,16 @@ const rules: Record<string, (value: unknown, wanted: boolean) => unknown> = {
               )
             : value,
     stop_grace_period: duration,
-    env_file: value => [value].flat(),
+    mem_limit: bytes,
+    mem_reservation: bytes,
+    memswap_limit: bytes,
+    shm_size: bytes,
+    cpus: decimal,
+    deploy: value => (isMap(value) ? resourcesShape(value) : value),
+    secrets: value => listOf(value, one => (isMap(one) ? one : { source: one })),
+    configs: value => listOf(value, one => (isMap(one) ? one : { source: one })),
+    working_dir: value => cleanPath(String(value)),
+    env_file: (value, _wanted, home) => [value].flat().map(one => (isMap(one) ? one : folder(one, home))),
     dns: value => [value].flat(),
     tmpfs: value => [value].flat(),
     expose: value => [value].flat(),
@@ -99,14 +117,23 @@ function portShape(value: unknown): unknown {
 }
 
 /** "counter-vol:/data:ro" */
-function mountShape(value: unknown): unknown {
-    if (isMap(value)) return { ...value, ...("source" in value ? { source: folder(value["source"]) } : {}) };
+function mountShape(value: unknown, home: string | undefined): unknown {
+    if (isMap(value))
+        return mapValues(value, (one, key) =>
+            typeof one !== "string"
+                ? one
+                : key === "source"
+                  ? folder(one, home)
+                  : key === "target"
+                    ? cleanPath(one)
+                    : one,
+        );
     const [first = "", second, mode = ""] = String(value).split(":");
-    if (second === undefined) return { type: "volume", target: first };
+    if (second === undefined) return { type: "volume", target: cleanPath(first) };
     return {
         type: /^[./~]/.test(first) ? "bind" : "volume",
-        source: folder(first),
-        target: second,
+        source: folder(first, home),
+        target: cleanPath(second),
         ...(mode.split(",").includes("ro") ? { read_only: "true" } : {}),
     };
 }
@@ -125,10 +152,28 @@ function testShape(value: unknown): unknown {
     return how === "CMD-SHELL" ? words.join(" ") : how === "CMD" ? words.join(" ") : shellWords(value.map(String));
 }
 
-const folder = (value: unknown): string =>
-    String(value)
-        .replace(/(?<=.)\/+$/, "")
-        .replace(/^\.\/(?=.)/, "");
+/** A path in the guest. The name of a volume, a URL and what begins with a variable stay as they are. */
+function folder(value: unknown, home: string | undefined): string {
+    const path = String(value);
+    if (/^[~$]|:/.test(path)) return path.replace(/(?<=.)\/$/, "");
+    return home === undefined ? cleanPath(path) : pathFrom(home, path);
+}
+
+/** "64m", "64MB" -> 67108864 */
+function bytes(value: unknown): unknown {
+    const [, number, unit = ""] = /^(\d+(?:\.\d+)?) ?(?:([kmg])i?)?b?$/.exec(String(value).toLowerCase()) ?? [];
+    return number === undefined ? value : Number(number) * 1024 ** ["", "k", "m", "g"].indexOf(unit);
+}
+
+/** ".50" -> 0.5 */
+function decimal(value: unknown): unknown {
+    return typeof value === "string" && /^\d*\.\d+$/.test(value) ? Number(value) : value;
+}
+
+const resourcesShape = (map: Record<string, unknown>): Record<string, unknown> =>
+    mapValues(map, (one, key) =>
+        isMap(one) ? resourcesShape(one) : key === "memory" ? bytes(one) : key === "cpus" ? decimal(one) : one,
+    );
 
 const units: Record<string, number> = { h: 3_600_000, m: 60_000, s: 1_000, ms: 1, us: 0.001, ns: 0.000_001 };
 
@@ -160,10 +205,13 @@ export function inWords(shape: Shape, key: string | undefined): string {
         if (key === "ports" && "target" in shape)
             return `${parts("host_ip", "published", "target")}${shape["protocol"] === "udp" ? "/udp" : ""}`;
         if (key === "volumes" && "target" in shape)
-            return `${parts("source", "target")}${shape["read_only"] === "true" ? ":ro" : ""}`;
+            return `${shape["type"] === "bind" && /^(?!\.$)[^/~$]/.test(parts("source")) ? "./" : ""}${parts("source", "target")}${shape["read_only"] === "true" ? ":ro" : ""}`;
+        if ((key === "secrets" || key === "configs") && Object.keys(shape).join() === "source") return parts("source");
         const inner = Object.entries(shape).map(([name, value]) => `${name}: ${inWords(value as Shape, name)}`);
         return inner.length === 0 ? "{}" : `{ ${inner.join(", ")} }`;
     }
     if (Array.isArray(shape)) return `[${shape.map(item => inWords(item, key)).join(", ")}]`;
+    if (/^(mem|shm_size)/.test(key ?? "") && /^[1-9]\d*$/.test(String(shape)) && Number(shape) % 2 ** 20 === 0)
+        return `${Number(shape) / 2 ** 20}m`;
     return shape === null ? "nothing" : String(shape);
 }

@@ -69,7 +69,7 @@ export const schema = v.strictObject({
                 v.unknown(),
             ),
             v.description(
-                "What the compose file must say, in its own structure. Maps and lists may have more in them. Short and long spellings are the same. `true` stands for any value, `false` for none.",
+                "What the compose file must say, in its own structure. Maps and lists may have more in them. Short and long spellings are the same. Variables, `.env`, an override file, `extends` and `include` count as `docker compose config` resolves them. `true` stands for any value, `false` for none.",
             ),
         ),
     ),

@@ -131,7 +131,7 @@ export function plainArguments(words: string): string {
         .join(" ");
 }
 
-function isJsonList(words: string): boolean {
+export function isJsonList(words: string): boolean {
     try {
         const list: unknown = JSON.parse(words);
         return Array.isArray(list) && list.every(word => typeof word === "string");

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { decodeText } from "../../../base/bytes";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { fail, fileFailures } from "./failures";
+import { ignoreProblem } from "./ignore";
 import { instructionProblem, instructionSchema } from "./instruction";
 import { missingFile } from "./missing";
 import { mistakeIn, parseDockerfile } from "./dockerfile";
@@ -20,6 +21,10 @@ const schema = v.strictObject({
     lacks: v.optional(texts("Texts it must not contain.")),
     matches: v.optional(pattern("A regular expression that it must match.")),
     wanted: wanted('`app.run` with `host="0.0.0.0"`'),
+    ignores: v.optional(
+        texts("For a `.dockerignore`: files that it must exclude, as paths in the build context. They need not exist."),
+    ),
+    keeps: v.optional(texts("For a `.dockerignore`: files that it must not exclude.")),
     instruction: v.optional(
         v.pipe(
             v.union([instructionSchema, v.array(instructionSchema)]),
@@ -76,6 +81,7 @@ async function run(spec: FileSpec, context: CheckContext): Promise<CheckResult> 
         });
     return (
         (await dockerfileProblem(spec, content)) ??
+        ignoreProblem(spec, content) ??
         (await textProblem(spec, content)) ??
         pass(`${path} has what this step asks for.`)
     );

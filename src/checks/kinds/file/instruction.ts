@@ -1,7 +1,8 @@
 /** One instruction that a Dockerfile must contain. */
 import * as v from "valibot";
-import { knownInstructions, plainArguments, type Instruction } from "./dockerfile";
+import { knownInstructions, type Instruction } from "./dockerfile";
 import { fail } from "./failures";
+import { spellingsOf, usualArguments, usualCommands } from "./spellings";
 import { count, pattern, text, texts, wanted as words } from "../../fields";
 import type { Fail } from "../../outcome";
 import { toPattern, type Pattern } from "../../patterns/patterns";
@@ -25,7 +26,11 @@ const place = (description: string) =>
 
 export const instructionSchema = v.strictObject({
     name: v.pipe(instructionName, v.description("`COPY`.")),
-    arguments: v.optional(text("Its complete arguments. Spaces, and `./` before a path, make no difference.")),
+    arguments: v.optional(
+        text(
+            "Its complete arguments. Spellings with the same effect count, here and in the other fields: `./` and `.`, the list and plain forms of COPY, `pip`, `pip3` and `python -m pip`.",
+        ),
+    ),
     contains: v.optional(texts("Texts that its arguments must contain.")),
     matches: v.optional(pattern("A regular expression that its arguments must match.")),
     wanted: words("`FROM python:3.13-slim`"),
@@ -46,7 +51,7 @@ export async function instructionProblem(
     const same = all.filter(one => one.name === name);
     const expected = inWords(wanted);
     const matching = wanted.matches === undefined ? undefined : await toPattern(wanted.matches);
-    const fitting = same.filter(one => fits(wanted, matching, one));
+    const fitting = same.filter(one => fits(wanted, matching, spellingsOf(one, all)));
     if (wanted.count !== undefined) {
         if (fitting.length === wanted.count) return undefined;
         return fail("file.wrong-count", {
@@ -73,13 +78,18 @@ export async function instructionProblem(
     return inForm.some(one => inPlace(wanted, one, all)) ? undefined : wrongOrder(wanted, inForm[0]!, all, path);
 }
 
-function fits(wanted: InstructionSpec, matching: Pattern | undefined, one: Instruction): boolean {
-    const plain = plainArguments(one.arguments);
+function fits(wanted: InstructionSpec, matching: Pattern | undefined, spellings: readonly string[]): boolean {
     return (
-        (wanted.arguments === undefined || plain === plainArguments(wanted.arguments)) &&
-        (wanted.contains ?? []).every(part => plain.includes(part) || one.arguments.includes(part)) &&
-        (!matching || matching.test(one.arguments))
+        (wanted.arguments === undefined || spellings.includes(usualArguments(wanted.name, wanted.arguments))) &&
+        (wanted.contains ?? []).every(part => contains(spellings, part)) &&
+        (!matching || spellings.some(one => matching.test(one)))
     );
+}
+
+/** A single word is taken literally: "python3" may be a package, and "python" is part of too many other words. */
+function contains(spellings: readonly string[], part: string): boolean {
+    const usual = part.includes(" ") ? usualCommands(part) : part;
+    return spellings.some(one => one.includes(part) || one.includes(usual));
 }
 
 function wrongArguments(wanted: InstructionSpec, same: readonly Instruction[], path: string): Fail {
@@ -97,16 +107,16 @@ function wrongArguments(wanted: InstructionSpec, same: readonly Instruction[], p
     });
 }
 
-const isAt = (where: string) => {
+const isAt = (where: string, all: readonly Instruction[]) => {
     const [name, ...words] = where.split(" ");
-    return (one: Instruction) => one.name === name!.toUpperCase() && one.arguments.includes(words.join(" "));
+    return (one: Instruction) => one.name === name!.toUpperCase() && contains(spellingsOf(one, all), words.join(" "));
 };
 
 /** Order counts within one build stage. */
 function inPlace(wanted: InstructionSpec, one: Instruction, all: readonly Instruction[]): boolean {
     const others = all.filter(other => other !== one && other.stage === one.stage);
-    const first = wanted.before === undefined ? undefined : others.find(isAt(wanted.before));
-    const last = wanted.after === undefined ? undefined : others.find(isAt(wanted.after));
+    const first = wanted.before === undefined ? undefined : others.find(isAt(wanted.before, all));
+    const last = wanted.after === undefined ? undefined : others.find(isAt(wanted.after, all));
     return (
         (wanted.before === undefined || (first !== undefined && one.line < first.line)) &&
         (wanted.after === undefined || (last !== undefined && one.line > last.line))
@@ -118,7 +128,7 @@ function wrongOrder(wanted: InstructionSpec, one: Instruction, all: readonly Ins
         .filter(part => part)
         .join(" and ");
     for (const other of [wanted.before, wanted.after])
-        if (other !== undefined && !all.some(isAt(other)))
+        if (other !== undefined && !all.some(isAt(other, all)))
             return fail("file.no-instruction", {
                 message: `${path} has no \`${other}\`. Add it.`,
                 expected: other,

@@ -1,0 +1,47 @@
+/** Whether a .dockerignore file excludes some paths from the build context and keeps others. */
+import { around, firstLines, type Fail } from "../../outcome";
+import { fail } from "./failures";
+import { decidingRule, parseRules, type Rule } from "./ignore-rules";
+
+interface Wanted {
+    path: string;
+    ignores?: string[] | undefined;
+    keeps?: string[] | undefined;
+}
+
+export function ignoreProblem({ path, ignores = [], keeps = [] }: Wanted, content: string): Fail | undefined {
+    if (ignores.length + keeps.length === 0) return undefined;
+    const rules = parseRules(content);
+    const place = ({ line }: Rule) => ({ excerpt: around(content, line), at: { path, line } });
+    const malformed = rules.find(rule => rule.tokens === undefined);
+    if (malformed)
+        return fail("file.bad-ignore-pattern", {
+            message: `Line ${malformed.line} of ${path} is not a valid pattern, so every build fails. Correct it or remove it, and save.`,
+            expected: "a valid pattern",
+            found: malformed.text,
+            ...place(malformed),
+        });
+    for (const name of ignores) {
+        const rule = decidingRule(rules, name);
+        if (rule && !rule.isException) continue;
+        return fail("file.not-ignored", {
+            message: rule
+                ? `Line ${rule.line} of ${path}, \`${rule.text}\`, puts ${name} back into the build context. The last line that matches decides: change that line or the order, and save.`
+                : `No line of ${path} matches ${name}, so it is still in the build context. Add its path or a pattern for it, and save.`,
+            expected: `${name} excluded`,
+            found: `${name} included`,
+            ...(rule ? place(rule) : { excerpt: firstLines(content) }),
+        });
+    }
+    for (const name of keeps) {
+        const rule = decidingRule(rules, name);
+        if (!rule || rule.isException) continue;
+        return fail("file.ignored", {
+            message: `Line ${rule.line} of ${path}, \`${rule.text}\`, excludes ${name}, which must stay in the build context. Make the pattern narrower or add \`!${name}\` below it, and save.`,
+            expected: `${name} included`,
+            found: `${name} excluded`,
+            ...place(rule),
+        });
+    }
+    return undefined;
+}
