@@ -57,6 +57,8 @@ export class MachineKeeper implements KeptMachines {
     #setAside: Promise<string[]> = Promise.resolve([]);
     #told: string | undefined;
     #leaving = false;
+    /** Saves under way that hold work which no checkpoint has yet. */
+    #unwritten = 0;
     /** How many machines there have been. */
     #machines = 1;
 
@@ -79,7 +81,7 @@ export class MachineKeeper implements KeptMachines {
     start(): Stop {
         const onLeave = (event: BeforeUnloadEvent) => {
             const lost = this.#options.session.state.kind === "failed"; // staying does not bring it back
-            if (this.#times.unkept && !this.#leaving && !lost) event.preventDefault();
+            if ((this.#times.unkept || this.#unwritten > 0) && !this.#leaving && !lost) event.preventDefault();
         };
         const onHide = () => void (document.hidden && this.#times.now());
         addEventListener("beforeunload", onLeave);
@@ -281,6 +283,8 @@ export class MachineKeeper implements KeptMachines {
         const { session, present, terminals } = this.#options;
         const { engine, workspace } = present();
         const { lesson, current } = engine.state;
+        const hasWork = this.#times.unkept;
+        if (hasWork) this.#unwritten++;
         const ended = this.#times.begin();
         const machine = this.#machines;
         // what a machine that is gone had not kept is not the next one's work
@@ -309,6 +313,8 @@ export class MachineKeeper implements KeptMachines {
             const error = problem(thrown);
             tell(isPassing(thrown) ? { kind: "resting", at: last() } : { kind: "failed", at: last(), error });
             throw error;
+        } finally {
+            if (hasWork) this.#unwritten--;
         }
     }
 

@@ -1,16 +1,17 @@
 /** What a step's checks have shown so far, and how new results change it. */
 import type { ExpectationResult } from "../checks/check";
+import type { RunningCheck } from "../checks/runner/run";
 import type { Step } from "../lesson/lesson";
-import type { StepState } from "./engine";
+import type { StepResult, StepState } from "./engine";
 
 /** A check that runs only on request goes on saying what was missing at the last request. */
-const lately = (result: ExpectationResult, before: ExpectationResult | undefined) =>
-    result.result.status === "waiting" && before?.result.status === "fail" ? before : result;
+const lately = (result: ExpectationResult, before: StepResult | undefined): StepResult =>
+    result.result.status === "waiting" && before?.result.status === "fail" ? { ...before, stale: true } : result;
 
 const passes = (result: ExpectationResult | undefined) => result?.result.status === "pass";
 
 export class StepRecord {
-    results: ExpectationResult[] = [];
+    results: StepResult[] = [];
     attempts = 0;
     /** Milliseconds since 1970; undefined until passed. */
     passedAt: number | undefined;
@@ -21,14 +22,15 @@ export class StepRecord {
     provenAt: number | undefined;
     /** A check that the student asked for is running. */
     checking = false;
+    running: RunningCheck | undefined;
     /** Edge steps: the first pass of each expectation but answers, by its index. */
     #held: (ExpectationResult | undefined)[] = [];
 
     constructor(readonly step: Step) {}
 
     state(waitsFor: string[]): StepState {
-        const { results, attempts } = this;
-        if (this.checking) return { kind: "checking", results, attempts };
+        const { results, attempts, running } = this;
+        if (this.checking) return { kind: "checking", results, attempts, ...(running && { running }) };
         if (this.passedAt !== undefined) return { kind: "passed", results, attempts, at: this.passedAt };
         return waitsFor.length > 0 ? { kind: "locked", waitsFor } : { kind: "open", results, attempts };
     }

@@ -1,6 +1,8 @@
 /** What a student achieved in other versions of a lesson. It no longer counts, but stays on their record. */
 import { DrydockError } from "../base/errors";
 import type { StoredProgress, VersionProgress } from "../storage/stores";
+import { hadHelp, type HelpUsed } from "./scoring/help";
+import { scoreOf } from "./scoring/score";
 
 export interface EarlierResult {
     version: number;
@@ -10,23 +12,30 @@ export interface EarlierResult {
     at: number;
     /** Absent if the release that saved the result did not store the lesson's steps with it. */
     totals?: { steps: number; earned: number; possible: number };
+    /** Absent if there was none. */
+    help?: HelpUsed;
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
 /** The versions in which a step was passed, the highest first. */
 export function earlierResults({ earlier = [] }: StoredProgress): EarlierResult[] {
     return earlier.flatMap(one => resultOf(one) ?? []).sort((one, other) => other.version - one.version);
 }
 
-function resultOf({ version, passed, points }: VersionProgress): EarlierResult | undefined {
+function resultOf(progress: VersionProgress): EarlierResult | undefined {
+    const { version, passed, points, scoring, hintsShown, solutionShown } = progress;
     const ids = Object.keys(passed);
     if (ids.length === 0) return undefined;
     const at = Math.max(...Object.values(passed).map(step => step.at));
-    if (!points) return { version, passed: ids.length, at };
-    const all = Object.values(points);
-    const totals = { steps: all.length, earned: sum(ids.map(id => points[id] ?? 0)), possible: sum(all) };
-    return { version, passed: ids.length, at, totals };
+    const known = Object.keys(points ?? { ...passed, ...hintsShown, ...solutionShown });
+    const steps = known.map(id => ({ id, points: points?.[id] ?? 0 }));
+    const { earned, possible, help } = scoreOf({ steps, scoring }, progress);
+    return {
+        version,
+        passed: ids.length,
+        at,
+        ...(points && { totals: { steps: steps.length, earned, possible } }),
+        ...(hadHelp(help) && { help }),
+    };
 }
 
 /** Tells the student that `progress` has replaced that of the version `before`; undefined if they had passed nothing. */

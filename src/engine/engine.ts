@@ -1,22 +1,27 @@
 /** The lesson in progress. It knows steps and attempts, but nothing of panes. */
 import type { CommandRecord, ExpectationResult } from "../checks/check";
+import type { RunningCheck } from "../checks/runner/run";
 import type { Stop } from "../base/lifetime";
 import type { Readable } from "../base/store";
 import type { Lesson, Step } from "../lesson/lesson";
 import type { StoredProgress } from "../storage/stores";
 import type { EarlierResult } from "./earlier-results";
+import type { Prices, Score } from "./scoring/score";
 
 export type { ExpectationResult };
+
+/** `stale`: the check runs only on request, and this is what it found at the last one. */
+export type StepResult = ExpectationResult & { stale?: true };
 
 export type StepState =
     | { kind: "locked"; /** step ids */ waitsFor: string[] }
     | {
           kind: "open";
-          /** results of the last attempt, if there was one */ results: ExpectationResult[];
+          /** results of the last attempt, if there was one */ results: StepResult[];
           attempts: number;
       }
-    | { kind: "checking"; results: ExpectationResult[]; attempts: number }
-    | { kind: "passed"; results: ExpectationResult[]; attempts: number; /** Milliseconds since 1970. */ at: number };
+    | { kind: "checking"; results: StepResult[]; attempts: number; running?: RunningCheck }
+    | { kind: "passed"; results: StepResult[]; attempts: number; /** Milliseconds since 1970. */ at: number };
 
 export interface LessonState {
     lesson: Lesson;
@@ -28,13 +33,21 @@ export interface LessonState {
     solutionShown: Record<string, boolean>;
     /** The student's answers, by question id. */
     answers: Record<string, string>;
+    /** The first answer to each prediction, by question id. */
+    predictions: Readonly<Record<string, string>>;
+    /** Why the current answer to a prediction is wrong, once the student has seen the outcome; by question id. */
+    explanations: Readonly<Record<string, string>>;
     /** Scenes that were set for this student before, in this machine or another; see lesson-scenes.ts for the places. */
     scenesSet: Readonly<Record<string, boolean>>;
     points: { earned: number; possible: number };
+    /** The points step by step, with the help behind them. */
+    score: Score;
+    /** What more help would cost, by step id. */
+    prices: Readonly<Record<string, Prices>>;
     /** Results in the lesson's other versions. */
     earlier: readonly EarlierResult[];
     finished: boolean;
-    /** Commands that bring back what the current step builds on, if that was lost with an earlier machine. */
+    /** Commands that bring back what the current step builds on, if that was lost with an earlier machine. None in a challenge. */
     lost: readonly string[];
 }
 
@@ -65,7 +78,9 @@ export interface Engine extends Readable<LessonState> {
     recall(memory: Partial<EngineMemory>): void;
     choose(stepId: string): void;
     showHint(stepId: string): void;
-    showSolution(stepId: string): void;
+    /** Does nothing in a challenge. `how`: "applied" if the page runs or saves any of it for the student. */
+    showSolution(stepId: string, how?: "shown" | "applied"): void;
+    /** Commits an answer. A wrong one goes on the step's record, so this is not for text that is still being typed. */
     answer(questionId: string, text: string): void;
     noteScene(place: string): void;
     /**
@@ -75,7 +90,7 @@ export interface Engine extends Readable<LessonState> {
     holdChecks(): Promise<Stop>;
     /** Resolves when no progress is waiting to be saved. */
     idle(): Promise<void>;
-    /** Forgets this lesson's progress (not the files, nor results in its other versions). */
+    /** Forgets this lesson's progress (not the files, the help on its record, or results in its other versions). */
     reset(): Promise<void>;
     /** Cancels the checks under way and starts no more until something asks again: the student is in another lesson. */
     rest(): void;
@@ -109,5 +124,10 @@ export interface Observed {
 export type CheckStep = (
     step: Step,
     observed: Observed,
-    options: { signal: AbortSignal; stopAtFailure: boolean; readsOnly?: boolean },
+    options: {
+        signal: AbortSignal;
+        stopAtFailure: boolean;
+        readsOnly?: boolean;
+        onStart?: (running: RunningCheck) => void;
+    },
 ) => Promise<ExpectationResult[]>;

@@ -4,15 +4,20 @@ import { DrydockError } from "../base/errors";
 import type { Stop } from "../base/lifetime";
 import { Store } from "../base/store";
 import type { CommandRecord, ExpectationResult } from "../checks/check";
+import type { RunningCheck } from "../checks/runner/run";
 import type { Lesson, Step } from "../lesson/lesson";
+import { AnswerJudge } from "./answers/answer-judge";
+import { withPredictions } from "./answers/predictions";
 import { beganAt, StepRecord } from "./attempt";
 import { AutoCheck } from "./auto-check";
 import { checkInTime } from "./check-in-time";
 import { earlierResults } from "./earlier-results";
 import type { ProgressStore, StoredProgress } from "../storage/stores";
 import type { CheckStep, EngineMemory, Gap, LessonState, LiveEngine, Observed, StepState } from "./engine";
-import { lostWork } from "./lost-work";
 import { loadProgress, noProgress, ProgressSaver, readProgress, type LoadedProgress } from "./progress";
+import { lastChange, RestoredWork, stateChecks } from "./restored-work";
+import { carriedOver, helpCounts, withHelp } from "./scoring/help";
+import { pricesOf, scoreOf } from "./scoring/score";
 
 /** Enough for any lesson; a loop in a terminal must not fill the memory. */
 const COMMANDS_KEPT = 1_000;
@@ -58,12 +63,15 @@ class LessonEngine implements LiveEngine {
     readonly #saver: ProgressSaver;
     readonly #auto = new AutoCheck(signal => this.#look(signal));
     readonly #asked = new Map<string, Asked>();
+    readonly #judge = new AnswerJudge({
+        onWrong: (step, question, guesses) =>
+            this.#keep(withHelp(this.#progress, step, { wrong: { [question]: guesses } })),
+        onExplained: () => this.#publish(),
+    });
     readonly #store: Store<LessonState>;
     #records = new Map<string, StepRecord>();
     #commands: CommandRecord[] = [];
-    /** When the machine began; 0 while there is none. */
-    #machineSince = 0;
-    #gaps: readonly Gap[] = [];
+    readonly #restored = new RestoredWork();
     /** Passed steps whose answers have changed since their results. */
     readonly #reanswered = new Set<StepRecord>();
     #progress: StoredProgress;
@@ -98,6 +106,7 @@ class LessonEngine implements LiveEngine {
         if (this.#disposed) throw new DrydockError("engine.closed", "The lesson has been closed.", "Open it again.");
         if (this.#waitsFor(record.step).length > 0 && record.passedAt === undefined) return this.#stateOf(record);
         if (!this.#mayCheck(stepId)) throw sceneNotSet();
+        this.#judgeAnswers(record.step, { counts: helpCounts(this.#progress, stepId), checked: true });
         const asked = this.#asked.get(stepId) ?? this.#ask(record);
         asked.callers++;
         asked.wanted = this.#changes;
@@ -111,16 +120,16 @@ class LessonEngine implements LiveEngine {
 
     commandEnded(record: CommandRecord): void {
         this.#commands = [...this.#commands, record].slice(-COMMANDS_KEPT);
-        if (this.#store.state.lost.length > 0) this.#publish();
+        const { current, lost } = this.#store.state;
+        const step = this.#records.get(current)?.step;
+        if ((step && this.#judge.ran(step, [record])) || lost.length > 0) this.#publish();
         this.#changes++;
         this.#auto.request({ followUps: true });
         this.#onCommand?.(record);
     }
 
     inMachine(since: number, gaps: readonly Gap[] = []): void {
-        if (since === this.#machineSince && gaps.length === this.#gaps.length) return;
-        [this.#machineSince, this.#gaps] = [since, gaps];
-        this.#publish();
+        if (this.#restored.inMachine(since, gaps)) this.#publish();
     }
 
     get memory(): EngineMemory {
@@ -135,8 +144,7 @@ class LessonEngine implements LiveEngine {
             this.rest();
             this.#reanswered.clear();
             this.#chosen = undefined;
-            this.#progress = this.#withEarlier(read.progress);
-            this.#readRecords();
+            this.#restart(read.progress);
             this.#saver.save(this.#progress);
         }
         this.#publish();
@@ -156,12 +164,26 @@ class LessonEngine implements LiveEngine {
         const { step } = this.#record(stepId);
         const shown = this.#progress.hintsShown[stepId] ?? 0;
         if (shown >= step.hints.length) return;
-        this.#keep({ hintsShown: { ...this.#progress.hintsShown, [stepId]: shown + 1 } });
+        this.#keep({
+            ...withHelp(this.#progress, stepId, helpCounts(this.#progress, stepId) ? { hints: shown + 1 } : {}),
+            hintsShown: { ...this.#progress.hintsShown, [stepId]: shown + 1 },
+        });
     }
 
-    showSolution(stepId: string): void {
+    showSolution(stepId: string, how: "shown" | "applied" = "shown"): void {
         this.#record(stepId);
-        this.#keep({ solutionShown: { ...this.#progress.solutionShown, [stepId]: true } });
+        if (this.#lesson.challenge) return;
+        this.#keep({
+            ...withHelp(this.#progress, stepId, helpCounts(this.#progress, stepId) ? { solution: how } : {}),
+            solutionShown: { ...this.#progress.solutionShown, [stepId]: true },
+        });
+    }
+
+    #judgeAnswers(step: Step, options?: Parameters<AnswerJudge["judge"]>[3]): void {
+        for (const question of step.questions) {
+            const text = this.#progress.answers[question.id];
+            if (text !== undefined) this.#judge.judge(step, question, text, options);
+        }
     }
 
     answer(questionId: string, text: string): void {
@@ -175,7 +197,15 @@ class LessonEngine implements LiveEngine {
         if (this.#progress.answers[questionId] === text) return;
         const record = this.#record(step.id);
         if (record.passedAt !== undefined && record.results.length > 0) this.#reanswered.add(record);
-        this.#keep({ answers: { ...this.#progress.answers, [questionId]: text } });
+        const question = step.questions.find(({ id }) => id === questionId)!;
+        const counts = helpCounts(this.#progress, step.id);
+        const { answers, predictions } = this.#progress;
+        const isFirst = counts && this.#judge.isPrediction(question, text, this.#progress);
+        this.#keep({
+            answers: { ...answers, [questionId]: text },
+            ...(isFirst && { predictions: { ...predictions, [questionId]: text } }),
+        });
+        this.#judge.judge(step, question, text, { counts });
         this.checkSoon();
     }
 
@@ -191,26 +221,29 @@ class LessonEngine implements LiveEngine {
     }
 
     async idle(): Promise<void> {
+        await this.#judge.idle();
         await this.#saver.idle();
     }
 
     async reset(): Promise<void> {
         this.rest();
-        this.#progress = this.#withEarlier(noProgress(this.#lesson));
         this.#commands = [];
         this.#reanswered.clear();
         this.#chosen = undefined;
-        this.#readRecords();
+        this.#restart(noProgress(this.#lesson));
         this.#publish();
-        if (!this.#progress.earlier) return this.#saver.clear(this.#lesson.id);
+        const { earlier, help, predictions } = this.#progress;
+        if (!earlier && !help && !predictions) return this.#saver.clear(this.#lesson.id);
         this.#saver.save(this.#progress);
         await this.#saver.idle();
     }
 
-    /** Results of other versions outlive a reset and a return to a checkpoint. */
-    #withEarlier(progress: StoredProgress): StoredProgress {
+    /** The record of help and the results of other versions outlive a reset and a return to a checkpoint. */
+    #restart(progress: StoredProgress): void {
         const { earlier } = this.#progress;
-        return earlier ? { ...progress, earlier } : progress;
+        this.#progress = { ...progress, ...carriedOver(this.#progress, progress), ...(earlier && { earlier }) };
+        this.#judge.clear();
+        this.#readRecords();
     }
 
     revise(lesson: Lesson): void {
@@ -254,13 +287,18 @@ class LessonEngine implements LiveEngine {
         const controller = new AbortController();
         const release = this.#auto.hold();
         record.checking = true;
+        record.running = undefined;
         this.#publish();
+        const onStart = (running: RunningCheck): void => {
+            record.running = running;
+            this.#publish();
+        };
         const finish = async (): Promise<StepState> => {
             try {
                 let began: number, seen: number, results: ExpectationResult[];
                 do {
                     [began, seen] = [this.#now(), this.#changes];
-                    results = await this.#checkStep(record.step, controller.signal, { stopAtFailure: false });
+                    results = await this.#checkStep(record.step, controller.signal, { stopAtFailure: false, onStart });
                 } while (asked.wanted > seen); // somebody has changed something since, and asked again
                 record.checking = false;
                 this.#take(record, results, true, began);
@@ -283,6 +321,7 @@ class LessonEngine implements LiveEngine {
      * passed.
      */
     async #look(signal: AbortSignal): Promise<boolean> {
+        await this.#findRestoredWork(signal);
         for (const record of this.#records.values()) {
             if (record.passedAt !== undefined || this.#waitsFor(record.step).length > 0) continue;
             if (!this.#mayCheck(record.step.id)) continue;
@@ -295,6 +334,24 @@ class LessonEngine implements LiveEngine {
         }
         await this.#judgeNewAnswers(signal);
         return [...this.#records.values()].some(record => record.passedAt === undefined);
+    }
+
+    async #findRestoredWork(signal: AbortSignal): Promise<void> {
+        for (const step of this.#lesson.steps) {
+            const gap = this.#restored.doubt(step, this.#progress);
+            if (!gap) continue;
+            const options = { stopAtFailure: true, readsOnly: true };
+            const results = await this.#checkStep({ ...step, expect: stateChecks(step) }, signal, options);
+            if (results.some(({ result }) => result.status === "error")) return; // until the machine is there
+            if (results.every(({ result }) => result.status === "pass")) {
+                // stored, because later steps may remove what these checks look for
+                const { passed } = this.#progress;
+                this.#keep({ passed: { ...passed, [step.id]: { ...passed[step.id]!, workedAt: gap.from } } });
+            } else {
+                this.#restored.lacks(step);
+                this.#publish();
+            }
+        }
     }
 
     /** A step that has passed stays passed, but beside a new answer there must be no word about the old one. */
@@ -311,12 +368,13 @@ class LessonEngine implements LiveEngine {
         }
     }
 
-    #checkStep(
+    async #checkStep(
         step: Step,
         signal: AbortSignal,
-        options: { stopAtFailure: boolean; readsOnly?: boolean },
+        options: Omit<Parameters<CheckStep>[2], "signal">,
     ): Promise<ExpectationResult[]> {
-        return checkInTime(this.#check, step, this.#observedIn(step), { signal, ...options });
+        const results = await checkInTime(this.#check, step, this.#observedIn(step), { signal, ...options });
+        return withPredictions(step, results);
     }
 
     #take(record: StepRecord, results: ExpectationResult[], asked: boolean, began: number): void {
@@ -324,7 +382,9 @@ class LessonEngine implements LiveEngine {
         const { id } = record.step;
         if (record.take(results, asked, now, began)) {
             if (this.#chosen === id) this.#chosen = undefined;
-            this.#keep({ passed: { ...this.#progress.passed, [id]: { at: now, attempts: record.attempts } } });
+            const workedAt = lastChange(record.step, this.#commands);
+            const passed = { at: now, attempts: record.attempts, ...(workedAt !== undefined && { workedAt }) };
+            this.#keep({ passed: { ...this.#progress.passed, [id]: passed } });
         } else {
             this.#publish();
         }
@@ -339,6 +399,7 @@ class LessonEngine implements LiveEngine {
                 return [step.id, record];
             }),
         );
+        for (const step of this.#lesson.steps) this.#judgeAnswers(step);
     }
 
     #record(stepId: string): StepRecord {
@@ -374,22 +435,28 @@ class LessonEngine implements LiveEngine {
     #compose(): LessonState {
         const records = [...this.#records.values()];
         const passed = records.filter(record => record.passedAt !== undefined);
-        const sum = (some: StepRecord[]) => some.reduce((points, record) => points + record.step.points, 0);
+        const score = scoreOf(this.#lesson, this.#progress);
         const next = records.find(record => record.passedAt === undefined) ?? records.at(-1);
         const current = this.#chosen === undefined ? next : this.#records.get(this.#chosen);
-        const machine = { since: this.#machineSince, gaps: this.#gaps, commands: this.#commands };
         return {
             lesson: this.#lesson,
             current: current?.step.id ?? "",
             steps: Object.fromEntries(records.map(record => [record.step.id, this.#stateOf(record)])),
             hintsShown: this.#progress.hintsShown,
-            solutionShown: this.#progress.solutionShown,
+            solutionShown: this.#lesson.challenge ? {} : this.#progress.solutionShown,
             answers: this.#progress.answers,
+            predictions: this.#progress.predictions ?? {},
+            explanations: this.#judge.explanations(this.#progress.answers),
             scenesSet: this.#progress.scenes ?? {},
-            points: { earned: sum(passed), possible: sum(records) },
+            points: { earned: score.earned, possible: score.possible },
+            score,
+            prices: pricesOf(this.#lesson, this.#progress),
             earlier: earlierResults(this.#progress),
             finished: records.length > 0 && passed.length === records.length,
-            lost: current && current.passedAt === undefined ? lostWork(current.step, records, machine) : [],
+            lost:
+                current && current.passedAt === undefined
+                    ? this.#restored.lost(current.step, this.#lesson, this.#progress, this.#commands)
+                    : [],
         };
     }
 }
@@ -397,6 +464,6 @@ class LessonEngine implements LiveEngine {
 const sceneNotSet = () =>
     new DrydockError(
         "engine.scene-not-set",
-        "The scene of this step is not set yet, so there is nothing to check.",
-        "Check again when the lesson says that it is set.",
+        "Setup for this step has not finished, so there is nothing to check.",
+        "Check again when setup has finished.",
     );

@@ -65,6 +65,6 @@ const linesOf = (step: Step): string[] =>
         action.kind === "type" && !onlyLooks(action.line) ? [action.line] : [],
     );
 
-/** The commands, in order, that do the passed steps again in a machine that has none of them. */
+/** The commands, in order, that do the passed steps again in a machine that has none of them. A challenge gives none. */
 export const passedLines = ({ lesson, steps }: Pick<LessonState, "lesson" | "steps">): string[] =>
-    lesson.steps.filter(({ id }) => steps[id]?.kind === "passed").flatMap(linesOf);
+    lesson.challenge ? [] : lesson.steps.filter(({ id }) => steps[id]?.kind === "passed").flatMap(linesOf);

@@ -1,15 +1,24 @@
 /** Progress between the engine and its store: parsed on arrival, saved in order, never two saves at once. */
 import * as v from "valibot";
 import { asDrydockError, DrydockError } from "../base/errors";
+import { scoringSchema } from "../lesson/course-schema";
 import type { Lesson } from "../lesson/lesson";
 import type { ProgressStore, StoredProgress, VersionProgress } from "../storage/stores";
 import { versionNotice } from "./earlier-results";
+import type { ScoredLesson } from "./scoring/score";
 
 const PROGRESS_FORMAT = 1;
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-const passedSchema = v.object({ at: v.number(), attempts: count });
+const passedSchema = v.object({ at: v.number(), attempts: count, workedAt: v.exactOptional(v.number()) });
+
+const helpSchema = v.object({
+    hints: count,
+    solution: v.exactOptional(v.picklist(["shown", "applied"])),
+    wrong: v.record(v.string(), v.array(v.string())),
+    final: v.exactOptional(v.literal(true)),
+});
 
 const versionSchema = v.looseObject({ version: count });
 const recordSchema = v.looseObject({
@@ -22,10 +31,9 @@ const newerSchema = v.object({ format: v.pipe(v.number(), v.gtValue(PROGRESS_FOR
 type StoredFields = v.InferOutput<typeof versionSchema>;
 
 /** What a lesson's progress depends on. */
-export interface ProgressSubject {
+export interface ProgressSubject extends ScoredLesson {
     id: string;
     version: number;
-    steps: readonly { id: string; points: number }[];
 }
 
 export const noProgress = (lesson: ProgressSubject): StoredProgress => ({
@@ -33,6 +41,7 @@ export const noProgress = (lesson: ProgressSubject): StoredProgress => ({
     lesson: lesson.id,
     version: lesson.version,
     points: Object.fromEntries(lesson.steps.map(({ id, points }) => [id, points])),
+    ...(lesson.scoring && { scoring: lesson.scoring }),
     passed: {},
     hintsShown: {},
     solutionShown: {},
@@ -61,11 +70,16 @@ function readVersion(fields: StoredFields, onDamage: () => void): VersionProgres
     };
     if (fields.points !== undefined) progress.points = entriesOf(fields.points, count, onDamage);
     if (fields.scenes !== undefined) progress.scenes = entriesOf(fields.scenes, v.boolean(), onDamage);
+    if (fields.help !== undefined) progress.help = entriesOf(fields.help, helpSchema, onDamage);
+    if (fields.predictions !== undefined) progress.predictions = entriesOf(fields.predictions, v.string(), onDamage);
+    const scoring = v.safeParse(v.optional(scoringSchema), fields.scoring);
+    if (!scoring.success) onDamage();
+    else if (scoring.output) progress.scoring = scoring.output;
     return progress;
 }
 
-const isBegun = ({ passed, hintsShown, solutionShown, answers }: VersionProgress): boolean =>
-    [passed, hintsShown, solutionShown, answers].some(entries => Object.keys(entries).length > 0);
+const isBegun = ({ passed, hintsShown, solutionShown, answers, help = {} }: VersionProgress): boolean =>
+    [passed, hintsShown, solutionShown, answers, help].some(entries => Object.keys(entries).length > 0);
 
 export interface ReadProgress {
     progress: StoredProgress;
@@ -101,6 +115,8 @@ export function readProgress(stored: unknown, lesson: ProgressSubject): ReadProg
         hintsShown: ofSteps(current.hintsShown),
         solutionShown: ofSteps(current.solutionShown),
         answers: current.answers,
+        ...(current.help && { help: ofSteps(current.help) }),
+        ...(current.predictions && { predictions: current.predictions }),
         ...(current.scenes && { scenes: current.scenes }),
         ...(earlier.length > 0 && { earlier }),
     };

@@ -76,7 +76,7 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
                 if (guest === attached) guest = undefined;
             };
         },
-        async check(step, observed, { signal, stopAtFailure, readsOnly }) {
+        async check(step, observed, { signal, stopAtFailure, readsOnly, onStart }) {
             const sources = sourcesNow(observed);
             const enough = new AbortController();
             const results: ExpectationResult[] = [];
@@ -90,6 +90,7 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
                     signal: AbortSignal.any([signal, enough.signal]),
                     why: step.why,
                     ...(readsOnly && { readsOnly }),
+                    onStart,
                     onResult,
                 });
             } catch (thrown) {

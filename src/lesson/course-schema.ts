@@ -3,6 +3,28 @@ import * as v from "valibot";
 import { formatField } from "./format";
 import { line, name } from "./schema";
 
+const deduction = (description: string) =>
+    v.pipe(
+        v.optional(
+            v.pipe(
+                v.number("must be a percentage without the sign, such as 10"),
+                v.integer("must be a whole number"),
+                v.minValue(0, "must be 0 or more"),
+                v.maxValue(100, "must be 100 or less"),
+            ),
+            0,
+        ),
+        v.description(`${description} Default: 0.`),
+    );
+
+export const scoringSchema = v.strictObject({
+    hint: deduction("Percent of a step's points taken off for each hint opened."),
+    solution: deduction("Percent taken off for showing the solution, whether or not it is applied."),
+    wrongGuess: deduction("Percent taken off for each distinct wrong answer. A wrong prediction is free."),
+});
+
+export type Scoring = v.InferOutput<typeof scoringSchema>;
+
 export const courseSchema = v.strictObject({
     format: formatField,
     id: v.pipe(
@@ -32,6 +54,12 @@ export const courseSchema = v.strictObject({
     practice: v.pipe(
         v.optional(v.boolean(), false),
         v.description("true: the lessons are for practice; no points are shown or counted."),
+    ),
+    scoring: v.pipe(
+        v.optional(scoringSchema),
+        v.description(
+            "What help costs until a step first passes. The deductions add up, to at most the step's points. Without it, help is free, and shown beside the points.",
+        ),
     ),
 });
 

@@ -1,7 +1,7 @@
 /** A lesson as the parser returns it: everything is checked, and defaults are filled in. The schema is in schema.ts. */
 import type { FileSystemTree } from "@webcontainer/api";
 import type { Scene } from "./scene";
-import type { CourseAbout } from "./course-schema";
+import type { CourseAbout, Scoring } from "./course-schema";
 
 export interface Course {
     /** undefined: it has no course.yaml that can be read. */
@@ -29,6 +29,8 @@ export interface Lesson {
     language?: string;
     /** No points are shown or counted. */
     practice?: boolean;
+    /** What help costs in its course; left out if it is free. */
+    scoring?: Scoring;
     /** It gives no commands and shows no solutions. */
     challenge?: true;
     /** By variable: how many variants it has. Left out if no variable has any. */

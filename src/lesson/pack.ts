@@ -18,6 +18,7 @@ import {
 import type { CourseIndex, IndexedLesson, PackedLesson } from "./packed";
 import { USUAL_MEMORY } from "./schema";
 import { searchTexts } from "./search-texts";
+import { shuffleChoices } from "./shuffle-choices";
 import { readBack, written } from "./written-content";
 
 export interface PackedCourse {
@@ -80,6 +81,7 @@ export function packCourse(
             summary: about.summary,
             language: about.language,
             practice: about.practice,
+            ...(about.scoring && { scoring: about.scoring }),
         },
         parts: course.parts.map(part => ({ ...part, lessons: part.lessons.map(indexed) })),
     };
@@ -88,7 +90,12 @@ export function packCourse(
     return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems };
 }
 
-const rulesOf = ({ language, gate, practice }: CourseAbout): CourseRules => ({ language, gate, practice });
+const rulesOf = ({ language, gate, practice, scoring }: CourseAbout): CourseRules => ({
+    language,
+    gate,
+    practice,
+    ...(scoring && { scoring }),
+});
 
 const indexed = ({ requires, steps, ...lesson }: Lesson): IndexedLesson => ({
     id: lesson.id,
@@ -96,6 +103,7 @@ const indexed = ({ requires, steps, ...lesson }: Lesson): IndexedLesson => ({
     summary: lesson.summary,
     version: lesson.version,
     minutes: lesson.minutes,
+    ...(lesson.challenge && { challenge: true }),
     objectives: lesson.objectives,
     needs: requires.lessons,
     images: requires.images,
@@ -104,7 +112,7 @@ const indexed = ({ requires, steps, ...lesson }: Lesson): IndexedLesson => ({
 });
 
 /**
- * `seed`: identifies the student, for values that differ from one to the next. undefined if the lesson cannot be read.
+ * `seed`: identifies the student, for the values and the order of choices that differ from one to the next. undefined if the lesson cannot be read.
  */
 export function unpackLesson(
     { id, files, standIns, rules }: PackedLesson,
@@ -113,5 +121,5 @@ export function unpackLesson(
 ): Lesson | undefined {
     const contents = new Map(Object.entries(files).map(([path, content]) => [path, readBack(content)]));
     const { lesson } = parseLesson(`lessons/${id}`, contents, kinds, seed, standIns);
-    return lesson && rules ? underRules(lesson, rules) : lesson;
+    return lesson && shuffleChoices(rules ? underRules(lesson, rules) : lesson, seed);
 }

@@ -3,6 +3,7 @@
  * address follows from its id, so opening one needs no index.
  */
 import * as v from "valibot";
+import { scoringSchema } from "./course-schema";
 import { USUAL_MEMORY } from "./schema";
 
 const name = v.object({ id: v.string(), title: v.string() });
@@ -17,7 +18,13 @@ export const PACKED_FORMAT = `${indexFormat.literal}.${format.literal}`;
 const indexSchema = v.object({
     format: indexFormat,
     course: v.optional(
-        v.object({ title: v.string(), summary: v.string(), language: v.string(), practice: v.boolean() }),
+        v.object({
+            title: v.string(),
+            summary: v.string(),
+            language: v.string(),
+            practice: v.boolean(),
+            scoring: v.optional(scoringSchema),
+        }),
     ),
     parts: v.array(
         v.object({
@@ -31,6 +38,7 @@ const indexSchema = v.object({
                     summary: v.string(),
                     version: v.number(),
                     minutes: v.number(),
+                    challenge: v.optional(v.boolean()),
                     /** What the student will be able to do. */
                     objectives: v.array(v.string()),
                     /** Ids of lessons that come before it. */
@@ -54,7 +62,14 @@ const packedSchema = v.object({
     /** The part lets images stand in for others. */
     standIns: v.optional(v.boolean(), false),
     /** Rules of its course; none if the course has no course.yaml. */
-    rules: v.optional(v.object({ language: v.string(), gate: v.boolean(), practice: v.boolean() })),
+    rules: v.optional(
+        v.object({
+            language: v.string(),
+            gate: v.boolean(),
+            practice: v.boolean(),
+            scoring: v.optional(scoringSchema),
+        }),
+    ),
     /** The lessons before and after this one in the course. */
     previous: v.optional(name),
     next: v.optional(name),

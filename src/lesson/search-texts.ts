@@ -21,12 +21,13 @@ export type SearchText = v.InferOutput<typeof searchText>;
 /** Throws a ValiError for anything else. */
 export const readSearchTexts = (value: unknown): SearchText[] => v.parse(v.array(searchText), value);
 
-export function searchTexts({ id, title, summary, objectives, introduction, steps }: Lesson): SearchText[] {
+export function searchTexts({ id, title, summary, objectives, introduction, steps, challenge }: Lesson): SearchText[] {
     const opening = wordsOf(introduction);
     return [
         { lesson: id, title, text: [summary, ...objectives, opening.text].join("\n"), commands: opening.commands },
         ...steps.map(step => {
-            const { text, commands } = wordsOf(`${step.prose}\n\n${step.after ?? ""}`);
+            // in a challenge, the text for a passed step gives the solution away
+            const { text, commands } = wordsOf(`${step.prose}\n\n${challenge ? "" : (step.after ?? "")}`);
             return { lesson: id, step: step.id, title: step.title, text: `${text}\n${step.goal}`, commands };
         }),
     ];

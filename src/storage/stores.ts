@@ -1,15 +1,33 @@
 /** Where progress and files outlive the page: IndexedDB in the browser, memory in tests. */
 
+/** The help that a student had in a step until it first passed. */
+export interface StepHelp {
+    hints: number;
+    solution?: "shown" | "applied";
+    /** Distinct wrong guesses, by question id. */
+    wrong: Record<string, string[]>;
+    /** The step has passed before, so nothing is added any more. */
+    final?: true;
+}
+
 /** Progress in one version of a lesson. */
 export interface VersionProgress {
     /** The lesson's. */
     version: number;
     /** Points of all its steps, by id, so that a result can be shown when this version is gone. Older records lack it. */
     points?: Record<string, number>;
-    passed: Record<string, { at: number; attempts: number }>;
+    /** What help cost, in percent of a step's points; left out if it was free. */
+    scoring?: { hint: number; solution: number; wrongGuess: number };
+    /** `workedAt`: the step's work was in the VM by then, which may be well before it passed. */
+    passed: Record<string, { at: number; attempts: number; workedAt?: number }>;
+    /** What is open in the page. A reset closes it; `help` is what counts. */
     hintsShown: Record<string, number>;
     solutionShown: Record<string, boolean>;
     answers: Record<string, string>;
+    /** By step id. Older records lack it. */
+    help?: Record<string, StepHelp>;
+    /** The first answer to each prediction, by question id. */
+    predictions?: Record<string, string>;
     /** Scenes that have been set; left out if there are none. */
     scenes?: Record<string, boolean>;
 }

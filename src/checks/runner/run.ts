@@ -7,6 +7,13 @@ import { hindranceOf } from "../explain/hindrance";
 import { CHECK_LIMIT, STEP_MARGIN } from "../limits";
 import { checkKinds } from "../registry";
 
+export interface RunningCheck {
+    /** From 1. */
+    number: number;
+    of: number;
+    describes: string;
+}
+
 export interface RunOptions {
     signal?: AbortSignal | undefined;
     /** Milliseconds for one check; if left out, the limit of its kind. */
@@ -15,6 +22,8 @@ export interface RunOptions {
     readsOnly?: boolean;
     /** The lesson's own sentences, by failure code; each replaces the check's sentence. */
     why?: Readonly<Record<string, string>>;
+    /** Called before each check runs. */
+    onStart?: ((running: RunningCheck) => void) | undefined;
     /** Called with each result as it arrives. */
     onResult?: (result: ExpectationResult, index: number) => void;
 }
@@ -48,6 +57,8 @@ export async function runChecks(
     for (const { kind: name, spec } of expectations) {
         options.signal?.throwIfAborted();
         const kind = checkKinds.get(name);
+        const describes = kind?.describe(spec) ?? name;
+        options.onStart?.({ number: results.length + 1, of: expectations.length, describes });
         const began = performance.now();
         const result = kind
             ? await runOne(kind, spec, { ...sources, memo }, options)
@@ -55,7 +66,7 @@ export async function runChecks(
         const milliseconds = Math.round(performance.now() - began);
         results.push({
             kind: name,
-            describes: kind?.describe(spec) ?? name,
+            describes,
             about: kind?.about?.(spec),
             result: withReason(result, options.why),
             milliseconds,
@@ -85,8 +96,8 @@ async function runOne(
             "checks.timeout",
             `The check gave no result within ${timeout / 1000} s.`,
             adviceFor({
-                page: "Wait until the command in the terminal has ended, then check again.",
-                commandLine: "Look what keeps the guest busy, or let the check ask for less.",
+                page: "Wait until the command in the terminal has exited, then check again.",
+                commandLine: "Find out what keeps the VM busy, or make the check cheaper.",
             }),
         );
     try {

@@ -95,6 +95,22 @@ describe("the keeper of machines", () => {
         });
     });
 
+    test("asks before the page is left until a passed step's work is written", async () => {
+        const { engine, session, points, labels } = await opened();
+        const written = deferred<void>();
+        const keep = vi.spyOn(session, "keep").mockImplementationOnce(async label => {
+            await written.promise;
+            return points.add(label, "");
+        });
+        session.worked.emit({ command: "docker run -d nginx", running: false });
+        await engine.check("write");
+        await expect.poll(() => keep.mock.calls).toHaveLength(1);
+        expect(leaves()).toBe(false);
+        written.resolve();
+        await expect.poll(labels).toEqual(["step build"]);
+        await expect.poll(leaves).toBe(true);
+    });
+
     test("commands wait until the start of a step is kept", async () => {
         const { keeper, engine, session, labels } = await opened();
         const earlier = deferred<void>();

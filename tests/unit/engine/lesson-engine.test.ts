@@ -387,9 +387,14 @@ describe("automatic checks", () => {
         guest.truth = { "run.0": pass, "run.1": waiting };
         engine.commandEnded(command("ls"));
         await vi.advanceTimersByTimeAsync(400);
-        expect(engine.state.steps.run).toMatchObject({ kind: "open", results: [{ result: pass }, { result: fail }] });
+        expect(engine.state.steps.run).toMatchObject({
+            kind: "open",
+            results: [{ result: pass }, { result: fail, stale: true }],
+        });
+        guest.truth = { "run.0": pass, "run.1": fail };
+        expect(await engine.check("run")).not.toHaveProperty("results.1.stale");
         guest.truth = { "run.0": pass, "run.1": pass };
-        expect(await engine.check("run")).toMatchObject({ kind: "passed", attempts: 2 });
+        expect(await engine.check("run")).toMatchObject({ kind: "passed", attempts: 3 });
         engine.dispose();
     });
 
@@ -551,14 +556,14 @@ describe("progress", () => {
         await expect.poll(() => problems.map(problem => problem.code)).toEqual(["progress.unreadable", "storage.full"]);
     });
 
-    test("reset forgets everything, in the store too", async () => {
+    test("reset forgets the passed steps, in the store too", async () => {
         const engine = await open();
         guest.truth = { write: pass };
         await engine.check("write");
         engine.choose("write");
         await engine.reset();
         expect(engine.state).toMatchObject({ current: "write", points: { earned: 0 }, hintsShown: {} });
-        expect(await storage.progress.load("images/flask")).toBeUndefined();
+        expect(await storage.progress.load("images/flask")).toEqual(expect.objectContaining({ passed: {} }));
         expect(kindOf(await open())).toEqual({ write: "open", build: "locked", run: "locked" });
     });
 

@@ -129,3 +129,15 @@ test("a check that is cancelled rejects with the reason", async () => {
         checker.check(step([file("a")]), nothing, { signal: gone.signal, stopAtFailure: false }),
     ).rejects.toMatchObject({ name: "AbortError" });
 });
+
+test("says which check runs, before it has a result", async () => {
+    const checker = createStepChecker();
+    checker.attach(fakeGuest().guest);
+    const started: unknown[] = [];
+    const results = await checker.check(step([file("a"), file("b")]), nothing, {
+        signal: new AbortController().signal,
+        stopAtFailure: false,
+        onStart: running => started.push(running),
+    });
+    expect(started).toEqual(results.map(({ describes }, index) => ({ number: index + 1, of: 2, describes })));
+});

@@ -42,6 +42,8 @@ describe("course.yaml", () => {
         ["a misspelt field", `${about}gates: true\n`, 4, "lesson.unknown-field"],
         ["a rule that is neither on nor off", `${about}practice: maybe\n`, 4, "lesson.bad-value"],
         ["a language that is none", `${about}language: English please\n`, 4, "lesson.bad-value"],
+        ["a deduction above 100%", `${about}scoring: { hint: 120 }\n`, 4, "lesson.bad-value"],
+        ["a deduction with a sign", `${about}scoring:\n  hint: 10%\n`, 5, "lesson.bad-value"],
         ["no YAML", "id: [", 1, "lesson.bad-yaml"],
     ])("with %s is a problem with its line, and the lessons are read all the same", (_name, text, line, code) => {
         const { course: parsed, problems } = parseCourse(withAbout(text), kinds);
@@ -69,6 +71,14 @@ describe("course.yaml", () => {
             [],
             ["write"],
         ]);
+    });
+
+    test("a scoring policy reaches each lesson and the index", () => {
+        const text = `${about}scoring: { hint: 10 }\n`;
+        const scoring = { hint: 10, solution: 0, wrongGuess: 0 };
+        expect([opened(about).scoring, opened(text).scoring]).toEqual([undefined, scoring]);
+        const index = packCourse(withAbout(text), kinds).files.get(INDEX_PATH) as string;
+        expect(readIndex(JSON.parse(index)).course?.scoring).toEqual(scoring);
     });
 
     test("in practice no step has points", () => {

@@ -7,6 +7,7 @@ import { packCourse, unpackLesson } from "../../../src/lesson/pack";
 import { INDEX_PATH, lessonPath, SEARCH_PATH } from "../../../src/lesson/lesson-address";
 import { readIndex, readPacked } from "../../../src/lesson/packed";
 import { parseCourse } from "../../../src/lesson/parse";
+import { shuffleChoices } from "../../../src/lesson/shuffle-choices";
 import { course as small, kinds as smallKinds } from "./fixture";
 
 const read = (files: Map<string, string | Uint8Array>, path: string): unknown => JSON.parse(files.get(path) as string);
@@ -43,7 +44,11 @@ describe("a packed course", () => {
         expect(lessons.length).toBeGreaterThan(1);
         for (const lesson of lessons) {
             const own = readPacked(read(packed.files, lessonPath(lesson.id)));
-            expect(unpackLesson(own, checkKinds, "somebody")).toEqual({ ...lesson, language: "en", practice: false });
+            expect(unpackLesson(own, checkKinds, "somebody")).toEqual({
+                ...shuffleChoices(lesson, "somebody"),
+                language: "en",
+                practice: false,
+            });
         }
         expect(packed.start.first).toBe(lessons[0]!.id);
     });

@@ -1,6 +1,6 @@
 /** The check kind `answer`: a question of the lesson, answered in the student's own words or by a choice. */
 import * as v from "valibot";
-import type { CheckContext, CheckKind, CheckResult } from "../../check";
+import type { CheckKind, CheckResult } from "../../check";
 import { splitChoices } from "../../../base/several-choices";
 import { pattern, text, texts } from "../../fields";
 import { failer, pass, spoken } from "../../outcome";
@@ -74,11 +74,11 @@ export const answer: CheckKind<AnswerSpec> = {
     failures,
     describe: spec => `the question ${spec.question}`,
     about: ({ question }) => `question ${question}`,
-    run,
+    run: (spec, { answers }) => judgeAnswer(spec, answers.get(spec.question) ?? ""),
 };
 
-async function run(spec: AnswerSpec, context: CheckContext): Promise<CheckResult> {
-    const given = context.answers.get(spec.question)?.trim() ?? "";
+export async function judgeAnswer(spec: AnswerSpec, answered: string): Promise<CheckResult> {
+    const given = answered.trim();
     // The result is shown to the student, so it must not contain the expected answer.
     const expected = "the right answer";
     if (given === "")
@@ -132,5 +132,7 @@ async function run(spec: AnswerSpec, context: CheckContext): Promise<CheckResult
 const near = (value: number, wanted: number, tolerance: number) =>
     Math.abs(value - wanted) <= tolerance + 1e-9 * Math.max(1, Math.abs(wanted));
 
-const same = (a: string, b: string) =>
-    a.trim().replace(/\s+/g, " ").toLowerCase() === b.trim().replace(/\s+/g, " ").toLowerCase();
+/** An answer without what does not matter in it: case and spacing. */
+export const normalised = (answered: string): string => answered.trim().replace(/\s+/g, " ").toLowerCase();
+
+const same = (a: string, b: string) => normalised(a) === normalised(b);

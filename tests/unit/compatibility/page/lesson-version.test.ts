@@ -3,6 +3,7 @@ import { cleanup, render, screen } from "@testing-library/svelte";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { earlierResults } from "../../../../src/engine/earlier-results";
 import type { LiveEngine } from "../../../../src/engine/engine";
+import { NO_HELP } from "../../../../src/engine/scoring/help";
 import type { Lesson } from "../../../../src/lesson/lesson";
 import { createMemoryStorage } from "../../../../src/storage/memory";
 import type { ProgressStore } from "../../../../src/storage/stores";
@@ -17,7 +18,7 @@ const released = progressIn(browserOf("318b8ed"));
 const before = lessonOf(released);
 const bumped: Lesson = { ...before, version: before.version + 1 };
 const [first, second] = before.steps.map(({ id }) => id) as [string, string];
-const fromRelease = { version: before.version, passed: 1, at: THEN };
+const fromRelease = { version: before.version, passed: 1, at: THEN, help: { ...NO_HELP, hints: 1 } };
 
 let store: ProgressStore;
 beforeEach(async () => {

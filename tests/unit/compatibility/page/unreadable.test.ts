@@ -77,7 +77,7 @@ describe("progress", () => {
         expect(toldCodes()).toEqual(["progress.unreadable", "progress.not-saved"]);
         expect(await valuesIn("drydock", "progress")).toEqual([progressIn(dump)]);
         await engine.reset();
-        expect(await valuesIn("drydock", "progress")).toMatchObject([{ damaged: progressIn(dump) }]);
+        expect(await valuesIn("drydock", "progress")).toMatchObject([{ passed: {} }, { damaged: progressIn(dump) }]);
     });
 });
 

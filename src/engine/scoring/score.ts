@@ -1,0 +1,74 @@
+/** Points from stored progress and a course's policy. Pure, so that a server can compute the same score. */
+import type { Scoring } from "../../lesson/course-schema";
+import { helpCounts, helpUsed, totalHelp, type HelpSource, type HelpUsed } from "./help";
+
+/** What a score is computed against. */
+export interface ScoredLesson {
+    steps: readonly { id: string; points: number }[];
+    /** Without it, help costs nothing. */
+    scoring?: Scoring | undefined;
+}
+
+export interface StepScore {
+    /** What the step has earned, or would earn if it passed now. */
+    worth: number;
+    help: HelpUsed;
+}
+
+export interface Score {
+    earned: number;
+    possible: number;
+    /** In all steps, passed or not. */
+    help: HelpUsed;
+    /** By step id. */
+    steps: Record<string, StepScore>;
+}
+
+/** Whole points less whole percentages have two decimals; this drops what binary fractions add. */
+export const sumPoints = (points: readonly number[]): number =>
+    Math.round(100 * points.reduce((sum, one) => sum + one, 0)) / 100;
+
+/** A step's points after the deductions for its help; never below 0. */
+function worthOf(points: number, help: HelpUsed, scoring: Scoring | undefined): number {
+    if (!scoring) return points;
+    const percent =
+        help.hints * scoring.hint + help.solutionsShown * scoring.solution + help.wrongGuesses * scoring.wrongGuess;
+    return (points * Math.max(0, 100 - percent)) / 100;
+}
+
+export function scoreOf({ steps, scoring }: ScoredLesson, progress: HelpSource): Score {
+    const scored = steps.map(({ id, points }) => {
+        const help = helpUsed(progress, id);
+        return { id, help, worth: worthOf(points, help, scoring) };
+    });
+    return {
+        earned: sumPoints(scored.filter(({ id }) => progress.passed[id]).map(({ worth }) => worth)),
+        possible: sumPoints(steps.map(({ points }) => points)),
+        help: totalHelp(scored.map(({ help }) => help)),
+        steps: Object.fromEntries(scored.map(({ id, ...score }) => [id, score])),
+    };
+}
+
+/** The points that a step would lose by more help of each kind. */
+export interface Prices {
+    hint: number;
+    solution: number;
+    wrongGuess: number;
+}
+
+/** By step id. */
+export function pricesOf({ steps, scoring }: ScoredLesson, progress: HelpSource): Record<string, Prices> {
+    const prices = ({ id, points }: ScoredLesson["steps"][number]): Prices => {
+        const help = helpUsed(progress, id);
+        const policy = helpCounts(progress, id) ? scoring : undefined;
+        const price = (more: Partial<HelpUsed>) =>
+            sumPoints([worthOf(points, help, policy), -worthOf(points, { ...help, ...more }, policy)]);
+        return {
+            // after a reset fewer hints are open than are on the record, and opening those again is free
+            hint: price({ hints: Math.max(help.hints, (progress.hintsShown[id] ?? 0) + 1) }),
+            solution: price({ solutionsShown: 1 }),
+            wrongGuess: price({ wrongGuesses: help.wrongGuesses + 1 }),
+        };
+    };
+    return Object.fromEntries(steps.map(step => [step.id, prices(step)]));
+}
