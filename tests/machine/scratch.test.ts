@@ -8,6 +8,7 @@ import type { DockerEvent } from "../../src/docker/docker";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
+const events: DockerEvent[] = [];
 
 beforeAll(async () => {
     machine = await startMachine({ native: nativeIfPossible });
@@ -31,13 +32,17 @@ async function check(kind: string, fields: unknown, signal?: AbortSignal): Promi
     const { agent, docker } = machine;
     const sources = {
         docker,
-        workspace: agent.files,
+        workspace: {
+            read: (path: string) => agent.files.read(`/workspace/${path}`),
+            stat: (path: string) => agent.files.stat(`/workspace/${path}`),
+            list: (path: string) => agent.files.list(`/workspace/${path}`, { recursive: true }),
+        },
         exec: agent.exec.bind(agent),
         http: agent.http.bind(agent),
         commands: [],
         running: [],
         began: 0,
-        events: [],
+        events,
         missedImages: [],
         answers: new Map<string, string>(),
     };
@@ -61,7 +66,6 @@ test("a run on the files leaves nothing, reports no events, and spares an untagg
     await write({ Dockerfile, note: "mine" });
     await sh("ln -s /workspace/note link && docker build -q .");
     const before = await everything();
-    const events: DockerEvent[] = [];
     const stop = machine.docker.events(event => events.push(event));
     const result = await script(
         "files",
@@ -81,6 +85,8 @@ test("a run on the files leaves nothing, reports no events, and spares an untagg
     stop();
     const named = events.filter(one => !(one.type === "volume" && /^[0-9a-f]{64}$/.test(one.id)));
     expect(named.map(one => `${one.type} ${one.action}`)).toEqual(["image tag"]);
+    for (const action of ["create", "destroy"])
+        expect(await check("event", { type: "volume", action })).toMatchObject({ code: "event.never" });
 });
 
 test("a project runs cold beside the student's and changes nothing of it", async () => {

@@ -4,6 +4,7 @@ import type { ContainerSummary } from "../../docker/docker";
 import type { CheckContext } from "../check";
 import { allContainers, callOf } from "./look";
 import type { Failure } from "../outcome";
+import { idOfTag } from "./same-image";
 
 /** A place where nothing can run. */
 export interface NoPlace<Code> {
@@ -17,7 +18,7 @@ export async function runningContainer<Code extends string>(
     nameOrImage: string,
     codes: { none: Code; stopped: Code },
 ): Promise<string | NoPlace<Code>> {
-    const container = findContainer(await allContainers(context), nameOrImage);
+    const container = await findContainer(context, nameOrImage);
     if (!container)
         return {
             code: codes.none,
@@ -39,10 +40,12 @@ export async function runningContainer<Code extends string>(
     return container.id;
 }
 
-function findContainer(all: readonly ContainerSummary[], nameOrImage: string): ContainerSummary | undefined {
-    return (
-        all.find(one => one.names.includes(nameOrImage)) ??
-        all.find(one => one.state === "running" && sameImage(one.image, nameOrImage)) ??
-        all.find(one => sameImage(one.image, nameOrImage))
-    );
+async function findContainer(context: CheckContext, nameOrImage: string): Promise<ContainerSummary | undefined> {
+    const all = await allContainers(context);
+    const running = all.filter(one => one.state === "running");
+    const found =
+        all.find(one => one.names.includes(nameOrImage)) ?? running.find(one => sameImage(one.image, nameOrImage));
+    if (found) return found;
+    const id = await idOfTag(context, nameOrImage);
+    return running.find(one => one.imageId === id) ?? all.find(one => sameImage(one.image, nameOrImage));
 }

@@ -1,12 +1,13 @@
 /** A scratch run: a copy of the workspace, optionally a Compose project of its own, and the cleanup around them. */
 import type { ExecOptions } from "../../agent/agent";
 import { abortable } from "../../base/abort";
-import { removeScratch, removeVolume } from "../../docker/scratch";
+import { removeScratch } from "../../docker/scratch";
 import { Transport } from "../../docker/transport";
 import type { CheckContext } from "../check";
 import { composeConfig } from "../inspect/compose-config";
 import { COMPOSE_FILE, COPY, copyWorkspace, environment, killProcesses, removeCopy, writeComposeFile } from "./folder";
 import { scratchProject } from "./project";
+import { watchVolumes } from "./volumes";
 
 /** Milliseconds for one cleanup. */
 const CLEANUP_LIMIT = 45_000;
@@ -49,21 +50,13 @@ async function prepareAndRun<Result>(
 }
 
 async function withCleanup<Result>(context: CheckContext, work: () => Promise<Result>): Promise<Result> {
-    const { docker, exec } = context;
+    const { exec } = context;
     const transport = new Transport(context);
     context.signal.throwIfAborted();
     // a page that was closed during a run has left everything behind
     await killProcesses(context);
     await removeScratch(transport, context.signal);
-
-    // An anonymous volume outlives `docker compose down`, and nothing on it says whose it is. The event feed leaves out
-    // scratch containers, so a new one that it never reports as mounted holds nothing of the student's.
-    const students = new Set((await docker.volumes.list(context.signal)).map(one => one.name));
-    let missedEvents = false;
-    const stop = docker.events(
-        event => void (event.type === "volume" && event.action === "mount" && students.add(event.id)),
-        () => (missedEvents = true),
-    );
+    const volumes = await watchVolumes(context);
     try {
         return await work();
     } finally {
@@ -72,11 +65,9 @@ async function withCleanup<Result>(context: CheckContext, work: () => Promise<Re
             await killProcesses({ exec, signal });
             await removeScratch(transport, signal);
             await removeCopy({ exec, signal });
-            for (const { name } of await docker.volumes.list(signal))
-                if (!missedEvents && /^[0-9a-f]{64}$/.test(name) && !students.has(name))
-                    await removeVolume(transport, name, signal);
+            await volumes.remove(transport, signal);
         } finally {
-            stop();
+            volumes.stop();
         }
     }
 }

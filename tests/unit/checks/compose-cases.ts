@@ -107,7 +107,7 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
             { state: "exited", exitCode: 0 },
             { commands: [["docker compose up", 130, "^CGracefully stopping..."]] },
         ),
-        "You ended the service web with Ctrl+C",
+        "You interrupted the service web with Ctrl+C",
     ],
     // the file
     [
@@ -308,7 +308,7 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
         "compose.exited",
         { services: { web: {} } },
         changed(web, { state: "exited", log: "bye" }),
-        "The service web is not running, because its program has finished",
+        "The service web is not running, because its main process has exited",
     ],
     [
         "compose.stopped",
@@ -326,7 +326,7 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
         "compose.port-taken",
         { services: { web: {} } },
         changed(web, { state: "created", error: "Bind for 0.0.0.0:8000 failed: port is already allocated" }),
-        "The service web could not start: port 8000 of the machine is already in use by another program. Stop that program, or choose another port in the compose file.",
+        "The service web could not start: port 8000 of the VM is already in use by another process. Stop that process, or choose another port in the compose file.",
     ],
     [
         "compose.program-missing",
@@ -372,7 +372,7 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
         "compose.restarting",
         { services: { web: {} } },
         changed(web, { state: "restarting", exitCode: 2 }),
-        "keeps restarting: its program exits with code 2",
+        "keeps restarting: it exits with code 2",
     ],
     ["compose.paused", { services: { web: {} } }, changed(web, { state: "paused" }), "docker compose unpause web"],
     [
@@ -479,12 +479,7 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
         changed(web, { ports: [] }),
         "it publishes no port. compose.yaml says so already",
     ],
-    [
-        "compose.not-published",
-        { services: { web: { publishes: { 5000: 8000 } } } },
-        up,
-        "The machine's port comes first.",
-    ],
+    ["compose.not-published", { services: { web: { publishes: { 5000: 8000 } } } }, up, "The VM's port comes first."],
     [
         "compose.not-published",
         { services: { web: { publishes: { 8000: 5000 } } } },

@@ -78,13 +78,13 @@ describe("container", () => {
         ],
         [
             "another tag runs",
-            world({ name: "web", image: "docker-flask:latest" }),
+            world({ name: "web", image: "docker-flask:latest", imageId: "sha256:other" }),
             "container.other-image",
             "from docker-flask:latest, but this step asks for the tag 1.0",
         ],
         [
             "a name with a typo runs",
-            world({ name: "web", image: "docker-flsk:1.0" }),
+            world({ name: "web", image: "docker-flsk:1.0", imageId: "sha256:other" }),
             "container.other-image",
             "docker-flsk:1.0",
         ],
@@ -92,7 +92,7 @@ describe("container", () => {
             "it publishes nothing",
             world({ name: "web", ports: [port(undefined, 5000)] }),
             "container.not-published",
-            "publishes no port, so port 5000 of the machine does not lead to it. EXPOSE alone does not open a port of the machine.",
+            "publishes no port, so port 5000 of the VM does not lead to it. EXPOSE alone does not open a port of the VM.",
         ],
         [
             "it publishes elsewhere",

@@ -30,6 +30,8 @@ export interface FakeContainer extends Partial<ContainerDetails> {
 export interface World {
     containers?: FakeContainer[];
     images?: (Partial<ImageDetails> & { tags: string[] })[];
+    /** Of every image. */
+    history?: string[];
     networks?: NetworkDetails[];
     volumes?: VolumeDetails[];
     swarm?: { role: SwarmRole; services?: SwarmService[]; tasks?: Record<string, SwarmTask[]> };
@@ -153,7 +155,14 @@ function fakeDocker(world: World): Docker {
                     })),
                 ),
             inspect: ref => ask(() => images.find(one => one.tags.some(tag => sameImage(tag, ref)))),
-            history: () => ask(() => [{ createdBy: "RUN pip install flask", bytes: 1, empty: false }]),
+            history: () =>
+                ask(() =>
+                    (world.history ?? ["RUN pip install flask"]).map(createdBy => ({
+                        createdBy,
+                        bytes: 1,
+                        empty: false,
+                    })),
+                ),
         },
         networks: {
             list: () => ask(() => world.networks ?? []),

@@ -37,7 +37,7 @@ describe("http", () => {
             "The published ports are 8000 (web)",
         ],
         [
-            "the container has ended",
+            "the container has exited",
             {
                 containers: [
                     { ...web, state: "exited", exitCode: 1, log: "ModuleNotFoundError: No module named 'flask'" },
@@ -58,7 +58,7 @@ describe("http", () => {
             "http.other-port",
             "listens on 8080",
         ],
-        ["no program answers", { containers: [web], http: broken }, "http.no-answer", "answers on port 5000"],
+        ["no program answers", { containers: [web], http: broken }, "http.no-answer", "responds on port 5000"],
         [
             "404",
             { containers: [web], http: answer("<h1>Not Found</h1>", { status: 404 }) },
@@ -85,7 +85,7 @@ describe("http", () => {
             "another text",
             { containers: [web], http: answer("Hello") },
             "http.wrong-text",
-            "answers, but without the text",
+            "responds, but without the text",
         ],
         [
             "nearly the text",

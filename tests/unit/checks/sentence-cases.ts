@@ -51,7 +51,7 @@ const container: SentenceCase[] = [
         },
     ],
     ["container.other-name", "container", clock, { containers: [{ name: "quirky_kilby", image: "busybox" }] }],
-    ["container.other-image", "container", runs, web({ image: "docker-flask:latest" })],
+    ["container.other-image", "container", runs, web({ image: "docker-flask:latest", imageId: "sha256:other" })],
     ["container.wrong-image", "container", clock, { containers: [{ name: "clock", image: "debian" }] }],
     ["container.old-image", "container", runs, web({ imageId: "sha256:older" })],
     ["container.exited", "container", runs, ended({ log: "ModuleNotFoundError: No module named 'flask'" })],

@@ -2,6 +2,7 @@
 import { sameImage } from "../../../base/image-reference";
 import type { ComposeFile } from "./file";
 import { isMap, uniform, type Shape, type ShapeMap } from "./shapes";
+import { sameCommand } from "../../inspect/programs";
 
 export type Path = readonly string[];
 
@@ -91,4 +92,7 @@ function differenceOf(
 }
 
 const sameText = (wanted: string, found: Shape, key: string | undefined): boolean =>
-    typeof found === "string" && (found === wanted || (key === "image" && sameImage(found, wanted)));
+    typeof found === "string" &&
+    (found === wanted ||
+        (key === "image" && sameImage(found, wanted)) ||
+        ((key === "command" || key === "entrypoint") && sameCommand(found.split(" "), wanted.split(" "))));

@@ -15,7 +15,7 @@ export function refersOutside(written: Model): boolean {
     );
 }
 
-/** The last result for each folder of each workspace. Checks run after every command, and Compose takes seconds in the VM. */
+/** The last result for each folder of each guest. Checks run after every command, and Compose takes seconds in the VM. */
 const lastResults = new WeakMap<object, Map<string, { files: string; config: ComposeConfig }>>();
 
 /** `folder`: absolute. Asks Compose only if a file of the workspace has changed. */
@@ -24,8 +24,8 @@ export async function resolvedConfig(folder: string, context: CheckContext): Pro
         context.workspace.list("", { recursive: true, signal: context.signal }),
     );
     const files = JSON.stringify(entries.map(({ path, size, modified }) => [path, size, modified]));
-    const results = lastResults.get(context.workspace) ?? new Map<string, { files: string; config: ComposeConfig }>();
-    lastResults.set(context.workspace, results);
+    const results = lastResults.get(context.docker) ?? new Map<string, { files: string; config: ComposeConfig }>();
+    lastResults.set(context.docker, results);
     const last = results.get(folder);
     if (last?.files === files) return last.config;
     const config = await composeConfig(context, { cwd: folder, env: { PWD: folder } });

@@ -1,5 +1,4 @@
 /** What a service's containers were created with: image, networks, volumes, ports, environment. */
-import { sameImage } from "../../../base/image-reference";
 import type { ContainerDetails } from "../../../docker/docker";
 import type { CheckContext } from "../../check";
 import { fail } from "./failures";
@@ -9,6 +8,7 @@ import type { ServiceSpec } from "./spec";
 import { allNetworks, allVolumes, callOf, holderOf, imageDetails } from "../../inspect/look";
 import { absolutePath, cleanPath, samePath } from "../../inspect/paths";
 import { spoken, type Fail } from "../../outcome";
+import { isFromImage } from "../../inspect/same-image";
 
 export async function settingsProblem(
     service: string,
@@ -41,7 +41,7 @@ async function imageProblem(
     project: Project,
     context: CheckContext,
 ): Promise<Fail | undefined> {
-    if (wanted.image !== undefined && !sameImage(details.image, wanted.image))
+    if (wanted.image !== undefined && !(await isFromImage(context, details, wanted.image)))
         return fail("compose.wrong-image", {
             message: `The service ${service} runs ${details.image}, but this step asks for ${wanted.image}. ${remedy(project, service, { image: wanted.image }, `Write \`image: ${wanted.image}\` for it`)}`,
             expected: wanted.image,
@@ -136,7 +136,7 @@ async function portProblem(
                 ? ` Port ${outside} belongs to the container ${callOf(holder)} now; remove that first.`
                 : "";
         return fail("compose.not-published", {
-            message: `Port ${outside} of the machine does not lead to port ${inside} of the service ${service}: ${published.length === 0 ? "it publishes no port" : `it publishes ${found}`}.${swapped && inside !== Number(outside) ? " The machine's port comes first." : ""}${held} ${remedy(project, service, { ports: [`${outside}:${inside}`] }, `Write \`"${outside}:${inside}"\` under its \`ports\``)}`,
+            message: `Port ${outside} of the VM does not lead to port ${inside} of the service ${service}: ${published.length === 0 ? "it publishes no port" : `it publishes ${found}`}.${swapped && inside !== Number(outside) ? " The VM's port comes first." : ""}${held} ${remedy(project, service, { ports: [`${outside}:${inside}`] }, `Write \`"${outside}:${inside}"\` under its \`ports\``)}`,
             expected: `${outside}:${inside}`,
             found,
         });
@@ -153,8 +153,8 @@ function restartProblem(
     if (restarts === undefined || restarts === (restartPolicy !== "no")) return undefined;
     return fail("compose.no-restart", {
         message: restarts
-            ? `The service ${service} has no restart policy, so it stays down when it ends. ${remedy(project, service, { restart: true }, "Write `restart: unless-stopped` for it")}`
-            : `The service ${service} is started again when it ends (\`restart: ${restartPolicy}\`), which this step does not want. Remove \`restart\` in the compose file, then run \`docker compose up -d\` again.`,
+            ? `The service ${service} has no restart policy, so it stays down when it exits. ${remedy(project, service, { restart: true }, "Write `restart: unless-stopped` for it")}`
+            : `The service ${service} is restarted when it exits (\`restart: ${restartPolicy}\`), which this step does not want. Remove \`restart\` in the compose file, then run \`docker compose up -d\` again.`,
         expected: restarts ? "a restart policy" : "no restart policy",
         found: restartPolicy,
     });

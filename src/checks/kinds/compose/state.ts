@@ -59,19 +59,19 @@ const AGAIN = "Fix the cause, then run `docker compose up -d` again.";
 const sentences: { [code in Code]?: (service: string, details: ContainerDetails, problem: Fail) => string } = {
     "compose.exited": (service, { exitCode }, { message }) =>
         exitCode === 0
-            ? `The service ${service} is not running, because its program has finished. Look at its \`command\` in the compose file, and at \`docker compose logs ${service}\`.`
+            ? `The service ${service} is not running, because its main process has exited. Look at its \`command\` in the compose file, and at \`docker compose logs ${service}\`.`
             : message
                   .replace(/^The container (\S+), image \S+,/, `The service ${service} (container $1)`)
                   .replace(/Fix the cause, .*$/, AGAIN),
     "compose.interrupted": service =>
-        `You ended the service ${service} with Ctrl+C, because the project ran in the foreground. Start it in the background with \`docker compose up -d\`.`,
+        `You interrupted the service ${service} with Ctrl+C, because the project ran in the foreground. Start it in the background with \`docker compose up -d\`.`,
     "compose.stopped": service => `The service ${service} was stopped. Start it again with \`docker compose up -d\`.`,
     "compose.out-of-memory": (service, { memoryLimit }) =>
-        `The kernel killed the service ${service} because it used more memory than its limit of ${memoryLimit >> 20} MB. Raise \`mem_limit\` in the compose file, or make the program need less; then run \`docker compose up -d\`.`,
+        `The kernel killed the service ${service} because it used more memory than its limit of ${memoryLimit >> 20} MB. Raise \`mem_limit\` in the compose file, or make it use less memory; then run \`docker compose up -d\`.`,
     "compose.paused": service =>
         `The service ${service} is paused. Resume it with \`docker compose unpause ${service}\`.`,
     "compose.port-taken": (service, _details, { message }) => {
-        const taken = /: (port \d+ of the machine is already in use .*?), or choose/.exec(message)?.[1];
+        const taken = /: (port \d+ of the VM is already in use .*?), or choose/.exec(message)?.[1];
         return `The service ${service} could not start${taken === undefined ? "" : `: ${taken}`}, or choose another port in the compose file. Then run \`docker compose up -d\` again.`;
     },
     "compose.program-missing": service =>
@@ -81,11 +81,11 @@ const sentences: { [code in Code]?: (service: string, details: ContainerDetails,
             ? `The service ${service} was created but not started. Start it with \`docker compose up -d\`.`
             : `The engine could not start the service ${service}. Its message is below. ${AGAIN}`,
     "compose.restarting": (service, { exitCode }, { excerpt }) =>
-        `The service ${service} keeps restarting: its program exits with code ${exitCode} each time. Its last lines of output are below. ${adviceFromLog(excerpt ?? "") || AGAIN}`,
+        `The service ${service} keeps restarting: it exits with code ${exitCode} each time. Its last lines of output are below. ${adviceFromLog(excerpt ?? "") || AGAIN}`,
     "compose.wrong-exit-code": (service, { exitCode }, { expected }) =>
-        `The program of the service ${service} exited with code ${exitCode}, but this step asks for ${expected}. Its last lines of output are below. ${AGAIN}`,
+        `The service ${service} exited with code ${exitCode}, but this step asks for ${expected}. Its last lines of output are below. ${AGAIN}`,
     "compose.running": service =>
-        `The service ${service} is still running. Stop it with \`docker compose stop ${service}\`, or wait if it ends by itself.`,
+        `The service ${service} is still running. Stop it with \`docker compose stop ${service}\`, or wait if it exits by itself.`,
 };
 
 /** Compose writes "redis:service_healthy:false,db:service_started:false". */
@@ -116,7 +116,7 @@ async function dependencyProblem(
 /** What is still lacking, after the service's name; undefined if it is ready. */
 function standing({ state, exitCode, health }: ContainerDetails, condition: string | undefined): string | undefined {
     if (condition === "service_completed_successfully")
-        return state === "running" ? "has not ended yet" : exitCode === 0 ? undefined : `ended with code ${exitCode}`;
+        return state === "running" ? "has not exited yet" : exitCode === 0 ? undefined : `exited with code ${exitCode}`;
     if (state !== "running") return `is not running (${state})`;
     if (condition === "service_healthy" && health !== "healthy")
         return health === "none"

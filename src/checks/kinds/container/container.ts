@@ -14,9 +14,14 @@ import { allContainers, containerDetails } from "../../inspect/look";
 import { sameImage } from "../../../base/image-reference";
 import { isId } from "../../inspect/names";
 import { pass, spoken, type Fail } from "../../outcome";
+import { idOfTag, isFromImage } from "../../inspect/same-image";
 
 const schema = v.strictObject({
-    image: v.optional(text("The image it was created from, as in `docker run`: `docker-flask:1.0`.")),
+    image: v.optional(
+        text(
+            "The image it was created from, as in `docker run`: `docker-flask:1.0`. Its id or another of its tags counts too.",
+        ),
+    ),
     name: v.optional(text("Its name, as in `--name`.")),
     state: v.optional(
         v.pipe(
@@ -25,9 +30,7 @@ const schema = v.strictObject({
         ),
     ),
     publishes: v.optional(
-        publishes(
-            "Ports of the machine and the container's ports they lead to, in the order of `-p`: `{ 8000: 5000 }`.",
-        ),
+        publishes("Ports of the VM and the container's ports they lead to, in the order of `-p`: `{ 8000: 5000 }`."),
     ),
     count: v.optional(count("Exactly how many such containers there must be; 0 for none. Default: one or more.")),
     exitCode: v.optional(count("The code it exited with.")),
@@ -35,7 +38,7 @@ const schema = v.strictObject({
     env: v.optional(pairs("Environment variables it must have.")),
     mounts: v.optional(
         pairs(
-            "Folders in the container, each with what is mounted there: a volume, or a folder of the machine with its whole path (`/workspace/data`).",
+            "Folders in the container, each with what is mounted there: a volume, or a folder of the VM with its whole path (`/workspace/data`).",
         ),
     ),
     networks: v.optional(texts("Networks it must be connected to.")),
@@ -96,12 +99,17 @@ async function candidatesOf(spec: ContainerSpec, context: CheckContext): Promise
     // When a newer build takes over an image's name, the list shows an id; the container's own record still has the name.
     for (const one of all.filter(one => isId(one.image)))
         if (sameImage((await containerDetails(context, one.id))?.image ?? one.image, spec.image!)) named.push(one);
-    return named;
+    const id = await idOfTag(context, spec.image!);
+    return [...named, ...all.filter(one => one.imageId === id && !named.includes(one))];
 }
+
+/** Whether it was run by this tag or by the image's id, rather than by another tag of the image. */
+const isDirect = ({ image, imageId }: ContainerDetails, tag: string): boolean =>
+    sameImage(image, tag) || imageId.replace("sha256:", "").startsWith(image.replace("sha256:", ""));
 
 async function run(spec: ContainerSpec, context: CheckContext): Promise<CheckResult> {
     const candidates = await candidatesOf(spec, context);
-    const fitting: ContainerDetails[] = [];
+    let fitting: ContainerDetails[] = [];
     const problems: Fail[] = [];
     for (const candidate of candidates) {
         const details = await containerDetails(context, candidate.id);
@@ -110,6 +118,9 @@ async function run(spec: ContainerSpec, context: CheckContext): Promise<CheckRes
         if (problem) problems.push(problem);
         else fitting.push(details);
     }
+    // Containers of another tag may fill a count, but are not too many: they may belong to another step.
+    const direct = fitting.filter(one => spec.name !== undefined || isDirect(one, spec.image!));
+    if (direct.length >= (spec.count ?? 1)) fitting = direct;
     const names = fitting.map(one => one.name);
     if (spec.count === 0) {
         if (fitting.length === 0) return pass(`There is ${container.describe(spec)}.`);
@@ -162,7 +173,7 @@ async function problemOf(
     details: ContainerDetails,
     context: CheckContext,
 ): Promise<Fail | undefined> {
-    if (spec.image !== undefined && !sameImage(details.image, spec.image) && spec.count !== 0)
+    if (spec.image !== undefined && spec.count !== 0 && !(await isFromImage(context, details, spec.image)))
         return fail("container.wrong-image", {
             message: `The container ${details.name} was created from ${details.image}, but this step asks for ${spec.image}. Remove it with \`docker rm -f ${details.name}\` and run one from the right image.`,
             expected: spec.image,

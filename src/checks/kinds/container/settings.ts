@@ -5,6 +5,8 @@ import { fail } from "./failures";
 import { asTyped } from "../../explain/folder-mount";
 import { logOf } from "../../inspect/look";
 import { shellWords, spoken, type Fail } from "../../outcome";
+import { samePath } from "../../inspect/paths";
+import { sameCommand } from "../../inspect/programs";
 
 interface Wanted {
     command?: string[] | undefined;
@@ -24,9 +26,9 @@ export async function settingsProblem(
 ): Promise<Fail | undefined> {
     const { name } = details;
     const command = [...details.entrypoint, ...details.command];
-    if (wanted.command && command.join("\0") !== wanted.command.join("\0"))
+    if (wanted.command && !sameCommand(command, wanted.command, details.env))
         return fail("container.wrong-command", {
-            message: `The container ${name} runs \`${shellWords(command)}\`, but this step asks for \`${shellWords(wanted.command)}\`. Remove it with \`docker rm -f ${name}\`, and run one with the right program after the name of the image.`,
+            message: `The container ${name} runs \`${shellWords(command)}\`, but this step asks for \`${shellWords(wanted.command)}\`. Remove it with \`docker rm -f ${name}\`, and run one with the right command after the name of the image.`,
             expected: shellWords(wanted.command),
             found: shellWords(command),
         });
@@ -47,8 +49,8 @@ export async function settingsProblem(
 
 function mountProblem(wanted: Wanted, { name, mounts }: ContainerDetails): Fail | undefined {
     for (const [folder, source] of Object.entries(wanted.mounts ?? {})) {
-        const there = mounts.find(mount => mount.destination === folder);
-        if (there && (there.name === source || there.source === source)) continue;
+        const there = mounts.find(mount => samePath(mount.destination, folder));
+        if (there && (there.name === source || samePath(there.source, source))) continue;
         const found = there
             ? nameOf(there)
             : mounts.length === 0

@@ -42,7 +42,7 @@ export async function stateProblem(
         });
     if (wanted.exitCode !== undefined && details.exitCode !== wanted.exitCode)
         return fail("container.wrong-exit-code", {
-            message: `The container ${name} exited with code ${details.exitCode}, but this step asks for ${wanted.exitCode}. Remove it, and run one whose program ends with ${wanted.exitCode}. Its last lines of output are below.`,
+            message: `The container ${name} exited with code ${details.exitCode}, but this step asks for ${wanted.exitCode}. Remove it, and run one whose command exits with ${wanted.exitCode}. Its last lines of output are below.`,
             expected: `exit code ${wanted.exitCode}`,
             found: `exit code ${details.exitCode}`,
             excerpt: await logOf(context, details.id),
@@ -53,8 +53,8 @@ export async function stateProblem(
 /** Who asks for an exit code wants the program to end by itself; from 129 on a signal has ended it. */
 function wayToEnd(name: string, exitCode: number | undefined): string {
     if (exitCode === undefined) return `Stop it with \`docker stop ${name}\`.`;
-    if (exitCode > 128) return `End it with \`docker kill ${name}\`.`;
-    return `Wait until its program has ended, then check again: \`docker wait ${name}\` tells you when.`;
+    if (exitCode > 128) return `Kill it with \`docker kill ${name}\`.`;
+    return `Wait until it has exited, then check again: \`docker wait ${name}\` tells you when.`;
 }
 
 /** How a container gets into a state, a sentence after a space. */
@@ -88,7 +88,7 @@ async function notRunning(details: ContainerDetails, context: CheckContext): Pro
     const ended = `exit code ${exitCode}`;
     if (details.oomKilled)
         return fail("container.out-of-memory", {
-            message: `The kernel killed the container ${name} because it used more memory than its limit of ${details.memoryLimit >> 20} MB. Remove it and run it again with a higher limit after \`-m\`, or make its program need less.`,
+            message: `The kernel killed the container ${name} because it used more memory than its limit of ${details.memoryLimit >> 20} MB. Remove it and run it again with a higher limit after \`-m\`, or make it use less memory.`,
             expected,
             found: ended,
             excerpt: log,
@@ -111,9 +111,9 @@ async function notRunning(details: ContainerDetails, context: CheckContext): Pro
         });
     if (wasInterrupted(details, context))
         return fail("container.interrupted", {
-            message: `You ended the container ${name} with Ctrl+C: it ran in the foreground. Remove it with \`docker rm ${name}\` and run it again with \`-d\` before ${image}. Then it keeps running while you use the terminal.`,
+            message: `You interrupted the container ${name} with Ctrl+C: it ran in the foreground. Remove it with \`docker rm ${name}\` and run it again with \`-d\` before ${image}. Then it keeps running while you use the terminal.`,
             expected,
-            found: "ended with Ctrl+C",
+            found: "interrupted with Ctrl+C",
             excerpt: log,
         });
     const said = log === "" ? "It printed nothing." : "Its last lines of output are below.";
@@ -140,7 +140,7 @@ export function misplacedFlag({ image, command }: ContainerDetails): string {
 function endedByItself(exitCode: number, name: string): string {
     if (exitCode !== 0)
         return `\`docker logs ${name}\` shows everything it printed. Fix the cause, remove the container, and run a new one.`;
-    return "A container runs only as long as its program, and this program has finished. Run one whose program keeps running: check what you typed after the name of the image, or ENTRYPOINT and CMD in the Dockerfile.";
+    return "A container runs only as long as its main process, and this one has exited. Run one whose command keeps running: check what you typed after the name of the image, or ENTRYPOINT and CMD in the Dockerfile.";
 }
 
 type Which = Pick<ContainerDetails, "name" | "image" | "id">;
@@ -206,9 +206,9 @@ async function notStarted(details: ContainerDetails, context: CheckContext): Pro
         );
         const by = holder
             ? `by the container ${callOf(holder)}. Remove that container with \`docker rm -f ${callOf(holder)}\``
-            : "by another program. Stop that program";
+            : "by another process. Stop that process";
         return fail("container.port-taken", {
-            message: `The container ${name} could not start: port ${port} of the machine is already in use ${by}, or choose another port. Then remove ${name} and run it again.`,
+            message: `The container ${name} could not start: port ${port} of the VM is already in use ${by}, or choose another port. Then remove ${name} and run it again.`,
             expected,
             found: "not started",
             excerpt: error,

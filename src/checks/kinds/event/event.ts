@@ -6,6 +6,10 @@ import { eventAdvice, eventInWords } from "./words";
 import { count, pairs, text } from "../../fields";
 import { sameImage } from "../../../base/image-reference";
 import { failer, pass, spoken, times } from "../../outcome";
+import { imageDetails } from "../../inspect/look";
+import { samePath } from "../../inspect/paths";
+import { idOfTag } from "../../inspect/same-image";
+import { isScratchVolume } from "../../scratch/volumes";
 
 const schema = v.strictObject({
     type: text("What it happened to: `container`, `image`, `network`, `volume`."),
@@ -24,7 +28,7 @@ const failures = {
     "event.never": "It has not happened in this step.",
     "event.earlier": "It happened before this step began.",
     "event.other": "It has happened, but with other attributes.",
-    "event.other-way": "The container has ended, but not by `docker stop`.",
+    "event.other-way": "The container has exited, but not by `docker stop`.",
     "event.too-few": "It has happened too few times.",
 };
 const fail = failer(failures);
@@ -40,8 +44,11 @@ export const event: CheckKind<EventSpec> = {
 
 async function run(spec: EventSpec, context: CheckContext): Promise<CheckResult> {
     const { attributes = {}, count: often = 1 } = spec;
-    const alike = context.events.filter(one => isAction(one, spec.type, spec.action));
-    const fitting = alike.filter(one => agrees(one, attributes));
+    const alike = context.events.filter(
+        one => isAction(one, spec.type, spec.action) && !isScratchVolume(context, one.id),
+    );
+    const agrees = await agreement(attributes, context);
+    const fitting = alike.filter(one => agrees(one));
     const now = fitting.filter(one => one.time > context.began);
     const expected = eventInWords(spec);
     if (now.length >= often) return pass(`${capital(expected)}.`);
@@ -53,14 +60,14 @@ async function run(spec: EventSpec, context: CheckContext): Promise<CheckResult>
         });
     const advice = eventAdvice(spec);
     const ended = context.events.findLast(
-        one => isAction(one, "container", "die") && agrees(one, attributes) && one.time > context.began,
+        one => isAction(one, "container", "die") && agrees(one) && one.time > context.began,
     );
     if (spec.type === "container" && spec.action === "stop" && ended) {
         const name = ended.attributes["name"] ?? "";
         return fail("event.other-way", {
-            message: `The container ${name} has ended, but not by \`docker stop\`, which gives its program the time to finish. Start it again with \`docker start ${name}\`, then run \`docker stop ${name}\`.`,
+            message: `The container ${name} has exited, but not by \`docker stop\`, which gives its process time to shut down. Start it again with \`docker start ${name}\`, then run \`docker stop ${name}\`.`,
             expected,
-            found: "it ended in another way",
+            found: "it exited in another way",
         });
     }
     if (fitting.length > 0)
@@ -90,8 +97,22 @@ const capital = (words: string) => words.charAt(0).toUpperCase() + words.slice(1
 const isAction = (one: DockerEvent, type: string, action: string) =>
     one.type === type && (one.action === action || one.action.startsWith(`${action}:`));
 
-const agrees = (one: DockerEvent, wanted: Record<string, string>): boolean =>
-    Object.entries(wanted).every(([key, value]) => {
-        const found = one.attributes[key];
-        return found === value || (key === "image" && found !== undefined && sameImage(found, value));
-    });
+/** Makes a test for events with these attributes, however their image names and paths are spelled. */
+async function agreement(
+    wanted: Record<string, string>,
+    context: CheckContext,
+): Promise<(one: DockerEvent) => boolean> {
+    const id = wanted["image"] === undefined ? undefined : await idOfTag(context, wanted["image"]);
+    const tags = id === undefined ? [] : ((await imageDetails(context, wanted["image"]!))?.tags ?? []);
+    const isId = (name: string) => id?.replace("sha256:", "").startsWith(name.replace("sha256:", "")) === true;
+    return one =>
+        Object.entries(wanted).every(([key, value]) => {
+            const found = one.attributes[key];
+            if (found === undefined || found === value) return found === value;
+            if (key === "image") return isId(found) || [value, ...tags].some(tag => sameImage(found, tag));
+            // a pull or a push has its tag only in the id
+            if (key === "name" && one.type === "image")
+                return sameImage(one.action === "pull" || one.action === "push" ? one.id : found, value);
+            return key === "destination" && samePath(found, value);
+        });
+}

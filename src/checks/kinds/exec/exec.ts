@@ -9,10 +9,10 @@ import { runningContainer } from "../../inspect/run-in";
 
 const schema = v.strictObject({
     in: v.optional(
-        text("The container to run it in: its name, or the image of a running one. Default: the machine itself."),
+        text("The container to run it in: its name, or the image of a running one. Default: the VM itself."),
     ),
     argv: v.pipe(words("The program and its arguments."), v.minLength(1, "must name a program")),
-    code: v.optional(v.pipe(v.number(), v.integer(), v.description("The exit code it must end with. Default: 0."))),
+    code: v.optional(v.pipe(v.number(), v.integer(), v.description("The code it must exit with. Default: 0."))),
     reads: v.optional(
         flag(
             "true: the program changes nothing, so the check may also run by itself after each command. Default: only on Check.",
@@ -29,7 +29,7 @@ const failures = {
     "exec.no-container": "The container to run it in does not exist.",
     "exec.not-running": "The container to run it in is not running.",
     "exec.not-found": "There is no such program.",
-    "exec.wrong-code": "It ended with a different exit code.",
+    "exec.wrong-code": "It exited with a different code.",
     "exec.wrong-output": "Its output is different.",
 };
 const fail = failer(failures);
@@ -37,7 +37,7 @@ const places = { none: "exec.no-container", stopped: "exec.not-running" } as con
 
 export const exec: CheckKind<ExecSpec> = {
     name: "exec",
-    summary: "The exit code and output of a program, run in the machine or in a container.",
+    summary: "The exit code and output of a program, run in the VM or in a container.",
     schema,
     failures,
     describe: spec => spec.wanted ?? `the result of \`${shellWords(spec.argv)}\`${spec.in ? ` in ${spec.in}` : ""}`,
@@ -83,14 +83,14 @@ async function run(spec: ExecSpec, context: CheckContext): Promise<CheckResult> 
     if (code !== wantedCode) {
         if (notFound.includes(code))
             return fail("exec.not-found", {
-                message: `The check wanted to run \`${spec.argv[0]}\`${where}, but there is no such program. ${spec.in ? `Is ${spec.in} made from the image that this step asks for?` : "If you removed it, a restart of the machine brings it back."}`,
+                message: `The check wanted to run \`${spec.argv[0]}\`${where}, but there is no such program. ${spec.in ? `Is ${spec.in} made from the image that this step asks for?` : "If you removed it, restarting the VM brings it back."}`,
                 expected: program,
                 found: "no such program",
                 excerpt: lastLines(stderr || stdout),
             });
         return fail("exec.wrong-code", {
             message: lacking(
-                `This step looks at what \`${program}\`${where} does. ${wantedCode === 0 ? `It fails (exit code ${code}).` : `It ends with exit code ${code}, not ${wantedCode}.`}`,
+                `This step looks at what \`${program}\`${where} does. ${wantedCode === 0 ? `It fails (exit code ${code}).` : `It exits with code ${code}, not ${wantedCode}.`}`,
             ),
             expected: spec.wanted ?? `exit code ${wantedCode}`,
             found: `exit code ${code}`,
@@ -113,7 +113,7 @@ async function run(spec: ExecSpec, context: CheckContext): Promise<CheckResult> 
     if (spec.wanted) return pass(`Found: ${spec.wanted}.`);
     return pass(
         spec.stdout === undefined && spec.stderr === undefined
-            ? `\`${program}\`${where} ${wantedCode === 0 ? "succeeds" : `ends with exit code ${wantedCode}`}.`
+            ? `\`${program}\`${where} ${wantedCode === 0 ? "succeeds" : `exits with code ${wantedCode}`}.`
             : `\`${program}\`${where} gives the expected output.`,
     );
 }

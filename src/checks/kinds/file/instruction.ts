@@ -1,6 +1,6 @@
 /** One instruction that a Dockerfile must contain. */
 import * as v from "valibot";
-import { knownInstructions, type Instruction } from "./dockerfile";
+import { knownInstructions, plainArguments, type Instruction } from "./dockerfile";
 import { fail } from "./failures";
 import { spellingsOf, usualArguments, usualCommands } from "./spellings";
 import { count, pattern, text, texts, wanted as words } from "../../fields";
@@ -79,8 +79,11 @@ export async function instructionProblem(
 }
 
 function fits(wanted: InstructionSpec, matching: Pattern | undefined, spellings: readonly string[]): boolean {
+    // an image that has `python3` may have no `python`, and the build would not show that
+    const isProgram = wanted.name === "CMD" || wanted.name === "ENTRYPOINT";
+    const usual = (whole: string) => (isProgram ? plainArguments(whole) : usualArguments(wanted.name, whole));
     return (
-        (wanted.arguments === undefined || spellings.includes(usualArguments(wanted.name, wanted.arguments))) &&
+        (wanted.arguments === undefined || spellings.includes(usual(wanted.arguments))) &&
         (wanted.contains ?? []).every(part => contains(spellings, part)) &&
         (!matching || spellings.some(one => matching.test(one)))
     );

@@ -11,7 +11,7 @@ import { runningContainer } from "../../inspect/run-in";
 
 const schema = v.strictObject({
     in: v.optional(
-        text("A container with a node that hears the others: its name, or the image of a running one."),
+        text("A container with a node that can reach the others: its name, or the image of a running one."),
         "labstore:1",
     ),
     key: v.optional(text("Only what happened to this key. Default: all keys.")),
@@ -19,7 +19,7 @@ const schema = v.strictObject({
         flag("false: no read missed a write that was confirmed before it began. true: at least one did."),
     ),
     lost: v.optional(flag("false: no confirmed write is lost. true: at least one is.")),
-    linearizable: v.optional(flag("true: a single copy could have given all the answers. false: none could.")),
+    linearizable: v.optional(flag("true: a single copy could have given all the responses. false: none could.")),
     converged: v.optional(flag("true: all nodes that keep a key have the same versions of it. false: they differ.")),
     moved: v.optional(
         v.pipe(
@@ -45,16 +45,16 @@ export type HistorySpec = v.InferOutput<typeof schema>;
 const failures = {
     "history.no-container": "There is no container with a node.",
     "history.not-running": "The container with the node is not running.",
-    "history.no-answer": "The node does not answer, or the container has no labctl.",
+    "history.no-answer": "The node does not respond, or the container has no labctl.",
     "history.stale": "A read missed a confirmed write.",
     "history.not-stale": "No read missed a confirmed write, but one should have.",
     "history.lost": "A confirmed write is lost.",
     "history.not-lost": "No confirmed write is lost, but one should be.",
-    "history.not-linearizable": "No single copy could have given these answers.",
-    "history.linearizable": "A single copy could have given all the answers, but should not.",
+    "history.not-linearizable": "No single copy could have given these responses.",
+    "history.linearizable": "A single copy could have given all the responses, but should not.",
     "history.not-converged": "Nodes have different versions.",
     "history.converged": "All nodes have the same versions, but should not.",
-    "history.unknown": "It cannot be told, because a node does not answer.",
+    "history.unknown": "The result is unknown, because a node does not respond.",
     "history.moved": "More or fewer copies have moved.",
     "history.missing": "An operation that should have happened is not in the history.",
 };
@@ -75,8 +75,8 @@ const questions = {
     },
     linearizable: {
         good: true,
-        fine: ["history.linearizable", "A single copy could have given all the answers."],
-        broken: ["history.not-linearizable", "A single copy could not have given these answers."],
+        fine: ["history.linearizable", "A single copy could have given all the responses."],
+        broken: ["history.not-linearizable", "A single copy could not have given these responses."],
     },
     converged: {
         good: true,
@@ -111,7 +111,7 @@ const wish = (question: Question, spec: HistorySpec): string =>
     ({
         stale: spec.stale ? "a stale read" : "no stale read",
         lost: spec.lost ? "a lost write" : "no lost write",
-        linearizable: spec.linearizable ? "answers as from one copy" : "answers that no single copy could give",
+        linearizable: spec.linearizable ? "responses as from one copy" : "responses that no single copy could give",
         converged: spec.converged ? "the same copies on all nodes" : "copies that differ",
     })[question];
 
@@ -139,9 +139,9 @@ async function run(spec: HistorySpec, context: CheckContext): Promise<CheckResul
     const cluster = readCluster(context, place);
     const silence = (problem: string) =>
         fail("history.no-answer", {
-            message: "The node does not tell its history. If it has just started, wait a moment and check again.",
+            message: "The node did not return its history. If it has just started, wait a moment and check again.",
             expected: describe(spec),
-            found: "no answer",
+            found: "no response",
             excerpt: lastLines(problem),
         });
 
@@ -199,7 +199,7 @@ function disagreement(question: Question, spec: HistorySpec, { verdicts, silent 
     if (answer === "unknown")
         return fail("history.unknown", {
             ...failure,
-            message: `${silent.length > 0 ? `${spoken(silent)} cannot be heard` : "Too much happened at once"}, so nobody can tell whether the history is right. Bring all nodes together and check again.`,
+            message: `${silent.length > 0 ? `${spoken(silent)} cannot be reached` : "Too much happened at once"}, so nobody can tell whether the history is right. Bring all nodes together and check again.`,
             found: "unknown",
         });
     const [code, sentence] = answer === "fine" ? fine : broken;

@@ -12,9 +12,9 @@ export const deedSchema = v.strictObject({
     node: v.optional(text("The node that the client asked.")),
     key: v.optional(text("The key.")),
     outcome: v.optional(
-        v.pipe(v.picklist(["done", "refused", "unknown"]), v.description("How it ended. Default: any way.")),
+        v.pipe(v.picklist(["done", "refused", "unknown"]), v.description("Its outcome. Default: any.")),
     ),
-    missing: v.optional(text("A node that had no part in the answer.")),
+    missing: v.optional(text("A node that had no part in the response.")),
     count: v.optional(count("How many times at least. Default: 1.")),
     why: v.optional(
         text("What a student reads while this one is missing. A `why` of the step for `history.missing` replaces it."),

@@ -2,6 +2,7 @@
 import { delay, limited } from "../../../base/abort";
 import { encodeText } from "../../../base/bytes";
 import { DrydockError, isAbort, messageOf } from "../../../base/errors";
+import { RawRequest } from "../../../base/http";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { fail, httpFailures } from "./failures";
 import { connectionProblem, statusProblem } from "./problem";
@@ -12,11 +13,11 @@ import { toPattern } from "../../patterns/patterns";
 
 export const http: CheckKind<HttpSpec> = {
     name: "http",
-    summary: "The answer of a web app on a port of the machine: status, text, headers.",
+    summary: "The response of a web app on a port of the VM: status, text, headers.",
     schema,
     failures: httpFailures,
     describe: spec =>
-        `the answer of ${spec.method === "GET" ? "" : `${spec.method} `}http://localhost:${spec.port}${spec.path}${spec.contains ? ` with "${spec.contains.join('" and "')}"` : ""}`,
+        `the response of ${spec.method === "GET" ? "" : `${spec.method} `}http://localhost:${spec.port}${spec.path}${spec.contains ? ` with "${spec.contains.join('" and "')}"` : ""}`,
     acts: {
         when: "With a method other than GET and HEAD it runs only when the student presses Check, because it may change what the app stores. Set `reads: true` if it changes nothing, or `reads: false` if even a GET does, such as with a visit counter.",
         with: spec => !(spec.reads ?? readingMethods.includes(spec.method)),
@@ -48,13 +49,16 @@ async function run(spec: HttpSpec, context: CheckContext): Promise<CheckResult> 
 
 async function ask(spec: HttpSpec, context: CheckContext): Promise<Answer | NoAnswer> {
     const reply = async (signal: AbortSignal): Promise<Answer> => {
-        const request = new Request(`http://localhost:${spec.port}${spec.path}`, {
-            method: spec.method,
-            headers: spec.headers ?? {},
-            body: spec.body === undefined ? null : encodeText(spec.body),
-            signal,
-            redirect: "manual",
-        });
+        const request = new RawRequest(
+            `http://localhost:${spec.port}${spec.path}`,
+            {
+                method: spec.method,
+                body: spec.body === undefined ? null : encodeText(spec.body),
+                signal,
+                redirect: "manual",
+            },
+            Object.entries(spec.headers ?? {}),
+        );
         const response = await context.http({ network: "tcp", host: "127.0.0.1", port: spec.port }, request);
         return { status: response.status, headers: response.headers, body: await beginning(response) };
     };
@@ -65,7 +69,7 @@ async function ask(spec: HttpSpec, context: CheckContext): Promise<Answer | NoAn
         context.signal.throwIfAborted();
         const code = thrown instanceof DrydockError ? thrown.code : "";
         if (code === "http.timeout" || isAbort(thrown))
-            return { problem: "silent", words: `no reply within ${REPLY_LIMIT / 1000} s` };
+            return { problem: "silent", words: `no response within ${REPLY_LIMIT / 1000} s` };
         if (code === "agent.gone" || code === "agent.silent" || code.startsWith("vm.")) throw thrown; // the machine is gone, not the app
         return { problem: code === "agent.refused" ? "refused" : "broken", words: messageOf(thrown) };
     }
@@ -95,8 +99,8 @@ async function judge(spec: HttpSpec, answer: Answer, context: CheckContext): Pro
         const alike = simple(answer.body).includes(simple(missing));
         return fail("http.wrong-text", {
             message: alike
-                ? `${address} answers with nearly the right text: case, spaces or punctuation differ from "${missing}". Fix it, build again, and run a new container.`
-                : `${address} answers, but without the text "${missing}". Its answer is below. If you have changed the app since, build again, remove the old container, and run a new one.`,
+                ? `${address} responds with nearly the right text: case, spaces or punctuation differ from "${missing}". Fix it, build again, and run a new container.`
+                : `${address} responds, but without the text "${missing}". Its response is below. If you have changed the app since, build again, remove the old container, and run a new one.`,
             expected: missing,
             found: answer.body.trim() === "" ? "an empty page" : answer.body.trim().split("\n")[0]!.slice(0, 200),
             excerpt,
@@ -105,9 +109,9 @@ async function judge(spec: HttpSpec, answer: Answer, context: CheckContext): Pro
     if (spec.matches !== undefined && !(await toPattern(spec.matches)).test(answer.body))
         return fail("http.wrong-text", {
             message: spec.wanted
-                ? `${address} answers, but this step asks for ${spec.wanted}. Its answer is below.`
-                : `${address} answers, but not with what this step asks for. Its answer is below: compare it with the text of the step.`,
-            expected: spec.wanted ?? "the answer that the text of the step describes",
+                ? `${address} responds, but this step asks for ${spec.wanted}. Its response is below.`
+                : `${address} responds, but not with what this step asks for. Its response is below: compare it with the text of the step.`,
+            expected: spec.wanted ?? "the response that the text of the step describes",
             found: answer.body.trim().split("\n")[0]!.slice(0, 200) || "an empty page",
             excerpt,
         });
@@ -115,12 +119,12 @@ async function judge(spec: HttpSpec, answer: Answer, context: CheckContext): Pro
         const found = answer.headers.get(name);
         if (found === null || !(await toPattern(wanted)).test(found))
             return fail("http.wrong-header", {
-                message: `${address} answers with ${found === null ? `no header ${name}` : `the header \`${name}: ${found}\``}, but this step asks for ${spec.wanted ?? `another value of ${name}`}. \`curl -i ${address}\` shows the headers.`,
+                message: `${address} responds with ${found === null ? `no header ${name}` : `the header \`${name}: ${found}\``}, but this step asks for ${spec.wanted ?? `another value of ${name}`}. \`curl -i ${address}\` shows the headers.`,
                 expected: spec.wanted ?? `another value of ${name}`,
                 found: found ?? "no such header",
             });
     }
-    return pass(`${address} gives the expected answer.`);
+    return pass(`${address} gives the expected response.`);
 }
 
 const simple = (text: string) =>

@@ -24,7 +24,7 @@ export async function connectionProblem(
 ): Promise<Fail | undefined> {
     const all = await context.docker.containers.list({ all: true, signal: context.signal });
     const behind = all.find(one => one.ports.some(binding => binding.hostPort === spec.port));
-    const expected = `an answer on port ${spec.port}`;
+    const expected = `a response on port ${spec.port}`;
     if (!behind) return nobody(spec, all, answer, context);
     const inside = behind.ports.find(binding => binding.hostPort === spec.port)!.containerPort;
     const name = callOf(behind);
@@ -35,7 +35,7 @@ export async function connectionProblem(
         waited < Math.min(leastWait, spec.wait * 1000) || (age < spec.wait * 1000 && waited < spec.wait * 1000);
     if (answer.problem === "silent" && !mayWait)
         return fail("http.timeout", {
-            message: `The container ${name} accepts the connection on port ${spec.port}, but sends no answer (${answer.words}). Wait and check again; if it stays so, run \`docker restart ${name}\`. Its last lines of output are below.`,
+            message: `The container ${name} accepts the connection on port ${spec.port}, but sends no response (${answer.words}). Wait and check again; if it stays so, run \`docker restart ${name}\`. Its last lines of output are below.`,
             expected,
             found: answer.words,
             excerpt: await logOf(context, behind.id),
@@ -51,14 +51,14 @@ export async function connectionProblem(
     const others = heard?.filter(one => one.port !== inside && !one.local).map(one => one.port) ?? [];
     if (others.length > 0 && !heard!.some(one => one.port === inside))
         return fail("http.other-port", {
-            message: `Port ${spec.port} of the machine leads to port ${inside} in the container ${name}, but the program in it listens on ${spoken(others)}. Run it with \`-p ${spec.port}:${others[0]}\`, or make the app listen on ${inside}.`,
-            expected: `a program on port ${inside} in the container`,
+            message: `Port ${spec.port} of the VM leads to port ${inside} in the container ${name}, but the process in it listens on ${spoken(others)}. Run it with \`-p ${spec.port}:${others[0]}\`, or make the app listen on ${inside}.`,
+            expected: `a process listening on port ${inside} in the container`,
             found: `port ${spoken(others)}`,
             excerpt: await logOf(context, behind.id),
         });
     if (mayWait) return undefined;
     return fail("http.no-answer", {
-        message: `Port ${spec.port} of the machine leads to the container ${name}, but no program in it answers on port ${inside}. Its last lines of output are below: if they say that it is starting, check again in a moment; otherwise fix what they name.`,
+        message: `Port ${spec.port} of the VM leads to the container ${name}, but no process in it responds on port ${inside}. Its last lines of output are below: if they say that it is starting, check again in a moment; otherwise fix what they name.`,
         expected,
         found: answer.words,
         excerpt: await logOf(context, behind.id),
@@ -72,14 +72,14 @@ async function nobody(
     answer: NoAnswer,
     context: CheckContext,
 ): Promise<Fail> {
-    const expected = `an answer on port ${spec.port}`;
+    const expected = `a response on port ${spec.port}`;
     const newest = all.toSorted((a, b) => b.created - a.created);
     for (const one of newest.filter(one => one.state === "exited" || one.state === "created")) {
         const details = await context.docker.containers.inspect(one.id, context.signal);
         if (!details?.ports.some(binding => binding.hostPort === spec.port)) continue;
         const log = await logOf(context, one.id);
         return fail("http.exited", {
-            message: `Nothing answers on port ${spec.port}, because the container ${callOf(one)} is not running (${one.status}). ${adviceFromLog(log) || `Look at \`docker logs ${callOf(one)}\` and \`docker ps -a\`.`}`,
+            message: `Nothing responds on port ${spec.port}, because the container ${callOf(one)} is not running (${one.status}). ${adviceFromLog(log) || `Look at \`docker logs ${callOf(one)}\` and \`docker ps -a\`.`}`,
             expected,
             found: one.status,
             excerpt: log || details.error,
@@ -95,7 +95,7 @@ async function nobody(
             ? `The published ports are ${spoken(elsewhere)}. Remove the container and run it with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`
             : `No container publishes it. Run one with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`;
     return fail("http.refused", {
-        message: `Nothing listens on port ${spec.port} of the machine. ${hint}`,
+        message: `Nothing listens on port ${spec.port} of the VM. ${hint}`,
         expected,
         found: answer.problem === "refused" ? "connection refused" : answer.words,
     });
@@ -112,20 +112,20 @@ export async function statusProblem(spec: HttpSpec, answer: Answer, context: Che
     const mistaken = answer.status === 404 && behind && (await volumeForFolder(behind.mounts, context));
     if (mistaken)
         return fail("http.volume-for-folder", {
-            message: `The web server answers, but has no page ${spec.path}. ${mistaken.words} Remove the container with \`docker rm -f ${callOf(behind)}\`, and run it again with \`-v ${mistaken.option}\`.`,
+            message: `The web server responds, but has no page ${spec.path}. ${mistaken.words} Remove the container with \`docker rm -f ${callOf(behind)}\`, and run it again with \`-v ${mistaken.option}\`.`,
             expected: mistaken.option,
             found: mistaken.typed,
         });
     if (answer.status === 404)
         return fail("http.not-found", {
-            message: `The app answers on port ${spec.port}, but has no page ${spec.path} (status 404). Compare the path with the app's routes: \`@app.route("${spec.path.split("?")[0]}")\`.`,
+            message: `The app responds on port ${spec.port}, but has no page ${spec.path} (status 404). Compare the path with the app's routes: \`@app.route("${spec.path.split("?")[0]}")\`.`,
             expected,
             found,
             excerpt,
         });
     if (answer.status === 405)
         return fail("http.not-allowed", {
-            message: `The app answers on port ${spec.port}, but ${spec.path} does not accept ${spec.method} (status 405). Look at the methods of this route in the app's code.`,
+            message: `The app responds on port ${spec.port}, but ${spec.path} does not accept ${spec.method} (status 405). Look at the methods of this route in the app's code.`,
             expected,
             found,
             excerpt,
@@ -142,7 +142,7 @@ export async function statusProblem(spec: HttpSpec, answer: Answer, context: Che
     }
     const to = answer.headers.get("Location");
     return fail("http.wrong-status", {
-        message: `${address} answers with status ${answer.status}${to ? `, redirecting to ${to}` : ""}, but this step asks for ${spec.status}. Look at what the app's code does for ${spec.path}.`,
+        message: `${address} responds with status ${answer.status}${to ? `, redirecting to ${to}` : ""}, but this step asks for ${spec.status}. Look at what the app's code does for ${spec.path}.`,
         expected,
         found,
         excerpt,

@@ -4,7 +4,7 @@ import { flag, pairs, pattern, patterns, port, texts, wanted } from "../../field
 import { LONGEST_WAIT_SECONDS } from "../../limits";
 
 export const schema = v.strictObject({
-    port: port("Port of the machine: the first number of `-p`."),
+    port: port("Port of the VM: the first number of `-p`."),
     path: v.optional(
         v.pipe(v.string(), v.regex(/^\//, "must begin with /"), v.description("Path and query. Default: `/`.")),
         "/",
@@ -26,7 +26,7 @@ export const schema = v.strictObject({
             v.integer(),
             v.minValue(100),
             v.maxValue(599),
-            v.description("The status it must answer with. Default: 200."),
+            v.description("The status it must respond with. Default: 200."),
         ),
         200,
     ),
@@ -40,7 +40,7 @@ export const schema = v.strictObject({
             v.minValue(0),
             v.maxValue(LONGEST_WAIT_SECONDS),
             v.description(
-                "Seconds that the app may take to answer, counted from the container's start. Default: 120. A port that nothing publishes fails at once.",
+                "Seconds that the app may take to respond, counted from the container's start. Default: 120. A port that nothing publishes fails at once.",
             ),
         ),
         120,

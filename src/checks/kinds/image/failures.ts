@@ -6,7 +6,7 @@ export const imageFailures = {
     "image.building": "No image has that name yet, because a build or a pull is still running.",
     "image.build-failed":
         "No image has that name, and the last build failed; the sentence says why, from Docker's own message.",
-    "image.removed": "There was an image of that name in this machine, and it has been removed.",
+    "image.removed": "There was an image of that name in this VM, and it has been removed.",
     "image.other-tag": "There is an image of that name, but with other tags.",
     "image.similar-name": "No image has that name, but one has a similar name.",
     "image.still-there": "The image exists, but should be gone.",
@@ -21,7 +21,7 @@ export const imageFailures = {
     "image.not-exposed": "A port is not EXPOSEd.",
     "image.wrong-label": "A LABEL is missing or different.",
     "image.wrong-user": "Its USER is different.",
-    "image.wrong-architecture": "It was built for a different processor.",
+    "image.wrong-architecture": "It was built for a different CPU.",
     "image.too-large": "It is too large.",
     "image.too-many-layers": "It has too many layers.",
     "image.wrong-history": "Its history lacks one of the instructions.",

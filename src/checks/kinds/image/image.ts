@@ -7,6 +7,10 @@ import { fail, imageFailures } from "./failures";
 import { leftWithoutName, missing } from "./missing";
 import { historyOf, imageDetails } from "../../inspect/look";
 import { pass, shellWords, spoken, type Fail } from "../../outcome";
+import { samePath } from "../../inspect/paths";
+import { sameCommand } from "../../inspect/programs";
+import { plainArguments } from "../file/dockerfile";
+import { usualCommands } from "../file/spellings";
 
 const schema = v.strictObject({
     ref: text("Name and tag: `docker-flask:1.0`. Without a tag, `latest`."),
@@ -28,7 +32,7 @@ const schema = v.strictObject({
     ),
     labels: v.optional(pairs("LABEL values it must have.")),
     user: v.optional(text("USER.")),
-    architecture: v.optional(text("Processor it was built for: `386` here.")),
+    architecture: v.optional(text("CPU architecture it was built for: `386` here.")),
     smaller: v.optional(count("Size in MB that it must stay below.")),
     layers: v.optional(count("Maximum number of layers.")),
     history: v.optional(texts("Texts that its history must contain, each within one line.")),
@@ -66,14 +70,20 @@ async function run(spec: ImageSpec, context: CheckContext): Promise<CheckResult>
     );
 }
 
-function programProblem(spec: ImageSpec, { entrypoint, command }: ImageDetails): Fail | undefined {
+function programProblem(spec: ImageSpec, { entrypoint, command, env }: ImageDetails): Fail | undefined {
     const { ref } = spec;
     const shell = (words: readonly string[]) => words[0] === "/bin/sh" && words[1] === "-c";
+    const fits = (name: string, found: readonly string[], wanted: readonly string[]) => {
+        if (name === "ENTRYPOINT") return sameCommand(found.slice(0, wanted.length), wanted, env);
+        // after an ENTRYPOINT, CMD holds only arguments
+        const program = entrypoint.slice(0, 1);
+        return sameCommand([...program, ...found], [...program, ...wanted], env);
+    };
     for (const [name, wanted, found] of [
         ["ENTRYPOINT", spec.entrypoint, entrypoint],
         ["CMD", spec.cmd, command],
     ] as const) {
-        if (!wanted || startsWith(found, wanted, name === "CMD")) continue;
+        if (!wanted || fits(name, found, wanted)) continue;
         const asJson = JSON.stringify(wanted).replaceAll(",", ", ");
         const shown = found.length === 0 ? "none" : JSON.stringify(found).replaceAll(",", ", ");
         if (found.length === 0)
@@ -97,12 +107,22 @@ function programProblem(spec: ImageSpec, { entrypoint, command }: ImageDetails):
     return undefined;
 }
 
-const startsWith = (found: readonly string[], wanted: readonly string[], whole: boolean) =>
-    (!whole || found.length === wanted.length) && wanted.every((word, index) => found[index] === word);
+/** "app:app" is the user app. No USER, 0 and root are the same. */
+function sameUser(found: string, wanted: string): boolean {
+    const plain = (user: string) => user.replace(/^0?(?=:|$)/, "root");
+    return plain(wanted.includes(":") ? found : found.split(":")[0]!) === plain(wanted);
+}
+
+/** A line of the history as it is, and with its commands or paths in their usual spelling. */
+const historySpellings = (line: string): string[] => [
+    line,
+    line.replace(/(?<=\/bin\/sh -c ).*/s, usualCommands),
+    line.replace(/(?<=^(?:COPY|ADD|WORKDIR) ).*/s, plainArguments),
+];
 
 function settingsProblem(spec: ImageSpec, details: ImageDetails): Fail | undefined {
     const { ref } = spec;
-    if (spec.workdir !== undefined && details.workingFolder !== spec.workdir)
+    if (spec.workdir !== undefined && !samePath(details.workingFolder || "/", spec.workdir))
         return fail("image.wrong-workdir", {
             message: `The working folder of ${ref} is ${details.workingFolder || "not set"}, but this step asks for \`WORKDIR ${spec.workdir}\`. Change the Dockerfile and build again.`,
             expected: spec.workdir,
@@ -129,7 +149,7 @@ function settingsProblem(spec: ImageSpec, details: ImageDetails): Fail | undefin
                 expected: `${key}=${value}`,
                 found: details.labels[key] ?? "no such label",
             });
-    if (spec.user !== undefined && details.user !== spec.user)
+    if (spec.user !== undefined && !sameUser(details.user, spec.user))
         return fail("image.wrong-user", {
             message: `Containers from ${ref} run as ${details.user || "root"}, but this step asks for \`USER ${spec.user}\`. Change the Dockerfile and build again.`,
             expected: spec.user,
@@ -137,7 +157,7 @@ function settingsProblem(spec: ImageSpec, details: ImageDetails): Fail | undefin
         });
     if (spec.architecture !== undefined && details.architecture !== spec.architecture)
         return fail("image.wrong-architecture", {
-            message: `The image ${ref} was built for ${details.architecture}, but this machine needs ${spec.architecture}. Build it here, without \`--platform\`.`,
+            message: `The image ${ref} was built for ${details.architecture}, but this VM needs ${spec.architecture}. Build it here, without \`--platform\`.`,
             expected: spec.architecture,
             found: details.architecture,
         });
@@ -161,7 +181,7 @@ async function buildProblem(spec: ImageSpec, details: ImageDetails, context: Che
             found: `${details.layers.length}`,
         });
     if (!spec.history) return undefined;
-    const lines = await historyOf(context, spec.ref);
+    const lines = (await historyOf(context, spec.ref)).flatMap(historySpellings);
     const missing = spec.history.find(wanted => !lines.some(line => line.includes(wanted)));
     return missing === undefined
         ? undefined

@@ -25,14 +25,14 @@ const fields = v.strictObject({
         "The script, for `sh`. It runs in the workspace folder, or in the container's own working folder. Exit code 0 passes. With any other, the last line that it prints (of its output, or of its error output if there is no other) is the reason that the student reads, and the lines before that are shown below it.",
     ),
     in: v.optional(
-        text("The container to run it in: its name, or the image of a running one. Default: the machine itself."),
+        text("The container to run it in: its name, or the image of a running one. Default: the VM itself."),
     ),
     timeout: v.optional(
         v.pipe(
             v.number(),
             v.minValue(1, "must be 1 or more"),
             v.maxValue(LONGEST_WAIT_SECONDS, `must be ${LONGEST_WAIT_SECONDS} or less`),
-            v.description(`Seconds after which the script is ended. Default: ${SCRIPT_SECONDS}.`),
+            v.description(`Seconds after which the script is killed. Default: ${SCRIPT_SECONDS}.`),
         ),
         SCRIPT_SECONDS,
     ),
@@ -62,8 +62,8 @@ const schema = v.pipe(
 export type ScriptSpec = v.InferOutput<typeof schema>;
 
 const failures = {
-    "script.failed": "The script ended with another exit code than 0; its last line is the reason.",
-    "script.timeout": "The script did not end in time.",
+    "script.failed": "The script exited with a code other than 0; its last line is the reason.",
+    "script.timeout": "The script did not finish in time.",
     "script.no-container": "The container to run it in does not exist.",
     "script.not-running": "The container to run it in is not running.",
     "script.cannot-start": "The script could not start: its container has no shell, or `sh` cannot read it.",
@@ -74,7 +74,7 @@ const places = { none: "script.no-container", stopped: "script.not-running" } as
 
 export const script: CheckKind<ScriptSpec> = {
     name: "script",
-    summary: "A shell script of yours, run in the machine or in a container; its last line is the student's reason.",
+    summary: "A shell script of yours, run in the VM or in a container; its last line is the student's reason.",
     schema,
     failures,
     describe: spec => spec.name,
@@ -117,7 +117,7 @@ async function runScript(spec: ScriptSpec, options: ExecOptions, context: CheckC
             found,
             excerpt,
         });
-    const late = () => new DrydockError("script.timeout", "The script did not end in time.", "Check again.");
+    const late = () => new DrydockError("script.timeout", "The script did not finish in time.", "Check again.");
     try {
         const ended = await limited(signal => context.exec(argv, { ...options, signal }), {
             milliseconds: spec.timeout * 1_000,
@@ -160,7 +160,7 @@ function notStarted(
     if (!inContainer) return undefined;
     // docker writes the runtime's refusal to either stream, and its own to the second
     if (/^OCI runtime exec failed/.test(stdout) || /^OCI runtime exec failed/.test(stderr)) return "no shell";
-    return stdout === "" && /^Error response from daemon/.test(stderr) ? "no program can run there now" : undefined;
+    return stdout === "" && /^Error response from daemon/.test(stderr) ? "no process can start there now" : undefined;
 }
 
 /** Characters of a reason: more is not a sentence. */
