@@ -2,6 +2,7 @@
 import { asDrydockError } from "../base/errors";
 import { Store } from "../base/store";
 import { earlierResults } from "../engine/earlier-results";
+import { scoreOf } from "../engine/scoring/score";
 import type { CourseIndex } from "../lesson/packed";
 import type { SearchText } from "../lesson/search-texts";
 import type { ProgressStore, StoredProgress } from "../storage/stores";
@@ -109,7 +110,12 @@ function onShow(
             ...part,
             lessons: part.lessons.map(lesson => {
                 const here = progress.get(lesson.id)!;
-                const steps = lesson.steps.map(step => ({ ...step, passedAt: here.passed[step.id]?.at }));
+                const score = scoreOf({ steps: lesson.steps, scoring: index.course?.scoring }, here);
+                const steps = lesson.steps.map(step => ({
+                    ...step,
+                    ...score.steps[step.id]!,
+                    passedAt: here.passed[step.id]?.at,
+                }));
                 const finished = steps.every(step => step.passedAt !== undefined);
                 return { ...lesson, steps, finished, earlier: earlierResults(here) };
             }),

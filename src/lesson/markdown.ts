@@ -6,8 +6,8 @@
  *   `data-fence="save" data-path="app.py"`, `data-fence="copy"`, `data-fence="plain"`; the code is the text content of the
  *   `<code>` within, exactly as written, without the last line end.
  * - `<a data-link="file" data-path="Dockerfile" data-line="3">`, `data-link="port" data-port="5000" data-path="/"`,
- *   `data-link="lesson" data-lesson="images/layers" data-step="…">`, `data-link="step" data-step="build"`; web links have a
- *   real `href` and open a new tab.
+ *   `data-link="lesson" data-lesson="images/layers" data-step="…">`, `data-link="step" data-step="build"`,
+ *   `data-link="inspector" data-view="layers" data-image="redis:7"`; web links have a real `href` and open a new tab.
  */
 import createMarkdownIt, { type Env, type MarkdownIt, type Token } from "markdown-it";
 import { parseFence } from "./fences";

@@ -45,7 +45,7 @@ export class Panes {
     open(lesson: Lesson, hasFiles: boolean): void {
         if (this.#lesson !== undefined) this.#left.set(this.#lesson, this.#now);
         this.#lesson = lesson.id;
-        this.lab.tab = lesson.open.lab ?? "graph";
+        this.lab.show(lesson.open.lab ?? "graph");
         const left = this.#left.get(lesson.id);
         if (left) {
             this.#now = left;
@@ -118,6 +118,11 @@ export class Panes {
             this.#now = { ...this.#now, closed: new Set([...closed].filter(other => other !== pane)) };
         if (isSidePane(pane)) this.#now = { ...this.#now, side: pane };
         else if (pane === "editor" && this.sideAbove) this.showSide(false);
+    }
+
+    /** Opens a pane beside the lesson. With one pane at a time, the student stays where they are. */
+    showBeside(pane: SidePaneName): void {
+        this.#now = { ...this.#now, side: pane, sideChosen: true };
     }
 
     /** As `show`, with the right-hand side if the pane is there. */

@@ -62,6 +62,8 @@ export class Workbench {
     readonly startPage: WorkbenchOptions["startPage"];
     readonly author: WorkbenchOptions["author"];
     #startShown = $state(false);
+    /** Id of the step that the student came to last. */
+    #reached: string | undefined;
     readonly #arrival = new Arrival(focus => {
         if (this.playground && focus) this.terminals.active?.focus();
         return this.playground;
@@ -113,6 +115,10 @@ export class Workbench {
             copy: text => this.#copy(text),
             openFile: (path, line) => void this.editor.show(path, { line }),
             openPort: (port, path) => this.preview.open(port, path),
+            openInspector: (view, image) => {
+                this.lab.show(view, image);
+                void this.focusPane("lab");
+            },
             openLesson: (lesson, step) => this.openLesson(inCourse(courseOf(this.lesson.lesson.id), lesson), step),
             openStep: step => this.openStep(step),
         };
@@ -158,6 +164,7 @@ export class Workbench {
     readonly picture = (path: string): string | undefined => this.#pictureOf?.(this.lesson.lesson.id, path);
 
     #openPanes(): void {
+        this.#reached = undefined;
         this.panes.open(this.lesson.lesson, this.editor.entries.length > 0);
         this.panes.showFirst();
     }
@@ -297,6 +304,16 @@ export class Workbench {
     openStep(step: string): void {
         if (step !== this.lesson.current?.id) this.lesson.choose(step);
         this.#arrival.at({ step, focus: true });
+    }
+
+    /** Opens what the step wants to show, once each time that the student comes to it. */
+    reachStep({ id, open }: Step): void {
+        if (id === this.#reached) return;
+        this.#reached = id;
+        if (open === undefined) return;
+        const isPane = open === "cluster" || open === "preview";
+        if (!isPane) this.lab.show(open);
+        this.panes.showBeside(isPane ? open : "lab");
     }
 
     /** Does a step's solution; see `applySolution`. */

@@ -10,8 +10,10 @@ export interface ScoredLesson {
 }
 
 export interface StepScore {
-    /** What the step has earned, or would earn if it passed now. */
+    /** Its points less the deductions so far. */
     worth: number;
+    /** 0 until it has passed. */
+    earned: number;
     help: HelpUsed;
 }
 
@@ -39,10 +41,11 @@ function worthOf(points: number, help: HelpUsed, scoring: Scoring | undefined): 
 export function scoreOf({ steps, scoring }: ScoredLesson, progress: HelpSource): Score {
     const scored = steps.map(({ id, points }) => {
         const help = helpUsed(progress, id);
-        return { id, help, worth: worthOf(points, help, scoring) };
+        const worth = worthOf(points, help, scoring);
+        return { id, help, worth, earned: progress.passed[id] ? worth : 0 };
     });
     return {
-        earned: sumPoints(scored.filter(({ id }) => progress.passed[id]).map(({ worth }) => worth)),
+        earned: sumPoints(scored.map(({ earned }) => earned)),
         possible: sumPoints(steps.map(({ points }) => points)),
         help: totalHelp(scored.map(({ help }) => help)),
         steps: Object.fromEntries(scored.map(({ id, ...score }) => [id, score])),

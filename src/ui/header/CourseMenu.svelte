@@ -9,6 +9,7 @@
     import Search from "@lucide/svelte/icons/search";
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import { PLAYGROUND } from "../../lesson/lesson-address";
+    import ChallengeTag from "../common/ChallengeTag.svelte";
     import { getWorkbench } from "../context";
 
     const workbench = getWorkbench();
@@ -64,7 +65,9 @@
                                         color="var(--accent)"
                                     />{:else}<Circle size={15} />{/if}
                                 <span>
-                                    {lesson.title}{#if done}<span class="visually-hidden">
+                                    {lesson.title}{#if lesson.challenge}{" "}<ChallengeTag />{/if}{#if done}<span
+                                            class="visually-hidden"
+                                        >
                                             (done)</span
                                         >{/if}{#if here}<span class="visually-hidden"> (this lesson)</span>{/if}
                                     {#if isCurrent}<small>{lesson.minutes} min · {lesson.summary}</small>{/if}

@@ -21,7 +21,7 @@
             {
                 icon: ListRestart,
                 title: "Reset progress",
-                detail: "Start every step of this lesson again. Files are kept.",
+                detail: "Start every step of this lesson again. Files and the record of help stay.",
                 act: () => workbench.lesson.reset(),
             },
             {
@@ -35,7 +35,7 @@
         all: "Start the lesson over",
         allDetail: "Reset progress, files and machine.",
         consequence:
-            "This clears your progress in this lesson, resets its files, and starts a fresh machine. Other lessons are not affected.",
+            "This clears your progress in this lesson, resets its files, and starts a fresh machine. Hints, solutions and wrong guesses stay on your record. Other lessons are not affected.",
     };
     const inPlayground = {
         entries: [

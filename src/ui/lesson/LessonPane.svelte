@@ -2,7 +2,9 @@
     import { onMount, untrack } from "svelte";
     import { getWorkbench } from "../context";
     import { LESSON_SCENE } from "../../engine/lesson-scenes";
+    import ChallengeTag from "../common/ChallengeTag.svelte";
     import { plural } from "../common/format";
+    import { helpWords, pointsWords } from "../common/score-words";
     import { FirstFailure } from "./first-failure";
     import LessonTurns from "./LessonTurns.svelte";
     import Prose from "./Prose.svelte";
@@ -20,6 +22,17 @@
     });
     const view = workbench.lesson;
     const lesson = $derived(view.lesson);
+    const help = $derived(helpWords(view.state.score.help));
+    const points = $derived(pointsWords(view.state.points.earned, view.state.points.possible));
+    const facts = $derived([
+        `${lesson.minutes} minutes`,
+        lesson.difficulty,
+        lesson.practice ? "practice" : view.passed > 0 ? points : plural(view.state.points.possible, "point"),
+    ]);
+    $effect(() => {
+        const { current } = view;
+        if (current && view.step(current.id).kind !== "locked") untrack(() => workbench.reachStep(current));
+    });
     const next = $derived(workbench.nextLesson);
     /**
      * Decided once: a step may pass by itself just after a file was saved, and if this closed then, Check would move away from
@@ -45,10 +58,15 @@
     <header>
         <h1 id="lesson-title" tabindex="-1" lang={lesson.language}>{lesson.title}</h1>
         <p class="facts">
-            {lesson.minutes} minutes · {lesson.difficulty}{lesson.practice
-                ? " · practice"
-                : ` · ${plural(view.state.points.possible, "point")}`}
+            {#if lesson.challenge}<ChallengeTag />{/if}
+            {facts.join(" · ")}
         </p>
+        {#if lesson.challenge}
+            <p class="rules">
+                {view.passed} of {plural(lesson.steps.length, "goal")} met. Each goal counts by itself, and no solution is
+                shown.
+            </p>
+        {/if}
         <Prose markdown={lesson.introduction} />
         {#if lesson.objectives.length > 0}
             <details open={begins}>
@@ -70,10 +88,8 @@
             <h2 id="lesson-end" tabindex="-1">Lesson done</h2>
             <p>
                 {#if lesson.practice}You passed all {lesson.steps.length} steps.{:else}You passed all {lesson.steps
-                        .length} steps and earned {view.state.points.earned} of {plural(
-                        view.state.points.possible,
-                        "point",
-                    )}.{/if}
+                        .length} steps and earned {points}.{/if}
+                {#if help}Help used: {help}.{/if}
             </p>
             {#if lesson.objectives.length > 0}
                 <div class="learnt">
@@ -127,6 +143,7 @@
         color: var(--ink-3);
         font-size: var(--text-s);
     }
+    .rules,
     details {
         color: var(--ink-2);
         font-size: var(--text-m);

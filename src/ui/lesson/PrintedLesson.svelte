@@ -3,7 +3,7 @@
     import { placeQuestions } from "../../lesson/placed-questions";
     import { proseHtml } from "./prose";
 
-    /** A lesson on paper: its text and figures, all steps one after the other. */
+    /** A lesson on paper: its text and figures, all steps one after the other. In a challenge, the text for a passed step would give the solution away. */
     let { lesson, picture }: { lesson: Lesson; picture: (path: string) => string | undefined } = $props();
     /** A picture further down would otherwise be loaded too late. */
     const html = (markdown: string) => proseHtml(markdown, picture).replaceAll(' loading="lazy"', "");
@@ -28,7 +28,7 @@
         {/each}
         <p class="goal"><span lang="en">Goal:</span> {step.goal}</p>
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
-        {#if step.after}{@html html(step.after)}{/if}
+        {#if step.after && !lesson.challenge}{@html html(step.after)}{/if}
     {/each}
 </article>
 

@@ -6,22 +6,46 @@
     interface Props {
         question: Question;
         answer: string;
+        /** What to know before answering. */
+        note?: string | undefined;
         onanswer: (text: string) => void;
-        /** Called while an answer is being typed. */
+        /** Called while an answer is being typed, or chosen with the arrow keys. */
         ontype?: (text: string) => void;
         /** Enter was pressed behind a typed answer. */
         onenter?: () => void;
     }
-    let { question, answer, onanswer, ontype, onenter }: Props = $props();
+    let { question, answer, note, onanswer, ontype, onenter }: Props = $props();
     const chosen = $derived(splitChoices(answer));
     const mark = (choice: string, on: boolean) =>
         onanswer(joinChoices(question.choices.filter(one => (one === choice ? on : chosen.includes(one)))));
+
+    /** Arrow keys select each radio button that they pass, and passing a choice is no guess. */
+    let byArrow = false;
+    let reached: string | undefined;
+    function select(choice: string): void {
+        reached = byArrow ? choice : undefined;
+        if (byArrow) ontype?.(choice);
+        else onanswer(choice);
+        byArrow = false;
+    }
+    function commit(): void {
+        if (reached !== undefined) onanswer(reached);
+        reached = undefined;
+    }
+    function onRadioKey({ key }: KeyboardEvent): void {
+        byArrow = key.startsWith("Arrow");
+        if (key === " " || key === "Enter") commit();
+    }
+    function onLeave({ currentTarget, relatedTarget }: FocusEvent): void {
+        if (!byArrow && !(currentTarget as Node).contains(relatedTarget as Node | null)) commit();
+    }
 </script>
 
-<fieldset>
+<fieldset onfocusout={onLeave}>
     <legend><Sentence text={question.ask} /></legend>
+    {#if note}<p class="note">{note}</p>{/if}
     {#if question.several}
-        <p class="several">More than one may be right.</p>
+        <p class="note">More than one may be right.</p>
         {#each question.choices as choice (choice)}
             <label class="choice">
                 <input
@@ -42,7 +66,9 @@
                     name="question-{question.id}"
                     value={choice}
                     checked={answer === choice}
-                    onchange={() => onanswer(choice)}
+                    onkeydown={onRadioKey}
+                    onkeyup={() => (byArrow = false)}
+                    onchange={() => select(choice)}
                 />
                 <span><Sentence text={choice} /></span>
             </label>
@@ -87,7 +113,7 @@
     legend + :global(*) {
         clear: both;
     }
-    .several {
+    .note {
         color: var(--ink-3);
         font-size: var(--text-s);
     }

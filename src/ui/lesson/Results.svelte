@@ -2,29 +2,41 @@
     import Check from "@lucide/svelte/icons/check";
     import X from "@lucide/svelte/icons/x";
     import CircleDashed from "@lucide/svelte/icons/circle-dashed";
+    import Info from "@lucide/svelte/icons/info";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import type { ExpectationResult } from "../../checks/check";
     import { comparison } from "../../checks/comparison";
     import { verdicts } from "../../checks/runner/verdicts";
+    import { isMisprediction } from "../../engine/answers/predictions";
+    import type { StepResult } from "../../engine/engine";
     import { getWorkbench } from "../context";
     import Sentence from "./Sentence.svelte";
 
     const { proseActions } = getWorkbench();
 
-    /** `ondoubt`: the student thinks that a failed check is wrong. */
-    let { results, ondoubt }: { results: readonly ExpectationResult[]; ondoubt?: (result: ExpectationResult) => void } =
-        $props();
+    interface Props {
+        results: readonly StepResult[];
+        /** The checks are running again. */
+        outdated?: boolean;
+        /** The student thinks that a failed check is wrong. */
+        ondoubt?: (result: ExpectationResult) => void;
+        /** The student wants to see the explanation of a wrong prediction. */
+        onprediction?: () => void;
+    }
+    let { results, outdated = false, ondoubt, onprediction }: Props = $props();
 
-    const told = $derived(verdicts(results));
+    const told: StepResult[] = $derived(verdicts(results));
 </script>
 
-<ul class="results" aria-label="What the check found">
+<ul class="results" aria-label="What the check found" aria-busy={outdated}>
     {#each told as one, index (index)}
         {@const { describes, result } = one}
         {@const compared = comparison(result)}
-        <li class={result.status}>
+        {@const predicted = isMisprediction(result)}
+        <li class={predicted ? "predicted" : result.status}>
             <span class="mark">
-                {#if result.status === "pass"}<Check size={15} aria-hidden="true" /><span class="visually-hidden"
+                {#if predicted}<Info size={15} aria-hidden="true" />
+                {:else if result.status === "pass"}<Check size={15} aria-hidden="true" /><span class="visually-hidden"
                         >Passed:</span
                     >
                 {:else if result.status === "fail"}<X size={15} aria-hidden="true" /><span class="visually-hidden"
@@ -38,10 +50,14 @@
                     >{/if}
             </span>
             <div class="what">
-                {#if result.status === "pass" || result.status === "waiting"}
+                {#if predicted}
+                    <p>Your prediction differs from what happens. Correct it to pass; that costs nothing.</p>
+                    <button class="button place" onclick={onprediction}>Show the explanation</button>
+                {:else if result.status === "pass" || result.status === "waiting"}
                     <p><Sentence text={result.message} /></p>
                 {:else if result.status === "fail"}
                     <p><Sentence text={result.message} /></p>
+                    {#if one.stale}<p class="stale">From your last Check. Press Check to test this again.</p>{/if}
                     {#if compared}
                         <dl>
                             <dt>Expected</dt>
@@ -93,6 +109,18 @@
     }
     .fail .mark {
         color: var(--fail);
+    }
+    .predicted .mark {
+        color: var(--accent);
+    }
+    .fail .what > .stale {
+        color: var(--ink-3);
+        font-size: var(--text-s);
+        font-weight: 400;
+    }
+    [aria-busy="true"] {
+        opacity: 0.55;
+        transition: opacity 0s 0.3s; /* a quick check does not flicker */
     }
     .error .mark {
         color: var(--warn);

@@ -20,7 +20,20 @@
     let stop = new AbortController();
     onDestroy(() => stop.abort());
 
+    const noteApplied = () => workbench.lesson.showSolution(step.id, "applied");
+
+    function run(line: string): void {
+        noteApplied();
+        void workbench.run(line);
+    }
+
+    function propose(path: string, text: string): void {
+        noteApplied();
+        void workbench.editor.propose(path, text, `The solution's ${path}`);
+    }
+
     async function apply(): Promise<void> {
+        noteApplied();
         stop = new AbortController();
         try {
             const kept = await workbench.applySolution(step, {
@@ -28,7 +41,7 @@
                 onAct: index => (doing = index),
             });
             if (kept !== undefined)
-                workbench.notices.say(`Your ${kept} is kept, so the rest of the solution was not applied.`);
+                workbench.notices.say(`Your ${kept} is unchanged, so the rest of the solution was not applied.`);
         } catch (thrown) {
             explain(workbench.notices, thrown);
         } finally {
@@ -52,14 +65,11 @@
         <li class:doing={doing === index}>
             {#if action.kind === "type"}
                 <code>{action.line}</code>
-                <button class="button" onclick={() => workbench.run(action.line)}>Run</button>
+                <button class="button" onclick={() => run(action.line)}>Run</button>
             {:else if action.kind === "save"}
                 {@const text = textOf(action.from)}
                 <span>Write <code>{action.path}</code></span>
-                {#if text !== undefined}<button
-                        class="button"
-                        onclick={() => workbench.editor.propose(action.path, text, `The solution's ${action.path}`)}
-                        >Apply</button
+                {#if text !== undefined}<button class="button" onclick={() => propose(action.path, text)}>Apply</button
                     >{/if}
             {:else}
                 <span>{questionOf(action.question)} <strong>{action.text}</strong></span>

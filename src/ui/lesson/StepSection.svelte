@@ -3,15 +3,17 @@
     import type { Step } from "../../lesson/lesson";
     import { placeQuestions } from "../../lesson/placed-questions";
     import { plural } from "../common/format";
+    import { helpWords, pointsWords, priceWords } from "../common/score-words";
     import { getWorkbench } from "../context";
+    import CheckProgress from "./CheckProgress.svelte";
     import Help from "./Help.svelte";
     import LostWork from "./LostWork.svelte";
     import { markOf } from "./lesson-view.svelte";
     import Prose from "./Prose.svelte";
-    import QuestionField from "./QuestionField.svelte";
     import Results from "./Results.svelte";
     import SceneNote from "./SceneNote.svelte";
     import StepMark from "./StepMark.svelte";
+    import StepQuestion from "./StepQuestion.svelte";
 
     let { step, number }: { step: Step; number: number } = $props();
     const workbench = getWorkbench();
@@ -24,6 +26,10 @@
     const results = $derived(state.kind === "locked" ? [] : state.results);
     const hints = $derived(view.state.hintsShown[step.id] ?? 0);
     const solved = $derived(view.state.solutionShown[step.id] ?? false);
+    const score = $derived(view.state.score.steps[step.id]!);
+    const help = $derived(helpWords(score.help));
+    const prices = $derived(view.state.prices[step.id]!);
+    const running = $derived(state.kind === "checking" ? state.running : undefined);
     const closed = $derived(state.kind === "locked" || view.waitsForScene(step.id));
     const openFirst = $derived(state.kind === "locked" ? view.openBefore(step.id) : []);
 
@@ -33,6 +39,13 @@
         await tick();
         const top = heading.closest(".lesson")?.getBoundingClientRect().top ?? 0;
         if (heading.getBoundingClientRect().top < top) heading.scrollIntoView({ block: "start" });
+    }
+
+    function showPrediction() {
+        const id = step.questions.find(({ id }) => view.state.explanations[id] !== undefined)?.id;
+        const question = document.getElementById(`question-${id}`);
+        question?.scrollIntoView({ block: "nearest" });
+        question?.querySelector<HTMLElement>("input:checked, input.text")?.focus({ preventScroll: true });
     }
 
     function showEnd() {
@@ -56,14 +69,16 @@
                 ><span class="number">{number}</span>
                 <span lang={view.lesson.language}>{step.title}</span></span
             >
-            {#if mark === "passed" && !current}<span class="side">passed</span>{/if}
+            {#if mark === "passed" && !current}<span class="side" title={help || undefined}
+                    >{help ? "passed with help" : "passed"}</span
+                >{/if}
         </button>
     </h2>
     {#if current}
         <div class="body" id="step-{step.id}-body">
             {#if state.kind === "locked"}
                 <p class="locked">
-                    This step is still closed. Do this first:
+                    This step is locked. Do this first:
                     {#each openFirst as first, index (first.id)}{index > 0 ? ", " : ""}<button
                             class="link"
                             lang={view.lesson.language}
@@ -78,11 +93,10 @@
             {#each placeQuestions(step.prose, step.questions) as part, index (typeof part === "string" ? index : part.id)}
                 {#if typeof part === "string"}<Prose markdown={part} />
                 {:else}
-                    <QuestionField
+                    <StepQuestion
+                        {view}
+                        {step}
                         question={part}
-                        answer={view.answerTo(part.id)}
-                        onanswer={text => view.answer(part.id, text)}
-                        ontype={text => view.draft(part.id, text)}
                         onenter={() => {
                             if (!closed) void view.check(step);
                         }}
@@ -104,10 +118,12 @@
                     {#if mark === "passed"}<!-- nothing to help with -->
                     {:else if hints < step.hints.length}
                         <button class="button" onclick={() => view.showHint(step.id)}
-                            >{hints === 0 ? "Hint" : "Next hint"}</button
+                            >{hints === 0 ? "Hint" : "Next hint"}{priceWords(prices.hint)}</button
                         >
-                    {:else if !solved && step.solve.length > 0}
-                        <button class="button" onclick={() => view.showSolution(step.id)}>Solution</button>
+                    {:else if !solved && step.solve.length > 0 && !view.lesson.challenge}
+                        <button class="button" onclick={() => view.showSolution(step.id)}
+                            >Solution{priceWords(prices.solution)}</button
+                        >
                     {/if}
                     {#if mark === "passed" && number < view.lesson.steps.length}
                         <button class="button primary" onclick={() => workbench.openStep(view.lesson.steps[number]!.id)}
@@ -119,10 +135,23 @@
                     {#if pending === "background"}
                         <span class="pending">Waiting for background work to stop</span>
                     {/if}
-                    {#if !view.lesson.practice}<span class="points">{plural(step.points, "point")}</span>{/if}
+                    <span class="points">
+                        {#if !view.lesson.practice}<span
+                                >{score.worth < step.points
+                                    ? pointsWords(score.worth, step.points)
+                                    : plural(step.points, "point")}</span
+                            >{/if}
+                        {#if help}<span class="used">{help}</span>{/if}
+                    </span>
                 </div>
+                <CheckProgress {running} />
                 {#if results.length > 0}
-                    <Results {results} ondoubt={result => workbench.transcript.open({ step: step.id, result })} />
+                    <Results
+                        {results}
+                        outdated={checking}
+                        onprediction={showPrediction}
+                        ondoubt={result => workbench.transcript.open({ step: step.id, result })}
+                    />
                 {/if}
             </div>
             {#if mark === "passed" && step.after}<Prose markdown={step.after} />{/if}
@@ -244,5 +273,9 @@
         margin-left: auto;
         color: var(--ink-3);
         font-size: var(--text-s);
+        text-align: right;
+    }
+    .points > span + .used::before {
+        content: "· ";
     }
 </style>

@@ -51,6 +51,6 @@ export class FirstFailure {
         const wanted = !this.#typing && (this.#asked || lesson.scrollTop === this.#place);
         [this.#step, this.#results, this.#asked] = [step, results, false];
         if (isNew && wanted)
-            lesson.querySelector(".results > :is(.fail, .error)")?.scrollIntoView({ block: "nearest" });
+            lesson.querySelector(".results > :is(.fail, .error, .predicted)")?.scrollIntoView({ block: "nearest" });
     }
 }

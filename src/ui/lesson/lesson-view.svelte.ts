@@ -1,4 +1,5 @@
 import { verdicts } from "../../checks/runner/verdicts";
+import { isMisprediction } from "../../engine/answers/predictions";
 import type { Engine, LessonState, StepState } from "../../engine/engine";
 import { LESSON_SCENE, type Scenes, type SceneState } from "../../engine/lesson-scenes";
 import type { Lesson, Step } from "../../lesson/lesson";
@@ -8,7 +9,7 @@ import type { Notices } from "../common/notices.svelte";
 import { Watched } from "../common/watched.svelte";
 import type { Sandbox } from "../sandbox";
 
-/** "failed" is an open step whose last attempt failed. */
+/** "failed" is an open step whose last attempt failed by more than a wrong prediction. */
 export type StepMark = "locked" | "open" | "failed" | "checking" | "passed";
 
 /** What a requested check is waiting for. */
@@ -17,7 +18,9 @@ export type PendingCheck = "files" | "background";
 export function markOf(state: StepState): StepMark {
     if (
         state.kind === "open" &&
-        state.results.some(({ result }) => result.status === "fail" || result.status === "error")
+        state.results.some(
+            ({ result }) => (result.status === "fail" && !isMisprediction(result)) || result.status === "error",
+        )
     )
         return "failed";
     return state.kind;
@@ -166,8 +169,8 @@ export class LessonView {
         this.engine.showHint(step);
     }
 
-    showSolution(step: string): void {
-        this.engine.showSolution(step);
+    showSolution(step: string, how?: "applied"): void {
+        this.engine.showSolution(step, how);
     }
 
     answerTo(question: string): string {

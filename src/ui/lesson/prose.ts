@@ -14,6 +14,8 @@ export interface ProseActions {
     copy(text: string): Promise<boolean>;
     openFile(path: string, line: number | undefined): void;
     openPort(port: number, path: string): void;
+    /** `image`: the one to select in "layers". */
+    openInspector(view: "graph" | "layers" | "calls", image: string | undefined): void;
     openLesson(lesson: string, step: string | undefined): void;
     openStep(step: string): void;
 }
@@ -147,11 +149,13 @@ async function colourIn(figure: HTMLElement, colour: Colour): Promise<void> {
 }
 
 function follow(link: HTMLElement, actions: ProseActions): void {
-    const { link: kind, path, line, port, lesson, step } = link.dataset;
+    const { link: kind, path, line, port, lesson, step, view, image } = link.dataset;
     if (kind === "file" && path) actions.openFile(path, line ? Number(line) : undefined);
     else if (kind === "port" && port) actions.openPort(Number(port), path ?? "/");
     else if (kind === "lesson" && lesson) actions.openLesson(lesson, step);
     else if (kind === "step" && step) actions.openStep(step);
+    else if (kind === "inspector" && (view === "graph" || view === "layers" || view === "calls"))
+        actions.openInspector(view, image);
 }
 
 /** An attachment for the element that holds `proseHtml`. */

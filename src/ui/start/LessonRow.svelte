@@ -2,7 +2,10 @@
     import Check from "@lucide/svelte/icons/check";
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
     import { addressOf } from "../address";
+    import ChallengeTag from "../common/ChallengeTag.svelte";
+    import { helpWords, pointsWords } from "../common/score-words";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
+    import { lessonRecord } from "./record";
     import { passedIn, pathTo } from "./way";
 
     /** One lesson of the course page, with the way that leads to it. `next`: the student goes on here. */
@@ -10,6 +13,11 @@
     let open = $state(false);
     const path = $derived(pathTo(course, lesson));
     const passed = $derived(passedIn(lesson));
+    const result = $derived.by(() => {
+        const { earned, possible, help } = lessonRecord(lesson);
+        const points = passed > 0 && !course.practice ? pointsWords(earned, possible) : "";
+        return [points, helpWords(help)].filter(words => words !== "").join(" · ");
+    });
     const more = $derived(`more-${lesson.id}`);
     /** What is still to be done before this lesson. */
     const left = $derived(lesson.finished ? [] : path.filter(one => !one.finished));
@@ -38,9 +46,11 @@
     <div class="what">
         <h3>
             <a href={addressOf(lesson.id)} lang={course.language}>{lesson.title}</a>
+            {#if lesson.challenge}<ChallengeTag />{/if}
             {#if lesson.finished}<span class="visually-hidden">(finished)</span>{/if}
         </h3>
         <p lang={course.language}>{lesson.summary}</p>
+        {#if result}<p class="result">{result}</p>{/if}
         {#if left.length > 0}<p class="path"><span>First:</span> {@render way(shortened(left))}</p>
         {:else if before.length > 0 && !lesson.finished}<p class="path">
                 <span>Builds on</span>
@@ -73,6 +83,8 @@
                                         color="var(--pass)"
                                         aria-hidden="true"
                                     /><span class="visually-hidden" lang="en">(passed)</span>{/if}
+                                {#if helpWords(step.help)}<span class="result" lang="en">{helpWords(step.help)}</span
+                                    >{/if}
                             </li>
                         {/each}
                     </ol>
@@ -175,6 +187,10 @@
         font-size: var(--text-s);
         font-variant-numeric: tabular-nums;
         white-space: nowrap;
+    }
+    .what .result {
+        color: var(--ink-3);
+        font-size: var(--text-s);
     }
     .passed {
         margin-right: 10px;

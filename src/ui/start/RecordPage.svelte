@@ -2,7 +2,9 @@
     import Printer from "@lucide/svelte/icons/printer";
     import { onMount } from "svelte";
     import { addressOfPage } from "../address";
+    import ChallengeTag from "../common/ChallengeTag.svelte";
     import { plural } from "../common/format";
+    import { helpWords } from "../common/score-words";
     import Mark from "../header/Mark.svelte";
     import type { CourseOnShow } from "./course-list";
     import { recordOf } from "./record";
@@ -44,6 +46,7 @@
                 record.allLessons,
                 "lesson",
             )}{#if record.possible > 0}, with {record.earned} of {plural(record.possible, "point")}{/if}.
+            {#if helpWords(record.help)}Help used: {helpWords(record.help)}.{/if}
         {/if}
     </p>
     {#if record.parts.length > 0}
@@ -59,9 +62,13 @@
             {#each record.parts as part (part.id)}
                 <tbody>
                     <tr><th colspan="4" scope="rowgroup" lang={course.language}>{part.title}</th></tr>
-                    {#each part.lessons as { lesson, passed, earned, possible, at } (lesson.id)}
+                    {#each part.lessons as { lesson, passed, earned, possible, help, at } (lesson.id)}
                         <tr>
-                            <td lang={course.language}>{lesson.title}</td>
+                            <td
+                                ><span lang={course.language}>{lesson.title}</span>
+                                {#if lesson.challenge}<ChallengeTag />{/if}
+                                {#if helpWords(help)}<span class="help">{helpWords(help)}</span>{/if}</td
+                            >
                             <td class="figure">{passed} of {lesson.steps.length}</td>
                             {#if record.possible > 0}<td class="figure">{earned} of {possible}</td>{/if}
                             <td class="date">{short.format(at)}</td>
@@ -85,11 +92,12 @@
             </thead>
             <tbody>
                 {#each record.earlier as { lesson, result }, index (index)}
-                    {@const { version, passed, at, totals } = result}
+                    {@const { version, passed, at, totals, help } = result}
                     <tr>
                         <td>
                             <span lang={course.language}>{lesson.title}</span>
                             <span class="version">version {version}</span>
+                            {#if help}<span class="help">{helpWords(help)}</span>{/if}
                         </td>
                         <td class="figure">{totals ? `${passed} of ${totals.steps}` : passed}</td>
                         {#if hasEarlierPoints}
@@ -102,7 +110,7 @@
         </table>
     {/if}
     <footer>
-        Made on {day.format(new Date())} from the progress kept in this browser. Nobody has examined or signed it.
+        Made on {day.format(new Date())} from the progress saved in this browser. Nobody has examined or signed it.
     </footer>
 </article>
 
@@ -185,7 +193,8 @@
         color: var(--ink-2);
         break-after: avoid;
     }
-    .version {
+    .version,
+    .help {
         display: block;
         color: var(--ink-3);
         font-size: var(--text-s);

@@ -1,9 +1,10 @@
 /** What the pages outside a lesson show, and what can be done there. */
 import type { Readable } from "../../base/store";
 import type { EarlierResult } from "../../engine/earlier-results";
+import type { StepScore } from "../../engine/scoring/score";
 import type { SearchText } from "../../lesson/search-texts";
 
-export interface StepOnShow {
+export interface StepOnShow extends StepScore {
     id: string;
     title: string;
     points: number;
@@ -17,6 +18,7 @@ export interface LessonOnShow {
     title: string;
     summary: string;
     minutes: number;
+    challenge?: boolean | undefined;
     objectives: string[];
     /** Ids of the lessons that come before it. */
     needs: string[];

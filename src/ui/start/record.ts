@@ -1,5 +1,7 @@
 /** What the student has passed in a course, summed up. */
 import type { EarlierResult } from "../../engine/earlier-results";
+import { totalHelp, type HelpUsed } from "../../engine/scoring/help";
+import { sumPoints } from "../../engine/scoring/score";
 import type { CourseOnShow, LessonOnShow } from "./course-list";
 import { finishedIn, lessonsOf, passedIn } from "./way";
 
@@ -9,6 +11,7 @@ export interface LessonRecord {
     passed: number;
     earned: number;
     possible: number;
+    help: HelpUsed;
     /** When the last of its steps was passed; milliseconds since 1970. */
     at: number;
 }
@@ -25,26 +28,30 @@ export interface CourseRecord {
     earned: number;
     /** 0 in a course for practice. */
     possible: number;
+    /** In the lessons of `parts`. */
+    help: HelpUsed;
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
 
+export function lessonRecord(lesson: LessonOnShow): LessonRecord {
+    const passed = lesson.steps.filter(step => step.passedAt !== undefined);
+    return {
+        lesson,
+        passed: passed.length,
+        earned: sumPoints(passed.map(step => step.earned)),
+        possible: sum(lesson.steps.map(step => step.points)),
+        help: totalHelp(lesson.steps.map(step => step.help)),
+        at: Math.max(...passed.map(step => step.passedAt!)),
+    };
+}
+
 export function recordOf(course: CourseOnShow): CourseRecord {
     const all = lessonsOf(course);
-    const ofLesson = (lesson: LessonOnShow): LessonRecord => {
-        const passed = lesson.steps.filter(step => step.passedAt !== undefined);
-        return {
-            lesson,
-            passed: passed.length,
-            earned: sum(passed.map(step => step.points)),
-            possible: sum(lesson.steps.map(step => step.points)),
-            at: Math.max(...passed.map(step => step.passedAt!)),
-        };
-    };
     const parts = course.parts.map(({ id, title, lessons }) => ({
         id,
         title,
-        lessons: lessons.filter(lesson => passedIn(lesson) > 0).map(ofLesson),
+        lessons: lessons.filter(lesson => passedIn(lesson) > 0).map(lessonRecord),
     }));
     const begun = parts.flatMap(part => part.lessons);
     return {
@@ -54,7 +61,8 @@ export function recordOf(course: CourseOnShow): CourseRecord {
         allSteps: sum(all.map(lesson => lesson.steps.length)),
         finished: finishedIn(all),
         allLessons: all.length,
-        earned: course.practice ? 0 : sum(begun.map(one => one.earned)),
+        earned: course.practice ? 0 : sumPoints(begun.map(one => one.earned)),
+        help: totalHelp(begun.map(one => one.help)),
         possible: course.practice ? 0 : sum(all.flatMap(lesson => lesson.steps.map(step => step.points))),
     };
 }

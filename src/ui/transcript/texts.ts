@@ -2,8 +2,12 @@
 import { toResultsFile, type ResultsFile } from "../../checks/runner/results";
 import type { EarlierResult } from "../../engine/earlier-results";
 import type { ExpectationResult, LessonState } from "../../engine/engine";
+import { isMisprediction } from "../../engine/answers/predictions";
+import type { HelpUsed } from "../../engine/scoring/help";
 import type { TranscriptEntry } from "../../engine/transcript";
+import type { Scoring } from "../../lesson/course-schema";
 import { plural } from "../common/format";
+import { helpWords, pointsWords } from "../common/score-words";
 
 /** A failed check that the student thinks is wrong. */
 export interface Doubted {
@@ -29,19 +33,23 @@ const code = (text: string): string => {
 const marks = { pass: "passed", fail: "FAILED", error: "could not run", waiting: "not run" } as const;
 
 function resultLines({ describes, result }: ExpectationResult): string[] {
+    if (isMisprediction(result)) return [`  - prediction to correct: ${describes}. ${result.message}`];
     const lines = [`  - ${marks[result.status]}: ${describes}. ${result.message}`];
     if (result.status === "fail") lines.push(`    - expected: ${result.expected}`, `    - found: ${result.found}`);
     return lines;
 }
 
-function earlierLine({ version, passed, at, totals }: EarlierResult): string {
+/** " (2 hints)"; "" if there was none. */
+const helpAside = (help: HelpUsed | undefined): string => (help && helpWords(help) ? ` (${helpWords(help)})` : "");
+
+function earlierLine({ version, passed, at, totals, help }: EarlierResult): string {
     const steps = totals ? `${passed} of ${plural(totals.steps, "step")}` : plural(passed, "step");
     const points = totals?.possible ? `, ${totals.earned} of ${plural(totals.possible, "point")}` : "";
-    return `- version ${version}: ${steps} passed${points}, last on ${time.format(at)}`;
+    return `- version ${version}: ${steps} passed${points}${helpAside(help)}, last on ${time.format(at)}`;
 }
 
 export function transcriptMarkdown(
-    { lesson, steps, points, earlier }: LessonState,
+    { lesson, steps, points, score, predictions, earlier }: LessonState,
     entries: readonly TranscriptEntry[],
 ): string {
     const titleOf = (id: string) => lesson.steps.find(step => step.id === id)?.title ?? id;
@@ -63,14 +71,21 @@ export function transcriptMarkdown(
         "",
         `Lesson \`${lesson.id}\`, version ${lesson.version}. ${passed} of ${lesson.steps.length} steps passed${
             lesson.practice ? "" : `, ${points.earned} of ${points.possible} points`
-        }.`,
+        }${helpAside(score.help)}.`,
         "",
         "## Steps",
         "",
-        ...lesson.steps.map(({ id, title }, index) => {
+        ...lesson.steps.flatMap(({ id, title, points: possible, questions: asked }, index) => {
             const state = steps[id];
             const when = state?.kind === "passed" ? `passed ${time.format(state.at)}` : "not passed";
-            return `${index + 1}. ${title}: ${when}`;
+            const { worth, help } = score.steps[id]!;
+            const earned = state?.kind === "passed" && worth < possible ? `, ${pointsWords(worth, possible)}` : "";
+            return [
+                `${index + 1}. ${title}: ${when}${earned}${helpAside(help)}`,
+                ...asked.flatMap(one =>
+                    predictions[one.id] ? [`   - predicted for “${one.ask}”: ${code(predictions[one.id]!)}`] : [],
+                ),
+            ];
         }),
         "",
         ...(earlier.length === 0 ? [] : ["## Earlier results", "", ...earlier.map(earlierLine), ""]),
@@ -106,15 +121,25 @@ export function doubtMarkdown(state: LessonState, entries: readonly TranscriptEn
     ].join("\n");
 }
 
+/** What the page knows beyond the checks' results. */
+interface ScoreFields {
+    help: HelpUsed;
+    steps: { id: string; earned: number; possible: number; help: HelpUsed }[];
+    predictions: Readonly<Record<string, string>>;
+    /** Absent where help is free. */
+    scoring?: Scoring;
+    earlier?: readonly EarlierResult[];
+}
+
 /**
  * Exercism's results.json. A passed step has the results with which it passed, whatever holds now; if the browser does
  * not know them any more, its goal counts as one passed check. Results in other versions of the lesson are in
  * `earlier`, if there are any.
  */
 export function transcriptResults(
-    { lesson, steps, earlier }: LessonState,
+    { lesson, steps, points: total, score, predictions, earlier }: LessonState,
     entries: readonly TranscriptEntry[],
-): ResultsFile & { earlier?: readonly EarlierResult[] } {
+): ResultsFile & ScoreFields {
     const provenBy = (id: string) =>
         entries.findLast(entry => entry.kind === "check" && entry.step === id && entry.passed) as
             Extract<TranscriptEntry, { kind: "check" }> | undefined;
@@ -133,5 +158,16 @@ export function transcriptResults(
             return { id, title, points, results };
         }),
     );
-    return earlier.length === 0 ? file : { ...file, earlier };
+    return {
+        ...file,
+        points: total,
+        help: score.help,
+        steps: lesson.steps.map(({ id, points }) => {
+            const { earned, help } = score.steps[id]!;
+            return { id, earned, possible: points, help };
+        }),
+        predictions,
+        ...(lesson.scoring && { scoring: lesson.scoring }),
+        ...(earlier.length > 0 && { earlier }),
+    };
 }

@@ -1,3 +1,4 @@
+import { NO_HELP } from "../../../src/engine/scoring/help";
 import type { CourseOnShow, LessonOnShow } from "../../../src/ui/start/course-list";
 
 /** A lesson of two steps with a point each, of which `passed` have been passed. */
@@ -12,6 +13,9 @@ export const lessonOnShow = (id: string, passed: number, more: Partial<LessonOnS
         id: step,
         title: `Step ${step}`,
         points: 1,
+        worth: 1,
+        earned: index < passed ? 1 : 0,
+        help: NO_HELP,
         passedAt: index < passed ? Date.UTC(2026, 0, 10 + index, 12) : undefined,
     })),
     finished: passed === 2,

@@ -1,23 +1,36 @@
 <script lang="ts">
+    import { sameImage } from "../../../base/image-reference";
     import { Watched } from "../../common/watched.svelte";
     import { getWorkbench } from "../../context";
     import ImageLayers from "./ImageLayers.svelte";
     import { keyOf, nameOf } from "./layer-words";
 
-    const { images } = getWorkbench().lab.lab;
+    const view = getWorkbench().lab;
+    const { images } = view.lab;
     const watched = new Watched(images);
     const found = $derived(watched.state);
     let first = $state<string>();
     let second = $state("");
 
-    const chosen = $derived(found.images.find(image => keyOf(image) === first) ?? found.images[0]);
+    const linked = $derived(
+        found.images.find(({ names }) => names.some(name => view.image && sameImage(name, view.image))),
+    );
+    const chosen = $derived(linked ?? found.images.find(image => keyOf(image) === first) ?? found.images[0]);
     const other = $derived(found.images.find(image => keyOf(image) === second && image !== chosen));
+
+    function select(key: string): void {
+        first = key;
+        view.image = undefined;
+    }
 </script>
 
 <section class="layers" aria-label="Layers of images">
+    {#if view.image !== undefined && found.known && !linked}
+        <p class="absent" role="status">There is no image <code>{view.image}</code> yet. Pull or build it first.</p>
+    {/if}
     {#if chosen}
         <div class="bar">
-            <select aria-label="Image" value={keyOf(chosen)} onchange={event => (first = event.currentTarget.value)}>
+            <select aria-label="Image" value={keyOf(chosen)} onchange={event => select(event.currentTarget.value)}>
                 {#each found.images as image (image.id)}<option value={keyOf(image)}>{nameOf(image)}</option>{/each}
             </select>
             <select aria-label="Compare with" value={second} onchange={event => (second = event.currentTarget.value)}>
@@ -62,6 +75,12 @@
         flex: none;
         padding: 6px 9px;
         border-bottom: 1px solid var(--line);
+    }
+    .absent {
+        padding: 7px 10px;
+        background: var(--warn-soft);
+        font-size: var(--text-s);
+        overflow-wrap: anywhere;
     }
     select {
         flex: 1 1 0;

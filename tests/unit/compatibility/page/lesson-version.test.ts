@@ -92,7 +92,7 @@ test("the exports add earlier results, and count only the current version", asyn
     expect(transcriptResults(state, [])).toMatchObject({ version: 3, points: { earned: 0 }, earlier: state.earlier });
     const text = transcriptMarkdown(state, []);
     expect(text).toContain(`- version ${bumped.version}: 1 of 2 steps passed, 3 of 5 points, last on 2026-01-1`);
-    expect(text).toContain(`- version ${before.version}: 1 step passed, last on 2026-01-1`);
+    expect(text).toContain(`- version ${before.version}: 1 step passed (1 hint), last on 2026-01-1`);
 });
 
 test("the record lists them apart from the total", async () => {
@@ -102,7 +102,7 @@ test("the record lists them apart from the total", async () => {
     const rows = [...screen.getByRole("table", { name: "Earlier results" }).querySelectorAll("tbody tr")];
     expect(rows.map(row => [...row.children].slice(0, 3).map(cell => cell.textContent.trim()))).toEqual([
         [`Lesson 0 version ${bumped.version}`, "1 of 2", "3 of 5"],
-        [`Lesson 0 version ${before.version}`, "1", "unknown"],
+        [`Lesson 0 version ${before.version} 1 hint`, "1", "unknown"],
     ]);
     screen.getByText("Nothing has been passed yet in the current versions of the lessons.");
     await expectAccessible(container);

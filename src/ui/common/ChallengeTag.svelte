@@ -1,0 +1,15 @@
+<span class="tag" lang="en">Challenge</span>
+
+<style>
+    .tag {
+        display: inline-block;
+        padding: 0 6px;
+        border-radius: 4px;
+        background: var(--accent-soft);
+        color: var(--accent);
+        font-size: var(--text-xs);
+        font-weight: 600;
+        line-height: 18px;
+        vertical-align: 1px;
+    }
+</style>
