@@ -47,7 +47,7 @@ export class Courses extends Store<CourseListState> implements CourseList {
         try {
             await opened.remove(id);
             lessons.forget(id);
-            await this.#load([], "The course is removed. Your progress in it is kept.");
+            await this.#load([], "The course is removed. Your progress in it stays saved.");
         } catch (thrown) {
             await this.#load([troubleOf(thrown, "The course could not be removed.", "Reload the page.")], "");
         }

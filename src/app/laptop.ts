@@ -31,7 +31,7 @@ async function run(): Promise<void> {
     const [program = "", ...parameters] = command.split(" ");
     const status = await laptop.run(program, parameters, print);
     say(
-        status === 0 ? `The program ran on Node.js ${laptop.node}` : `The program ended with status ${status}`,
+        status === 0 ? `The program ran on Node.js ${laptop.node}` : `The process exited with status ${status}`,
         "Close this tab to go back to the lesson. If you change a file there, run the program again here.",
     );
 }

@@ -379,16 +379,16 @@ const problem = (thrown: unknown): DrydockError =>
     asDrydockError(
         thrown,
         "point.failed",
-        "The machine could not be kept.",
-        "Go on working: files and progress are kept, and the next try comes by itself.",
+        "Could not save a checkpoint.",
+        "Continue working: files and progress are saved, and Drydock tries again automatically.",
     );
 
-const missing = () => new DrydockError("point.missing", "This kept machine is no longer there.", "Choose another one.");
+const missing = () => new DrydockError("point.missing", "This checkpoint no longer exists.", "Choose another one.");
 
 const notNoted = (cause: unknown) =>
     new DrydockError(
         "point.no-storage",
-        "The machine cannot be kept, because the browser does not let this page store anything.",
+        "Checkpoints cannot be saved, because the browser does not let this page store anything.",
         "Allow this site to store data, then reload the page. Until then, containers and images last as long as the page.",
         { cause },
     );

@@ -232,7 +232,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             location.reload();
         },
         onProblem: ({ message, advice }) =>
-            notices.problem(message, advice, { label: "Kept machines", run: () => void workbench.kept?.open() }),
+            notices.problem(message, advice, { label: "Checkpoints", run: () => void workbench.kept?.open() }),
     });
     keeper.follow(present);
     const course = createCourseMenu(lessons, storage.progress, presentId);

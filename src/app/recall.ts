@@ -70,6 +70,6 @@ const notRecalled = (cause: unknown) =>
     new DrydockError(
         "point.not-recalled",
         "The machine is as it was, but the browser could not store your files of that moment.",
-        "Look at the file list before you go on. Free space in the browser's storage if it is full.",
+        "Look at the file list before you continue. Free space in the browser's storage if it is full.",
         { cause },
     );

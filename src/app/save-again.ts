@@ -49,7 +49,7 @@ const cleared = () =>
     new DrydockError(
         "storage.cleared",
         "The browser has removed everything that this site had stored.",
-        "Go on working: your files and progress in this lesson are saved again, and the machine is kept again in a moment. Other lessons start afresh.",
+        "Continue working: your files and progress in this lesson are saved again, and a new checkpoint follows in a moment. Other lessons start afresh.",
     );
 
 const notSavedAgain = (cause: unknown) =>

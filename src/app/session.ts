@@ -308,14 +308,14 @@ export class Session implements Sandbox {
 const engineEnded = () =>
     new DrydockError(
         "docker.ended",
-        "The Docker engine has ended. It is starting again.",
+        "The Docker engine has exited. It is starting again.",
         "Wait until the status line says that it is ready. Containers that were running have stopped: `docker ps -a` lists them, and `docker start` with a name starts one again.",
     );
 
 const engineStaysAway = (cause: unknown) =>
     new DrydockError(
         "docker.stays-away",
-        "The Docker engine has ended and does not start again.",
+        "The Docker engine has exited and does not start again.",
         "Save what you need from the terminal, then restart the machine. Files in the editor are kept.",
         { cause },
     );

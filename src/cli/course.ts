@@ -34,7 +34,7 @@ in which the text of a skeleton still stands.
             throw new DrydockError(
                 "course.unnamed",
                 `${read.shown} has no course.yaml.`,
-                "Add one with id, title and summary: students' progress is kept under the id.",
+                "Add one with id, title and summary: students' progress is saved under the id.",
             );
         console.error(`Checking the course in ${read.shown} ...`);
         const problems = lintCourse(read.files, lintedKinds, await bundledImages(undefined)).problems;

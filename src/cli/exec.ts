@@ -21,7 +21,7 @@ A pack that the command needs is built first.
   --native      run the command AS ROOT ON THIS COMPUTER'S KERNEL instead of in the emulator: seconds instead of minutes, but in
                 namespaces that are no security boundary, and without limits on memory and CPUs. Only for commands that you
                 trust. Needs Linux on x86-64 and root
-  --stand-ins   let other images answer for those that the sandbox lacks
+  --stand-ins   substitute similar images for those that the sandbox lacks
   --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming
 
   npm run drydock -- exec -- 'docker run --rm busybox echo hi'`,

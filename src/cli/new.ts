@@ -80,7 +80,7 @@ function report(word: string, id: string, { folder, files, lesson }: Created, co
             ? [["Next", `npm run drydock -- new lesson ${id}/first${option}`]]
             : [
                   ["Check it", `npm run drydock -- lint${option}`],
-                  ["Prove it in the real machine", `npm run drydock -- solve${option} ${lesson}`],
+                  ["Verify it in the VM", `npm run drydock -- solve${option} ${lesson}`],
                   ["See it, and write on while it follows you", `npm run drydock -- preview${option} ${lesson}`],
               ];
     return [done, "", ...next.map(([what, command]) => `${what}: ${command}`)].join("\n");

@@ -19,12 +19,12 @@ import { port } from "./port";
 
 export const preview: Command = {
     name: "preview",
-    summary: "show a lesson that follows its author: what you save is there at once, the machine stays",
+    summary: "preview a lesson with live reload",
     help: `npm run drydock -- preview [--course FOLDER] [--port N] <lesson>
 
-Serves the lesson and prints its address. In the page, prose, checks and hints change as you save them; the machine, your files and
-the progress stay. Mistakes appear in the page as the linter tells them. Start files and scenes (prepare) change when you load the
-page again. \`try-check\` tries one check in the page's machine.
+Serves the lesson and prints its address. In the page, prose, checks and hints change as you save them; the VM, your files and
+the progress stay. Lint errors appear in the page. Start files and lesson setup (prepare) change when you reload the
+page. \`try-check\` tries one check in the page's VM.
 
   --course FOLDER   the lesson is in the course in this folder (anywhere, laid out like lessons/)
   --port N          the page's port (default 5173, or the next free pair)`,
@@ -57,7 +57,7 @@ page again. \`try-check\` tries one check in the page's machine.
         });
         const forget = noteRunning({ url: server.url, token: link.token });
         console.log(
-            `\n  The lesson is at  ${server.url}#/${id}\n  What you save appears there. Press Ctrl-C to end.\n`,
+            `\n  The lesson is at  ${server.url}#/${id}\n  What you save appears there. Press Ctrl-C to stop.\n`,
         );
         const end = new AbortController();
         void interrupted().then(() => end.abort());

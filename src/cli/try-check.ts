@@ -10,15 +10,15 @@ import type { Command } from "./command";
 
 export const tryCheck: Command = {
     name: "try-check",
-    summary: "try a check in the machine of a running preview, and see what it saw",
+    summary: "run a check in a preview's VM, and show its requests and responses",
     help: `npm run drydock -- try-check [--check N] [--all] [--json] [step | lesson#step | -]
 
-Runs the checks of a step in the machine of the running \`preview\` and prints what each asked, what it was answered, and last the
+Runs the checks of a step in the VM of the running \`preview\` and prints the requests and responses of each, then the
 results. Without a name it takes the step that the page is at. Nothing is recorded, so trying costs no attempt.
 
   --check N   only the step's check number N, from 1
   -           read the check from standard input, as it would stand below "expect" in checks.yaml
-  --all       show answers in full, not only ten lines of each
+  --all       show responses in full, not only ten lines of each
   --json      print {tried: [{result, seen: [{asked, answer}]}]}
 
   echo 'http: { port: 8000, status: 200 }' | npm run drydock -- try-check -

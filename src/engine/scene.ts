@@ -84,7 +84,7 @@ async function runCommand(
     const late = () =>
         new DrydockError(
             "scene.timeout",
-            `The command did not end within ${COMMAND_MINUTES} minutes.`,
+            `The command did not exit within ${COMMAND_MINUTES} minutes.`,
             "Try again when nothing else is running.",
         );
     // one stream, in the order in which it was printed, as a terminal would show it
@@ -97,7 +97,7 @@ async function runCommand(
     if (code === 0) return undefined;
     const output = `${stdout}${stderr}`.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, "").trimEnd();
     return {
-        message: `The command ended with exit code ${code}.`,
+        message: `The command exited with code ${code}.`,
         output: output.split("\n").slice(-LINES).join("\n"),
     };
 }

@@ -14,7 +14,7 @@ const KEPT = 8_000;
 /** The same sources, which add everything that is asked of them to `seen`. */
 export function noted(sources: CheckSources, seen: Seen[]): CheckSources {
     const note = (asked: string): Seen => {
-        const entry = { asked, answer: "(no answer)" };
+        const entry = { asked, answer: "(no response)" };
         seen.push(entry);
         return entry;
     };

@@ -171,8 +171,8 @@ const claimed = (lesson: string): string => lesson.split("~", 1)[0]!;
 const takenOver = () =>
     new DrydockError(
         "storage.taken",
-        "Another tab has this lesson now: what you do here is not kept.",
-        "Go on in the other tab, or reload this page to take the lesson back.",
+        "Another tab has this lesson now: what you do here is not saved.",
+        "Continue in the other tab, or reload this page to take the lesson back.",
     );
 
 function named(thrown: unknown): DrydockError {

@@ -67,7 +67,7 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
             throw asDrydockError(
                 thrown,
                 "storage.unavailable",
-                "The browser does not give the courses that you opened.",
+                "Could not load your imported courses.",
                 "Leave private browsing, or open the course's file again.",
             );
         }
@@ -119,7 +119,7 @@ export function keptCourses(name = "drydock-courses"): KeptCourses {
                 throw asDrydockError(
                     thrown,
                     "course.not-kept",
-                    "The browser does not keep this course: it is there until you close this tab.",
+                    "Could not save this course: it is available until you close this tab.",
                     "Leave private browsing, or free space in the browser; then open the file again.",
                 );
             }

@@ -47,7 +47,7 @@ const isLate = (thrown: unknown): boolean => thrown instanceof DrydockError && t
 const slow = (cause: unknown) =>
     new DrydockError(
         "storage.slow",
-        "The browser's storage does not answer.",
+        "The browser's storage does not respond.",
         "Close this site's other tabs, then reload the page. What you do before that is not saved.",
         { cause },
     );

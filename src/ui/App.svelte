@@ -33,7 +33,7 @@
         ["preview", "Skip to the preview"],
         ["network", "Skip to the network"],
         ["cluster", "Skip to the cluster"],
-        ["lab", "Skip to the lab"],
+        ["lab", "Skip to the Inspector"],
     ] as const;
 </script>
 

@@ -63,7 +63,7 @@
         <ChevronsUpDown size={14} aria-hidden="true" />Show the {pane}
     </button>{/snippet}
 
-<!-- Preview, network, cluster and lab share a place. -->
+<!-- Preview, network, cluster and Inspector share a place. -->
 {#snippet side()}<div class="side">
         <SideTabs />
         <div class="shown">
@@ -125,7 +125,7 @@
                 </div>
             </Pane>
             {#if hasColumn}
-                <PaneResizer class="divider across" aria-label="Resize preview, network, cluster and lab" />
+                <PaneResizer class="divider across" aria-label="Resize preview, network, cluster and Inspector" />
                 <Pane bind:this={panes.sidePane} order={3} defaultSize={workbench.playground ? 36 : 26} minSize={16}>
                     {@render side()}
                 </Pane>

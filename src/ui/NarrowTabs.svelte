@@ -18,7 +18,7 @@
         { pane: "preview", title: "Preview", icon: AppWindow },
         { pane: "network", title: "Network", icon: ArrowUpDown },
         { pane: "cluster", title: "Cluster", icon: Waypoints },
-        { pane: "lab", title: "Lab", icon: Boxes },
+        { pane: "lab", title: "Inspector", icon: Boxes },
     ];
 </script>
 

@@ -7,11 +7,11 @@
         ["preview", "Preview"],
         ["network", "Network"],
         ["cluster", "Cluster"],
-        ["lab", "Lab"],
+        ["lab", "Inspector"],
     ] as const;
 </script>
 
-<div class="tabs" role="tablist" aria-label="Preview, network, cluster and lab" {@attach tabKeys}>
+<div class="tabs" role="tablist" aria-label="Preview, network, cluster and Inspector" {@attach tabKeys}>
     {#each tabs as [pane, title] (pane)}
         {@const active = workbench.panes.side === pane}
         <button

@@ -94,7 +94,7 @@ describe("a machine at work", () => {
 
     test("dockerd ends: the page says what that means, and when the engine is back", async () => {
         await student.type("kill -9 $(pidof dockerd)");
-        await shows("The Docker engine has ended. It is starting again.");
+        await shows("The Docker engine has exited. It is starting again.");
         await shows("Engine ready");
         await keeps("docker start web");
     });
@@ -108,7 +108,7 @@ describe("a machine at work", () => {
         await shows("The machine has crashed.");
         await Promise.all([
             page.waitForEvent("load", { timeout: SLOW }),
-            page.getByRole("button", { name: "Go on with the kept machine" }).click(),
+            page.getByRole("button", { name: "Restore last checkpoint" }).click(),
         ]);
         await student.ready();
         await prints("docker ps --format '{{.Names}} {{.State}}'", "web running");

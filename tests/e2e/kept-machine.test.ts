@@ -21,7 +21,7 @@ describe("a kept machine", () => {
     };
     const openList = async () => {
         await button("Reset").click();
-        await visit.page.getByRole("menuitem", { name: /^Go back to a kept machine/ }).click();
+        await visit.page.getByRole("menuitem", { name: /^Restore a checkpoint/ }).click();
     };
 
     /** A point is listed when it is safe. */

@@ -20,13 +20,13 @@ describe("the lab in Chromium", () => {
     beforeAll(async () => {
         visit = await Visit.open();
         ({ page, student } = visit);
-        lab = page.getByRole("region", { name: "Lab", exact: true });
+        lab = page.getByRole("region", { name: "Inspector", exact: true });
         await student.open(visit.url);
     });
     afterAll(async () => visit?.close());
 
     const show = async (view: string) => {
-        await page.getByRole("tab", { name: "Lab", exact: true }).click();
+        await page.getByRole("tab", { name: "Inspector", exact: true }).click();
         await lab.getByRole("tab", { name: view }).click();
     };
 

@@ -34,7 +34,7 @@ describe("the lab", () => {
 
     afterAll(async () => visit?.close());
 
-    const lab = () => page.getByRole("region", { name: "Lab" });
+    const lab = () => page.getByRole("region", { name: "Inspector" });
     const details = (name: string) => lab().getByRole("region", { name: `Details of ${name}` });
 
     test("its code comes when it is opened", async () => {

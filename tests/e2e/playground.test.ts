@@ -60,9 +60,9 @@ describe("the playground", () => {
     test("after a reload its machine goes on, with the container", async () => {
         const { page, student } = visit;
         await page.getByRole("button", { name: "Reset" }).click();
-        await page.getByRole("menuitem", { name: /^Go back to a kept machine/ }).click();
+        await page.getByRole("menuitem", { name: /^Restore a checkpoint/ }).click();
         await page.getByRole("textbox", { name: "Name", exact: true }).fill("my project");
-        await page.getByRole("button", { name: "Keep this machine" }).click();
+        await page.getByRole("button", { name: "Save checkpoint" }).click();
         await page.getByText("my project").first().waitFor({ timeout: SLOW });
         await page.keyboard.press("Escape");
         await page.reload();

@@ -43,13 +43,13 @@ const containerRuns = (moment: string) =>
 
 async function openCheckpoints(): Promise<void> {
     await page.getByRole("button", { name: "Reset" }).click();
-    await page.getByRole("menuitem", { name: /^Go back to a kept machine/ }).click();
+    await page.getByRole("menuitem", { name: /^Restore a checkpoint/ }).click();
 }
 
 async function save(name: string): Promise<void> {
     await openCheckpoints();
     await page.getByRole("textbox", { name: "Name" }).fill(name);
-    await page.getByRole("button", { name: "Keep this machine" }).click();
+    await page.getByRole("button", { name: "Save checkpoint" }).click();
     await checkpoint(name).waitFor({ timeout: SLOW });
     expect(await page.getByRole("dialog").textContent()).not.toContain("files and progress only");
     await page.keyboard.press("Escape");

@@ -15,10 +15,10 @@
 <section class="strip" class:wrong={mistakes.length > 0 || !connected} aria-label="Preview for the author">
     <p role="status">
         <strong>Preview</strong>
-        {#if !connected}The command <code>preview</code> has ended. Start it again to see what you save.
+        {#if !connected}The command <code>preview</code> has exited. Start it again to see what you save.
         {:else if mistakes.length > 0}{plural(mistakes.length, "mistake")} in the files. Checks stay as they were.
         {:else}What you save is shown here.{/if}
-        {#if reload && connected}Start files or a scene have changed: reload the page to get them.{/if}
+        {#if reload && connected}Start files or the lesson setup have changed: reload the page to get them.{/if}
     </p>
     {#if problems.length > 0}
         <ul>

@@ -24,7 +24,7 @@
         const answers = view.answers(node.name);
         if (answers === undefined) return node.state;
         if (typeof answers === "string") return answers;
-        const since = `no answer for ${elapsed(view.now - answers)}`;
+        const since = `no response for ${elapsed(view.now - answers)}`;
         return node.state === "running" ? since : `${node.state}, ${since}`;
     }
 
@@ -56,7 +56,7 @@
                     <span class="says"
                         >{#if apart === ""}{says(
                                 node,
-                            )}{:else}{#if says(node) !== "answers"}{`${says(node)}, `}{/if}<span class="apart"
+                            )}{:else}{#if says(node) !== "responds"}{`${says(node)}, `}{/if}<span class="apart"
                                 >cut off from {apart}</span
                             >{/if}<span class="visually-hidden">. Links: {linksOf(node.name) || "none"}</span></span
                     ></th

@@ -67,7 +67,7 @@
                 {#each view.stores as { container, silent, answer } (container)}
                     <th scope="col" class:silent={silent !== undefined} title={answer.status.node}
                         >{label(answer.status.node)}{#if silent !== undefined}<small
-                                >no answer for {elapsed(view.now - silent)}</small
+                                >no response for {elapsed(view.now - silent)}</small
                             >{/if}</th
                     >
                 {/each}

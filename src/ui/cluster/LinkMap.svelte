@@ -19,7 +19,7 @@
         const { state, addresses } = node(name);
         if (state !== "running") return state;
         if (Object.keys(addresses).length === 0) return "no network";
-        return typeof view.answers(name) === "number" ? "no answer" : "";
+        return typeof view.answers(name) === "number" ? "no response" : "";
     }
 
     /** The half of the line at the receiver's end shows what happens to what it receives. */

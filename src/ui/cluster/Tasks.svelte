@@ -21,7 +21,7 @@
 {#each view.masters as { container, silent, answer: { job, workers } } (container)}
     <h2>{job ? `Job ${job.id}: ${job.state}` : "No job yet"}</h2>
     {#if silent !== undefined}<p class="bad">
-            {view.label(container)} does not answer. This is what it said last.
+            {view.label(container)} does not respond. This is its last response.
         </p>{/if}
     {#if workers.some(({ lost }) => lost)}
         <p class="bad">Lost: {workers.flatMap(({ name, lost }) => (lost ? [name] : [])).join(", ")}</p>

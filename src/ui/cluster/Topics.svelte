@@ -29,7 +29,7 @@
                 <tr>
                     <th scope="row">{one.topic} {one.partition}</th>
                     <td class:bad={one.leader === "" || isSilent(one.leader)}
-                        >{one.leader || "none"}{isSilent(one.leader) ? ", no answer" : ""}</td
+                        >{one.leader || "none"}{isSilent(one.leader) ? ", no response" : ""}</td
                     >
                     <td
                         >{one.in_sync.join(", ")}{#if missing.length > 0}<small class="bad"

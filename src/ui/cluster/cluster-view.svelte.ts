@@ -99,9 +99,9 @@ export class ClusterView {
     });
 
     /** Since when the program in a container does not answer, milliseconds since 1970, if it does not. */
-    answers(name: string): number | "answers" | "slow to answer" | undefined {
+    answers(name: string): number | "responds" | "slow to respond" | undefined {
         const found = [...this.stores, ...this.brokers, ...this.masters].find(({ container }) => container === name);
-        return found && (found.silent ?? (found.current ? "answers" : "slow to answer"));
+        return found && (found.silent ?? (found.current ? "responds" : "slow to respond"));
     }
 
     storeIn(name: string): StoreNode | undefined {

@@ -18,7 +18,7 @@ export function eventTitle({ kind, key, value, outcome, from, to, versions }: St
         case "lost":
             return `${to} stopped answering`;
         case "back":
-            return `${to} answers again`;
+            return `${to} responds again`;
         case "ring":
             return "nodes came or went";
         default:
@@ -34,7 +34,7 @@ export function eventDetail({ kind, outcome, answered, missing, versions }: Stor
         ...(isOperation && outcome !== "done"
             ? [outcome === "refused" ? "refused" : "nobody knows whether it happened"]
             : []),
-        ...(isOperation && answered.length > 0 ? [`${answered.join(", ")} answered`] : []),
+        ...(isOperation && answered.length > 0 ? [`${answered.join(", ")} responded`] : []),
         ...(missing.length > 0 ? [`${missing.join(", ")} did not`] : []),
     ]
         .filter(part => part !== "")

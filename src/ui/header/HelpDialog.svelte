@@ -18,13 +18,13 @@
             <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
             <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
                 <Dialog.Description>
-                    A whole computer runs in this page: Linux with a real Docker engine, on your own processor. Nothing
-                    leaves the page unless you switch on the internet. Your files and progress are kept in this browser.
-                    Containers and images last until you close the page.
+                    A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. Nothing leaves
+                    the page unless you switch on the internet. Your files and progress are saved in this browser.
+                    Containers and images are saved in checkpoints.
                 </Dialog.Description>
                 <p class="more">
                     Container images and packages come from mirrors inside the page, so they work without a network. The
-                    Network tab beside the preview shows the machine's requests and who answered them.
+                    Network tab beside the preview shows the machine's requests and what served them.
                 </p>
                 <div class="groups">
                     {#each shortcuts as { title, list } (title)}

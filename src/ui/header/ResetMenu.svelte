@@ -74,7 +74,7 @@
             {#if workbench.kept}
                 <DropdownMenu.Item class="menu-item" onSelect={() => void workbench.kept?.open()}>
                     <Archive size={15} /><span
-                        >Go back to a kept machine<small
+                        >Restore a checkpoint<small
                             >The start of an earlier step, with its containers and files, or one that you named.</small
                         ></span
                     >

@@ -16,7 +16,7 @@ export const shortcuts: readonly { title: string; list: readonly Shortcut[] }[] 
             { keys: ["Alt", "4"], does: "Go to the preview" },
             { keys: ["Alt", "5"], does: "Go to the network panel" },
             { keys: ["Alt", "6"], does: "Go to the cluster panel" },
-            { keys: ["Alt", "7"], does: "Go to the lab" },
+            { keys: ["Alt", "7"], does: "Go to the Inspector" },
             {
                 keys: ["F6"],
                 does: "Go to the next pane: the way out of editor and terminal, where Tab has another job",
@@ -57,7 +57,7 @@ export const shortcuts: readonly { title: string; list: readonly Shortcut[] }[] 
     {
         title: "Terminal",
         list: [
-            { keys: ["Ctrl", "C"], does: "Interrupt the program" },
+            { keys: ["Ctrl", "C"], does: "Interrupt the process" },
             { keys: ["Ctrl", "Shift", "C"], does: "Copy" },
             { keys: ["Ctrl", "Shift", "V"], does: "Paste; the right mouse button offers both" },
             { keys: ["Ctrl", "Shift", "F"], does: "Find" },

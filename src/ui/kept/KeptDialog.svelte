@@ -17,7 +17,7 @@
         if (!view.space) return "";
         const { machines, site } = view.space;
         const rest = site ? ` of the ${size(site.used)} that this site stores. ${size(site.free)} are free.` : ".";
-        return `Kept machines take ${size(machines)}${rest}`;
+        return `Checkpoints take ${size(machines)}${rest}`;
     });
     const ready = $derived(workbench.machine.state.kind === "ready");
     let name = $state("");
@@ -57,13 +57,13 @@
         <Dialog.Overlay class="dialog-backdrop" />
         <Dialog.Content class="dialog kept-dialog" preventScroll={false}>
             <div class="dialog-head">
-                <Dialog.Title level={2} class="dialog-title">Kept machines</Dialog.Title>
+                <Dialog.Title level={2} class="dialog-title">Checkpoints</Dialog.Title>
                 <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
             </div>
             <div class="dialog-body">
                 <Dialog.Description>
-                    A kept machine has everything as it was: containers, images, files, terminals and progress. Drydock
-                    keeps yours at the start of each step and while you work. Those that you name stay until you remove
+                    A checkpoint has everything as it was: containers, images, files, terminals and progress. Drydock
+                    saves one at the start of each step and while you work. Those that you name stay until you remove
                     them.
                 </Dialog.Description>
                 <form class="new" onsubmit={keep}>
@@ -75,14 +75,14 @@
                         autocomplete="off"
                     />
                     <button class="button primary" disabled={!ready || view.doing !== undefined || name.trim() === ""}
-                        >Keep this machine</button
+                        >Save checkpoint</button
                     >
                 </form>
                 {#if view.list?.length === 0 && view.setAside.length === 0}
                     <p class="none">
                         {view.state.kind === "failed"
                             ? `${view.state.error.message} ${view.state.error.advice}`
-                            : "There is none yet. The first one comes by itself, soon after your first command."}
+                            : "There is none yet. The first one is saved automatically, soon after your first command."}
                     </p>
                 {/if}
                 <ul>
@@ -177,7 +177,7 @@
                     bind:this={chooser}
                     type="file"
                     hidden
-                    aria-label="A kept machine"
+                    aria-label="Checkpoint file"
                     accept=".drydock-machine"
                     onchange={() => {
                         const [file] = chooser?.files ?? [];

@@ -65,7 +65,7 @@ export class KeptView {
     }
 
     keep(name: string): Promise<boolean> {
-        return this.#do("Keeping the machine", () => this.kept.keep(name));
+        return this.#do("Saving a checkpoint", () => this.kept.keep(name));
     }
 
     name(id: string, name: string): Promise<boolean> {
@@ -80,8 +80,8 @@ export class KeptView {
         const list = [...(this.#list ?? []), ...this.#setAside];
         this.#shown = false;
         const sure = await this.question.ask({
-            title: "Remove all kept machines?",
-            text: `${plural(list.length, "machine")} will be gone. The one that runs goes on, and your files and progress stay.`,
+            title: "Remove all checkpoints?",
+            text: `${plural(list.length, "checkpoint")} will be removed. The machine keeps running, and your files and progress stay.`,
             yes: "Remove them",
             no: "Keep them",
             danger: true,
@@ -135,8 +135,8 @@ export class KeptView {
         } catch (thrown) {
             if (isAbort(thrown)) return false;
             return this.question.ask({
-                title: "Go back without keeping the present machine?",
-                text: `It could not be kept: ${messageOf(thrown)} If you go back now, you cannot return to it.`,
+                title: "Go back without saving a checkpoint first?",
+                text: `The current state could not be saved: ${messageOf(thrown)} If you go back now, you cannot return to it.`,
                 yes: "Go back all the same",
                 no: "Stay here",
             });
@@ -161,7 +161,7 @@ export class KeptView {
 }
 
 export function backWords({ older }: Pick<KeptMachine, "older">, difference: Difference | undefined): string {
-    const after = "The machine that runs now is kept first, so you can return to it.";
+    const after = "The current state is saved as a checkpoint first, so you can return to it.";
     if (older)
         return `This site does not have the VM image that it was saved on. Its files and progress can be used, its containers and images cannot. ${after}`;
     if (!difference) return `It belongs to another lesson, which opens with it. ${after}`;

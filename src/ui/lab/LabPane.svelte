@@ -18,9 +18,9 @@
     }
 </script>
 
-<section class="side-pane" aria-label="Lab">
+<section class="side-pane" aria-label="Inspector">
     <div class="side-bar">
-        <div class="tabs" role="tablist" aria-label="Views of the lab" {@attach tabKeys}>
+        <div class="tabs" role="tablist" aria-label="Inspector views" {@attach tabKeys}>
             {#each views as { tab, title } (tab)}
                 {@const active = tab === shown.tab}
                 <button

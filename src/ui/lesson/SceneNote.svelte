@@ -17,22 +17,22 @@
 <div class="scene" class:failed={state.kind === "failed"}>
     <div role="status">
         {#if state.kind === "waiting"}
-            <p>The scene is set when the machine is ready.</p>
+            <p>Setup runs when the machine is ready.</p>
         {:else if state.kind === "setting"}
             <p>
-                Setting the scene{#if acts.length > 1}, {state.act + 1} of {acts.length}{/if}{#if scene.hidden}.{:else}: {@render told(
+                Running setup{#if acts.length > 1}, {state.act + 1} of {acts.length}{/if}{#if scene.hidden}.{:else}: {@render told(
                         acts[state.act]!,
                     )}{/if}
             </p>
         {:else if state.kind === "failed"}
             <p>
-                The scene could not be set{#if scene.hidden}.{:else}: {@render told(state.failure.act)}{/if}
+                Setup failed{#if scene.hidden}.{:else}: {@render told(state.failure.act)}{/if}
             </p>
             <p>{state.failure.message}</p>
         {:else if state.kind === "left"}
-            <p>You went on without the whole scene. To get it, restart the machine.</p>
+            <p>Setup did not finish. To run it again, restart the machine.</p>
         {:else if scene.hidden}
-            <p>The scene is set. What was done is for you to find out.</p>
+            <p>Setup is done. What it did is for you to find out.</p>
         {/if}
     </div>
     {#if state.kind === "failed"}
@@ -40,12 +40,12 @@
             <pre tabindex="0" aria-label="What the command printed">{state.failure.output}</pre>{/if}
         <div class="actions">
             <button class="button primary" onclick={() => view.setSceneAgain(place)}>Try again</button>
-            <button class="button" onclick={() => view.goOnWithoutScene(place)}>Go on</button>
+            <button class="button" onclick={() => view.goOnWithoutScene(place)}>Continue anyway</button>
         </div>
     {/if}
     {#if state.kind === "set" && !scene.hidden}
         <details>
-            <summary>The scene is set: what was done for you</summary>
+            <summary>Setup is done: see what it ran</summary>
             <ol>
                 {#each acts as act, index (index)}<li>{@render told(act)}</li>{/each}
             </ol>

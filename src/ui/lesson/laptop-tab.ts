@@ -15,7 +15,7 @@ export interface LaptopTabOptions {
     notices: Notices;
 }
 
-const GO_ON = "Go on without it: the lesson does not need it.";
+const GO_ON = "Continue without it: the lesson does not need it.";
 
 /** What makes it useless to ask. */
 function hindrance(): DrydockError | undefined {

@@ -57,7 +57,7 @@
             <dd class="mono">{exchange.method} {exchange.url}</dd>
             {#if exchange.online}<dt>Left the page</dt>
                 <dd class="mono">{exchange.online}</dd>{/if}
-            <dt>Answer</dt>
+            <dt>Response</dt>
             <dd>{exchange.status === undefined ? "" : `${exchange.status}. `}{whoWords[who].long}</dd>
             {#if exchange.problem ?? exchange.missing}<dt>Reason</dt>
                 <dd>{exchange.problem ?? exchange.missing?.words}</dd>{/if}

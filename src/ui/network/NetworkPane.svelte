@@ -30,7 +30,7 @@
             }}
         />
         <select
-            aria-label="Answered by"
+            aria-label="Served by"
             value={view.who}
             onchange={event => (view.who = event.currentTarget.value as Who | "all")}
         >
@@ -53,7 +53,7 @@
                 <colgroup><col /><col class="who" /><col class="size" /><col class="time" /></colgroup>
                 <thead
                     ><tr
-                        ><th scope="col">Request</th><th scope="col" class="who">Answered by</th><th
+                        ><th scope="col">Request</th><th scope="col" class="who">Served by</th><th
                             scope="col"
                             class="size">Size</th
                         ><th scope="col" class="time">Time</th></tr
@@ -91,7 +91,7 @@
             <div class="nothing">
                 <h2>No requests yet</h2>
                 <p>
-                    Requests from programs in the machine appear here, with who answered them. Try <code
+                    Requests from processes in the machine appear here, with what served them. Try <code
                         >docker pull</code
                     >
                     or <code>pip install</code>.

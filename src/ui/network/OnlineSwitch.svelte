@@ -21,7 +21,7 @@
     <p>
         <strong id="online-name">Internet</strong>
         {#if view.online}{view.leftThePage === 0
-                ? "Requests that the page cannot answer go to the internet."
+                ? "Requests that the page cannot serve go to the internet."
                 : `${plural(view.leftThePage, "request")} left the page.`}
         {:else}{view.leftThePage === 0
                 ? "Nothing leaves the page."
@@ -41,24 +41,24 @@
             </div>
             <div class="dialog-body words">
                 <AlertDialog.Description
-                    >The page still answers what it can. For anything else that a program in the machine requests, your
+                    >The page still serves what it can. For anything else that a process in the machine requests, your
                     browser then asks the real host.</AlertDialog.Description
                 >
                 <h3>What leaves the page</h3>
                 <ul>
                     <li>The requested address, such as the name of a package or image.</li>
-                    <li>Data that the program sends to a host outside the page, such as a form or an upload.</li>
+                    <li>Data that the process sends to a host outside the page, such as a form or an upload.</li>
                     <li>What every website sees: your network address and which browser you use.</li>
                 </ul>
                 <h3>What stays here</h3>
                 <ul>
                     <li>Passwords, tokens and cookies: they are removed from each request.</li>
-                    <li>Your files and progress, unless a program sends them.</li>
+                    <li>Your files and progress, unless a process sends them.</li>
                     <li>Requests to your own network: only public hosts are asked, over https.</li>
                 </ul>
                 <p>
-                    Many hosts, including Docker Hub, let only their own pages read their answers. The program then gets
-                    an error that says so. The switch is off again after you reload the page.
+                    Many hosts, including Docker Hub, let only their own pages read their responses. The process then
+                    gets an error that says so. The switch is off again after you reload the page.
                 </p>
             </div>
             <div class="dialog-foot">

@@ -13,8 +13,8 @@
     <p>
         <strong id="stand-ins-name">Stand-ins</strong>
         <span id="stand-ins-words"
-            >{#if view.standIns === "lesson"}This lesson lets the nearest image answer for one that is missing.
-            {:else if on}The nearest image answers for one that is missing.
+            >{#if view.standIns === "lesson"}This lesson lets the nearest image stand in for one that is missing.
+            {:else if on}The nearest image stands in for one that is missing.
             {:else}Off. A missing image stays missing.{/if}</span
         >
     </p>

@@ -13,24 +13,24 @@ export const whoOf = ({ end, answeredBy, standIn }: Exchange): Who =>
 export const whoWords: Record<Who, { short: string; long: string }> = {
     bundle: {
         short: "This page",
-        long: "Answered inside the page, from the content that came with it. Nothing left the page.",
+        long: "Served inside the page, from the content that came with it. Nothing left the page.",
     },
     "stand-in": {
         short: "Stand-in",
-        long: "Answered inside the page by another image than the one asked for. Nothing left the page.",
+        long: "Served inside the page by another image than the one asked for. Nothing left the page.",
     },
     browser: {
         short: "This browser",
-        long: "Answered inside the page, from this browser's storage, which keeps pushed images.",
+        long: "Served inside the page, from this browser's storage, which keeps pushed images.",
     },
     online: {
         short: "Internet",
         long: "Sent to the real host. The address and the request's body left the page.",
     },
     refused: { short: "Refused", long: "The page does not have this, or does not allow it." },
-    failed: { short: "Failed", long: "There was no answer, or it was cut off." },
-    cancelled: { short: "Cancelled", long: "The program in the machine did not wait for the complete answer." },
-    open: { short: "Waiting", long: "There is no answer yet." },
+    failed: { short: "Failed", long: "There was no response, or it was cut off." },
+    cancelled: { short: "Cancelled", long: "The process in the machine did not wait for the complete response." },
+    open: { short: "Waiting", long: "There is no response yet." },
 };
 
 /** "a1b2c3d4e5f6", as Docker shows digests. */

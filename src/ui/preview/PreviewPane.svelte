@@ -91,9 +91,9 @@
             </div>
         {:else if place && view.ended}
             <div class="nothing" role="status">
-                <h2>Nothing answers on port {place.port} any more</h2>
+                <h2>Nothing responds on port {place.port} any more</h2>
                 <p>
-                    The container <code>{view.ended.container}</code> has ended. When another one publishes the port, its
+                    The container <code>{view.ended.container}</code> has exited. When another one publishes the port, its
                     page appears here.
                 </p>
             </div>

@@ -34,7 +34,7 @@
 </div>
 
 {#if next && !next.finished}
-    <GoOn {course} lesson={next} heading={next.id === last ? "Go on where you were" : "Next lesson"} />
+    <GoOn {course} lesson={next} heading={next.id === last ? "Continue where you left off" : "Next lesson"} />
 {:else if next}
     <p class="done">You have finished every lesson of this course.</p>
 {/if}

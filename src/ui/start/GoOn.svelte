@@ -7,7 +7,7 @@
     /** Where the student goes on, down to the step. */
     let { course, lesson, heading }: { course: CourseOnShow; lesson: LessonOnShow; heading: string } = $props();
     const step = $derived(stepToGoOn(lesson));
-    const words = $derived(passedIn(lesson) > 0 ? "Go on" : "Start");
+    const words = $derived(passedIn(lesson) > 0 ? "Continue" : "Start");
     const part = $derived(course.parts.find(one => one.lessons.includes(lesson)));
 </script>
 

@@ -48,7 +48,7 @@
         <GoOn
             course={present}
             lesson={next}
-            heading={next.id === last ? "Go on where you were" : "Go on with the next lesson"}
+            heading={next.id === last ? "Continue where you left off" : "Continue with the next lesson"}
         />
     {/if}
     {#each courses as course (course.id ?? "")}

@@ -15,9 +15,9 @@
             <h2>{state.error.message}</h2>
             <p>
                 {state.error.advice}
-                {#if kept !== undefined}You can go on with the machine as it was kept at {moment(kept)}. A fresh one has
-                    your files, but not your containers and images.{:else}A restart keeps your files. Containers and
-                    images that you built are lost.{/if}
+                {#if kept !== undefined}You can restore the checkpoint saved at {moment(kept)}. A fresh machine has your
+                    files, but not your containers and images.{:else}A restart keeps your files. Containers and images
+                    that you built are lost.{/if}
             </p>
             <details>
                 <summary>Details</summary>
@@ -27,7 +27,7 @@
             </details>
         </div>
         {#if kept !== undefined}
-            <button class="button primary" onclick={() => workbench.kept?.goOn()}>Go on with the kept machine</button>
+            <button class="button primary" onclick={() => workbench.kept?.goOn()}>Restore last checkpoint</button>
         {/if}
         <button class="button" class:primary={kept === undefined} onclick={() => workbench.restartMachine()}
             >{kept !== undefined ? "Start a fresh machine" : "Restart the machine"}</button

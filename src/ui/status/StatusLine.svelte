@@ -78,7 +78,7 @@
             class:unsaved={kept.kind === "failed"}
             title={kept.kind === "failed"
                 ? `${kept.error.message} ${kept.error.advice}`
-                : "After a reload you go on with the same containers, images and terminals. Opens the list of kept machines."}
+                : "After a reload you resume with the same containers, images and terminals. Opens the list of checkpoints."}
             onclick={() => void workbench.kept?.open()}
             >{#if kept.kind === "failed"}Containers not saved{:else if kept.kind === "keeping"}Saving containers{:else if kept.at !== undefined}Containers
                 saved {ago(now - kept.at)}{/if}</button

@@ -23,7 +23,7 @@
             {#if tab.holder === undefined}Runs in a moment: <code>{queued}</code>
             {:else if inside}This terminal is inside <code>{tab.holder}</code>. <code>{queued}</code> waits until you have
                 left it.
-            {:else}<code>{tab.holder}</code> is still running here. <code>{queued}</code> waits until it has ended.{/if}
+            {:else}<code>{tab.holder}</code> is still running here. <code>{queued}</code> waits until it exits.{/if}
         </span>
         {#if tab.holder !== undefined}
             <button class="button" onclick={() => void terminals.moveQueue(tab)}>Use another terminal</button>

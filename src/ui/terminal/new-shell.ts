@@ -12,7 +12,7 @@ export const TIDY = "\x1b7\x1b[?1049l\x1b[?1000l\x1b[?1002l\x1b[?1003l\x1b[?1006
 const words: Record<Exclude<NewShell, "machine">, string> = {
     asked: "Shell restarted. Whatever was running in it has been stopped.",
     ended: "A new shell.",
-    lost: "A new shell. What ran here before has ended.",
+    lost: "A new shell. What ran here before has exited.",
 };
 
 export const newShell = (why: keyof typeof words): string => `${TIDY}\r\n\x1b[2m${words[why]}\x1b[0m\r\n`;

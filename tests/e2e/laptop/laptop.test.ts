@@ -97,7 +97,7 @@ function programs(): void {
 
     test("one that fails says its status", async () => {
         const tab = await run("wrong.js");
-        await tab.getByText("The program ended with status 3").waitFor();
+        await tab.getByText("The process exited with status 3").waitFor();
         expect(await tab.getByLabel("Output").textContent()).toContain("before");
     });
 

@@ -273,7 +273,7 @@ describe("a scene that fails", () => {
             kind: "failed",
             failure: {
                 act: { kind: "run", command: "pull" },
-                message: "The command ended with exit code 1.",
+                message: "The command exited with code 1.",
                 output: "pull said",
             },
         });

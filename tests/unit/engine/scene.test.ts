@@ -52,7 +52,7 @@ test("a failing command ends it, with what it printed", async () => {
     const place = guest({ "docker pull busybox": 1 });
     expect(await setScene(scene, place)).toEqual({
         act: { kind: "run", command: "docker pull busybox" },
-        message: "The command ended with exit code 1.",
+        message: "The command exited with code 1.",
         output: "first\nlast",
     });
     expect(place.log.at(-1)).toContain("docker pull");

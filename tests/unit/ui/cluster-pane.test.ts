@@ -121,7 +121,7 @@ describe("cluster pane", () => {
             "green a:2",
             "blue a:1 maybe old",
         ]);
-        expect(screen.getByText(/^no answer for 1\d s/, { selector: "small" }).closest("th")?.textContent).toMatch(
+        expect(screen.getByText(/^no response for 1\d s/, { selector: "small" }).closest("th")?.textContent).toMatch(
             /^c/,
         );
     });
@@ -133,7 +133,7 @@ describe("cluster pane", () => {
         sandbox.cluster.set({ ...sandbox.cluster.state, stores: [a!, b!, slow] });
         expect(await screen.findAllByText("unknown")).toHaveLength(2);
         expect(screen.queryByText("missing")).toBeNull();
-        expect(screen.getByText(/^slow to answer/)).toBeTruthy();
+        expect(screen.getByText(/^slow to respond/)).toBeTruthy();
     });
 
     test("the containers stand in the order of their positions on the ring, if each has one", async () => {

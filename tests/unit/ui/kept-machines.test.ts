@@ -60,7 +60,7 @@ async function opened() {
     render(Bench, { workbench: made.workbench, show: KeptDialog });
     render(Bench, { workbench: made.workbench, show: QuestionDialog });
     await made.workbench.kept!.open();
-    await screen.findByRole("dialog", { name: "Kept machines" });
+    await screen.findByRole("dialog", { name: "Checkpoints" });
     return { ...made, kept };
 }
 const press = async (name: string | RegExp) => (await screen.findByRole("button", { name })).click();
@@ -71,7 +71,7 @@ describe("kept machines", () => {
         expect(screen.getByRole("listitem").textContent).toContain("Start of step 2: Title of build");
         expect(screen.getByRole("listitem").textContent).toContain("11.3 MB");
         expect(screen.getByRole("status").textContent?.replace(/\s+/g, " ").trim()).toBe(
-            "Kept machines take 25.0 MB of the 310.0 MB that this site stores. 4.0 GB are free.",
+            "Checkpoints take 25.0 MB of the 310.0 MB that this site stores. 4.0 GB are free.",
         );
         await expectAccessible(screen.getByRole("dialog"));
     });
@@ -82,9 +82,9 @@ describe("kept machines", () => {
         field.value = "mine ";
         field.dispatchEvent(new Event("input", { bubbles: true }));
         await waitFor(() =>
-            expect(screen.getByRole<HTMLButtonElement>("button", { name: "Keep this machine" }).disabled).toBe(false),
+            expect(screen.getByRole<HTMLButtonElement>("button", { name: "Save checkpoint" }).disabled).toBe(false),
         );
-        await press("Keep this machine");
+        await press("Save checkpoint");
         await press("Remove mine");
         await waitFor(() => expect(screen.getAllByRole("listitem")).toHaveLength(1));
     });
@@ -116,7 +116,9 @@ describe("kept machines", () => {
         kept.refuses = new DrydockError("point.no-room", "There is no room.", "Remove something.");
         await press("Go back to Start of step 2: Title of build");
         await press("Go back");
-        expect((await screen.findByText(/It could not be kept/)).textContent).toContain("There is no room.");
+        expect((await screen.findByText(/The current state could not be saved/)).textContent).toContain(
+            "There is no room.",
+        );
         await press("Stay here");
         expect(kept.done).toEqual([]);
     });
@@ -128,10 +130,10 @@ describe("kept machines", () => {
             state: { kind: "failed", error: new DrydockError("vm.worker-died", "It has stopped.", "Restart it.") },
         });
         render(Bench, { workbench, show: FailurePanel });
-        await press("Go on with the kept machine");
+        await press("Restore last checkpoint");
         expect(kept.done).toEqual(["go on"]);
         kept.refuses = new DrydockError("storage.full", "The storage is full.", "Free space.");
-        await press("Go on with the kept machine");
+        await press("Restore last checkpoint");
         await waitFor(() => expect(workbench.notices.list.map(({ text }) => text)).toEqual(["The storage is full."]));
         expect(screen.getByRole("button", { name: "Start a fresh machine" })).toBeDefined();
         await expectAccessible(document.body);

@@ -51,9 +51,9 @@ describe("the calls", () => {
         const rows = screen.getAllByRole("row").map(cellsOf);
         expect(rows.slice(1)).toEqual([
             "docker info",
-            expect.stringMatching(/ no answer– /),
+            expect.stringMatching(/ no response– /),
             "docker ps",
-            expect.stringMatching(/^List containers GET \/containers\/json no answer yet/),
+            expect.stringMatching(/^List containers GET \/containers\/json no response yet/),
             "docker run busybox echo hi",
             expect.stringMatching(/^Is the engine there.* HEAD \/_ping 200 40 ms$/),
             "Create a container POST /containers/create?name=hello 201 40 ms",

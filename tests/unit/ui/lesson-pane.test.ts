@@ -255,7 +255,7 @@ describe("lesson pane", () => {
         press(/Title of run/);
         const told = await screen.findByText(/Do this first:/);
         expect(told.textContent?.replace(/\s+/g, " ").trim()).toBe(
-            "This step is still closed. Do this first: Title of write",
+            "This step is locked. Do this first: Title of write",
         );
         told.querySelector("button")!.click();
         await waitFor(() => expect(workbench.lesson.current?.id).toBe("write"));

@@ -48,7 +48,7 @@ describe("network pane", () => {
     test("a table, newest first: what, who, how much", async () => {
         await shown();
         const all = rows();
-        expect(all[0]).toBe("Request Answered by Size Time");
+        expect(all[0]).toBe("Request Served by Size Time");
         expect(all[1]).toMatch(/^nobody\.dev\/ Refused 404 –/);
         expect(all[2]).toMatch(/^thing-1\.0\.whl files\.dev\/a\/ Internet 12\.0 kB/);
         expect(all[3]).toMatch(/^Pull nginx:latest 2 layers, 1 already exists This page 2\.0 MB/);
@@ -113,7 +113,7 @@ describe("network pane", () => {
             target: { value: "python flask" },
         });
         expect(rows()).toHaveLength(2);
-        await fireEvent.change(screen.getByRole("combobox", { name: "Answered by" }), { target: { value: "online" } });
+        await fireEvent.change(screen.getByRole("combobox", { name: "Served by" }), { target: { value: "online" } });
         await screen.findByText("No requests match the filter");
         await fireEvent.click(screen.getByRole("button", { name: "Show all" }));
         expect(rows().length).toBeGreaterThan(5);
@@ -171,8 +171,8 @@ describe("network pane", () => {
         made.add("GET", "http://python.lab/", 200);
         await shown(made.exchanges);
         expect(rows().some(row => /^Pull nginx:1\.25 nginx in its place, 1 layer Stand-in/.test(row))).toBe(true);
-        expect(screen.getByText("nginx:1.25 is not in this sandbox; nginx answered in its place.")).toBeTruthy();
-        await fireEvent.change(screen.getByRole("combobox", { name: "Answered by" }), {
+        expect(screen.getByText("nginx:1.25 is not in this sandbox; nginx was substituted.")).toBeTruthy();
+        await fireEvent.change(screen.getByRole("combobox", { name: "Served by" }), {
             target: { value: "stand-in" },
         });
         expect(screen.queryByText("python.lab/")).toBeNull();

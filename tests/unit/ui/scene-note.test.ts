@@ -39,7 +39,7 @@ const text = () => document.body.textContent!.replace(/\s+/g, " ");
 
 test("lists what was done, folded, and is accessible", async () => {
     await shown();
-    const summary = screen.getByText("The scene is set: what was done for you");
+    const summary = screen.getByText("Setup is done: see what it ran");
     expect((summary.closest("details") as HTMLDetailsElement).open).toBe(false);
     expect(summary.closest("details")!.textContent.replace(/\s+/g, " ")).toContain(
         "write the file shop/app.py in the workspace",
@@ -52,8 +52,8 @@ test("shows what is being done; Check waits for it", async () => {
     const scenes = await shown();
     expect(check().disabled).toBe(true);
     scenes.become("repair", { kind: "setting", act: 0 });
-    await screen.findByText(/Setting the scene/);
-    expect(text()).toContain("Setting the scene: docker rm -f shop");
+    await screen.findByText(/Running setup/);
+    expect(text()).toContain("Running setup: docker rm -f shop");
     expect(check().disabled).toBe(true);
     scenes.become("repair", { kind: "set" });
     await expect.poll(() => check().disabled).toBe(false);
@@ -62,10 +62,10 @@ test("shows what is being done; Check waits for it", async () => {
 test("hidden: says only that the scene is set", async () => {
     const scenes = await shown(true);
     scenes.become("repair", { kind: "setting", act: 0 });
-    await screen.findByText(/Setting the scene/);
+    await screen.findByText(/Running setup/);
     expect(text()).not.toContain("docker rm");
     scenes.become("repair", { kind: "set" });
-    await screen.findByText("The scene is set. What was done is for you to find out.");
+    await screen.findByText("Setup is done. What it did is for you to find out.");
     expect(text()).not.toContain("docker rm");
 });
 
@@ -74,17 +74,17 @@ test.each([false, true])("a failure has its output and two ways on (hidden: %s)"
     const act = { kind: "run", command: "docker rm -f shop" } as const;
     scenes.become("repair", {
         kind: "failed",
-        failure: { act, message: "The command ended with exit code 1.", output: "no engine" },
+        failure: { act, message: "The command exited with code 1.", output: "no engine" },
     });
-    await screen.findByText("The command ended with exit code 1.");
+    await screen.findByText("The command exited with code 1.");
     expect(text().includes("could not be set: docker rm -f shop")).toBe(!hidden);
     expect(screen.getByLabelText("What the command printed").textContent).toBe("no engine");
     expect(check().disabled).toBe(true);
     await expectAccessible(document.body);
     screen.getByRole("button", { name: "Try again" }).click();
-    screen.getByRole("button", { name: "Go on" }).click();
+    screen.getByRole("button", { name: "Continue anyway" }).click();
     expect(scenes.asked).toEqual(["again repair", "on repair"]);
     scenes.become("repair", { kind: "left" });
-    await screen.findByText(/You went on without the whole scene/);
+    await screen.findByText(/Setup did not finish/);
     expect(check().disabled).toBe(false);
 });

@@ -70,7 +70,7 @@ describe("start page", () => {
         const begun = lessonOnShow("@lab/images/1", 1);
         const [part] = course({}, true).parts;
         shown({ courses: [course({ parts: [{ ...part!, lessons: [...part!.lessons, begun] }] })], last: begun.id });
-        const region = screen.getByRole("region", { name: "Go on where you were" });
+        const region = screen.getByRole("region", { name: "Continue where you left off" });
         expect(region.textContent).toMatch(/step 2 of 2:\s+Step two/);
         expect(region.querySelector("a")?.getAttribute("href")).toBe("#/@lab/images/1/two");
         expect(screen.queryByRole("link", { name: "Continue" })).toBeNull(); // it would be the same once more
@@ -78,11 +78,11 @@ describe("start page", () => {
 
     test("after a finished lesson it leads to the next, and after the last one nowhere", () => {
         shown({ courses: [course({}, true, false)], last: "@lab/images/0" });
-        const region = screen.getByRole("region", { name: "Go on with the next lesson" });
+        const region = screen.getByRole("region", { name: "Continue with the next lesson" });
         expect(region.querySelector("a")?.getAttribute("href")).toBe("#/@lab/images/1");
         cleanup();
         shown({ courses: [course({}, true, true)], last: "@lab/images/0" });
-        expect(screen.queryByRole("region", { name: /^Go on/ })).toBeNull();
+        expect(screen.queryByRole("region", { name: /^Continue/ })).toBeNull();
     });
 
     test.each([

@@ -117,7 +117,7 @@ describe("terminals", () => {
         sandbox.waiting.clear();
         workbench.start();
         await waitFor(() => expect(workbench.terminals.active?.phase).toBe("open"));
-        expect(shown.at(-1)).toContain("What ran here before has ended.");
+        expect(shown.at(-1)).toContain("What ran here before has exited.");
     });
 
     test("the start is described in words until there is a prompt", async () => {
@@ -162,7 +162,7 @@ describe("terminals", () => {
         const waiting = workbench.terminals.run("docker ps");
         const note = await screen.findByRole("status");
         expect(note.textContent?.replace(/\s+/g, " ")).toContain(
-            "docker run -p 5000:5000 web is still running here. docker ps waits until it has ended.",
+            "docker run -p 5000:5000 web is still running here. docker ps waits until it exits.",
         );
         expect(screen.queryByRole("button", { name: "Type it inside" })).toBeNull();
         await expectAccessible(document.body);

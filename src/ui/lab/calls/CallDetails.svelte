@@ -37,9 +37,9 @@
         call.request,
         call.request.kind === "text" ? plainBody(call.request.text, 2) : call.request.text,
     )}
-    <p class="label">The answer</p>
+    <p class="label">The response</p>
     <p>{answerWords(call)}</p>
-    {@render body(call.raw ? "What came back" : "The answer's body", call.answer, pretty(call.answer.text))}
+    {@render body(call.raw ? "What came back" : "Response body", call.answer, pretty(call.answer.text))}
     {#if curl}
         <p class="label" id="curl-{call.id}">The same with curl</p>
         <div class="curl">

@@ -38,7 +38,7 @@
                 <caption class="visually-hidden">Calls to the engine, by command, the newest command first</caption>
                 <colgroup><col /><col class="status" /><col class="time" /></colgroup>
                 <thead class="visually-hidden"
-                    ><tr><th scope="col">Request</th><th scope="col">Answer</th><th scope="col">Time</th></tr></thead
+                    ><tr><th scope="col">Request</th><th scope="col">Response</th><th scope="col">Time</th></tr></thead
                 >
                 {#each runs as run (run.id)}
                     <tbody>

@@ -12,7 +12,7 @@ const purposes: readonly (readonly [RegExp, string])[] = [
     [/^POST \/containers\/([^/]+)\/restart$/, "Restart the container $1"],
     [/^POST \/containers\/([^/]+)\/kill$/, "Send a signal to the container $1"],
     [/^POST \/containers\/([^/]+)\/pause$/, "Pause the container $1"],
-    [/^POST \/containers\/([^/]+)\/unpause$/, "Let the container $1 go on"],
+    [/^POST \/containers\/([^/]+)\/unpause$/, "Resume the container $1"],
     [/^POST \/containers\/([^/]+)\/rename$/, "Rename the container $1"],
     [/^POST \/containers\/([^/]+)\/update$/, "Change the limits of the container $1"],
     [/^POST \/containers\/([^/]+)\/wait$/, "Wait for the container $1, and get its exit code"],
@@ -28,7 +28,7 @@ const purposes: readonly (readonly [RegExp, string])[] = [
     [/^POST \/containers\/([^/]+)\/exec$/, "Prepare a command in the container $1"],
     [/^POST \/exec\/[^/]+\/start$/, "Run the prepared command, and connect to it"],
     [/^POST \/exec\/[^/]+\/resize$/, "Tell the command how large the terminal is"],
-    [/^GET \/exec\/[^/]+\/json$/, "How did the command end?"],
+    [/^GET \/exec\/[^/]+\/json$/, "Get the command's exit code"],
     [/^POST \/images\/create$/, "Pull an image"],
     [/^GET \/images\/json$/, "List images"],
     [/^GET \/images\/search$/, "Search Docker Hub"],
@@ -100,7 +100,7 @@ export function purposeOf({ method, path }: Pick<EngineCall, "method" | "path">)
 }
 
 export function answerWords({ status, state, raw }: Pick<EngineCall, "status" | "state" | "raw">): string {
-    if (status === undefined) return state === "open" ? "no answer yet" : "no answer";
+    if (status === undefined) return state === "open" ? "no response yet" : "no response";
     if (raw) return `${status}, then a stream of bytes`;
     return `${status}${statusWords[status] === undefined ? "" : ` ${statusWords[status]}`}`;
 }

@@ -18,7 +18,7 @@ function stateOf(found: ContainerDetails, now: number): string[] {
         state === "running"
             ? `running, started ${since(startedAt, now)}`
             : state === "exited"
-              ? `ended with exit code ${exitCode}, ${since(finishedAt, now)}`
+              ? `exited with code ${exitCode}, ${since(finishedAt, now)}`
               : state === "created"
                 ? "created, never started"
                 : state;
