@@ -1,3 +1,7 @@
+<script lang="ts">
+    /** Marks a challenge wherever its title stands. */
+</script>
+
 <span class="tag" lang="en">Challenge</span>
 
 <style>

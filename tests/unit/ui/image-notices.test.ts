@@ -68,7 +68,7 @@ describe("notices about images", () => {
             .hub("HEAD", "library/python/manifests/3.8-slim", 200, { standIn })
             .hub("GET", "library/python/manifests/3.8-slim", 200, { standIn });
         network.exchanges.set(story.exchanges);
-        expect(texts()).toEqual(["python:3.8-slim is not in this sandbox; python:3.13-slim was substituted."]);
+        expect(texts()).toEqual(["python:3.8-slim is not in this sandbox; python:3.13-slim answered in its place."]);
         story.now += 60_000;
         network.exchanges.set([...story.hub("HEAD", "library/python/manifests/3.8-slim", 200, { standIn }).exchanges]);
         expect(texts()).toHaveLength(2);

@@ -130,6 +130,17 @@ describe("the layers", () => {
             { Dockerfile: dockerfile },
         );
 
+    test("a link selects its image, or says that it is not there", async () => {
+        const { workbench } = await open();
+        const select = screen.getByRole<HTMLSelectElement>("combobox", { name: "Image" });
+        workbench.proseActions.openInspector("layers", "docker.io/library/busybox");
+        await vi.waitFor(() => expect(select.value).toBe("busybox:latest"));
+        workbench.proseActions.openInspector("layers", "redis:7");
+        expect((await screen.findByText(/There is no image/)).textContent).toContain("redis:7");
+        await fireEvent.change(select, { target: { value: "web:1" } });
+        expect(screen.queryByText(/There is no image/)).toBeNull();
+    });
+
     test("have sizes, marks of images that share them, and the line that made them", async () => {
         const { workbench } = await open();
         const table = await screen.findByRole("table", { name: /^Layers of web:1/ });

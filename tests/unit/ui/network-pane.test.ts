@@ -171,7 +171,7 @@ describe("network pane", () => {
         made.add("GET", "http://python.lab/", 200);
         await shown(made.exchanges);
         expect(rows().some(row => /^Pull nginx:1\.25 nginx in its place, 1 layer Stand-in/.test(row))).toBe(true);
-        expect(screen.getByText("nginx:1.25 is not in this sandbox; nginx was substituted.")).toBeTruthy();
+        expect(screen.getByText("nginx:1.25 is not in this sandbox; nginx answered in its place.")).toBeTruthy();
         await fireEvent.change(screen.getByRole("combobox", { name: "Served by" }), {
             target: { value: "stand-in" },
         });
@@ -197,7 +197,7 @@ describe("network pane", () => {
         await fireEvent.click(toggle);
         expect(sandbox.network.standIns.state).toBe("off");
         sandbox.network.lessonWantsStandIns(true);
-        await screen.findByText(/This lesson lets the nearest image answer/);
+        await screen.findByText(/This lesson lets the nearest image stand in/);
         expect([toggle.getAttribute("aria-checked"), toggle.disabled]).toEqual(["true", true]);
     });
 

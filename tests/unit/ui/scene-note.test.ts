@@ -77,7 +77,7 @@ test.each([false, true])("a failure has its output and two ways on (hidden: %s)"
         failure: { act, message: "The command exited with code 1.", output: "no engine" },
     });
     await screen.findByText("The command exited with code 1.");
-    expect(text().includes("could not be set: docker rm -f shop")).toBe(!hidden);
+    expect(text().includes("Setup failed: docker rm -f shop")).toBe(!hidden);
     expect(screen.getByLabelText("What the command printed").textContent).toBe("no engine");
     expect(check().disabled).toBe(true);
     await expectAccessible(document.body);
