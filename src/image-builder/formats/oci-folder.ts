@@ -1,9 +1,10 @@
 /** An image as a folder in the OCI image layout (index.json, blobs/sha256/), its layers encoded as they are served. */
 import { createHash } from "node:crypto";
-import { createReadStream } from "node:fs";
-import { cp, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { createReadStream, existsSync } from "node:fs";
+import { cp, link, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { run } from "../workshop/program";
+import { attributeLayers, type HistoryEntry } from "./image-history";
 
 /**
  * How layers are stored and transferred. Measured in the emulated machine with nginx's layer (7.7 MB of files) over
@@ -109,7 +110,7 @@ export async function joinLayouts(folder: string, layouts: readonly string[]): P
 interface Configuration {
     config?: { Labels?: Record<string, string> };
     rootfs: { type: string; diff_ids: string[] };
-    history?: object[];
+    history?: HistoryEntry[];
 }
 
 /**
@@ -149,6 +150,23 @@ export async function writeStacked(
     await mkdir(join(folder, "blobs/sha256"), { recursive: true });
     const config = await writeBlob(folder, manifest.config.mediaType, JSON.stringify(stacked));
     await writeIndex(folder, refs, config, [...manifest.layers, ...added.map(([, layer]) => layer)]);
+}
+
+/**
+ * Adds the image in `layout` to the blobs of `folder`, as students get it: with each layer on the right line of its history.
+ * Returns its entries for the folder's index.
+ */
+export async function publishImage(layout: string, folder: string): Promise<LayoutEntry[]> {
+    const entries = await entriesOf(layout);
+    const manifest = await readJson<Manifest>(blobOf(layout, entries[0]!.digest));
+    for (const { digest } of manifest.layers)
+        if (existsSync(blobOf(layout, digest)) && !existsSync(blobOf(folder, digest)))
+            await link(blobOf(layout, digest), blobOf(folder, digest));
+    const configuration = await readJson<Configuration>(blobOf(layout, manifest.config.digest));
+    const history = attributeLayers(configuration.history ?? []);
+    const config = await writeBlob(folder, manifest.config.mediaType, JSON.stringify({ ...configuration, history }));
+    const published = await writeBlob(folder, entries[0]!.mediaType, JSON.stringify({ ...manifest, config }));
+    return entries.map(entry => ({ ...entry, ...published }));
 }
 
 const REF_NAME = "org.opencontainers.image.ref.name";

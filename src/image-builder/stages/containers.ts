@@ -1,9 +1,8 @@
-import { existsSync } from "node:fs";
-import { link, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { encodeText } from "../../base/bytes";
 import { catalogueOfLayout } from "../../internet/hub/layout";
-import { entriesOf, type LayoutEntry } from "../formats/oci-folder";
+import { publishImage, type LayoutEntry } from "../formats/oci-folder";
 import { defineStage, type Stage } from "../workshop/stage";
 import { repositoryOf, type ContainerImage } from "./container-images";
 import type { Inputs } from "./inputs";
@@ -19,19 +18,13 @@ export function hubStage(
 ): Stage {
     return defineStage(workshop, {
         name,
-        version: 4,
+        version: 5,
         inputs: [JSON.stringify(images.map(([image]) => image))],
         needs: images.map(([, stage]) => stage),
         async run({ out }) {
-            const blobs = join(out, "hub/blobs/sha256");
-            await mkdir(blobs, { recursive: true });
+            await mkdir(join(out, "hub/blobs/sha256"), { recursive: true });
             const manifests: LayoutEntry[] = [];
-            for (const [, { folder }] of images) {
-                for (const name of await readdir(join(folder, "blobs/sha256")))
-                    if (!existsSync(join(blobs, name)))
-                        await link(join(folder, "blobs/sha256", name), join(blobs, name));
-                manifests.push(...(await entriesOf(folder)));
-            }
+            for (const [, { folder }] of images) manifests.push(...(await publishImage(folder, join(out, "hub"))));
             const descriptions = Object.fromEntries(images.map(([image]) => [repositoryOf(image), image.contents]));
             const read = async (path: string) =>
                 path === "index.json"
