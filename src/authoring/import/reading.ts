@@ -1,16 +1,17 @@
 /** Whether a script only reads. In doubt it does not: a check that changes something must not run by itself. */
-import { parseCommand, splitLine } from "../../checks/shell/command-line";
+import { parseCommand } from "../../checks/shell/command-line";
+import { isReadable, simpleCommands } from "../../checks/shell/script";
 
 const readers = new Set(
     (
-        "[ [[ : awk basename break cat cd cmp continue curl cut date diff dirname done echo egrep exit export expr false " +
-        "fgrep fi file for getent grep head hostname id jq local ls printf ps pwd read readonly return sed set shift sleep sort " +
-        "ss stat tail test tr true uniq unset wc which whoami }"
+        "[ : awk basename break cat cd cmp continue curl cut date diff dirname echo egrep exit export expr false " +
+        "fgrep file getent grep head hostname id jq local ls printf ps pwd read readonly return sed set shift sleep sort " +
+        "ss stat tail test tr true uniq unset wc which whoami"
     ).split(" "),
 );
 
 /** Words before a command that change nothing about what it does. */
-const before = new Set("if elif while until then else do ! { time command xargs".split(" "));
+const before = new Set("command xargs".split(" "));
 
 const dockerReaders =
     /^docker (?:ps|images|inspect|logs|port|info|version|top|stats|diff|history|search|(?:image|container|network|volume|system|context|service|node|stack) (?:ls|inspect|logs|ps|df|history|top|port|diff|list)|compose (?:ps|logs|config|images|ls|top|port|version))$/;
@@ -27,8 +28,7 @@ export function onlyReads(script: string): boolean {
         .replaceAll('"$(', "$(")
         .replaceAll(')"', ")");
     if (/<<|<\(|`|\beval\b|"[^"\n]*\$\(/.test(code) || writesFile(code)) return false;
-    const flat = code.replace(HARMLESS, " ").replaceAll("\\\n", " ").replaceAll("$((", " ").replace(/[()]/g, ";");
-    return splitLine(flat).every(reads);
+    return isReadable(script) && simpleCommands(script).every(({ words }) => reads(words));
 }
 
 /** Output that goes anywhere else than to nothing or to another stream. */
@@ -43,8 +43,7 @@ function reads(words: readonly string[]): boolean {
     let rest = [...words];
     while (before.has(rest[0] ?? "") || /^[A-Za-z_]\w*\+?=/.test(rest[0] ?? "")) rest = rest.slice(1);
     const [program] = rest;
-    // what follows a command's output in a comparison: [ $(docker ps -q) = "" ]
-    if (program === undefined || /^(?:==?|!=|=~|-[a-z]{2}|\]\]?)$/.test(program)) return true;
+    if (program === undefined) return true;
     if (program === "docker" || program === "docker-compose") {
         const { verb } = parseCommand(rest);
         return dockerReaders.test(verb.join(" "));

@@ -34,6 +34,7 @@ export const lintedKinds: ReadonlyMap<string, LintedKind> = new Map(
             remarks: (written: unknown, spec: unknown) => [
                 ...patternRemarks(kind.schema, written),
                 ...wordsRemarks(kind.schema, written),
+                ...(TEXT_KINDS.includes(name) ? spellingRemarks(name, kind.schema, written) : []),
                 ...(name === "container" ? mountRemarks(spec as { mounts?: Record<string, string> }) : []),
                 ...actsRemarks(kind, written, spec),
             ],
@@ -63,6 +64,19 @@ function patternRemarks(schema: GenericSchema, written: unknown): Remark[] {
             ];
         }
     });
+}
+
+/** These read what the student typed or wrote, and the same thing has many spellings there. */
+const TEXT_KINDS = ["command", "file"];
+
+function spellingRemarks(name: string, schema: GenericSchema, written: unknown): Remark[] {
+    return patternsIn(schema as Level, written, []).map(({ path }) => ({
+        path,
+        code: "lesson.pattern-on-spelling",
+        message: `A regular expression on ${name === "command" ? "a typed line" : "a file"} refuses right solutions that are spelled differently.`,
+        advice: `Check the outcome instead: a container, an image, a response, or a script on a scratch copy.${name === "command" ? ' Otherwise use "ran" or "prints".' : ""}`,
+        note: true,
+    }));
 }
 
 /** An expression is for machines: where the student would read it, the author should say it in words. */

@@ -1,69 +1,64 @@
-/** Compares command lines as students type them: the order of flags, spaces, quotes and long flag names make no difference. */
-import { groups, shortFlags, synonyms, valued } from "./docker-flags";
+/** Commands as programs read them: a program with its subcommands, flags in one spelling, and the other words. */
+import { composeOptions, flagAliases, globalOptions, groups, shortFlags, synonyms, valued } from "./docker-flags";
+import { simpleCommands } from "./script";
+import { unwrap } from "./wrappers";
 
 export interface Command {
     /** Program and subcommands: ["docker", "run"]. */
     verb: string[];
-    /** Flags in their short, sorted spelling: ["-d", "-p=5000:5000"]. */
+    /** Flags in their short, sorted spelling: ["-d", "-p=5000:5000"]. Those before a subcommand keep their long one. */
     flags: string[];
     /** Everything else, in order. */
     words: string[];
 }
 
-/** The commands of a line, as separated by `;`, `&&`, `||` and `|`. Each is a list of words without their quotes. */
-export function splitLine(line: string): string[][] {
-    const commands: string[][] = [[]];
-    let word: string | undefined;
-    let quote = "";
-    const endWord = () => {
-        if (word !== undefined) commands.at(-1)!.push(word);
-        word = undefined;
-    };
-    for (let at = 0; at < line.length; at++) {
-        const sign = line[at]!;
-        if (quote !== "") {
-            if (sign === quote) quote = "";
-            else if (sign === "\\" && quote === '"' && /["\\$`]/.test(line[at + 1] ?? "")) word += line[++at]!;
-            else word += sign;
-        } else if (sign === "'" || sign === '"') {
-            quote = sign;
-            word ??= "";
-        } else if (sign === "\\" && at + 1 < line.length) {
-            if (line[++at] !== "\n") word = (word ?? "") + line[at]!;
-        } else if (/[;|&\n]/.test(sign)) {
-            endWord();
-            commands.push([]);
-        } else if (/\s/.test(sign)) endWord();
-        else if (sign === "#" && word === undefined) break;
-        else word = (word ?? "") + sign;
-    }
-    endWord();
-    return commands.filter(words => words.length > 0);
-}
+/** The commands of a line, without those in `$(…)`. Each is a list of words without quotes and redirections. */
+export const splitLine = (line: string): string[][] =>
+    simpleCommands(line).flatMap(({ words, nested }) => (nested ? [] : [words]));
 
-/** Parses the words of one command. A leading `sudo` and variable assignments are ignored. */
+/** Parses the words of one command. Variable assignments and wrappers such as `sudo` are ignored. */
 export function parseCommand(words: readonly string[]): Command {
-    let rest = [...words];
-    while (rest[0] === "sudo" || rest[0] === "time" || /^[A-Za-z_]\w*=/.test(rest[0] ?? "")) rest = rest.slice(1);
-    const program = rest.shift();
-    if (program === undefined) return { verb: [], flags: [], words: [] };
-    if (program === "docker-compose") return parseDocker(["compose", ...rest]);
-    return program === "docker" || program.endsWith("/docker")
-        ? parseDocker(rest)
-        : { verb: [program], ...parseFlags(rest, {}, false) };
+    const { words: [program, ...rest], wrappers } = unwrap(words);
+    if (program === undefined) return { verb: wrappers.slice(-1), flags: [], words: [] };
+    if (/(^|\/)docker-compose$/.test(program)) return parseDocker(["compose", ...rest]);
+    return /(^|\/)docker$/.test(program) ? parseDocker(rest) : { verb: [program], ...parseFlags(rest, {}, false) };
 }
 
-function parseDocker(rest: readonly string[]): Command {
-    const [first = "", second = ""] = rest;
-    const two = groups.includes(first) && second !== "" && !second.startsWith("-");
-    const typed = two ? `${first} ${second}` : first;
-    const name = synonyms[typed] ?? typed;
-    // After the image's name, everything belongs to the program in the container.
-    const stopsAtWord = name === "run" || name === "create" || name === "exec";
+/** After the name of the image, container or service, everything belongs to the program in the container. */
+export const runsProgram = (subcommand: string): boolean => /^(create|(compose )?(run|exec))$/.test(subcommand);
+
+function parseDocker(typed: readonly string[]): Command {
+    const rest = [...typed];
+    const before = takeOptions(rest, globalOptions);
+    const first = rest.shift() ?? "";
+    if (first === "compose") before.push(...takeOptions(rest, composeOptions));
+    const two = groups.includes(first) && rest[0] !== undefined && !rest[0].startsWith("-");
+    const said = two ? `${first} ${rest.shift()}` : first;
+    const name = own(synonyms, said) ?? said;
+    const { flags, words } = parseFlags(rest, own(shortFlags, name) ?? {}, runsProgram(name));
     return {
         verb: ["docker", ...name.split(" ")].filter(word => word !== ""),
-        ...parseFlags(rest.slice(two ? 2 : 1), shortFlags[name] ?? {}, stopsAtWord),
+        flags: [...before, ...flags].sort(),
+        words,
     };
+}
+
+const own = <Value>(table: Record<string, Value>, key: string): Value | undefined =>
+    Object.hasOwn(table, key) ? table[key] : undefined;
+
+/** Removes the options that stand before a subcommand. They keep their long names: `-f` means another thing after it. */
+function takeOptions(rest: string[], known: Record<string, string>): string[] {
+    const flags: string[] = [];
+    while (rest[0]?.startsWith("-")) {
+        const word = rest.shift()!;
+        const long = word.startsWith("--");
+        const [name, given] = long ? splitOnce(word.slice(2)) : [word[1] ?? "", word.slice(2).replace(/^=/, "") || undefined];
+        const entry = Object.entries(known).find(([one, short]) => (long ? one : short.replace("=", "")) === name);
+        const value = given ?? (entry?.[1].endsWith("=") ? rest.shift() : undefined);
+        const spelled = entry || long ? `--${entry?.[0] ?? name}` : `-${name}`;
+        flags.push(value === undefined ? spelled : `${spelled}=${value}`);
+    }
+    return flags;
 }
 
 function parseFlags(
@@ -81,11 +76,11 @@ function parseFlags(
             break;
         }
         if (word.startsWith("--")) {
-            const [name = "", given] = splitOnce(word.slice(2));
-            const short = known[name];
-            const wants = short ? short.endsWith("=") : valued.includes(name);
+            const [name, given] = splitOnce(word.slice(2));
+            const short = own(known, name);
+            const wants = short ? short.endsWith("=") : valued.includes(name) && !(name === "pull" && known === shortFlags["build"]);
             const value = given ?? (wants ? rest[++at] : undefined);
-            const spelled = short ? `-${short.replace("=", "")}` : `--${name === "net" ? "network" : name}`;
+            const spelled = short ? `-${short.replace("=", "")}` : `--${own(flagAliases, name) ?? name}`;
             flags.push(value === undefined || (!wants && value === "true") ? spelled : `${spelled}=${value}`);
         } else if (/^-[A-Za-z]/.test(word)) {
             for (let letter = 1; letter < word.length; letter++) {
@@ -105,17 +100,8 @@ function parseFlags(
     return { flags: flags.sort(), words };
 }
 
-function splitOnce(word: string): [string, string | undefined] {
+/** "a=b=c" -> ["a", "b=c"] */
+export function splitOnce(word: string): [string, string | undefined] {
     const at = word.indexOf("=");
     return at < 0 ? [word, undefined] : [word.slice(0, at), word.slice(at + 1)];
-}
-
-export const sameVerb = (a: Command, b: Command): boolean => a.verb.join(" ") === b.verb.join(" ");
-
-/** What `given` lacks of `wanted`, as typed: missing flags, or words that differ. Additional flags are accepted. */
-export function lackOf(wanted: Command, given: Command): string[] {
-    const lacking = wanted.flags.filter(flag => !given.flags.includes(flag)).map(flag => flag.replace("=", " "));
-    const plain = (words: readonly string[]) => words.map(word => (word === "./" ? "." : word)).join("\0");
-    if (wanted.words.length > 0 && plain(wanted.words) !== plain(given.words)) lacking.push(wanted.words.join(" "));
-    return lacking;
 }

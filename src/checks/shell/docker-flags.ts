@@ -35,6 +35,15 @@ export const synonyms: Record<string, string> = {
     "container pause": "pause",
     "container unpause": "unpause",
     "container rename": "rename",
+    "container stats": "stats",
+    "container wait": "wait",
+    "container update": "update",
+    "container cp": "cp",
+    "container attach": "attach",
+    "image save": "save",
+    "image load": "load",
+    "system info": "info",
+    "system events": "events",
     "volume list": "volume ls",
     "volume remove": "volume rm",
     "network list": "network ls",
@@ -86,21 +95,63 @@ export const shortFlags: Record<string, Record<string, string>> = {
     rm: { force: "f", link: "l", volumes: "v" },
     rmi: { force: "f" },
     logs: { follow: "f", tail: "n=", timestamps: "t" },
-    stop: { time: "t=", signal: "s=" },
-    restart: { time: "t=", signal: "s=" },
+    stop: { time: "t=", timeout: "t=", signal: "s=" },
+    restart: { time: "t=", timeout: "t=", signal: "s=" },
     kill: { signal: "s=" },
     start: { attach: "a", interactive: "i" },
     inspect: { format: "f=", size: "s" },
     history: { human: "H", quiet: "q" },
     pull: { "all-tags": "a", quiet: "q" },
     push: { "all-tags": "a", quiet: "q" },
-    "network create": { driver: "d=" },
-    "volume create": { driver: "d=" },
-    "compose up": { detach: "d" },
+    login: { username: "u=", password: "p=" },
+    commit: { author: "a=", change: "c=", message: "m=" },
+    update: { memory: "m=", "cpu-shares": "c=" },
+    save: { output: "o=" },
+    load: { input: "i=", quiet: "q" },
+    version: { format: "f=" },
+    info: { format: "f=" },
+    events: { filter: "f=" },
+    "network create": { driver: "d=", opt: "o=" },
+    "network inspect": { format: "f=" },
+    "network ls": { filter: "f=", quiet: "q" },
+    "network disconnect": { force: "f" },
+    "volume create": { driver: "d=", opt: "o=" },
+    "volume inspect": { format: "f=" },
+    "volume ls": { filter: "f=", quiet: "q" },
+    "volume rm": { force: "f" },
+    "compose up": { detach: "d", timeout: "t=" },
+    "compose ps": { all: "a", quiet: "q" },
+    "compose rm": { force: "f", stop: "s", volumes: "v" },
+    "compose stop": { timeout: "t=" },
+    "compose restart": { timeout: "t=" },
+    "compose kill": { signal: "s=" },
     "compose down": { volumes: "v", timeout: "t=" },
     "compose logs": { follow: "f", tail: "n=", timestamps: "t" },
 };
-shortFlags["create"] = shortFlags["run"]!;
+shortFlags["create"] = shortFlags["compose run"] = shortFlags["run"]!;
+shortFlags["compose exec"] = { ...shortFlags["exec"], "no-TTY": "T" };
+
+/** Options before the subcommand of `docker` and of `docker compose`, written as in `shortFlags`; some have no letter. */
+export const globalOptions: Record<string, string> = {
+    host: "H=",
+    context: "c=",
+    "log-level": "l=",
+    debug: "D",
+    config: "=",
+};
+export const composeOptions: Record<string, string> = {
+    file: "f=",
+    "project-name": "p=",
+    "project-directory": "=",
+    "env-file": "=",
+    profile: "=",
+    progress: "=",
+    ansi: "=",
+    parallel: "=",
+};
+
+/** Older names of long flags. */
+export const flagAliases: Record<string, string> = { net: "network", "net-alias": "network-alias" };
 
 /** Long flags without a short name that take a value. */
 export const valued = [
@@ -160,6 +211,26 @@ export const valued = [
     "ipc",
     "security-opt",
     "sysctl",
+    "net-alias",
+    "alias",
+    "index",
+    "ip-range",
+    "pull",
+    "status",
+    "type",
+    "wait-timeout",
+    "stop-signal",
+    "log-opt",
+    "link",
+    "cpuset-cpus",
+    "cpu-period",
+    "cpu-quota",
+    "memory-reservation",
+    "memory-swappiness",
+    "health-interval",
+    "health-retries",
+    "health-timeout",
+    "health-start-period",
 ];
 
 /** What may stand behind `docker`. */

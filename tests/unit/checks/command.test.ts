@@ -38,7 +38,7 @@ describe("command", () => {
             "command.almost",
             "`-p 5000:5000`",
         ],
-        ["docker run busybox sh", "docker run busybox ash", "command.almost", "busybox sh"],
+        ["docker run busybox sh", "docker run busybox ls", "command.almost", "busybox sh"],
         ["docker run -t busybox", "docker run busybox -t", "command.almost", "`-t`"],
         ["docker ps -a", "docker images -a", "command.never-ran", "Run `docker ps -a`"],
         ["docker ps -a", "echo docker ps -a", "command.never-ran", "Run"],

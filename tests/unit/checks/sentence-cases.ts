@@ -541,6 +541,12 @@ const happenings: SentenceCase[] = [
         },
     ],
     ["command.wrong-code", "command", { ran: "false", code: 2 }, { commands: [["false", 1]] }],
+    [
+        "command.wrong-output",
+        "command",
+        { ran: "docker logs api", prints: "no answer", wanted: "the line with which api gave up" },
+        { commands: [["docker logs api", 0, "starting"]] },
+    ],
     ["command.too-few", "command", { ran: "docker ps", count: 2 }, { commands: [["docker ps", 0]] }],
     ["answer.none", "answer", { question: "q", accept: "9" }, {}],
     ["answer.wrong", "answer", { question: "q", accept: "9" }, { answers: { q: "8" } }],

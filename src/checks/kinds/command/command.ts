@@ -1,34 +1,13 @@
 /** The check kind `command`: a command that the student ran in a terminal, in this step. */
-import * as v from "valibot";
 import type { CheckContext, CheckKind, CheckResult, CommandRecord, RunningCommand } from "../../check";
 import { endOf, whyItFailed } from "../../explain/command-error";
-import { lackOf, parseCommand, sameVerb, splitLine } from "../../shell/command-line";
-import { count, pattern, text, wanted } from "../../fields";
 import { meant } from "../../explain/mistyped";
 import { failer, pass, spoken, times } from "../../outcome";
-import { toPattern, type Pattern } from "../../patterns/patterns";
-
-const schema = v.pipe(
-    v.strictObject({
-        ran: v.optional(
-            text(
-                "The command, such as `docker ps -a`. The order of flags, long flag names, additional flags, spaces and quotes make no difference.",
-            ),
-        ),
-        matches: v.optional(pattern("A regular expression that the command line must match.")),
-        wanted: wanted("`docker logs clock`, with or without `-f`"),
-        code: v.optional(
-            v.pipe(
-                v.union([v.pipe(v.number(), v.integer()), v.literal("any")]),
-                v.description("The exit status it must have; `any` for any. Default: 0."),
-            ),
-        ),
-        count: v.optional(count("How many times at least, in this step. Default: 1.")),
-    }),
-    v.check(spec => spec.ran !== undefined || spec.matches !== undefined, "needs `ran` or `matches`"),
-);
-
-export type CommandSpec = v.InferOutput<typeof schema>;
+import { operandsOf, sameProgram } from "../../shell/compare";
+import { executedBy, executedIn, type Executed } from "../../shell/executed";
+import type { Invocation } from "../../shell/invocation";
+import { choicesOf, schema, type CommandSpec } from "./spec";
+import { WantedCommand, type Line } from "./wanted";
 
 const failures = {
     "command.never-ran": "The student has not run it in this step.",
@@ -38,13 +17,14 @@ const failures = {
     "command.running": "It is still running in a terminal.",
     "command.failed": "The student ran it, and it failed.",
     "command.wrong-code": "The student ran it, and its exit status is not the expected one.",
+    "command.wrong-output": "The student ran it, and it did not print what the step asks for.",
     "command.too-few": "The student has not run it often enough.",
 };
 const fail = failer(failures);
 
 export const command: CheckKind<CommandSpec> = {
     name: "command",
-    summary: "A command that the student ran in a terminal in this step, and its exit status.",
+    summary: "A command that the student ran in a terminal in this step, its exit status and its output.",
     schema,
     failures,
     describe: inWords,
@@ -52,35 +32,61 @@ export const command: CheckKind<CommandSpec> = {
 };
 
 /** Never the regular expression: nobody who learns Docker can read it. */
-function inWords({ wanted: words, ran }: CommandSpec): string {
-    return words ?? (ran === undefined ? "the command that the text asks for" : `the command \`${ran}\``);
+function inWords(spec: CommandSpec): string {
+    const [ran] = choicesOf(spec);
+    if (spec.wanted !== undefined || ran !== undefined) return spec.wanted ?? `the command \`${ran}\``;
+    return spec.prints ? `a command that prints "${spoken(spec.prints)}"` : "the command that the text asks for";
 }
 
+/** The command that the student can be told to type: not one with wildcards. */
+function exampleOf(spec: CommandSpec): string | undefined {
+    const [ran] = choicesOf(spec);
+    return spec.wanted !== undefined && /\*|\.\.\./.test(ran ?? "") ? undefined : ran;
+}
+
+type Typed = CommandRecord & Line;
+
 async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResult> {
-    const { commands, running, began } = context;
-    const matching = spec.matches === undefined ? undefined : await toPattern(spec.matches);
-    const fitting = commands.filter(record => isIt(spec, matching, record.command));
-    const ran = fitting.filter(record => record.at > began);
-    const wantedCode = spec.code ?? 0;
-    const good = ran.filter(record => wantedCode === "any" || statusOf(record) === wantedCode);
+    const { began } = context;
+    const lines = [...executedIn(context.commands)].map(([record, executed]): Typed => ({ ...record, executed }));
+    const recent = lines.filter(({ at }) => at > began);
+    const running = context.running.map(one => ({ ...one, code: 0, executed: executedBy({ ...one, code: 0 }) }));
+    const wanted = await WantedCommand.of(spec, [...recent, ...running], context);
+    const named = spec.ran !== undefined || spec.matches !== undefined;
+    const wantedCode = spec.code ?? (named ? 0 : "any");
+    const endsRight = (status: Executed["status"]): boolean =>
+        wantedCode === "any" || status === undefined || (status === "failed" ? wantedCode !== 0 : status === wantedCode);
+    // a log that is being followed has printed what it has printed
+    const shown = spec.prints && spec.code === undefined ? running.filter(({ since }) => since > began) : [];
+    const good = [...recent, ...shown].flatMap(line =>
+        wanted.printedBy(line) ? wanted.statusesIn(line).filter(endsRight).map(() => line) : [],
+    );
     const often = spec.count ?? 1;
-    if (good.length >= often) return pass(`You ran \`${good.at(-1)!.command.trim()}\`.`);
+    if (good.length >= often) return pass(good.length === 0 ? "No command is needed." : `You ran \`${good.at(-1)!.command.trim()}\`.`);
     const expected = inWords(spec);
-    const going = running.find(one => isIt(spec, matching, one.command));
+    const isIt = (line: Line): boolean => (named ? wanted.statusesIn(line).length > 0 : wanted.printedBy(line));
+    const going = running.find(isIt);
     if (going) return stillRunning(going, expected);
-    const last = ran.at(-1);
-    if (good.length > 0 && last === good.at(-1))
+    const last = recent.findLast(isIt);
+    if (last && last === good.at(-1))
         return fail("command.too-few", {
-            message: `You ran \`${last!.command.trim()}\` ${times(good.length)} in this step, and it is needed ${times(often)}. Run it again.`,
+            message: `You ran \`${last.command.trim()}\` ${times(good.length)} in this step, and it is needed ${times(often)}. Run it again.`,
             expected: `${expected}, ${times(often)}`,
             found: times(good.length),
         });
-    if (last) return wrongEnd(last, wantedCode, context);
-    const earlier = fitting.at(-1);
-    const recent = commands.filter(record => record.at > began);
+    if (last && !wanted.statusesIn(last).some(endsRight)) return wrongEnd(last, wantedCode, context);
+    if (last)
+        return fail("command.wrong-output", {
+            message: `You ran \`${last.command.trim()}\`, but it did not print what this step asks for: ${spec.wanted ?? `"${spoken(spec.prints ?? [])}"`}. Compare its output with the text of the step, then run it again.`,
+            expected,
+            found: "other output",
+            excerpt: endOf(last),
+        });
+    const earlier = lines.findLast(isIt);
+    const example = exampleOf(spec);
     return (
-        mistyped(spec, matching, recent) ??
-        almost(spec, recent) ??
+        mistyped(isIt, recent) ??
+        almost(wanted, example === undefined ? expected : `\`${example}\``, recent) ??
         (earlier &&
             fail("command.earlier", {
                 message: `You ran \`${earlier.command.trim()}\` before this step began. Run it again now: things have changed since.`,
@@ -88,7 +94,7 @@ async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResul
                 found: "run in an earlier step",
             })) ??
         fail("command.never-ran", {
-            message: `${spec.ran === undefined ? `This step asks for ${expected}. Run it` : `Run \`${spec.ran}\``} in a terminal.${busyTerminal(context)}`,
+            message: `${example === undefined ? `This step asks for ${expected}. Run it` : `Run \`${example}\``} in a terminal.${busyTerminal(context)}`,
             expected,
             found: recent.at(-1)
                 ? `the last command was \`${recent.at(-1)!.command.trim()}\``
@@ -96,11 +102,6 @@ async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResul
         })
     );
 }
-
-/** These go on until somebody presses Ctrl+C, which is no failure then. */
-const endless = /\bdocker\b.*\s(?:logs\s.*(?:-\w*f|--follow)|stats|events|attach|(?:compose\s.*)?up)\b/;
-
-const statusOf = ({ command: line, code }: CommandRecord): number => (code === 130 && endless.test(line) ? 0 : code);
 
 const stillRunning = ({ command: line, terminal }: RunningCommand, expected: string) =>
     fail("command.running", {
@@ -118,9 +119,9 @@ async function wrongEnd(last: CommandRecord, wantedCode: number | "any", context
             found: `status ${last.code}`,
         });
     return fail("command.failed", {
-        message: `You ran \`${line}\`, but it failed. ${(await whyItFailed(last, context)) ?? "Its last lines in the terminal say why."}`,
+        message: `You ran \`${line}\`, but it failed. ${(await whyItFailed({ ...last, code: last.code || 1 }, context)) ?? "Its last lines in the terminal say why."}`,
         expected: "the command, without an error",
-        found: `it ended with status ${last.code}`,
+        found: last.code === 0 ? "an error message" : `it ended with status ${last.code}`,
         excerpt: endOf(last),
     });
 }
@@ -132,23 +133,11 @@ function busyTerminal({ running }: CheckContext): string {
     return ` Terminal ${first.terminal} is busy with \`${first.command.trim()}\`: open another one with the plus above it, or press Ctrl+C there to end the program.`;
 }
 
-function isIt(spec: CommandSpec, matching: Pattern | undefined, line: string): boolean {
-    if (matching && !matching.test(line.trim().replace(/[ \t]+/g, " "))) return false;
-    if (spec.ran === undefined) return true;
-    const given = splitLine(line).map(parseCommand);
-    return splitLine(spec.ran)
-        .map(parseCommand)
-        .every(one => given.some(other => sameVerb(one, other) && lackOf(one, other).length === 0));
-}
-
-function mistyped(
-    spec: CommandSpec,
-    matching: Pattern | undefined,
-    recent: readonly CommandRecord[],
-): CheckResult | undefined {
+function mistyped(isIt: (line: Line) => boolean, recent: readonly CommandRecord[]): CheckResult | undefined {
     for (const record of recent.toReversed()) {
         const slip = meant(record);
-        if (!slip || !isIt(spec, matching, slip.command)) continue;
+        const line = slip && { command: slip.command, code: 0 };
+        if (!line || !isIt({ ...line, executed: executedBy(line) })) continue;
         return fail("command.mistyped", {
             message: `You typed \`${record.command.trim()}\`. ${slip.why} Type \`${slip.command}\`.`,
             expected: `\`${slip.command}\``,
@@ -159,33 +148,34 @@ function mistyped(
 }
 
 /** The same command with something missing, or another one about the same thing: `kill` for `stop`. */
-function almost(spec: CommandSpec, recent: readonly CommandRecord[]): CheckResult | undefined {
-    const one = spec.ran === undefined ? undefined : parseCommand(splitLine(spec.ran)[0] ?? []);
+function almost(wanted: WantedCommand, expected: string, recent: readonly Line[]): CheckResult | undefined {
+    const one = wanted.choices[0]?.[0];
     if (!one) return undefined;
-    const other = (differs: (given: ReturnType<typeof parseCommand>) => string | undefined) => {
-        for (const record of recent.toReversed())
-            for (const given of splitLine(record.command).map(parseCommand)) {
-                const words = differs(given);
+    const other = (differs: (given: Invocation) => string | undefined): CheckResult | undefined => {
+        for (const { command: line, executed } of recent.toReversed())
+            for (const { invocation } of executed) {
+                const words = differs(invocation);
                 if (words === undefined) continue;
                 return fail("command.almost", {
-                    message: `You ran \`${record.command.trim()}\`, but this step asks for \`${spec.ran}\`.${words}`,
-                    expected: `\`${spec.ran!}\``,
-                    found: `\`${record.command.trim()}\``,
+                    message: `You ran \`${line.trim()}\`, but this step asks for ${expected}.${words}`,
+                    expected,
+                    found: `\`${line.trim()}\``,
                 });
             }
         return undefined;
     };
+    const listed = (title: string, parts: readonly string[]): string | undefined =>
+        parts.length === 0 ? undefined : ` ${title}: ${spoken(parts.map(part => `\`${part}\``))}.`;
+    const isDocker = ({ program }: Invocation): boolean => program.startsWith("docker ");
+    const object = operandsOf(one).join(" ");
     return (
-        other(given => {
-            const lacking = sameVerb(one, given) ? lackOf(one, given) : [];
-            return lacking.length === 0 ? undefined : ` Missing: ${spoken(lacking.map(part => `\`${part}\``))}.`;
-        }) ??
         other(given =>
-            one.verb.length > 1 &&
-            one.words.length > 0 &&
-            given.verb[0] === one.verb[0] &&
-            !sameVerb(one, given) &&
-            given.words.join(" ") === one.words.join(" ")
+            sameProgram(one, given)
+                ? (listed("Missing", wanted.lackOf(one, given)) ?? listed("Leave out", wanted.unwantedIn(given)))
+                : undefined,
+        ) ??
+        other(given =>
+            isDocker(one) && isDocker(given) && !sameProgram(one, given) && object !== "" && operandsOf(given).join(" ") === object
                 ? ""
                 : undefined,
         )

@@ -71,7 +71,9 @@ test.each([
     ["sed -i s/a/b/ c", false],
     ["rm a", false],
     ["./verify", false],
-    ["docker compose -f a.yaml ps", false],
+    ["docker compose -f a.yaml ps", true],
+    ["docker compose -f a.yaml up", false],
+    ["if [ $(docker rm -f web) = web ]; then exit 0; fi", false],
 ])("%s only reads: %s", (script, expected) => expect(onlyReads(script)).toBe(expected));
 
 describe("a script as a check", () => {
