@@ -172,8 +172,8 @@ export class Shell {
     }
 
     /** The end of what the running command has printed, or else the last one, as plain text. */
-    printed(): string {
-        return plainText(decodeText(concatBytes(this.#captured).slice(-PRINTED)));
+    printed(bytes = PRINTED): string {
+        return plainText(decodeText(concatBytes(this.#captured).slice(-bytes)));
     }
 
     async #reaches(kind: ShellState["kind"], signal?: AbortSignal): Promise<void> {

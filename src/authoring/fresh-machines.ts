@@ -15,24 +15,25 @@ export interface LosableMachine {
 export const isLoss = (thrown: unknown): boolean =>
     thrown instanceof DrydockError && (thrown.code === "agent.gone" || thrown.code === "agent.silent");
 
-export class FreshMachines<Machine extends LosableMachine> {
+export class FreshMachines<Machine extends LosableMachine, Subject = void> {
     /** How many machines were lost. */
     lost = 0;
 
     /** `onRetry` is called before the one second try that there is. */
     constructor(
-        private readonly open: () => Promise<Machine>,
+        private readonly open: (subject: Subject) => Promise<Machine>,
         private readonly onRetry: () => void,
     ) {}
 
-    /** `failed`: whether a result may come from a lost machine. Rejects as `open` and `work` do. */
+    /** `failed`: whether a result may come from a lost machine. `subject` goes to `open`. Rejects as `open` and `work` do. */
     async use<Result>(
         work: (machine: Machine) => Promise<Result>,
         failed: (result: Result) => boolean,
+        subject: Subject,
     ): Promise<Result> {
         let machine: Machine | undefined;
         try {
-            machine = await this.open();
+            machine = await this.open(subject);
             const result = await work(machine);
             if (!failed(result) || !(await machine.isLost()) || this.lost++ > 0) return result;
         } catch (thrown) {
@@ -41,6 +42,6 @@ export class FreshMachines<Machine extends LosableMachine> {
             await machine?.close();
         }
         this.onRetry();
-        return this.use(work, failed);
+        return this.use(work, failed, subject);
     }
 }

@@ -3,11 +3,16 @@ import { checkKinds } from "../checks/registry";
 import type { Lesson, Problem } from "../lesson/lesson";
 import { parseCourse } from "../lesson/parse";
 import { chooseFrom, inCourse, readCourses } from "./course-folder";
+import { classmateSeed, FIRST_SEED, furtherSeeds } from "./students/seeds";
 
 export interface ChosenLesson {
     lesson: Lesson;
     /** The folder of its course, absolute. */
     course: string;
+    /** The lesson as the students get it who have its other variants. */
+    variants?: Lesson[];
+    /** Only for a challenge: as another student gets it. */
+    classmate?: Lesson;
 }
 
 export interface Choice {
@@ -22,9 +27,26 @@ export interface Choice {
 export async function chooseLessons(courses: readonly string[], words: readonly string[]): Promise<Choice> {
     const choice: Choice = { lessons: [], unreadable: [], problems: [] };
     for (const [{ shown, folder, files }, wanted] of chooseFrom("solve", words, await readCourses(courses))) {
-        const { course, problems } = parseCourse(files, checkKinds, { seed: "solve" });
+        const { course, problems } = parseCourse(files, checkKinds, { seed: FIRST_SEED });
         const readable = course.parts.flatMap(part => part.lessons).filter(({ id }) => wanted.has(id));
-        choice.lessons.push(...readable.map(lesson => ({ lesson, course: folder })));
+        for (const lesson of readable) {
+            const withSeed = (seed: string): Lesson[] => {
+                const other = parseCourse(files, checkKinds, { seed });
+                const found = other.course.parts.flatMap(part => part.lessons).filter(({ id }) => id === lesson.id);
+                if (found.length > 0) return found;
+                choice.unreadable.push(lesson.id);
+                choice.problems.push(...other.problems.map(problem => inCourse(shown, problem)));
+                return [];
+            };
+            const variants = furtherSeeds(lesson).flatMap(withSeed);
+            const [classmate] = lesson.challenge ? withSeed(classmateSeed(lesson)) : [];
+            choice.lessons.push({
+                lesson,
+                course: folder,
+                ...(variants.length > 0 && { variants }),
+                ...(classmate && { classmate }),
+            });
+        }
         choice.unreadable.push(...[...wanted.keys()].filter(id => !readable.some(lesson => lesson.id === id)));
         choice.problems.push(...problems.map(problem => inCourse(shown, problem)));
     }

@@ -4,9 +4,11 @@ import type { Lesson } from "../lesson/lesson";
 import { FreshMachines } from "./fresh-machines";
 import { InTurn } from "./in-turn";
 import type { RanIn } from "./passes/pass";
-import { runProse, type ProseReport } from "./prose-run";
+import { runProse, type ProseReport } from "./prose/run";
 import { resultsOf, runSolution, type StepReport } from "./solve-run";
 import { openTarget, type OpenTarget } from "./solve-target";
+import { runCopied, type CopiedReport } from "./students/copied";
+import { blocksOf } from "./prose/blocks";
 
 export interface SolvedLesson {
     lesson: string;
@@ -20,6 +22,8 @@ export interface SolvedLesson {
     results: ReturnType<typeof resultsOf>;
     /** undefined without --prose. */
     prose: ProseReport[] | undefined;
+    /** Only for a challenge: what another student's solution passed. */
+    copied?: CopiedReport;
     /** The solution works, and so does the text if it was followed. */
     passed: boolean;
     ranIn: RanIn;
@@ -30,6 +34,8 @@ export interface SolvedLesson {
 export interface HowToSolve {
     runs: number;
     prose: boolean;
+    /** Seconds between two steps of the run by the text. */
+    pause?: number;
     /** Without the emulator. */
     native: boolean;
     /** Interrupt the lesson after each step, as a reload of the page does. */
@@ -48,7 +54,11 @@ export interface SolveNews {
 export interface SolvingOptions {
     signal?: AbortSignal | undefined;
     /** Makes a machine; a real one when left out. */
-    open?: () => Promise<OpenTarget>;
+    open?: (lesson: Lesson) => Promise<OpenTarget>;
+    /** The later runs take these in turn. */
+    variants?: readonly Lesson[] | undefined;
+    /** Whose solution must not complete the challenge. */
+    classmate?: Lesson | undefined;
     /** Does work that takes a machine, as soon as there is room for one. When left out, there is room for one at a time. */
     inRoom?: <Result>(work: () => Promise<Result>) => Promise<Result>;
 }
@@ -56,9 +66,9 @@ export interface SolvingOptions {
 /** Solves it in `runs` fresh machines, or until a step is broken. */
 export async function solveLesson(
     lesson: Lesson,
-    { runs, prose: wantsProse, native, reloads, verbose }: HowToSolve,
+    { runs, prose: wantsProse, pause = 0, native, reloads, verbose }: HowToSolve,
     { say, progress }: SolveNews,
-    { signal, open = () => openTarget(lesson, { native, signal }), inRoom = turns(1) }: SolvingOptions = {},
+    { signal, open = one => openTarget(one, { native, signal }), inRoom = turns(1), variants = [], classmate }: SolvingOptions = {},
 ): Promise<SolvedLesson> {
     let milliseconds = 0;
     const machines = new FreshMachines(open, () =>
@@ -69,10 +79,11 @@ export async function solveLesson(
     const inMachine = async <Report extends { problem: string | undefined }>(
         title: string,
         work: (target: OpenTarget) => Promise<Report[]>,
+        taken = lesson,
     ): Promise<Report[]> => {
         const began = performance.now();
         progress(`${title}, starting the machine`);
-        const reports = await machines.use(work, isBroken);
+        const reports = await machines.use(work, isBroken, taken);
         milliseconds += performance.now() - began;
         return reports;
     };
@@ -82,28 +93,33 @@ export async function solveLesson(
         if (done.some(isBroken)) return; // it would report the same
         const title = `run ${run} of ${runs}`;
         voices.speak(run, `\n${lesson.id}, ${title}\n`);
-        done[run - 1] = await inMachine(title, target =>
-            runSolution(lesson, target, {
+        const taken = [lesson, ...variants][(run - 1) % (variants.length + 1)]!;
+        const solve = (target: OpenTarget): Promise<StepReport[]> =>
+            runSolution(taken, target, {
                 signal,
                 otherWay: run - 2, // the first run types the solution
                 reloads,
                 onWork: (step, what) => progress(`${title}, ${placeOf(lesson, step)}: ${oneLine(what)}`),
                 onStep: report => voices.speak(run, stepLines(report, verbose)),
-            }),
-        );
+            });
+        done[run - 1] = await inMachine(title, solve, taken);
         voices.end(run);
     };
     await Promise.all(Array.from({ length: runs }, (_, index) => inRoom(() => solveOnce(index + 1))));
     const results = resultsOf(lesson, done);
     let prose: ProseReport[] | undefined;
-    if (wantsProse && results.status === "pass") {
+    if (wantsProse && results.status === "pass" && isAllOwnWork(lesson))
+        prose = lesson.steps.map(({ id }) => ({ step: id, problem: undefined, ownWork: true, seconds: 0 }));
+    else if (wantsProse && results.status === "pass") {
         const follow = (target: OpenTarget) =>
             runProse(lesson, target, {
                 signal,
+                pause,
+                ...(verbose && { onCommand: ({ command, output }) => say(`    --- ${command}\n${indent(output)}\n`) }),
                 onWork: (step, what) => progress(`by its text, ${placeOf(lesson, step)}: ${oneLine(what)}`),
-                onStep: ({ step, problem, seconds }) =>
+                onStep: ({ step, problem, ownWork, seconds }) =>
                     say(
-                        `  ${step}: ${problem === undefined ? "the text works" : `BROKEN. ${problem}`} (${seconds.toFixed(1)} s)\n`,
+                        `  ${step}: ${problem === undefined ? `the text works${ownWork ? ", with the student's own work" : ""}` : `BROKEN. ${problem}`} (${seconds.toFixed(1)} s)\n`,
                     ),
             });
         prose = await inRoom(() => {
@@ -111,7 +127,17 @@ export async function solveLesson(
             return inMachine("by its text", follow);
         });
     }
-    const passed = results.status === "pass" && !isBroken(prose ?? []);
+    let copied: CopiedReport | undefined;
+    if (classmate && results.status === "pass") {
+        const slowest = Math.max(0, ...done.flat().flatMap(({ commands }) => commands.map(one => one.seconds)));
+        const copy = async (target: OpenTarget): Promise<CopiedReport[]> => [
+            await runCopied(lesson, classmate, target, (2 * slowest + COPY_MARGIN_SECONDS) * 1_000),
+        ];
+        [copied] = await inRoom(() => inMachine("with another student's solution", copy));
+        const { problem, passed: steps } = copied!;
+        say(`\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${lesson.steps.length} steps` : `BROKEN. ${problem}`}\n`);
+    }
+    const passed = results.status === "pass" && !isBroken([...(prose ?? []), ...(copied ? [copied] : [])]);
     const seconds = Math.round(milliseconds / 1000);
     const again = machines.lost === 0 ? "" : ", at the second try: the first machine had stopped answering";
     say(`\n${lesson.id}: ${passed ? "passed" : "BROKEN"}, ${seconds} s${again}\n`);
@@ -133,10 +159,19 @@ export async function solveLesson(
         steps,
         results,
         prose,
+        ...(copied && { copied }),
         passed,
         ranIn: native ? "native" : "vm",
     };
 }
+
+/** A copied line gets twice the time of the slowest one in the student's own solution, and this. */
+const COPY_MARGIN_SECONDS = 5;
+
+/** Its text has nothing to click, to answer or to verify, so a run by the text would only repeat the solution. */
+const isAllOwnWork = (lesson: Lesson): boolean =>
+    blocksOf(lesson).every(({ text, after }) => text.length + after.length === 0) &&
+    lesson.steps.every(({ observe, questions }) => observe === undefined && questions.length === 0);
 
 const isBroken = (reports: readonly { problem: string | undefined }[]): boolean =>
     reports.some(({ problem }) => problem !== undefined);

@@ -4,7 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { openShell, resumeShell, type Shell } from "../agent/shell";
-import { within } from "../base/abort";
+import { delay, within } from "../base/abort";
 import { toHex } from "../base/bytes";
 import { Lifetime } from "../base/lifetime";
 import { createWorkspace } from "../workspace/create-workspace";
@@ -20,14 +20,17 @@ import { currentImage } from "../host/current-image";
 import { openHeadless } from "../host/headless";
 import { isLoss, type LosableMachine } from "./fresh-machines";
 import { preparedName } from "./prepared/name";
-import { proseTerminal, type ProseTerminal } from "./prose-terminal";
-import type { ProseTarget } from "./prose-run";
+import { proseTerminal, type ProseTerminal } from "./prose/terminal";
+import type { ProseTarget } from "./prose/run";
 
 /** Longer than any command in a lesson takes on a busy machine. */
 const LINE_TIMEOUT_MILLISECONDS = 1_200_000;
 
 /** A command of the text that takes longer goes on, and its author has not said so. */
 const TEXT_TIMEOUT_MILLISECONDS = 300_000;
+
+/** For the processes that wake up when the VM's clock has skipped: to exit, to time out, to find each other again. */
+const AFTER_SKIP_MILLISECONDS = 8_000;
 
 /** `close` stops the machine. */
 export interface OpenTarget extends ProseTarget, LosableMachine {}
@@ -132,6 +135,10 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
                 terminals.set(number, known);
             }
             return known;
+        },
+        async pause(seconds) {
+            if (!native) now.guest.machine.skipTime(seconds * 1_000);
+            await delay(native ? seconds * 1_000 : Math.min(seconds * 1_000, AFTER_SKIP_MILLISECONDS), signal);
         },
         async reload(step) {
             const { memory } = now.shell;

@@ -3,7 +3,7 @@ import { DrydockError, isAbort } from "../base/errors";
 import { turns } from "../image-builder/workshop/turns";
 import type { Lesson } from "../lesson/lesson";
 import { formatProblems } from "./lint";
-import { solvedPart } from "./passes/solved-part";
+import { followedPart, solvedPart } from "./passes/solved-part";
 import type { Choice, ChosenLesson } from "./solve-choice";
 
 export interface WatchOptions {
@@ -69,7 +69,7 @@ export class SolveWatch {
             say(`${id} waits until its mistakes are corrected.\n`);
         }
         for (const chosen of choice.lessons) {
-            const text = solvedPart(chosen.lesson) + (prose ? proseOf(chosen.lesson) : "");
+            const text = solvedPart(chosen.lesson) + (prose ? followedPart(chosen.lesson) : "");
             const before = this.#attempts.get(chosen.lesson.id);
             if (before?.text === text) continue;
             before?.abort.abort();
@@ -94,6 +94,3 @@ export class SolveWatch {
         this.#attempts.set(chosen.lesson.id, { text, abort, done });
     }
 }
-
-const proseOf = ({ introduction, steps }: Lesson): string =>
-    JSON.stringify([introduction, ...steps.map(({ prose }) => prose)]);

@@ -84,6 +84,9 @@ export function createNativeMachine(image: BuiltImage): Machine {
         },
         prefetch: () => undefined,
         forgetCode: () => undefined,
+        skipTime: () => {
+            throw new Error("A native guest has the host's clock, which cannot skip.");
+        },
         statistics: () =>
             Promise.resolve({
                 instructions: 0,

@@ -111,6 +111,8 @@ export interface Machine extends Readable<MachineState> {
     prefetch(): void;
     /** Drops all compiled code; whatever is hot afterwards is compiled again. */
     forgetCode(): void;
+    /** Moves the guest's clocks ahead, as if its tab had slept: every timer within that time fires now. */
+    skipTime(milliseconds: number): void;
     statistics(): Promise<MachineStatistics>;
     /**
      * Keeps a point. The guest stands still for some tenths of a second; the rest happens while it runs. Resolves when

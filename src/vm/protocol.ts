@@ -39,6 +39,7 @@ export type ToWorker =
     | { kind: "statistics"; request: number }
     | { kind: "prefetch" }
     | { kind: "forget-code" }
+    | { kind: "skip-time"; milliseconds: number }
     | { kind: "keep"; request: number; label: PointLabel }
     /** In answer to "standing"; undefined if the page cannot say it, and the point is given up. */
     | { kind: "page-text"; request: number; text: string | undefined }

@@ -111,6 +111,10 @@ export class RemoteMachine implements Machine {
         this.#link?.post({ kind: "prefetch" });
     }
 
+    skipTime(milliseconds: number): void {
+        this.#link?.post({ kind: "skip-time", milliseconds });
+    }
+
     forgetCode(): void {
         this.#link?.post({ kind: "forget-code" });
     }

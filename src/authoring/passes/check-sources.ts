@@ -25,13 +25,13 @@ export function checkSources(folder = checksFolder): (kind: string) => string {
 /** Where the code that solves and checks any lesson begins, below src. */
 const RUNNER = [
     "authoring/solve-run.ts",
-    "authoring/solve-target.ts",
+    "authoring/solve-target.ts", "authoring/prose/run.ts", "authoring/students/copied.ts",
     "checks/runner/run.ts",
     "lesson/solve-script.ts",
 ];
 
 /** The registry leads to every check kind, and each of those has its own hash. */
-const IN_RUNNER = /^(authoring\/solve-|engine\/|checks\/(?!registry\.ts))/;
+const IN_RUNNER = /^(authoring\/(solve-|prose\/|students\/)|base\/wildcards|engine\/|checks\/(?!registry\.ts))/;
 
 /** The same kind of hash for the lesson runner. */
 export const runnerSource = (src = join(root, "src")): string =>

@@ -19,9 +19,9 @@ export function dueOf(lesson: string, recorded: Passes[string] | undefined, curr
         : { lesson, due: false, why: "nothing has changed since its recorded pass" };
 }
 
-/** The first run types the solution, and each further run the next alternative of every step that `accepts` one. */
-export const runsForAlternatives = ({ steps }: Pick<Lesson, "steps">): number =>
-    1 + Math.max(0, ...steps.map(({ accepts = [] }) => accepts.length));
+/** The first run types the solution, and each further run the next alternative of every step that `accepts` one, and the next variant. */
+export const runsForAlternatives = ({ steps, variants = {} }: Pick<Lesson, "steps" | "variants">): number =>
+    Math.max(1, ...steps.map(({ accepts = [] }) => 1 + accepts.length), ...Object.values(variants));
 
 /** For people: what is solved and what is left out, each with its reason. */
 export function dueTable(all: readonly Due[]): string {

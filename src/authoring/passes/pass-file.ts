@@ -8,7 +8,9 @@ import type { RecordedPass } from "./pass";
 const hashes = v.record(v.string(), v.string());
 const passSchema = v.object({
     ranIn: v.picklist(["vm", "native"]),
+    ownWork: v.optional(v.array(v.string())),
     lesson: v.string(),
+    prose: v.optional(v.string()),
     runner: v.string(),
     guest: hashes,
     packs: hashes,

@@ -8,11 +8,13 @@ import { hashOf } from "../../image-builder/workshop/stage";
 import type { Lesson } from "../../lesson/lesson";
 import { packsOfLesson } from "../lesson-packs";
 import { guestSources } from "./guest-sources";
-import { solvedPart } from "./solved-part";
+import { followedPart, solvedPart } from "./solved-part";
 
 export interface Pass {
-    /** What `solve` types, and what the steps expect. The prose and the hints do not count. */
+    /** What `solve` types, and what the steps expect. Sentences and hints do not count. */
     lesson: string;
+    /** The blocks of its text, and what they are said to print. Absent in a pass that did not follow the text. */
+    prose?: string | undefined;
     /** The code that solves and checks any lesson. */
     runner: string;
     /** Agent, Docker engine, kernel, root overlay and runtime. */
@@ -26,12 +28,17 @@ export interface Pass {
 /** Where a lesson's solution ran. */
 export type RanIn = "vm" | "native";
 
-export interface RecordedPass extends Pass {
+/** What the runs showed. */
+export interface Proof {
     ranIn: RanIn;
+    /** Ids of the steps that clicking and answering did not pass. */
+    ownWork?: string[] | undefined;
 }
 
+export type RecordedPass = Pass & Proof;
+
 /** Returns a function from a lesson to what its record would hold now. Needs no built image. */
-export async function currentPass(): Promise<(lesson: Lesson) => Pass> {
+export async function currentPass(): Promise<(lesson: Lesson, variants?: readonly Lesson[]) => Pass> {
     // it loads the TypeScript compiler, which would slow down the start of every `solve`
     const { checkSources, runnerSource } = await import("./check-sources");
     const [guest, keys] = await Promise.all([guestSources(), packKeys()]);
@@ -39,8 +46,9 @@ export async function currentPass(): Promise<(lesson: Lesson) => Pass> {
     const runner = runnerSource();
     const named = (names: Iterable<string>, hash: (name: string) => string): Record<string, string> =>
         Object.fromEntries([...new Set(names)].sort().map(name => [name, short(hash(name))]));
-    return lesson => ({
-        lesson: short(hashOf(solvedPart(lesson))),
+    return (lesson, variants = []) => ({
+        lesson: short(hashOf(...[lesson, ...variants].map(solvedPart))),
+        prose: short(hashOf(followedPart(lesson))),
         runner,
         guest: named(Object.keys(guest), name => guest[name]!),
         packs: named(withNeeds(packsOfLesson(lesson)), name => keys.get(name) ?? "none"),
@@ -62,6 +70,7 @@ export function changesSince(recorded: Pass, now: Pass): string[] {
     };
     return [
         ...(recorded.lesson === now.lesson ? [] : ["the lesson"]),
+        ...(recorded.prose === now.prose ? [] : ["its text"]),
         ...(recorded.runner === now.runner ? [] : ["the lesson runner"]),
         ...changed("the guest's", "guest"),
         ...changed("the pack", "packs"),

@@ -1,5 +1,6 @@
 import { filesOf } from "../../lesson/file-tree";
 import type { Lesson } from "../../lesson/lesson";
+import { blocksOf } from "../prose/blocks";
 
 /** Sentences of a check that only the student reads: the reason beside a wrong answer, or for a missing event. */
 const SENTENCES = ["explain", "why"];
@@ -21,3 +22,7 @@ export function solvedPart({ requires, prepare, start, solution, steps }: Lesson
         },
     );
 }
+
+/** What a run by the text types and expects. Its sentences do not count. */
+export const followedPart = (lesson: Lesson): string =>
+    JSON.stringify([blocksOf(lesson), lesson.steps.map(({ observe }) => observe)]);

@@ -230,6 +230,16 @@ export class Emulator {
         useBallast(this.#emulator.v86.cpu.wm.exports, ballast);
     }
 
+    /** The guest reads its time from the TSC, which counts nanoseconds. */
+    skipTime(milliseconds: number): void {
+        const cpu = this.#emulator.v86.cpu;
+        cpu.store_current_tsc();
+        const now: [number, number] = [cpu.current_tsc[0]!, cpu.current_tsc[1]!];
+        cpu.set_tsc(...now); // clears the offset, as in `advance`
+        const [low, high] = split(join(now) + BigInt(Math.round(milliseconds * 1e6)));
+        cpu.set_tsc(low, high);
+    }
+
     /** Whatever is hot afterwards is compiled again. */
     forgetCode(): void {
         this.#emulator.v86.cpu.jit_clear_cache();

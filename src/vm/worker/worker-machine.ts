@@ -125,6 +125,9 @@ export class WorkerMachine {
             case "prefetch":
                 this.#prefetch();
                 break;
+            case "skip-time":
+                this.#emulator?.skipTime(message.milliseconds);
+                break;
             case "forget-code":
                 this.#emulator?.forgetCode();
                 break;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ExpectationResult } from "../../../src/checks/check";
-import { runProse, type ProseTarget } from "../../../src/authoring/prose-run";
-import type { TypedCommand } from "../../../src/authoring/prose-terminal";
+import { runProse, type ProseTarget } from "../../../src/authoring/prose/run";
+import type { TypedCommand } from "../../../src/authoring/prose/terminal";
 import { parseCourse } from "../../../src/lesson/parse";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { broken, kinds } from "../lesson/fixture";

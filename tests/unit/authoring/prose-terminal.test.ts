@@ -7,7 +7,7 @@ import { connectAgent } from "../../../src/agent/connect";
 import { Shell } from "../../../src/agent/shell";
 import { until } from "../../../src/base/abort";
 import { decodeText } from "../../../src/base/bytes";
-import { proseTerminal, type ProseTerminal } from "../../../src/authoring/prose-terminal";
+import { proseTerminal, type ProseTerminal } from "../../../src/authoring/prose/terminal";
 import { buildNativeAgent, startNativeAgent } from "../agent/native-agent";
 
 const integration = resolve(import.meta.dirname, "../../../vm-images/rootfs/etc/drydock/shell-integration.bash");

@@ -42,6 +42,8 @@ test("the runner's hash covers the code that runs any check, and no check kind",
     const runner = {
         "authoring/solve-run.ts": 'import "../engine/attempt";',
         "authoring/solve-target.ts": "",
+        "authoring/prose/run.ts": "",
+        "authoring/students/copied.ts": "",
         "lesson/solve-script.ts": "",
         "engine/attempt.ts": "",
         "checks/runner/run.ts": 'import "../registry";',

@@ -1,12 +1,15 @@
 /** A terminal into which the commands of a lesson's text are typed, as a click in the page types them. */
-import type { Shell } from "../agent/shell";
-import { delay, within } from "../base/abort";
-import { DrydockError } from "../base/errors";
+import type { Shell } from "../../agent/shell";
+import { delay, within } from "../../base/abort";
+import { DrydockError } from "../../base/errors";
+import { countEntries } from "../../checks/shell/script";
 
 export interface TypedCommand {
     command: string;
     /** exit status */ code: number;
     output: string;
+    /** It is the last that ran of a text with further commands: one before them read them as its input. */
+    tookInput?: true;
 }
 
 export interface ProseTerminal {
@@ -16,33 +19,44 @@ export interface ProseTerminal {
     start(text: string): Promise<TypedCommand[]>;
     /** Ctrl-C if what was started still runs; otherwise resolves to its commands, which have ended by themselves. */
     interrupt(): Promise<TypedCommand[]>;
+    /** Types the text, and presses Ctrl-C if it has not ended after so many milliseconds. */
+    attempt(text: string, milliseconds: number): Promise<TypedCommand[]>;
+    /** What the running command has printed, or else the last one. */
+    printed(): string;
 }
 
 /** Longer than a well-behaved program takes to end: a second Ctrl-C makes `docker compose up` kill its containers. */
 const AGAIN_MILLISECONDS = 30_000;
 
-export function proseTerminal(shell: Shell, timeoutMilliseconds: number): ProseTerminal {
+/** A shell that has shown its prompt for so long has no more input waiting, even in a busy VM. */
+const IDLE_MILLISECONDS = 10_000;
+
+export function proseTerminal(shell: Shell, timeoutMilliseconds: number, idleMilliseconds = IDLE_MILLISECONDS): ProseTerminal {
     let running: Promise<TypedCommand[]> | undefined;
-    let typed = 0;
 
     async function typeLines(text: string): Promise<TypedCommand[]> {
         if (!text.includes("\n")) return [{ command: text, ...(await shell.run(text)) }];
-        // the shell takes the lines one after another; a last command of ours tells that it has taken them all
-        const last = `: text ${++typed} ended`;
+        // All lines at once, as in the page. No line of ours may follow them: `docker compose exec` would read it.
+        const expected = countEntries(text);
         const ended: TypedCommand[] = [];
+        let idle: ReturnType<typeof setTimeout> | undefined;
         let stop = () => {};
         const all = new Promise<void>(resolve => {
             stop = shell.events.listen(event => {
-                if (event.kind !== "commandEnded") return;
-                if (event.command === last) return resolve();
-                ended.push({ command: event.command, code: event.code, output: "" });
+                clearTimeout(idle);
+                if (event.kind === "commandEnded")
+                    ended.push({ command: event.command, code: event.code, output: shell.printed(Infinity) });
+                else if (event.kind === "prompt" && ended.length >= expected) resolve();
+                else if (event.kind === "prompt" && ended.length > 0) idle = setTimeout(resolve, idleMilliseconds);
             });
         });
         try {
-            const { output } = await shell.run(`${text.replaceAll("\n", "\r")}\r${last}`);
+            if (expected === 0) return [];
+            await shell.run(text.replaceAll("\n", "\r"));
             await Promise.race([all, shell.exit]);
-            return ended.map((command, index) => (index === 0 ? { ...command, output } : command));
+            return ended.length < expected ? ended.with(-1, { ...ended.at(-1)!, tookInput: true }) : ended;
         } finally {
+            clearTimeout(idle);
             stop();
         }
     }
@@ -79,6 +93,16 @@ export function proseTerminal(shell: Shell, timeoutMilliseconds: number): ProseT
 
     return {
         type: text => inTime(typeLines(text.trim()), text.trim()),
+        async attempt(text, milliseconds) {
+            const ended = typeLines(text.trim());
+            try {
+                return await within(ended, milliseconds, text);
+            } catch (thrown) {
+                if (!(thrown instanceof DrydockError && thrown.code === "base.timeout")) throw thrown;
+                return inTime(pressUntil(ended), "Ctrl-C");
+            }
+        },
+        printed: () => shell.printed(Infinity),
         async start(text) {
             const ended = typeLines(text.trim());
             ended.catch(() => undefined); // the shell may end while nobody waits for the command

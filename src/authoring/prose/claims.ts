@@ -1,0 +1,33 @@
+/** Compares what a block did with what the lesson says about it. Each function returns the problem, or undefined. */
+import { plainText } from "../../base/plain-text";
+import { hasLine } from "../../base/wildcards";
+import type { Observation } from "../../lesson/lesson";
+import type { TypedCommand } from "./terminal";
+
+/** Lines of output beside a false claim. */
+const SHOWN = 40;
+
+export function statusProblem(typed: readonly TypedCommand[], fails: boolean): string | undefined {
+    const failed = typed.find(({ code }) => code !== 0);
+    if (fails && !failed && typed.length > 0)
+        return `The text says that this fails, but it ended with exit status 0: ${typed.map(({ command }) => command).join("; ")}\n    Remove the word "fails" from the fence, or correct the command.`;
+    if (fails || !failed) return undefined;
+    return `The text says to run this, but it ended with exit status ${failed.code}: ${failed.command}\n    Correct the text, or add the word "fails" to the fence if that is the point.\n${failed.output}`;
+}
+
+export function lostLinesProblem(typed: readonly TypedCommand[]): string | undefined {
+    const reader = typed.find(({ tookInput }) => tookInput);
+    if (!reader) return undefined;
+    return `A command of this block read the lines after it as its input, so they did not run. The last one that ran: ${reader.command}\n    Split the block.`;
+}
+
+export function outputProblem({ id, prints, lacks }: Observation, received: string): string | undefined {
+    const output = plainText(received);
+    const faults = [
+        ...prints.filter(text => !hasLine(output, text)).map(text => `does not contain "${text}"`),
+        ...lacks.filter(text => hasLine(output, text)).map(text => `contains "${text}"`),
+    ];
+    if (faults.length === 0) return undefined;
+    const end = output.trimEnd().split("\n").slice(-SHOWN);
+    return `The observation "${id}" is false: the output ${faults.join(", and ")}.\n${end.map(line => `      ${line}`).join("\n")}`;
+}

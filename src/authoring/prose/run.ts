@@ -1,0 +1,231 @@
+/**
+ * A run through a lesson by its own text, as a student who clicks on every block, so that no text goes stale. What the
+ * text leaves to the student is done by the step's solution.
+ */
+import { delay } from "../../base/abort";
+import { DrydockError, messageOf } from "../../base/errors";
+import { plainText } from "../../base/plain-text";
+import type { CommandRecord } from "../../checks/check";
+import { beganAt, StepRecord } from "../../engine/attempt";
+import { filesOf } from "../../lesson/file-tree";
+import type { Lesson, Observation, Step } from "../../lesson/lesson";
+import { solveActions } from "../../lesson/solve-script";
+import { contentOf, failures, sceneProblem, type RunOptions, type SolveTarget } from "../solve-run";
+import { blocksOf, type Block } from "./blocks";
+import { lostLinesProblem, outputProblem, statusProblem } from "./claims";
+import type { ProseTerminal, TypedCommand } from "./terminal";
+
+export interface ProseTarget extends SolveTarget {
+    /** Opens it if needed; numbers from 1. Number 1 is the one into which solutions are typed. */
+    terminal(number: number): Promise<ProseTerminal>;
+    /** Lets so much time pass in the guest. */
+    pause(seconds: number): Promise<void>;
+}
+
+export interface ProseReport {
+    step: string;
+    /** What in the text does not work or is not true; undefined if all is. */
+    problem: string | undefined;
+    /** The blocks and the right answers alone did not pass it. */
+    ownWork: boolean;
+    seconds: number;
+}
+
+export interface ProseOptions extends Pick<RunOptions, "onWork" | "signal"> {
+    onStep?: (report: ProseReport) => void;
+    /** Gets each command with what it printed. */
+    onCommand?: (typed: TypedCommand) => void;
+    /** Seconds that the student is away between two steps. */
+    pause?: number;
+}
+
+/** What the student has done so far. */
+interface Walk extends ProseOptions {
+    lesson: Lesson;
+    target: ProseTarget;
+    records: readonly StepRecord[];
+    commands: CommandRecord[];
+    answers: Map<string, string>;
+}
+
+/** Between two looks at something that the student is told to wait for. */
+const AGAIN_MILLISECONDS = 1_000;
+
+/**
+ * The reports of the steps, in order. It goes on after a false observation, but ends with a step that is broken, because
+ * the next ones build on it.
+ */
+export async function runProse(lesson: Lesson, target: ProseTarget, options: ProseOptions = {}): Promise<ProseReport[]> {
+    const { onStep, signal, pause = 0 } = options;
+    const records = lesson.steps.map(step => new StepRecord(step));
+    const walk: Walk = { ...options, lesson, target, records, commands: [], answers: new Map() };
+    const reports: ProseReport[] = [];
+    for (const [index, { text, after }] of blocksOf(lesson).entries()) {
+        const began = performance.now();
+        const step = lesson.steps[index]!;
+        const walker = new StepWalk(walk, step);
+        let broken: string | undefined;
+        try {
+            broken =
+                (index === 0 ? await sceneProblem("lesson", lesson.prepare, target) : undefined) ??
+                (await sceneProblem("step", step.prepare, target));
+            if (broken === undefined && index > 0 && pause > 0) await target.pause(pause);
+            broken ??= (await walker.pass(text)) ?? (await walker.verify()) ?? (await walker.follow(after));
+        } catch (thrown) {
+            signal?.throwIfAborted();
+            broken = thrown instanceof DrydockError ? `${thrown.message} ${thrown.advice}` : messageOf(thrown);
+        }
+        const report: ProseReport = {
+            step: step.id,
+            problem: [...walker.untrue, ...(broken === undefined ? [] : [broken])].join("\n    ") || undefined,
+            ownWork: walker.ownWork,
+            seconds: Math.round((performance.now() - began) / 100) / 10,
+        };
+        reports.push(report);
+        onStep?.(report);
+        if (broken !== undefined) break;
+    }
+    return reports;
+}
+
+/** Its methods resolve to what is broken. */
+class StepWalk {
+    /** The observations that did not hold. */
+    readonly untrue: string[] = [];
+    ownWork = false;
+    #solved = false;
+    /** An author who states observations also says where the student acts, so the solution cannot hide a broken block. */
+    readonly #strict: boolean;
+
+    constructor(
+        private readonly walk: Walk,
+        private readonly step: Step,
+    ) {
+        this.#strict = walk.lesson.steps.some(({ observe }) => observe !== undefined);
+    }
+
+    /** Does what the text says and looks whether the step has passed. */
+    async pass(blocks: readonly Block[]): Promise<string | undefined> {
+        const problem = await this.follow(blocks);
+        if (problem !== undefined) return problem;
+        for (const action of solveActions(this.step.solve))
+            if (action.kind === "answer") this.walk.answers.set(action.question, action.text);
+        const record = this.walk.records.find(one => one.step === this.step)!;
+        if (await this.#passes(record)) return undefined;
+        if (!this.#solved) await this.#solve();
+        if (await this.#passes(record)) return undefined;
+        return `Its checks fail after its text and its solution: ${failures(record.results)}`;
+    }
+
+    /** The observations without a block, and that the step accepts the answers which its observations prove. */
+    async verify(): Promise<string | undefined> {
+        for (const observation of this.step.observe ?? []) {
+            if (observation.run !== undefined) {
+                await this.#act(observation.first);
+                await this.#observe(observation, async () => outputOf(await this.#type(1, observation.run!, false)));
+            }
+            for (const [question, answer] of Object.entries(observation.proves)) {
+                const expect = this.step.expect.filter(
+                    ({ kind, spec }) => kind === "answer" && (spec as { question: string }).question === question,
+                );
+                const observed = { commands: [], answers: new Map([[question, answer]]), began: 0 };
+                const results = await this.walk.target.check({ ...this.step, expect }, observed);
+                if (results.some(({ result }) => result.status !== "pass"))
+                    this.untrue.push(
+                        `The observation "${observation.id}" proves the answer "${answer}", but the step refuses it.`,
+                    );
+            }
+        }
+        return undefined;
+    }
+
+    /** Does what the text says, in its order. */
+    async follow(blocks: readonly Block[]): Promise<string | undefined> {
+        for (const { action, code, stays } of blocks) {
+            this.walk.signal?.throwIfAborted();
+            if (action.kind === "save") {
+                await this.walk.target.write(action.path, code);
+                continue;
+            }
+            let problem = await this.#run(action, code, stays);
+            if (problem !== undefined && !this.#solved && !this.#strict) {
+                await this.#solve(); // the text may speak of what the student has done by now
+                problem = await this.#run(action, code, stays);
+            }
+            if (problem !== undefined) return problem;
+        }
+        return undefined;
+    }
+
+    async #run(action: Extract<Block["action"], { kind: "run" }>, code: string, stays: boolean): Promise<string | undefined> {
+        const terminal = await this.walk.target.terminal(action.terminal);
+        const before = action.interrupt ? statusProblem(await terminal.interrupt(), false) : undefined;
+        if (before !== undefined) return before;
+        const observation = this.step.observe?.find(({ id }) => id === action.observe);
+        await this.#act(observation?.first ?? []);
+        let typed = await this.#type(action.terminal, code, stays);
+        let looks = 0;
+        if (observation)
+            await this.#observe(observation, async () => {
+                if (stays) return terminal.printed();
+                if (looks++ > 0) typed = await this.#type(action.terminal, code, false);
+                return outputOf(typed);
+            });
+        return statusProblem(typed, action.fails === true) ?? (this.#strict ? lostLinesProblem(typed) : undefined);
+    }
+
+    async #observe(observation: Observation, look: () => Promise<string>): Promise<void> {
+        const until = performance.now() + observation.within * 1_000;
+        for (;;) {
+            const problem = outputProblem(observation, await look());
+            if (problem === undefined) return;
+            if (performance.now() >= until) return void this.untrue.push(problem);
+            await delay(AGAIN_MILLISECONDS, this.walk.signal);
+        }
+    }
+
+    async #type(number: number, code: string, stays: boolean): Promise<TypedCommand[]> {
+        this.walk.onWork?.(this.step.id, code.trim());
+        const terminal = await this.walk.target.terminal(number);
+        const typed = await (stays ? terminal.start(code) : terminal.type(code));
+        for (const one of typed) this.#note(one, number);
+        return typed;
+    }
+
+    #note(typed: TypedCommand, terminal: number): void {
+        const { command, code, output } = typed;
+        this.walk.commands.push({ command, code, at: Date.now(), terminal, printed: plainText(output) });
+        this.walk.onCommand?.(typed);
+    }
+
+    async #solve(): Promise<void> {
+        this.#solved = true;
+        await this.#act(this.step.solve);
+    }
+
+    /** What the student does by hand. */
+    async #act(lines: readonly string[]): Promise<void> {
+        const { lesson, target, answers, records, onWork, signal } = this.walk;
+        const open = records.some(({ step, passedAt }) => step === this.step && passedAt === undefined);
+        this.ownWork ||= open && lines.length > 0;
+        for (const action of solveActions(lines)) {
+            signal?.throwIfAborted();
+            if (action.kind === "answer") answers.set(action.question, action.text);
+            else if (action.kind === "save") await target.write(action.path, contentOf(filesOf(lesson.solution), action.from));
+            else {
+                onWork?.(this.step.id, action.line);
+                this.#note({ command: action.line, ...(await target.type(action.line)) }, 1);
+            }
+        }
+    }
+
+    async #passes(record: StepRecord): Promise<boolean> {
+        const { target, commands, answers, records } = this.walk;
+        const from = Date.now();
+        const observed = { commands, answers, began: beganAt(this.step, records) };
+        record.take(await target.check(this.step, observed), true, Date.now(), from);
+        return record.passedAt !== undefined;
+    }
+}
+
+const outputOf = (typed: readonly TypedCommand[]): string => typed.map(({ output }) => output).join("\n");
