@@ -68,7 +68,13 @@ export async function solveLesson(
     lesson: Lesson,
     { runs, prose: wantsProse, pause = 0, native, reloads, verbose }: HowToSolve,
     { say, progress }: SolveNews,
-    { signal, open = one => openTarget(one, { native, signal }), inRoom = turns(1), variants = [], classmate }: SolvingOptions = {},
+    {
+        signal,
+        open = one => openTarget(one, { native, signal }),
+        inRoom = turns(1),
+        variants = [],
+        classmate,
+    }: SolvingOptions = {},
 ): Promise<SolvedLesson> {
     let milliseconds = 0;
     const machines = new FreshMachines(open, () =>
@@ -135,7 +141,9 @@ export async function solveLesson(
         ];
         [copied] = await inRoom(() => inMachine("with another student's solution", copy));
         const { problem, passed: steps } = copied!;
-        say(`\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${lesson.steps.length} steps` : `BROKEN. ${problem}`}\n`);
+        say(
+            `\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${lesson.steps.length} steps` : `BROKEN. ${problem}`}\n`,
+        );
     }
     const passed = results.status === "pass" && !isBroken([...(prose ?? []), ...(copied ? [copied] : [])]);
     const seconds = Math.round(milliseconds / 1000);

@@ -28,7 +28,11 @@ export async function solveQuickly(
     try {
         const solved = await attempt(true);
         if (solved.passed) return solved;
-        failure = solved.results.message ?? solved.prose?.find(({ problem }) => problem)?.problem ?? solved.copied?.problem ?? "a step is broken";
+        failure =
+            solved.results.message ??
+            solved.prose?.find(({ problem }) => problem)?.problem ??
+            solved.copied?.problem ??
+            "a step is broken";
     } catch (thrown) {
         failure = messageOf(thrown);
     }

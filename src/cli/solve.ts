@@ -1,4 +1,4 @@
-/** `solve [lesson…]`: runs each lesson's solution in the real machine. */
+/** `solve [lesson…]`: runs each lesson's solution in the VM. */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -9,7 +9,7 @@ import { usage } from "../host/usage";
 import { formatProblems } from "../authoring/lint";
 import { packsOfLesson } from "../authoring/lesson-packs";
 import { runsForAlternatives } from "../authoring/passes/due";
-import { PassRecords } from "../authoring/passes/records";
+import { PassRecords, proofOf } from "../authoring/passes/records";
 import { followChanges } from "../authoring/folder-changes";
 import { lessonsFolder } from "../authoring/read-lessons";
 import { locate } from "../authoring/course-folder";
@@ -24,43 +24,48 @@ import { isOwnCourse, solveQuickly } from "../authoring/solve-quickly";
 import { createReporter, type Reporter, type StageReport } from "../image-builder/workshop/reporter";
 import { turns } from "../image-builder/workshop/turns";
 
+const LONGEST_PAUSE_SECONDS = 3_600;
+
 export const solve: Command = {
     name: "solve",
-    summary: "type each lesson's solution into the real machine; each step must fail before it and pass after it",
-    help: `npm run drydock -- solve [--course FOLDER]… [--runs N] [--jobs N] [--watch] [--due] [--record] [--prose] [--native]
-                         [--quick] [--reloads] [--json] [--output FOLDER] [--verbose] [lesson…]
+    summary: "type each lesson's solution into the VM; each step must fail before it and pass after it",
+    help: `npm run drydock -- solve [--course FOLDER]… [--runs N] [--jobs N] [--watch] [--due] [--record] [--prose] [--pause SECONDS]
+                         [--native] [--quick] [--reloads] [--json] [--output FOLDER] [--verbose] [lesson…]
 
-Starts a fresh machine with the lesson's files. For each step, its checks must fail; then the step's section of solve.sh is typed
-into a terminal; then its checks must pass. If the machine stops answering on the way, because this computer is too busy, the lesson
-is tried once more in a fresh one. Each lesson runs at least twice, each time in a fresh machine; the later runs type the alternatives
-that a step accepts. Name a lesson by its id (images/flask) or its folder; without names it solves all. It first builds the packs that
-the lessons need and the image lacks. At the end it prints how long each step took, and the slowest commands.
+Starts a fresh VM with the lesson's files. For each step, its checks must fail; then the step's section of solve.sh is typed into a
+terminal; then its checks must pass. If the VM stops responding because this computer is too busy, the lesson is retried once. Each
+lesson runs at least twice, each time in a fresh VM; the later runs type the alternatives that a step accepts, and take the other
+variants of its vars. A challenge runs once more with another student's solution, which must not complete it. Name a lesson by its id
+(images/flask) or its folder; without names it solves all. It first builds the packs that the lessons need and the image lacks. At the
+end it prints how long each step took, and the slowest commands.
 
-Exits with status 0 if every lesson is in order, and with 1 if one is broken or if called with wrong arguments.
+Exits with status 0 if every lesson passes, and with 1 if one is broken or if called with wrong arguments.
 
   --course FOLDER   solve the course in this folder (anywhere, laid out like lessons/) instead of Drydock's own; may be repeated
-  --watch           go on until Ctrl-C: solve a lesson again, once, when its solution, checks or start files have changed
-  --runs N          how many times (default 2, or more if a step accepts more alternatives; with --watch 1). With --due or --record,
-                    never fewer than it takes to try every alternative
-  --jobs N          how many machines at a time (default 1); each needs a processor and about 1 GB. "auto": as many as this computer has
-                    room for now (default with --watch). With more than one, the lines of a lesson come together, when it is done.
-                    Times and timeouts are those of a busy machine then
+  --watch           run until Ctrl-C: solve a lesson again, once, when its solution, checks or start files have changed
+  --runs N          how many times (default 2, or more for further alternatives or variants; with --watch 1). With --due or --record,
+                    never fewer than it takes to try them all
+  --jobs N          how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as this computer has
+                    room for now (default with --watch). With more than one, a lesson's lines are printed when it is done.
+                    Times and timeouts are those of a busy computer then
   --record          write each lesson that passes to passes.json in the course's folder, with whether it ran in the VM or natively,
-                    and hashes of all that it depends on: its solution and checks, its packs, the guest, the lesson runner and the
-                    code of its check kinds. A lesson that fails is removed there
-  --due             solve only what has no valid record there; as with --quick, unless --record or --reloads is given
-  --prose           afterwards type every \`run\` fence of the lesson's text into a fresh machine, and save its \`save=\` fences: each
-                    command must end with exit status 0, or with another if the fence says "fails"; one that says "stays" may
-                    go on. What works only after the student's own act is tried again after the step's solution
+                    and hashes of all that it depends on: its solution, checks and blocks, its packs, the guest, the lesson runner and
+                    the code of its check kinds. A lesson that fails is removed there. Implies --prose
+  --due             solve only what has no valid record there; as with --quick, unless --record or --reloads is given. Implies --prose
+  --prose           afterwards follow the lesson's text in a fresh VM: type every \`run\` block and save every \`save=\` block. Each
+                    command must exit with status 0, or with another if the block says "fails"; one that says "stays" may keep
+                    running. Each observation must hold, and the step must accept the answers that they prove
+  --pause SECONDS   as --prose, with so long a pause between two steps (at most ${LONGEST_PAUSE_SECONDS}). The VM's clock skips ahead;
+                    natively it waits
   --native          run the lesson's commands AS ROOT ON THIS COMPUTER'S KERNEL, without the emulator: seconds instead of minutes.
                     Namespaces keep them apart from your files, but are no sandbox: a hostile lesson can take over the computer. Use
                     it only for courses that you trust. It proves less, because nothing is slow or scarce there: solve the lesson
                     without --native in the end. Needs Linux on x86-64 and root
   --quick           as --native, if this computer can, and retry failures in the VM. Only for Drydock's own course: any other runs
                     in the VM
-  --reloads         after each step keep the machine, and go on in a new one that starts there, as a reload of the page does. At the
-                    end it says how much the kept machines take. Not with --native
-  --json            print {lessons: [{lesson, seconds, steps, results, ranIn, nativeFailure}]}; results have the form
+  --reloads         after each step save a checkpoint and resume it in a new VM, as a reload of the page does. At the end it prints
+                    the checkpoints' sizes. Not with --native
+  --json            print {lessons: [{lesson, seconds, steps, results, prose, copied, ranIn, nativeFailure}]}; results have the form
                     of Exercism's results.json, version 3
   --output FOLDER   also write <lesson>.results.json there
   --verbose         show what the terminal printed`,
@@ -99,6 +104,7 @@ function solveOptions(argv: string[]) {
             due: { type: "boolean", default: false },
             record: { type: "boolean", default: false },
             prose: { type: "boolean", default: false },
+            pause: { type: "string" },
             native: { type: "boolean", default: false },
             quick: { type: "boolean", default: false },
             reloads: { type: "boolean", default: false },
@@ -107,23 +113,28 @@ function solveOptions(argv: string[]) {
             verbose: { type: "boolean", default: false },
         },
     });
-    const whole = (option: "runs" | "jobs", value: string, most: number): number => {
+    const whole = (option: "runs" | "jobs" | "pause", value: string, most: number): number => {
         const number = Number(value);
         if (Number.isInteger(number) && number >= 1 && number <= most) return number;
         throw usage("solve", `--${option} takes a whole number from 1 to ${most}`);
     };
     const { course: courses, watch: watches, ...others } = values;
-    if (watches && (others.due || others.quick || others.record || others.json || others.output !== undefined))
+    if (
+        watches &&
+        (others.due || others.quick || others.record || others.json || (others.output ?? others.pause) !== undefined)
+    )
         throw usage("solve", "--watch goes with --runs, --jobs, --prose, --native and --verbose only");
     const runs = whole("runs", others.runs ?? (watches ? "1" : "2"), 20);
     const allAlternatives = others.due || others.record || (others.runs === undefined && !watches);
     const unreal = others.native ? "--native" : others.quick ? "--quick" : undefined;
     if (others.reloads && unreal)
-        throw usage("solve", `only the real machine can be kept: --reloads does not go with ${unreal}`);
+        throw usage("solve", `only the VM has checkpoints: --reloads does not go with ${unreal}`);
     if (others.native && others.quick) throw usage("solve", "choose --native or --quick");
     const wanted = others.jobs ?? (watches ? "auto" : "1");
     const jobs = wanted === "auto" ? roomForMachines() : whole("jobs", wanted, 16);
-    return { ...others, watch: watches, courses, words: positionals, runs, allAlternatives, jobs };
+    const pause = others.pause === undefined ? 0 : whole("pause", others.pause, LONGEST_PAUSE_SECONDS);
+    const prose = others.prose || others.due || others.record || pause > 0;
+    return { ...others, prose, pause, watch: watches, courses, words: positionals, runs, allAlternatives, jobs };
 }
 
 /** To the person who waits: lines that stay, and what goes on. */
@@ -137,7 +148,7 @@ async function solveAll(
     options: Omit<SolveOptions, "courses" | "words" | "watch">,
     voice: Voice,
 ): Promise<SolvedLesson[]> {
-    const { jobs, due, record, prose, native, reloads, verbose } = options;
+    const { jobs, due, record, prose, pause, native, reloads, verbose } = options;
     const records = due || record ? await PassRecords.open() : undefined;
     const wanted = due ? records!.due(lessons, voice.say) : lessons;
     await ensurePacks(wanted);
@@ -147,18 +158,20 @@ async function solveAll(
     const inRoom = turns(jobs);
     const stop = new AbortController();
     const solveOne = async (chosen: ChosenLesson): Promise<SolvedLesson> => {
-        const { lesson } = chosen;
+        const { lesson, variants, classmate } = chosen;
         const recorded = record ? records?.recorder(chosen) : undefined;
         const runs = Math.max(options.runs, options.allAlternatives ? runsForAlternatives(lesson) : 1);
         const solved = await followed(lesson.id, voice, jobs > 1, news => {
             const attempt = (natively: boolean): Promise<SolvedLesson> =>
-                solveLesson(lesson, { runs, prose, native: natively, reloads, verbose }, news, {
+                solveLesson(lesson, { runs, prose, pause, native: natively, reloads, verbose }, news, {
                     inRoom,
+                    variants,
+                    classmate,
                     signal: stop.signal,
                 });
             return quick ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
         });
-        recorded?.(solved.passed ? solved.ranIn : undefined);
+        recorded?.(solved.passed ? proofOf(solved) : undefined);
         return solved;
     };
     try {

@@ -25,7 +25,9 @@ export function checkSources(folder = checksFolder): (kind: string) => string {
 /** Where the code that solves and checks any lesson begins, below src. */
 const RUNNER = [
     "authoring/solve-run.ts",
-    "authoring/solve-target.ts", "authoring/prose/run.ts", "authoring/students/copied.ts",
+    "authoring/solve-target.ts",
+    "authoring/prose/run.ts",
+    "authoring/students/copied.ts",
     "checks/runner/run.ts",
     "lesson/solve-script.ts",
 ];

@@ -55,7 +55,11 @@ const AGAIN_MILLISECONDS = 1_000;
  * The reports of the steps, in order. It goes on after a false observation, but ends with a step that is broken, because
  * the next ones build on it.
  */
-export async function runProse(lesson: Lesson, target: ProseTarget, options: ProseOptions = {}): Promise<ProseReport[]> {
+export async function runProse(
+    lesson: Lesson,
+    target: ProseTarget,
+    options: ProseOptions = {},
+): Promise<ProseReport[]> {
     const { onStep, signal, pause = 0 } = options;
     const records = lesson.steps.map(step => new StepRecord(step));
     const walk: Walk = { ...options, lesson, target, records, commands: [], answers: new Map() };
@@ -157,7 +161,11 @@ class StepWalk {
         return undefined;
     }
 
-    async #run(action: Extract<Block["action"], { kind: "run" }>, code: string, stays: boolean): Promise<string | undefined> {
+    async #run(
+        action: Extract<Block["action"], { kind: "run" }>,
+        code: string,
+        stays: boolean,
+    ): Promise<string | undefined> {
         const terminal = await this.walk.target.terminal(action.terminal);
         const before = action.interrupt ? statusProblem(await terminal.interrupt(), false) : undefined;
         if (before !== undefined) return before;
@@ -211,7 +219,8 @@ class StepWalk {
         for (const action of solveActions(lines)) {
             signal?.throwIfAborted();
             if (action.kind === "answer") answers.set(action.question, action.text);
-            else if (action.kind === "save") await target.write(action.path, contentOf(filesOf(lesson.solution), action.from));
+            else if (action.kind === "save")
+                await target.write(action.path, contentOf(filesOf(lesson.solution), action.from));
             else {
                 onWork?.(this.step.id, action.line);
                 this.#note({ command: action.line, ...(await target.type(action.line)) }, 1);

@@ -31,7 +31,11 @@ const AGAIN_MILLISECONDS = 30_000;
 /** A shell that has shown its prompt for so long has no more input waiting, even in a busy VM. */
 const IDLE_MILLISECONDS = 10_000;
 
-export function proseTerminal(shell: Shell, timeoutMilliseconds: number, idleMilliseconds = IDLE_MILLISECONDS): ProseTerminal {
+export function proseTerminal(
+    shell: Shell,
+    timeoutMilliseconds: number,
+    idleMilliseconds = IDLE_MILLISECONDS,
+): ProseTerminal {
     let running: Promise<TypedCommand[]> | undefined;
 
     async function typeLines(text: string): Promise<TypedCommand[]> {

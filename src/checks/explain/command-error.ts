@@ -23,7 +23,7 @@ export async function whyItFailed(record: CommandRecord, context: CheckContext):
         if (words) return words;
     }
     return record.code === 130
-        ? "You stopped it with Ctrl+C before it was done. Run it again and let it end."
+        ? "You stopped it with Ctrl+C before it was done. Run it again and let it finish."
         : undefined;
 }
 
@@ -40,7 +40,7 @@ const known: [pattern: RegExp, explain: Explain][] = [
     [
         /no space left on device/i,
         () =>
-            "The machine's disk is full. Remove what you no longer need: `docker system prune -af` removes stopped containers and unused images.",
+            "The VM's disk is full. Remove what you no longer need: `docker system prune -af` removes stopped containers and unused images.",
     ],
     [
         // only as the last words: programs that try again by themselves print it, too, and go on
@@ -165,6 +165,6 @@ async function portTaken([, one, other]: RegExpExecArray, _record: CommandRecord
     const port = Number(one ?? other);
     const holder = await holderOf(context, port);
     return holder
-        ? `Port ${port} of the machine belongs to the container ${callOf(holder)}. Remove that one with \`docker rm -f ${callOf(holder)}\`, or choose another port; then run the command again.`
-        : `Port ${port} of the machine was in use. Run the command again; if it fails once more, choose another port.`;
+        ? `Port ${port} of the VM belongs to the container ${callOf(holder)}. Remove that one with \`docker rm -f ${callOf(holder)}\`, or choose another port; then run the command again.`
+        : `Port ${port} of the VM was in use. Run the command again; if it fails once more, choose another port.`;
 }

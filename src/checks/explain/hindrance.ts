@@ -7,7 +7,7 @@ import type { Fail } from "../outcome";
 
 /** Codes with their meanings, for the reference. An author cannot replace these sentences: they are not about the lesson. */
 export const hindrances = {
-    "machine.disk-full": "The student's last command failed because the machine's disk is full.",
+    "machine.disk-full": "The student's last command failed because the VM's disk is full.",
     "terminal.in-container": "The student typed Docker's commands into a shell inside a container.",
 } as const;
 
@@ -32,7 +32,7 @@ export function hindranceOf({
             status: "fail",
             code: "terminal.in-container",
             message: `Terminal ${inside.terminal} is in the shell of a container, and there is no Docker inside. Leave it with \`exit\`, then type the command again.`,
-            expected: "the command at the machine's own prompt",
+            expected: "the command at the VM's own prompt",
             found: `typed in \`${inside.command.trim()}\``,
         };
     const last = commands.at(-1);
@@ -41,7 +41,7 @@ export function hindranceOf({
         return {
             status: "fail",
             code: "machine.disk-full",
-            message: `The machine's disk is full, so \`${last.command.trim()}\` failed. \`docker system df\` shows what takes the space; \`docker system prune -af\` removes stopped containers and unused images. Then run your command again.`,
+            message: `The VM's disk is full, so \`${last.command.trim()}\` failed. \`docker system df\` shows what takes the space; \`docker system prune -af\` removes stopped containers and unused images. Then run your command again.`,
             expected: "free space on the disk",
             found: "no space left on device",
         };
@@ -51,7 +51,7 @@ export function hindranceOf({
             code: "terminal.in-container",
             message:
                 "You typed Docker's command into the shell of a container, and there is no Docker inside. You have left that shell: type the command again now.",
-            expected: "the command at the machine's own prompt",
+            expected: "the command at the VM's own prompt",
             found: `typed in \`${last.command.trim()}\``,
         };
     return undefined;

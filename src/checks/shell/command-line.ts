@@ -18,7 +18,10 @@ export const splitLine = (line: string): string[][] =>
 
 /** Parses the words of one command. Variable assignments and wrappers such as `sudo` are ignored. */
 export function parseCommand(words: readonly string[]): Command {
-    const { words: [program, ...rest], wrappers } = unwrap(words);
+    const {
+        words: [program, ...rest],
+        wrappers,
+    } = unwrap(words);
     if (program === undefined) return { verb: wrappers.slice(-1), flags: [], words: [] };
     if (/(^|\/)docker-compose$/.test(program)) return parseDocker(["compose", ...rest]);
     return /(^|\/)docker$/.test(program) ? parseDocker(rest) : { verb: [program], ...parseFlags(rest, {}, false) };
@@ -52,7 +55,9 @@ function takeOptions(rest: string[], known: Record<string, string>): string[] {
     while (rest[0]?.startsWith("-")) {
         const word = rest.shift()!;
         const long = word.startsWith("--");
-        const [name, given] = long ? splitOnce(word.slice(2)) : [word[1] ?? "", word.slice(2).replace(/^=/, "") || undefined];
+        const [name, given] = long
+            ? splitOnce(word.slice(2))
+            : [word[1] ?? "", word.slice(2).replace(/^=/, "") || undefined];
         const entry = Object.entries(known).find(([one, short]) => (long ? one : short.replace("=", "")) === name);
         const value = given ?? (entry?.[1].endsWith("=") ? rest.shift() : undefined);
         const spelled = entry || long ? `--${entry?.[0] ?? name}` : `-${name}`;
@@ -78,7 +83,9 @@ function parseFlags(
         if (word.startsWith("--")) {
             const [name, given] = splitOnce(word.slice(2));
             const short = own(known, name);
-            const wants = short ? short.endsWith("=") : valued.includes(name) && !(name === "pull" && known === shortFlags["build"]);
+            const wants = short
+                ? short.endsWith("=")
+                : valued.includes(name) && !(name === "pull" && known === shortFlags["build"]);
             const value = given ?? (wants ? rest[++at] : undefined);
             const spelled = short ? `-${short.replace("=", "")}` : `--${own(flagAliases, name) ?? name}`;
             flags.push(value === undefined || (!wants && value === "true") ? spelled : `${spelled}=${value}`);

@@ -33,8 +33,7 @@ export const operandsOf = (invocation: Invocation): string[] =>
 export function lackOf(wanted: Invocation, given: Invocation, named: readonly Named[] = []): string[] {
     if (!wanted.program.startsWith("docker")) return lackOfOther(wanted, given);
     const images = ON_IMAGES.test(wanted.program);
-    const same = (one: string, other: string): boolean =>
-        sameWord(one, other) || sameObject(one, other, named, images);
+    const same = (one: string, other: string): boolean => sameWord(one, other) || sameObject(one, other, named, images);
     const flags = wanted.arguments.filter(
         one =>
             one.flag !== undefined &&
@@ -80,7 +79,7 @@ function lackOfOther(wanted: Invocation, given: Invocation): string[] {
         list[at]!.value ?? (list[at + 1]?.flag === undefined ? list[at + 1]?.value : undefined);
     const take = (list: Argument[], at: number, withValue: boolean): void =>
         void list.splice(at, withValue && list[at]!.value === undefined ? 2 : 1);
-    for (let at = 0; at < asked.length; ) {
+    for (let at = 0; at < asked.length;) {
         const { flag, value: joined } = asked[at]!;
         if (flag === undefined) {
             at++;
@@ -100,7 +99,9 @@ function lackOfOther(wanted: Invocation, given: Invocation): string[] {
     const operands = asked.map(({ value }) => value!);
     const words = typed.flatMap(({ flag, value }, at) => {
         const before = typed[at - 1];
-        return flag === undefined ? [{ word: value!, optional: before?.flag !== undefined && before.value === undefined }] : [];
+        return flag === undefined
+            ? [{ word: value!, optional: before?.flag !== undefined && before.value === undefined }]
+            : [];
     });
     const fits = operandsOf(wanted).length === 0 || inOrder(operands, words, sameWord);
     return fits ? lacking : [...lacking, operandsOf(wanted).join(" ")];

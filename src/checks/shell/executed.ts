@@ -57,8 +57,9 @@ const ERROR =
     /^(?:docker: |Error(?: response from daemon)?: |ERROR: |denied: |unauthorized: |no such service|unknown (?:shorthand )?flag|Cannot connect to the Docker daemon)|: (?:command )?not found$/m;
 
 const mayFail = ({ words }: SimpleCommand): boolean =>
-    !/^(|echo|printf|true|:|cd|clear|sleep|export|head|tail|tee|sort|wc|less|more|cut)$/.test(unwrap(words).words[0] ?? "") &&
-    words.join(" ") !== "cat";
+    !/^(|echo|printf|true|:|cd|clear|sleep|export|head|tail|tee|sort|wc|less|more|cut)$/.test(
+        unwrap(words).words[0] ?? "",
+    ) && words.join(" ") !== "cat";
 
 /** `suspects`: the commands that an error of the line may have come from. */
 function statusOf(
@@ -74,7 +75,11 @@ function statusOf(
 }
 
 /** The commands that a shell got from this one: by `sh -c`, or typed at the prompt of `docker exec -it … sh`. */
-function handedOn({ words: typed, link }: SimpleCommand, { printed = "" }: Line, variables: Variables): SimpleCommand[] {
+function handedOn(
+    { words: typed, link }: SimpleCommand,
+    { printed = "" }: Line,
+    variables: Variables,
+): SimpleCommand[] {
     const { words } = unwrap(typed);
     const { inner, program } = invocationOf(words);
     const inside = program.startsWith("docker") ? (inner ? parseCommand(words).words.slice(1) : []) : words;

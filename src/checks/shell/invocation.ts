@@ -66,7 +66,10 @@ function argumentsOf(word: string): Argument[] {
     }
     const [, letters, value] = /^-([A-Za-z]+)(?:=?(.+))?$/s.exec(word) ?? [];
     if (letters === undefined) return [{ value: word }];
-    return [...letters].map((letter, at) => ({ flag: `-${letter}`, value: at === letters.length - 1 ? value : undefined }));
+    return [...letters].map((letter, at) => ({
+        flag: `-${letter}`,
+        value: at === letters.length - 1 ? value : undefined,
+    }));
 }
 
 /** "./app/" and "/workspace/app" -> "app" */
@@ -78,7 +81,9 @@ export const plainPath = (word: string): string =>
 
 /** Options that change neither the request nor what is shown of the response; with "=", they take a value. */
 const incidental = {
-    curl: "-s -S -f -L -o= -m= --silent --show-error --fail --location --output= --max-time= --connect-timeout=".split(" "),
+    curl: "-s -S -f -L -o= -m= --silent --show-error --fail --location --output= --max-time= --connect-timeout=".split(
+        " ",
+    ),
     wget: "-q -O= -T= -t= --quiet --output-document= --timeout= --tries=".split(" "),
 };
 

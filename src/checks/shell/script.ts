@@ -124,7 +124,8 @@ class ScriptReader {
         else if (program === "alias") this.#remember(rest.map(definition => `alias ${definition}`));
         const alias = this.variables?.get(`alias ${program}`);
         const words = [...assigned, ...(alias === undefined ? typed : [...alias.trim().split(/\s+/), ...rest])];
-        if (words.length > 0) this.commands.push({ words, link, nested: this.#depth > 0 });
+        if (words.length > 0 && this.commands.length < LIMITS.commands)
+            this.commands.push({ words, link, nested: this.#depth > 0 });
     }
 
     #assignment({ name, value, text }: Extract<SyntaxNode, { type: "Assignment" }>): string {
@@ -134,17 +135,23 @@ class ScriptReader {
     #remember(assignments: readonly string[]): void {
         for (const assignment of assignments) {
             const at = assignment.indexOf("=");
-            // `a=$a$a` doubles with each line
-            if (at > 0) this.variables?.set(assignment.slice(0, at), assignment.slice(at + 1, LIMITS.characters));
+            if (at > 0) this.variables?.set(assignment.slice(0, at), assignment.slice(at + 1));
         }
     }
 
     /** A variable without quotes may hold several words: `$compose up`. */
     #expand({ value, parts }: Word): string[] {
         if (!this.variables || !parts) return [value];
-        const text = parts.map(part => this.#textOf(part)).join("");
+        const text = this.#join(parts);
         const bare = parts.length === 1 && parts[0]!.type.endsWith("Expansion");
         return bare ? text.split(/\s+/).filter(word => word !== "") : [text];
+    }
+
+    /** Bounded, because `a=$a$a` doubles with each line. */
+    #join(parts: readonly WordPart[]): string {
+        return parts
+            .reduce((text, part) => (text.length < LIMITS.characters ? text + this.#textOf(part) : text), "")
+            .slice(0, LIMITS.characters);
     }
 
     #textOf(part: WordPart): string {
@@ -156,11 +163,13 @@ class ScriptReader {
                 return part.value;
             case "DoubleQuoted":
             case "LocaleString":
-                return part.parts.map(inner => this.#textOf(inner)).join("");
+                return this.#join(part.parts);
             case "SimpleExpansion":
                 return this.variables?.get(part.text.slice(1)) ?? UNKNOWN;
             case "ParameterExpansion":
-                return (part.text === `\${${part.parameter}}` ? this.variables?.get(part.parameter) : undefined) ?? UNKNOWN;
+                return (
+                    (part.text === `\${${part.parameter}}` ? this.variables?.get(part.parameter) : undefined) ?? UNKNOWN
+                );
             default:
                 return UNKNOWN;
         }

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { runsForAlternatives } from "../../../src/authoring/passes/due";
-import type { RanIn } from "../../../src/authoring/passes/pass";
+import type { Proof } from "../../../src/authoring/passes/pass";
 import { PassRecords } from "../../../src/authoring/passes/records";
 import { lessonFolders, readLessons } from "../../../src/authoring/read-lessons";
 import { chooseLessons } from "../../../src/authoring/solve-choice";
@@ -32,8 +32,8 @@ export interface LessonEntry {
     runs: number;
     /** It has no valid recorded pass. */
     due: boolean;
-    /** Records where it passed, or removes its pass (undefined). */
-    record(ranIn: RanIn | undefined): void;
+    /** Records its pass, or removes it (undefined). */
+    record(proof: Proof | undefined): void;
 }
 
 export interface Project {

@@ -1,10 +1,11 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { ExpectationResult } from "../../../src/checks/check";
 import { runProse, type ProseTarget } from "../../../src/authoring/prose/run";
 import type { TypedCommand } from "../../../src/authoring/prose/terminal";
+import { runCopied } from "../../../src/authoring/students/copied";
 import { parseCourse } from "../../../src/lesson/parse";
 import type { Lesson } from "../../../src/lesson/lesson";
-import { broken, kinds } from "../lesson/fixture";
+import { broken, kinds, withBuildStep } from "../lesson/fixture";
 
 /** The fixture's lesson with other text in its second step. Its checks: app.py is there; the image small is there, and the answer is right. */
 function lessonWith(text: string): Lesson {
@@ -22,7 +23,11 @@ function machine() {
     const run = (line: string): TypedCommand => {
         if (line.startsWith("docker build")) there.add("small");
         const fails = line.includes("bad") || (line.includes("inspect") && !there.has("small"));
-        return { command: line, code: fails ? 1 : 0, output: fails ? "No such object\r\n" : "" };
+        return {
+            command: line,
+            code: fails ? 1 : 0,
+            output: fails ? "No such object\r\n" : `\x1b[1mran\x1b[0m   ${line}\r\n`,
+        };
     };
     const target: ProseTarget = {
         prepare: async () => undefined,
@@ -54,11 +59,14 @@ function machine() {
             });
         },
         instructions: async () => 0,
+        pause: async seconds => void log.push(`pause ${seconds}`),
         terminal: async number => ({
             type: async text => {
                 log.push(`${number}: ${text.trim()}`);
                 return text.trim().split("\n").map(run);
             },
+            attempt: async text => [run(text)],
+            printed: () => "listening",
             start: async text => {
                 log.push(`${number}: ${text.trim()} &`);
                 return [];
@@ -173,4 +181,69 @@ test("a terminal that fails is a problem of the step", async () => {
     const { target } = machine();
     target.terminal = async () => Promise.reject(new Error("the shell ended"));
     expect((await runProse(lessonWith(fence("run", "docker ps")), target))[1]!.problem).toBe("the shell ended");
+});
+
+describe("observations", () => {
+    const BUILD = fence("run observe=built", "docker build -t small .");
+    const observed = (text: string, fields: string): Lesson => {
+        const { course, problems } = parseCourse(withBuildStep(text, `observe: { built: ${fields} }`), kinds);
+        expect(problems).toEqual([]);
+        return course.parts[0]!.lessons[0]!;
+    };
+    const second = async (text: string, fields: string) =>
+        (await runProse(observed(text, fields), machine().target))[1]!;
+
+    test.each([
+        [BUILD, '{ prints: "ran docker ... small", lacks: error, proves: { order: that } }', undefined],
+        [fence("run stays observe=built", "serve"), "{ prints: listening }", undefined],
+        [BUILD, "{ prints: CACHED }", 'the output does not contain "CACHED"'],
+        [BUILD, "{ lacks: small }", 'the output contains "small"'],
+        [BUILD, "{ prints: small, proves: { order: this } }", 'proves the answer "this", but the step refuses it'],
+        ["Build it.", "{ run: docker images, prints: large }", 'does not contain "large"'],
+    ])("%s%s", async (text, fields, problem) =>
+        expect((await second(text, fields)).problem).toEqual(problem && expect.stringContaining(problem)),
+    );
+
+    test("the solution does not rescue a block that fails, but what the student does first does", async () => {
+        const inspect = fence("run observe=built", "docker inspect small");
+        expect((await second(inspect, "{ lacks: error }")).problem).toContain("exit status 1: docker inspect small");
+        expect(await second(inspect, "{ first: docker build . }")).toMatchObject({ problem: undefined, ownWork: true });
+    });
+
+    test("a block is repeated while the student is told to wait", async () => {
+        const { target } = machine();
+        const terminal = await target.terminal(1);
+        const outputs = ["starting", "healthy"];
+        target.terminal = async () => ({
+            ...terminal,
+            type: async command => [{ command, code: 0, output: outputs.shift()! }],
+        });
+        const reports = await runProse(
+            observed(fence("run observe=built", "docker ps"), "{ prints: healthy, within: 60 }"),
+            target,
+        );
+        expect([reports[1]!.problem, outputs]).toEqual([undefined, []]);
+    });
+});
+
+test("a step that clicking passes is not the student's own work", async () => {
+    const ownWork = async (command: string) =>
+        (await runProse(lessonWith(fence("run", command)), machine().target))[1]!.ownWork;
+    expect([await ownWork("docker build -t small ."), await ownWork("docker ps")]).toEqual([false, true]);
+});
+
+test("the pause comes between the steps", async () => {
+    const { log, target } = machine();
+    await runProse(lessonWith(fence("run", "docker build -t small .")), target, { pause: 600 });
+    expect(log.slice(1, 4)).toEqual(["check write after ", "pause 600", "1: docker build -t small ."]);
+});
+
+test("a classmate's solution must not complete the lesson", async () => {
+    const lesson = lessonWith("Build it.");
+    const classmate = { ...lesson, steps: lesson.steps.with(1, { ...lesson.steps[1]!, solve: ["docker run other"] }) };
+    expect(await runCopied(lesson, classmate, machine().target, 1_000)).toEqual({
+        problem: undefined,
+        passed: ["write"],
+    });
+    expect((await runCopied(lesson, lesson, machine().target, 1_000)).problem).toContain("completes it");
 });

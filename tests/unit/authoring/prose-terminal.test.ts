@@ -94,3 +94,18 @@ test("one that does not end is an error that says what to do", { timeout: 60_000
         advice: expect.stringContaining('"stays"') as string,
     });
 });
+
+test("a last command that reads all waiting input does not hang the block", { timeout: 60_000 }, async () => {
+    const commands = await terminal.type("echo one\necho two; read -r -t 0.3 rest; true");
+    expect(commands).toMatchObject([{ output: "one\n" }, { output: "two\n" }]);
+    expect(commands.some(({ tookInput }) => tookInput)).toBe(false);
+});
+
+test("a command that takes the next line as its input is reported", { timeout: 60_000 }, async () => {
+    const commands = await proseTerminal(shell, 60_000, 200).type("read -r -t 1 taken; true\necho lost");
+    expect(commands).toMatchObject([{ command: "read -r -t 1 taken; true", tookInput: true }]);
+});
+
+test("an attempt that does not end is interrupted", { timeout: 60_000 }, async () => {
+    expect(await terminal.attempt("sleep 1000", 500)).toMatchObject([{ code: 130 }]);
+});

@@ -53,7 +53,7 @@ describe("command", () => {
     test("status and number of times", async () => {
         expect(await ran("docker build .", "docker build .", 1)).toMatchObject({
             code: "command.failed",
-            found: "it ended with status 1",
+            found: "it exited with status 1",
         });
         expect(await check("command", { ran: "false", code: 1 }, { commands: [["false", 1]] })).toMatchObject({
             status: "pass",

@@ -98,3 +98,9 @@ export function broken(file: string, from: string | RegExp, to: string): Map<str
     if (after === before) throw new Error(`${file} does not hold ${String(from)}`);
     return files.set(path, after);
 }
+
+/** The course with `text` in place of the second step's block, and one more line of fields in that step. */
+export function withBuildStep(text: string, fields: string): Map<string, FileContent> {
+    const files = broken("lesson.md", /```bash run terminal=2 interrupt\n[^`]*```/, `\n${text}\n`);
+    return files.set("lessons/02-images/01-small/checks.yaml", `${checksYaml}  ${fields}\n`);
+}

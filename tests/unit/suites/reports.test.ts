@@ -52,10 +52,23 @@ test("solve: a native failure that the VM passes is noted, and no report is a fa
     expect(solveOutcome("a/b", { code: 0, text: JSON.stringify({ lessons: [solved] }) })).toEqual({
         passed: 1,
         failures: [],
-        ranIn: "vm",
+        proof: { ranIn: "vm", ownWork: [] },
         notes: ["a/b passed in the VM but failed natively: no cgroups"],
     });
     expect(solveOutcome("a/b", { code: 1, text: "" }).failures).toHaveLength(1);
+});
+
+test("solve: a false claim in the text is a failure, and the steps that needed work are recorded", () => {
+    const prose = [
+        { step: "one", ownWork: true },
+        { step: "two", ownWork: false, problem: "it is false" },
+    ];
+    const solved = { ranIn: "native", prose, results: { tests: [] } };
+    expect(solveOutcome("a/b", { code: 1, text: JSON.stringify({ lessons: [solved] }) })).toMatchObject({
+        passed: 1,
+        failures: ["solve a/b: the text of two: it is false"],
+        proof: { ownWork: ["one"] },
+    });
 });
 
 test("each job's output comes in one piece, and the summary names what failed, was skipped or did not run", async () => {

@@ -55,14 +55,22 @@ async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResul
     const named = spec.ran !== undefined || spec.matches !== undefined;
     const wantedCode = spec.code ?? (named ? 0 : "any");
     const endsRight = (status: Executed["status"]): boolean =>
-        wantedCode === "any" || status === undefined || (status === "failed" ? wantedCode !== 0 : status === wantedCode);
+        wantedCode === "any" ||
+        status === undefined ||
+        (status === "failed" ? wantedCode !== 0 : status === wantedCode);
     // a log that is being followed has printed what it has printed
     const shown = spec.prints && spec.code === undefined ? running.filter(({ since }) => since > began) : [];
     const good = [...recent, ...shown].flatMap(line =>
-        wanted.printedBy(line) ? wanted.statusesIn(line).filter(endsRight).map(() => line) : [],
+        wanted.printedBy(line)
+            ? wanted
+                  .statusesIn(line)
+                  .filter(endsRight)
+                  .map(() => line)
+            : [],
     );
     const often = spec.count ?? 1;
-    if (good.length >= often) return pass(good.length === 0 ? "No command is needed." : `You ran \`${good.at(-1)!.command.trim()}\`.`);
+    if (good.length >= often)
+        return pass(good.length === 0 ? "No command is needed." : `You ran \`${good.at(-1)!.command.trim()}\`.`);
     const expected = inWords(spec);
     const isIt = (line: Line): boolean => (named ? wanted.statusesIn(line).length > 0 : wanted.printedBy(line));
     const going = running.find(isIt);
@@ -105,7 +113,7 @@ async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResul
 
 const stillRunning = ({ command: line, terminal }: RunningCommand, expected: string) =>
     fail("command.running", {
-        message: `\`${line.trim()}\` is still running in terminal ${terminal}. Wait until the prompt is back. If the program never ends by itself, press Ctrl+C there.`,
+        message: `\`${line.trim()}\` is still running in terminal ${terminal}. Wait until the prompt is back. If it never exits by itself, press Ctrl+C there.`,
         expected,
         found: "still running",
     });
@@ -114,14 +122,14 @@ async function wrongEnd(last: CommandRecord, wantedCode: number | "any", context
     const line = last.command.trim();
     if (wantedCode !== 0)
         return fail("command.wrong-code", {
-            message: `You ran \`${line}\`. It ended with status ${last.code}, but this step asks for status ${wantedCode}. Compare the command with the text of the step.`,
+            message: `You ran \`${line}\`. It exited with status ${last.code}, but this step asks for status ${wantedCode}. Compare the command with the text of the step.`,
             expected: `status ${wantedCode}`,
             found: `status ${last.code}`,
         });
     return fail("command.failed", {
         message: `You ran \`${line}\`, but it failed. ${(await whyItFailed({ ...last, code: last.code || 1 }, context)) ?? "Its last lines in the terminal say why."}`,
         expected: "the command, without an error",
-        found: last.code === 0 ? "an error message" : `it ended with status ${last.code}`,
+        found: last.code === 0 ? "an error message" : `it exited with status ${last.code}`,
         excerpt: endOf(last),
     });
 }
@@ -130,7 +138,7 @@ async function wrongEnd(last: CommandRecord, wantedCode: number | "any", context
 function busyTerminal({ running }: CheckContext): string {
     const [first] = running;
     if (!first) return "";
-    return ` Terminal ${first.terminal} is busy with \`${first.command.trim()}\`: open another one with the plus above it, or press Ctrl+C there to end the program.`;
+    return ` Terminal ${first.terminal} is busy with \`${first.command.trim()}\`: open another one with the plus above it, or press Ctrl+C there to stop it.`;
 }
 
 function mistyped(isIt: (line: Line) => boolean, recent: readonly CommandRecord[]): CheckResult | undefined {
@@ -175,7 +183,11 @@ function almost(wanted: WantedCommand, expected: string, recent: readonly Line[]
                 : undefined,
         ) ??
         other(given =>
-            isDocker(one) && isDocker(given) && !sameProgram(one, given) && object !== "" && operandsOf(given).join(" ") === object
+            isDocker(one) &&
+            isDocker(given) &&
+            !sameProgram(one, given) &&
+            object !== "" &&
+            operandsOf(given).join(" ") === object
                 ? ""
                 : undefined,
         )

@@ -64,24 +64,31 @@ export class WantedCommand {
 
     /** The flags of `without` that it has. */
     unwantedIn(given: Invocation): string[] {
-        const flagsOf = (one: Invocation | undefined): string[] => one?.arguments.flatMap(({ flag }) => flag ?? []) ?? [];
+        const flagsOf = (one: Invocation | undefined): string[] =>
+            one?.arguments.flatMap(({ flag }) => flag ?? []) ?? [];
         const has = [...flagsOf(given), ...flagsOf(given.inner)];
         return (this.spec.without ?? []).filter(
             flag =>
                 has.includes(flag) ||
-                flagsOf(invocationOf([...given.program.split(" "), flag])).some(short => flagsOf(given).includes(short)),
+                flagsOf(invocationOf([...given.program.split(" "), flag])).some(short =>
+                    flagsOf(given).includes(short),
+                ),
         );
     }
 
     #fits(wanted: Invocation, given: Invocation): boolean {
-        return sameProgram(wanted, given) && this.lackOf(wanted, given).length === 0 && this.unwantedIn(given).length === 0;
+        return (
+            sameProgram(wanted, given) && this.lackOf(wanted, given).length === 0 && this.unwantedIn(given).length === 0
+        );
     }
 
     #matchedIn({ command, code, executed }: Line, pattern: Pattern): Executed["status"][] {
         // the last command's status counts as the line's, with Ctrl+C forgiven where it is no failure
         const last = executed.at(-1)?.status;
         if (pattern.test(command.trim().replace(/[ \t]+/g, " "))) return [last === 0 && code >= 124 ? 0 : code];
-        return executed.filter(({ words }) => spellingsOf(words).some(one => pattern.test(one))).map(({ status }) => status);
+        return executed
+            .filter(({ words }) => spellingsOf(words).some(one => pattern.test(one)))
+            .map(({ status }) => status);
     }
 }
 
@@ -92,6 +99,12 @@ const ECHO = /\b(echo|printf|yes)\b|<<|#/;
 function spellingsOf(typed: readonly string[]): string[] {
     const { verb, flags, words } = parseCommand(typed);
     const short = flags.map(flag => flag.replace("=", " "));
-    const others = verb[0] === "docker" ? [[...verb, ...short, ...words], [...verb, ...words]] : [];
+    const others =
+        verb[0] === "docker"
+            ? [
+                  [...verb, ...short, ...words],
+                  [...verb, ...words],
+              ]
+            : [];
     return [typed, ...others].map(one => one.join(" "));
 }

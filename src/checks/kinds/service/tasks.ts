@@ -38,13 +38,13 @@ export async function tasksProblem(
         return fail("service.no-node", {
             ...common,
             excerpt,
-            message: `${so}. The swarm finds no machine for the rest; its reason is below. Look at the machines with \`docker node ls\`, and at the constraints and limits of the service.`,
+            message: `${so}. The swarm finds no node for the rest; its reason is below. Look at the nodes with \`docker node ls\`, and at the constraints and limits of the service.`,
         });
     if (/no such image|pull access denied|manifest unknown|not found/i.test(excerpt) && failed?.containerId === "")
         return fail("service.no-image", {
             ...common,
             excerpt,
-            message: `${so}. A machine could not get the image ${service.image}. Check its name, and change it with \`docker service update --image IMAGE ${name}\`.`,
+            message: `${so}. A node could not get the image ${service.image}. Check its name, and change it with \`docker service update --image IMAGE ${name}\`.`,
         });
     if (failed) {
         const log = failed.containerId === "" ? "" : await logOf(context, failed.containerId);
@@ -52,7 +52,7 @@ export async function tasksProblem(
             ...common,
             excerpt: lastLines(`${log}\n${excerpt}`.trim()),
             message:
-                `${so}. The latest ${failed.containerId === "" ? "could not start" : `ended with code ${failed.exitCode}`}, and the swarm starts another. What it said is below; \`docker service ps ${name}\` lists all tasks. ${adviceFromLog(log)}`.trim(),
+                `${so}. The latest ${failed.containerId === "" ? "could not start" : `exited with code ${failed.exitCode}`}, and the swarm starts another. What it said is below; \`docker service ps ${name}\` lists all tasks. ${adviceFromLog(log)}`.trim(),
         });
     }
     if (current.some(one => onTheWay.includes(one.state)))

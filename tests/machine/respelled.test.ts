@@ -1,0 +1,27 @@
+/** Lessons solved on the real engine with their solutions respelled: proves that the spellings really do the same. */
+import { expect, test } from "vitest";
+import { chooseLessons } from "../../src/authoring/solve-choice";
+import { runSolution } from "../../src/authoring/solve-run";
+import { openTarget } from "../../src/authoring/solve-target";
+import { respell } from "../unit/checks/respell";
+import { nativeIfPossible } from "./machine";
+
+const { lessons } = await chooseLessons([], ["containers/works-on-my-machine", "images/instructions"]);
+
+const idOf = (name: string) => `$(docker inspect -f '{{.Id}}' ${name})`;
+
+test.each(lessons.map(({ lesson }) => [lesson.id, lesson] as const))("%s", { timeout: 900_000 }, async (id, lesson) => {
+    const steps = lesson.steps.map(step => ({
+        ...step,
+        wrong: [],
+        solve: step.solve.map(line => respell(line, id, idOf).line),
+    }));
+    expect(steps.map(({ solve }) => solve)).not.toEqual(lesson.steps.map(({ solve }) => solve));
+    const target = await openTarget(lesson, { native: nativeIfPossible });
+    try {
+        const reports = await runSolution({ ...lesson, steps }, target);
+        expect(reports.map(({ problem }) => problem)).toEqual(steps.map(() => undefined));
+    } finally {
+        await target.close();
+    }
+});
