@@ -45,10 +45,20 @@ describe("a machine at work", () => {
         await student.type(`clear; ${command}`);
         await expect.poll(() => student.terminalText(), patience).toContain(text);
     };
+    /** The student looks at another tab and back. That saves a checkpoint at once; the timer waits 45 s after the last one. */
+    const switchTabs = () =>
+        page.evaluate(() => {
+            for (const value of [true, false]) {
+                Object.defineProperty(document, "hidden", { value, configurable: true });
+                document.dispatchEvent(new Event("visibilitychange"));
+            }
+            Reflect.deleteProperty(document, "hidden");
+        });
     /** Does something worth keeping, and waits until it is kept. */
-    const keeps = async (command: string) => {
+    const keeps = async (command: string, { byTimer = false } = {}) => {
         const before = await newestPoint();
         await student.type(command);
+        if (!byTimer) await switchTabs();
         await expect.poll(newestPoint, patience).not.toBe(before);
         await shows("Containers saved");
     };
@@ -63,7 +73,7 @@ describe("a machine at work", () => {
         });
 
     test("the server goes away and comes back: the machine waits, says so, and goes on by itself", async () => {
-        await keeps("docker run -d --name web busybox sleep 100000");
+        await keeps("docker run -d --name web busybox sleep 100000", { byTimer: true });
         const { port } = new URL(visit.url);
         const previewPort = Number(new URL(visit.server.previewUrl).port);
         await visit.server.close();
@@ -119,6 +129,7 @@ describe("a machine at work", () => {
         const before = await newestPoint();
         await browser.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1_000_000 });
         await student.type("docker rename kept lost");
+        await switchTabs();
         await shows("The machine could not be kept: the browser's storage for this page is full.");
         await shows("Containers not saved");
         expect(await newestPoint()).toBe(before);

@@ -2,15 +2,10 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { decodeText, type Bytes } from "../../src/base/bytes";
-import { startMachine, type StartedMachine } from "./machine";
+import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;
 let respond: (request: Request) => Promise<Response>;
-
-beforeAll(async () => {
-    machine = await startMachine({ internet: request => respond(request) });
-});
-afterAll(async () => machine?.stop());
 
 async function sh(lines: string): Promise<string> {
     const { stdout, stderr, code } = await machine.agent.exec(["sh", "-ec", lines]);
@@ -18,8 +13,26 @@ async function sh(lines: string): Promise<string> {
     return stdout.trim();
 }
 
-describe("a large body", { timeout: 600_000 }, () => {
-    const BYTES = 64 << 20;
+/** Larger than the agent may grow. */
+const LARGE = 64 << 20;
+
+// Emulated TLS takes over a second for each megabyte, so the VM gets a smaller body of it.
+describe.each([
+    {
+        where: "in the VM",
+        native: false,
+        bodies: [
+            ["http", LARGE],
+            ["https", 8 << 20],
+        ] as const,
+    },
+    { where: "on any kernel", native: nativeIfPossible, bodies: [["https", LARGE]] as const },
+])("a large body $where", { timeout: 600_000 }, ({ native, bodies }) => {
+    beforeAll(async () => {
+        machine = await startMachine({ native, internet: request => respond(request) });
+    });
+    afterAll(async () => machine?.stop());
+
     const PIECE = new Uint8Array(64 << 10);
 
     /** While the transfer runs, a shell on another terminal keeps answering. */
@@ -48,28 +61,29 @@ describe("a large body", { timeout: 600_000 }, () => {
         return { said, echoes };
     }
 
-    test.each(["http", "https"])("down by %s", async scheme => {
+    test.each([...bodies])("down by %s", async (scheme, size) => {
         let given = 0;
         respond = async request => {
             expect(request.url).toBe(`${scheme}://large.example/`);
             const body = new ReadableStream<Bytes>(
                 {
                     pull(controller) {
-                        if (given === BYTES) return controller.close();
+                        if (given === size) return controller.close();
                         given += PIECE.byteLength;
                         controller.enqueue(PIECE.slice());
                     },
                 },
                 { highWaterMark: 0 },
             );
-            return new Response(body, { headers: { "Content-Length": String(BYTES) } });
+            return new Response(body, { headers: { "Content-Length": String(size) } });
         };
         const { said, echoes } = await withEcho(sh(`curl -sS --fail ${scheme}://large.example/ | wc -c`));
-        expect(said).toBe(String(BYTES));
-        expect(echoes).toBeGreaterThan(0);
+        expect(said).toBe(String(size));
+        // natively the transfer may end before the first echo
+        if (!native) expect(echoes).toBeGreaterThan(0);
     });
 
-    test.each(["http", "https"])("up by %s", async scheme => {
+    test.each([...bodies])("up by %s", async (scheme, size) => {
         let taken = 0;
         respond = async request => {
             expect(request.url).toBe(`${scheme}://large.example/large`);
@@ -78,11 +92,11 @@ describe("a large body", { timeout: 600_000 }, () => {
         };
         const { said, echoes } = await withEcho(
             sh(
-                `truncate -s ${BYTES} /tmp/large; curl -sS --fail -T /tmp/large ${scheme}://large.example/; rm /tmp/large`,
+                `truncate -s ${size} /tmp/large; curl -sS --fail -T /tmp/large ${scheme}://large.example/; rm /tmp/large`,
             ),
         );
-        expect([said, taken]).toEqual([`${BYTES} promised`, BYTES]);
-        expect(echoes).toBeGreaterThan(0);
+        expect([said, taken]).toEqual([`${size} promised`, size]);
+        if (!native) expect(echoes).toBeGreaterThan(0);
     });
 
     test("does not make the agent grow", async () => {

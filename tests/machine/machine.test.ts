@@ -115,6 +115,18 @@ describe("from the snapshot", () => {
         });
     });
 
+    test("time can be skipped: a long sleep ends, and timers still fire", async () => {
+        const uptime = async () => Number(await shell(started.agent, "cut -d' ' -f1 /proc/uptime"));
+        const sleeping = shell(started.agent, "sleep 3000; echo awake");
+        await shell(started.agent, "until pgrep -fx 'sleep 3000'; do :; done; sleep 1");
+        const before = await uptime();
+        started.machine.skipTime(3_600_000);
+        expect(await sleeping).toBe("awake");
+        expect((await uptime()) - before).toBeCloseTo(3_600, -3);
+        await shell(started.agent, "sleep 1");
+        await started.agent.setTime(Date.now());
+    });
+
     test("the clock can be set", async () => {
         const past = Date.UTC(2030, 0, 1);
         await started.agent.setTime(past);

@@ -1,4 +1,9 @@
 /** The jobs that are neither test files nor lessons. Their `seconds` are guesses, used until a duration is recorded. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { cacheFolder } from "../../../src/host/cache";
+import { root } from "../../../src/host/project";
+import { hashOf } from "../../../src/image-builder/workshop/stage";
 import { runConformance } from "../conformance";
 import type { Job } from "../job";
 import { npmProgram, runCheck, script } from "../program";
@@ -14,6 +19,12 @@ export interface Tool {
 }
 
 export const TSC = "tsc";
+
+/** Prettier's key has the file, the options and its own version, but not its plugins': the lockfile's hash adds those. */
+function prettierCache(): string[] {
+    const packages = hashOf(readFileSync(join(root, "package-lock.json"), "utf8")).slice(0, 16);
+    return ["--cache", "--cache-strategy=content", `--cache-location=${join(cacheFolder(), "prettier", packages)}`];
+}
 
 /** With `changes`, the formatter and the linters read only the files that those can affect. */
 export function toolJobs(shellScripts: readonly string[], changes: Changes | undefined): Tool[] {
@@ -32,7 +43,14 @@ export function toolJobs(shellScripts: readonly string[], changes: Changes | und
     const linted = some?.sources ?? ["."];
     const scripts = shellScripts.filter(path => some?.paths.includes(path) ?? true);
     const svelteCheck = ["--tsconfig", "src/app/tsconfig.json", "--fail-on-warnings", "--output", "human"];
-    const prettier = [npmProgram("prettier"), "--check", "--ignore-unknown", "--log-level=warn", ...formatted];
+    const prettier = [
+        npmProgram("prettier"),
+        "--check",
+        "--ignore-unknown",
+        "--log-level=warn",
+        ...prettierCache(),
+        ...formatted,
+    ];
     const eslint = [npmProgram("eslint"), "--max-warnings=0", "--no-warn-ignored", ...linted];
     return [
         { job: check("types", TSC, 60, [npmProgram("tsc"), "-b"]), affected: code },
