@@ -44,7 +44,7 @@
 <style>
     .tabs {
         display: grid;
-        grid-auto-columns: 1fr;
+        grid-auto-columns: auto;
         grid-auto-flow: column;
         flex: none;
         border-top: 1px solid var(--line);
@@ -59,7 +59,7 @@
         border: 0;
         background: none;
         color: var(--ink-3);
-        font-size: var(--text-xs);
+        font-size: min(var(--text-xs), 2.8vw); /* seven names in a row */
         cursor: pointer;
     }
     button.active {

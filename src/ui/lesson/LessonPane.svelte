@@ -28,6 +28,7 @@
         `${lesson.minutes} minutes`,
         lesson.difficulty,
         lesson.practice ? "practice" : view.passed > 0 ? points : plural(view.state.points.possible, "point"),
+        ...(help ? [help] : []),
     ]);
     $effect(() => {
         const { current } = view;

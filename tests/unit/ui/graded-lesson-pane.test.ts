@@ -85,7 +85,7 @@ test("a challenge has hints and partial credit, but no solution, also not on pap
     expect(screen.queryByRole("button", { name: /^Solution/ })).toBeNull();
     graded.containers.add("web");
     await workbench.checkCurrent();
-    await waitFor(() => expect(text()).toContain("2 of 4 points 1 of 2 goals met."));
+    await waitFor(() => expect(text()).toContain("2 of 4 points · 3 hints 1 of 2 goals met."));
     render(PrintedLesson, { lesson: graded.lesson, picture: () => undefined });
     expect(text()).not.toContain("password");
 });
