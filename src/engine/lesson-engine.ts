@@ -1,5 +1,4 @@
 /** The engine of one lesson: steps, attempts, hints, points, progress. */
-import { abortable } from "../base/abort";
 import { DrydockError } from "../base/errors";
 import type { Stop } from "../base/lifetime";
 import { Store } from "../base/store";
@@ -8,16 +7,16 @@ import type { RunningCheck } from "../checks/runner/run";
 import type { Lesson, Step } from "../lesson/lesson";
 import { AnswerJudge } from "./answers/answer-judge";
 import { withPredictions } from "./answers/predictions";
+import { AskedChecks, type AskedCheck } from "./asked-checks";
 import { beganAt, StepRecord } from "./attempt";
 import { AutoCheck } from "./auto-check";
 import { checkInTime } from "./check-in-time";
-import { earlierResults } from "./earlier-results";
 import type { ProgressStore, StoredProgress } from "../storage/stores";
 import type { CheckStep, EngineMemory, Gap, LessonState, LiveEngine, Observed, StepState } from "./engine";
+import { lessonState, waitsFor } from "./lesson-state";
 import { loadProgress, noProgress, ProgressSaver, readProgress, type LoadedProgress } from "./progress";
 import { lastChange, RestoredWork, stateChecks } from "./restored-work";
 import { carriedOver, helpCounts, withHelp } from "./scoring/help";
-import { pricesOf, scoreOf } from "./scoring/score";
 
 /** Enough for any lesson; a loop in a terminal must not fill the memory. */
 const COMMANDS_KEPT = 1_000;
@@ -45,15 +44,6 @@ export async function createEngine(options: EngineOptions): Promise<LiveEngine> 
     return new LessonEngine(options, loaded);
 }
 
-/** A running check, shared by everybody who has asked for it meanwhile. */
-interface Asked {
-    result: Promise<StepState>;
-    controller: AbortController;
-    callers: number;
-    /** The last change that a caller wants to see in the result. */
-    wanted: number;
-}
-
 class LessonEngine implements LiveEngine {
     #lesson: Lesson;
     readonly #check: CheckStep;
@@ -62,7 +52,7 @@ class LessonEngine implements LiveEngine {
     readonly #onCommand: EngineOptions["onCommand"];
     readonly #saver: ProgressSaver;
     readonly #auto = new AutoCheck(signal => this.#look(signal));
-    readonly #asked = new Map<string, Asked>();
+    readonly #asked = new AskedChecks<StepState>();
     readonly #judge = new AnswerJudge({
         onWrong: (step, question, guesses) =>
             this.#keep(withHelp(this.#progress, step, { wrong: { [question]: guesses } })),
@@ -104,18 +94,11 @@ class LessonEngine implements LiveEngine {
         const record = this.#record(stepId);
         signal?.throwIfAborted();
         if (this.#disposed) throw new DrydockError("engine.closed", "The lesson has been closed.", "Open it again.");
-        if (this.#waitsFor(record.step).length > 0 && record.passedAt === undefined) return this.#stateOf(record);
+        if (waitsFor(record.step, this.#records).length > 0 && record.passedAt === undefined)
+            return this.#stateOf(record);
         if (!this.#mayCheck(stepId)) throw sceneNotSet();
         this.#judgeAnswers(record.step, { counts: helpCounts(this.#progress, stepId), checked: true });
-        const asked = this.#asked.get(stepId) ?? this.#ask(record);
-        asked.callers++;
-        asked.wanted = this.#changes;
-        try {
-            return await abortable(asked.result, signal);
-        } finally {
-            // cancel when the last caller has lost interest
-            if (--asked.callers === 0) asked.controller.abort();
-        }
+        return this.#asked.join(stepId, this.#changes, asked => this.#ask(record, asked), signal);
     }
 
     commandEnded(record: CommandRecord): void {
@@ -216,7 +199,7 @@ class LessonEngine implements LiveEngine {
 
     async holdChecks(): Promise<Stop> {
         const release = this.#auto.hold();
-        await Promise.allSettled([...this.#asked.values()].map(({ result }) => result));
+        await this.#asked.settled();
         return release;
     }
 
@@ -279,41 +262,32 @@ class LessonEngine implements LiveEngine {
 
     rest(): void {
         this.#auto.stop();
-        for (const { controller } of this.#asked.values()) controller.abort();
-        this.#asked.clear();
+        this.#asked.abort();
     }
 
-    #ask(record: StepRecord): Asked {
-        const controller = new AbortController();
+    async #ask(record: StepRecord, asked: AskedCheck): Promise<StepState> {
         const release = this.#auto.hold();
-        record.checking = true;
-        record.running = undefined;
-        this.#publish();
-        const onStart = (running: RunningCheck): void => {
+        const onStart = (running?: RunningCheck): void => {
             record.running = running;
             this.#publish();
         };
-        const finish = async (): Promise<StepState> => {
-            try {
-                let began: number, seen: number, results: ExpectationResult[];
-                do {
-                    [began, seen] = [this.#now(), this.#changes];
-                    results = await this.#checkStep(record.step, controller.signal, { stopAtFailure: false, onStart });
-                } while (asked.wanted > seen); // somebody has changed something since, and asked again
-                record.checking = false;
-                this.#take(record, results, true, began);
-                return this.#stateOf(record);
-            } finally {
-                record.checking = false;
-                if (this.#asked.get(record.step.id) === asked) this.#asked.delete(record.step.id);
-                this.#publish();
-                release();
-            }
-        };
-        const asked: Asked = { result: Promise.resolve().then(finish), controller, callers: 0, wanted: 0 };
-        asked.result.catch(() => undefined); // every caller may have gone away; those still waiting get the error from the promise
-        this.#asked.set(record.step.id, asked);
-        return asked;
+        record.checking = true;
+        onStart();
+        try {
+            await Promise.resolve(); // lets the caller finish what it changes in the same turn
+            let began: number, seen: number, results: ExpectationResult[];
+            do {
+                [began, seen] = [this.#now(), this.#changes];
+                results = await this.#checkStep(record.step, asked.signal, { stopAtFailure: false, onStart });
+            } while (asked.wanted > seen); // somebody has changed something since, and asked again
+            record.checking = false;
+            this.#take(record, results, true, began);
+            return this.#stateOf(record);
+        } finally {
+            record.checking = false;
+            this.#publish();
+            release();
+        }
     }
 
     /**
@@ -323,7 +297,7 @@ class LessonEngine implements LiveEngine {
     async #look(signal: AbortSignal): Promise<boolean> {
         await this.#findRestoredWork(signal);
         for (const record of this.#records.values()) {
-            if (record.passedAt !== undefined || this.#waitsFor(record.step).length > 0) continue;
+            if (record.passedAt !== undefined || waitsFor(record.step, this.#records).length > 0) continue;
             if (!this.#mayCheck(record.step.id)) continue;
             // until the student asks, only passing counts, so the first failure ends the look and spares the guest
             const stopAtFailure = record.attempts === 0 && record.step.mode === "level";
@@ -413,12 +387,8 @@ class LessonEngine implements LiveEngine {
         return record;
     }
 
-    #waitsFor(step: Step): string[] {
-        return step.needs.filter(need => this.#records.get(need)?.passedAt === undefined);
-    }
-
     #stateOf(record: StepRecord): StepState {
-        return record.state(this.#waitsFor(record.step));
+        return record.state(waitsFor(record.step, this.#records));
     }
 
     /** Changes the progress, publishes it and saves it. */
@@ -433,31 +403,14 @@ class LessonEngine implements LiveEngine {
     }
 
     #compose(): LessonState {
-        const records = [...this.#records.values()];
-        const passed = records.filter(record => record.passedAt !== undefined);
-        const score = scoreOf(this.#lesson, this.#progress);
-        const next = records.find(record => record.passedAt === undefined) ?? records.at(-1);
-        const current = this.#chosen === undefined ? next : this.#records.get(this.#chosen);
-        return {
+        return lessonState({
             lesson: this.#lesson,
-            current: current?.step.id ?? "",
-            steps: Object.fromEntries(records.map(record => [record.step.id, this.#stateOf(record)])),
-            hintsShown: this.#progress.hintsShown,
-            solutionShown: this.#lesson.challenge ? {} : this.#progress.solutionShown,
-            answers: this.#progress.answers,
-            predictions: this.#progress.predictions ?? {},
+            progress: this.#progress,
+            records: this.#records,
+            chosen: this.#chosen,
             explanations: this.#judge.explanations(this.#progress.answers),
-            scenesSet: this.#progress.scenes ?? {},
-            points: { earned: score.earned, possible: score.possible },
-            score,
-            prices: pricesOf(this.#lesson, this.#progress),
-            earlier: earlierResults(this.#progress),
-            finished: records.length > 0 && passed.length === records.length,
-            lost:
-                current && current.passedAt === undefined
-                    ? this.#restored.lost(current.step, this.#lesson, this.#progress, this.#commands)
-                    : [],
-        };
+            lost: step => this.#restored.lost(step, this.#lesson, this.#progress, this.#commands),
+        });
     }
 }
 
