@@ -185,7 +185,7 @@ export async function sceneProblem(
     if (!failure) return undefined;
     const { act, message, output } = failure;
     const what = act.kind === "file" ? act.path : act.command;
-    return `The scene of the ${whose} (prepare) could not be set: ${what}\n    ${message}${output === "" ? "" : `\n${output}`}`;
+    return `The setup of the ${whose} (prepare) failed: ${what}\n    ${message}${output === "" ? "" : `\n${output}`}`;
 }
 
 /** results.json of several runs. A step that was not reached, or that passed too early, counts as a failed test. */

@@ -1,7 +1,6 @@
 /** Solves lessons again while their author works on them. */
 import { DrydockError, isAbort } from "../base/errors";
 import { turns } from "../image-builder/workshop/turns";
-import type { Lesson } from "../lesson/lesson";
 import { formatProblems } from "./lint";
 import { followedPart, solvedPart } from "./passes/solved-part";
 import type { Choice, ChosenLesson } from "./solve-choice";

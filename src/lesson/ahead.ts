@@ -23,12 +23,12 @@ export function isAhead(
     const varies = (text: FileContent) => typeof text === "string" && substitute(text, variables) !== text;
     if ([...prepare.run, ...base.values(), ...inMachine].some(varies))
         return problem(
-            "The scene differs from student to student, so it cannot be set ahead.",
+            "The setup differs from student to student, so it cannot be prebuilt.",
             "Remove `ahead`, or use no `vars` in its commands, in prepare/ and in start/.",
         );
     if (requires.memory > USUAL_MEMORY)
         return problem(
-            `The lesson needs ${requires.memory} MB of memory, and a scene can be set ahead only in a machine with ${USUAL_MEMORY} MB.`,
+            `The lesson needs ${requires.memory} MB of memory, and a checkpoint can be prebuilt only for a VM with ${USUAL_MEMORY} MB.`,
             "Remove `ahead`, or ask for less memory.",
         );
     return true;

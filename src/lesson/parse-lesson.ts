@@ -173,7 +173,7 @@ export function parseLesson(
                 file: at(`prepare/${path}`),
                 line: 1,
                 code: "lesson.unused-file",
-                message: "No scene puts this file anywhere.",
+                message: "No setup puts this file anywhere.",
                 advice: 'Name it in "files" of a "prepare", or remove it.',
                 note: true,
             });

@@ -38,7 +38,7 @@ const fields = {
     hidden: v.pipe(
         v.optional(v.boolean(), false),
         v.description(
-            "true: the student is told only that the scene was set, not how. For what is broken on purpose, to be found.",
+            "true: the student is told only that setup ran, not what it did. For what is broken on purpose, to be found.",
         ),
     ),
 };
@@ -64,13 +64,13 @@ export type SceneFields = v.InferOutput<typeof stepScene>;
 /** The field `prepare` of a lesson. */
 export const prepareLesson = v.pipe(
     v.optional(lessonScene),
-    v.description("Sets the scene when the lesson is opened, before the student begins."),
+    v.description("Setup that runs when the lesson is opened, before the student begins."),
 );
 
 /** The field `prepare` of a step. */
 export const prepareStep = v.pipe(
     v.optional(stepScene),
     v.description(
-        "Sets the scene when the student reaches the step: the steps that it needs have passed, and it is the first that has not, or the student opens it. Its checks do not run before.",
+        "Setup that runs when the student reaches the step: the steps that it needs have passed, and it is the first that has not, or the student opens it. Its checks do not run before.",
     ),
 );

@@ -123,7 +123,7 @@ export const diskWaiting = (cause?: unknown) =>
 export const noPointStorage = (cause?: unknown) =>
     new DrydockError(
         "point.no-storage",
-        "The machine cannot be kept: this browser gives the page no storage for it.",
+        "Checkpoints cannot be saved: this browser gives the page no storage for them.",
         "Files and progress are kept. Containers and images last until you leave the page.",
         { cause },
     );
@@ -131,8 +131,8 @@ export const noPointStorage = (cause?: unknown) =>
 export const noRoomForPoint = (cause?: unknown) =>
     new DrydockError(
         "point.no-room",
-        "The machine could not be kept: the browser's storage for this page is full.",
-        "Remove kept machines that you no longer need. All of them are as they were.",
+        "Could not save a checkpoint: the browser's storage for this page is full.",
+        "Remove checkpoints that you no longer need. The existing ones are intact.",
         { cause },
     );
 
@@ -142,12 +142,12 @@ const FRESH_VM =
     "You are in a fresh VM with your files and progress, but without your containers and images. The checkpoint has not been deleted.";
 
 export const pointMissing = (id: string) =>
-    new DrydockError("point.missing", "The kept machine is no longer in this browser.", STARTS_AFRESH, {
+    new DrydockError("point.missing", "The checkpoint is no longer in this browser.", STARTS_AFRESH, {
         cause: new Error(`there is no point ${id}`),
     });
 
 export const pointDamaged = (what: string, cause?: unknown) =>
-    new DrydockError("point.damaged", "The kept machine is damaged and cannot continue.", STARTS_AFRESH, {
+    new DrydockError("point.damaged", "The checkpoint is damaged and cannot be restored.", STARTS_AFRESH, {
         cause: new Error(what, { cause }),
     });
 
@@ -176,7 +176,7 @@ export const pointFileNewer = (): DrydockError =>
 export const notAPoint = (cause?: unknown) =>
     new DrydockError(
         "point.not-a-point",
-        "This file is not a kept machine.",
+        "This file is not a checkpoint.",
         "Choose a file that ends in .drydock-machine.",
         { cause },
     );

@@ -130,7 +130,7 @@ describe("a machine at work", () => {
         await browser.send("Storage.overrideQuotaForOrigin", { origin, quotaSize: 1_000_000 });
         await student.type("docker rename kept lost");
         await switchTabs();
-        await shows("The machine could not be kept: the browser's storage for this page is full.");
+        await shows("Could not save a checkpoint: the browser's storage for this page is full.");
         await shows("Containers not saved");
         expect(await newestPoint()).toBe(before);
         await browser.send("Storage.overrideQuotaForOrigin", { origin });

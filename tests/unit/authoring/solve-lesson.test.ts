@@ -21,6 +21,7 @@ async function solvedIn(...machines: ("good" | "lost" | "silent" | "broken")[]) 
         return {
             ...fakeTarget(kind === "good" ? {} : { type: () => Promise.reject(agentGone()) }),
             terminal: () => Promise.reject(new Error("not needed")),
+            pause: () => Promise.reject(new Error("not needed")),
             isLost: async () => kind === "lost",
             close: async () => void closed++,
         };
@@ -75,6 +76,7 @@ test.each([1, 2])("with room for %d machines it uses as many, and tells of one r
         return {
             ...fakeTarget(),
             terminal: () => Promise.reject(new Error("not needed")),
+            pause: () => Promise.reject(new Error("not needed")),
             isLost: async () => false,
             close: async () => void open--,
         };

@@ -151,7 +151,7 @@ describe("scenes", () => {
         const broken = (await runSolution(set, target)).at(-1)!;
         expect(broken.step).toBe(step);
         expect(broken.problem).toBe(
-            `The scene of the ${whose} (prepare) could not be set: ${command}\n    The command ended with exit code 3.\nno such image`,
+            `The setup of the ${whose} (prepare) failed: ${command}\n    The command ended with exit code 3.\nno such image`,
         );
         expect(target.log.filter(line => line.startsWith(`check ${step}`))).toEqual([]);
         expect(resultsOf(set, [[broken]])).toMatchObject({ status: "fail" });

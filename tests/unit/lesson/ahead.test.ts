@@ -24,17 +24,17 @@ test.each([
     [
         "a command that differs from student to student",
         "prepare: { run: ['echo {{port}}'], ahead: true }\nvars: { port: { choose: [1, 2] } }",
-        "The scene differs from student to student, so it cannot be set ahead.",
+        "The setup differs from student to student, so it cannot be prebuilt.",
     ],
     [
         "a file that differs from student to student",
         "prepare: { run: [ls], files: { a: a }, ahead: true }\nvars: { name: { choose: [1, 2] } }",
-        "The scene differs from student to student, so it cannot be set ahead.",
+        "The setup differs from student to student, so it cannot be prebuilt.",
     ],
     [
         "more memory than the snapshot has",
         "prepare: { run: [ls], ahead: true }",
-        "The lesson needs 800 MB of memory, and a scene can be set ahead only in a machine with 512 MB.",
+        "The lesson needs 800 MB of memory, and a checkpoint can be prebuilt only for a VM with 512 MB.",
     ],
 ])("an author learns that it cannot be with %s", (what, yaml, message) => {
     const files = withHeader(yaml);

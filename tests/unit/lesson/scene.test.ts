@@ -81,7 +81,7 @@ describe("mistakes", () => {
 
     test("a file that no scene uses", () => {
         expect(told(course().set(`${folder}/prepare/left.txt`, ""))).toEqual([
-            `${folder}/prepare/left.txt:1 lesson.unused-file No scene puts this file anywhere.`,
+            `${folder}/prepare/left.txt:1 lesson.unused-file No setup puts this file anywhere.`,
         ]);
     });
 });

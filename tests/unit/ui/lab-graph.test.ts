@@ -130,7 +130,7 @@ test("a container is told in words, without its passwords", () => {
         ),
     );
     expect(told.get("State")).toEqual(["exited with code 1, 5 s ago", "restarted once"]);
-    expect(told.get("Limits")).toEqual(["1 processor", "1 process"]);
+    expect(told.get("Limits")).toEqual(["1 CPU", "1 process"]);
     expect(told.get("Command")).toEqual(["serve --token=•••"]);
     expect(told.get("Variables")).toEqual(["DB_PASSWORD=•••", "TZ=UTC"]);
 });

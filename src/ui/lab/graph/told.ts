@@ -35,7 +35,7 @@ function stateOf(found: ContainerDetails, now: number): string[] {
 const limitsOf = ({ memoryLimit, nanoCpus, pidsLimit }: ContainerDetails): string[] =>
     [
         memoryLimit > 0 && `${memory(memoryLimit)} MB of memory`,
-        nanoCpus > 0 && plural(nanoCpus / 1e9, "processor"),
+        nanoCpus > 0 && plural(nanoCpus / 1e9, "CPU"),
         pidsLimit > 0 && plural(pidsLimit, "process", "processes"),
     ].filter(has);
 

@@ -98,7 +98,7 @@ async function commands() {
 }
 
 async function output() {
-    const { toResultsFile } = await load("src/checks/results.ts");
+    const { toResultsFile } = await load("src/checks/runner/results.ts").catch(() => load("src/checks/results.ts")); // its place up to 318b8ed
     const failed = { status: "fail", code: "file.missing", message: "No file.", expected: "a file", found: "none" };
     const results = toResultsFile([
         {
