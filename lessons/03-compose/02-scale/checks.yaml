@@ -7,6 +7,10 @@ one:
   accepts:
     - name: the old spelling
       run: ["docker-compose up --detach"]
+  observe:
+    name-is-id:
+      run: curl -s localhost:8000 | grep "<b>$(docker ps -q -f name=tickets-web)</b>"
+      prints: This page comes from the container
   hints:
     - "One command starts what `compose.yaml` describes."
     - "`docker compose up`, with `-d` for the background. Then wait for the build."
@@ -28,13 +32,11 @@ three:
         - "They all want port 8000 of the machine"
         - "They all listen on port 8000 inside"
   expect:
-    - command: { matches: "^docker([ -])compose (.* )?(up|scale)\\b.*web=3", wanted: "`docker compose up -d --scale web=3`", code: any }
+    - command: { prints: "port is already allocated", wanted: "the error of `docker compose up -d --scale web=3`" }
     - answer:
         question: taken
         accept: "They all want port 8000 of the machine"
         explain: "The error message ends with \"port is already allocated\". There are two kinds of port in \"8000:8000\". The message is about the one that the containers share."
-  why:
-    command.never-ran: "Ask Compose for three containers of web: `docker compose up -d --scale web=3`. It is all right that it fails."
   wrong:
     - name: the port inside
       run:
@@ -42,9 +44,16 @@ three:
         - "#: answer taken = They all listen on port 8000 inside"
       code: answer.wrong
       undo: ["docker compose up -d --scale web=1"]
+  accepts:
+    - name: the scale command
+      run: ["docker compose scale web=3", "#: answer taken = They all want port 8000 of the machine"]
+  observe:
+    port-taken:
+      prints: "8000 failed: port is already allocated"
+      proves: { taken: "They all want port 8000 of the machine" }
   hints:
     - "Run the command from the text and read its last lines."
-    - "In `\"8000:8000\"` the first number is a port of the machine. How many programs can have it at a time?"
+    - "In `\"8000:8000\"` the first number is a port of the machine. How many containers can have it at a time?"
     - |
       ```bash run
       docker compose up -d --scale web=3
@@ -57,12 +66,18 @@ range:
   points: 2
   needs: [three]
   expect:
-    - compose:
-        file: { services: { web: { ports: ["8001-8003:8000"] } } }
-        services: { web: { replicas: 3, state: running } }
+    - compose: { services: { web: { replicas: 3, publishes: { 8001: 8000, 8002: 8000, 8003: 8000 } } } }
     - http: { port: 8001, path: /, contains: "This page comes from the container" }
     - http: { port: 8002, path: /, contains: "This page comes from the container" }
     - http: { port: 8003, path: /, contains: "This page comes from the container" }
+  wrong:
+    - name: one container on all three ports
+      run: ["#: save one-on-three.yaml as compose.yaml", "docker compose up -d"]
+      code: compose.wrong-replicas
+  observe:
+    three-ports:
+      first: ["#: save range.yaml as compose.yaml"]
+      prints: ["8001->8000", "8002->8000", "8003->8000"]
   hints:
     - "Only the line below ports changes. Then start three again."
     - "The range stands before the colon, with a hyphen: `\"8001-8003:8000\"`. Save, and use `--scale web=3` again."
@@ -80,22 +95,37 @@ range:
       ```
 
 proxy:
-  goal: put nginx in front, and see three containers answer on port 8000
+  goal: put nginx in front, and see three containers respond on port 8000
   points: 3
   needs: [range]
+  open: graph
   expect:
     - compose:
-        file: { services: { proxy: { image: "nginx:1.26", ports: ["8000:80"], volumes: ["./proxy:/etc/nginx/conf.d"] } } }
         services:
           web: { replicas: 3 }
           proxy: { image: "nginx:1.26", publishes: { 8000: 80 } }
-    - exec:
-        argv: [sh, -c, "for i in 1 2 3 4 5 6; do curl -s http://localhost:8000/; done | grep -o 'container <b>[0-9a-f]*' | sort -u | wc -l"]
-        stdout: "^3"
-        wanted: answers from three containers on port 8000
+    - http: { port: 8000, path: /, contains: "This page comes from the container" }
+    - script:
+        name: responses from three containers on port 8000
         reads: true
-  why:
-    exec.wrong-output: "Fewer than three containers answer on port 8000. nginx asks for the addresses of web once, when it starts: if you started more afterwards, run `docker compose restart proxy`."
+        run: |
+          seen=$(curl -s "http://localhost:8000/?[1-6]" | grep -o 'container <b>[^<]*' | sort -u | wc -l)
+          [ "$seen" -ge 3 ] ||
+            { echo "The proxy sends visitors to $seen of 3 containers. nginx looks up the addresses of web only when it starts."; exit 1; }
+  wrong:
+    - name: scaled after nginx had started
+      run:
+        - "#: save proxy.yaml as compose.yaml"
+        - "docker compose up -d"
+        - "until curl -fs localhost:8000; do sleep 1; done"
+        - "docker compose up -d --scale web=3"
+      code: script.failed
+      undo: ["docker rm -f tickets-proxy-1"]
+  observe:
+    names:
+      prints: "container <b>"
+      lacks: "curl:"
+      within: 60
   hints:
     - "The file gets a second service, and web loses its ports. Then start three of web."
     - "Save the listing from the text, then `docker compose up -d --scale web=3`. If only one name appears, nginx started before the others: `docker compose restart proxy`."
@@ -119,16 +149,30 @@ lost:
         - "Nothing, until somebody starts it again"
         - "The page of nginx itself"
   expect:
-    - event: { type: container, action: destroy, attributes: { com.docker.compose.service: web } }
+    - event: { type: container, action: die, attributes: { com.docker.compose.service: web } }
     - compose: { services: { web: { replicas: 3 }, proxy: {} } }
-    - command: { matches: "^docker (container )?(rm|kill|stop)\\b", wanted: "`docker rm -f` with one container of web" }
     - answer:
         question: visitors
         accept: "The page as before, from one of the other two"
-        explain: "Reload the page a few times while one container is missing. nginx tries the next address when one does not answer."
+        explain: "Reload the page a few times while one container is missing. nginx tries the next address when one does not respond."
   why:
-    command.never-ran: "All three still run. Remove one with `docker rm -f $(docker compose ps -q web | head -n 1)`, and look at the page."
-    compose.wrong-replicas: "Two containers of web are left. Bring back the third with `docker compose up -d --scale web=3`"
+    event.never: &not-yet "No container of web has been lost yet. Remove one with `docker rm -f $(docker compose ps -q web | head -n 1)`, and look at the page."
+    event.earlier: *not-yet
+    event.other: *not-yet
+  wrong:
+    - name: the lost one not replaced
+      run: ["docker rm -f $(docker compose ps -q web | head -n 1)", "#: answer visitors = The page as before, from one of the other two"]
+      code: compose.wrong-replicas
+      undo: ["docker compose up -d --scale web=3"]
+  observe:
+    no-errors:
+      prints: "container <b>"
+      lacks: "curl:"
+      proves: { visitors: "The page as before, from one of the other two" }
+    refilled:
+      prints: ["Container tickets-web-... Running", "Container tickets-web-... Started"]
+    back-to-one:
+      prints: ["1 proxy", "1 web"]
   hints:
     - "First remove one container of web, then look at the page, then ask for three again."
     - "`docker rm -f` removes a running container; the text shows how to name one. `docker compose up -d --scale web=3` fills the gap."
@@ -141,29 +185,47 @@ lost:
       For the question: nginx asks the next one.
 
 file:
-  goal: write the number into the file, then close
+  goal: run four web servers from the file alone, all of them behind the proxy
   points: 1
   needs: [lost]
   expect:
-    - compose: { file: { services: { web: { scale: 3 } } } }
-    - command: { matches: "^docker[ -]compose up (-d|--detach)$", wanted: "`docker compose up -d`, without `--scale`" }
-    - compose: { down: true }
+    - compose: { file: { services: { web: { scale: 4 } } } }
+    - compose: { services: { web: { replicas: 4 }, proxy: { publishes: { 8000: 80 } } } }
+    - http: { port: 8000, path: /, contains: "This page comes from the container" }
+    - script:
+        name: responses from four containers on port 8000
+        reads: true
+        run: |
+          seen=$(curl -s "http://localhost:8000/?[1-8]" | grep -o 'container <b>[^<]*' | sort -u | wc -l)
+          [ "$seen" -ge 4 ] ||
+            { echo "The proxy sends visitors to $seen of 4 containers. nginx looks up the addresses of web only when it starts."; exit 1; }
   why:
-    command.never-ran: "Run `docker compose up -d` without `--scale`: now the file says how many."
-    compose.still-up: "The number is in the file. Close the box office with `docker compose down`."
+    compose.missing-key: "The file does not say how many containers web has. Give the service the attribute `scale`."
+    compose.wrong-value: "The file gives web another number of containers than four."
+    compose.wrong-replicas: "web does not have four running containers. Write the number into the file, then apply it."
+  wrong:
+    - name: nginx still has the old addresses
+      run: ["#: save compose.yaml", "docker compose up -d"]
+      code: script.failed
+    - name: the number only on the command line
+      run: ["#: save proxy.yaml as compose.yaml", "docker compose up -d --scale web=4", "docker compose restart proxy"]
+      code: compose.missing-key
+  accepts:
+    - name: deploy.replicas in an override file, and a cold start
+      run: ["#: save replicas.yaml as compose.override.yaml", "docker compose down && docker compose up -d --build"]
   hints:
-    - "One more line in the service web says how many containers it has."
-    - "The line is `scale: 3`, in the same column as build. Save, then `docker compose up -d` without `--scale`, then `docker compose down`."
+    - "One more line in the service web says how many containers it has. Then the proxy has to learn about them."
+    - "`scale` stands in the same column as `build`. Apply the file without `--scale`. nginx looks up the addresses of web again when it restarts."
     - |
       Add this line below `build: .`, and save:
 
       ```yaml copy
-          scale: 3
+          scale: 4
       ```
 
       Then:
 
       ```bash run
       docker compose up -d
-      docker compose down
+      docker compose restart proxy
       ```

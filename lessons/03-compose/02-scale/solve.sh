@@ -14,7 +14,6 @@ docker compose up -d --scale web=3
 ## step: proxy
 #: save proxy.yaml as compose.yaml
 docker compose up -d --scale web=3
-for i in 1 2 3 4 5 6; do curl -s http://localhost:8000/ | grep -o 'container <b>[^<]*'; done
 
 ## step: lost
 docker rm -f $(docker compose ps -q web | head -n 1)
@@ -24,4 +23,4 @@ docker compose up -d --scale web=3
 ## step: file
 #: save compose.yaml
 docker compose up -d
-docker compose down
+docker compose restart proxy

@@ -3,7 +3,7 @@ name: tickets
 services:
   web:
     build: .
-    scale: 3
+    scale: 4
 
   proxy:
     image: nginx:1.26
