@@ -3,13 +3,14 @@
 ## step: crash
 docker compose up -d
 docker wait bakery-api-1
-docker compose logs api
 #: answer why = The store was not ready yet when api asked it
 
 ## step: order
 #: save order.yaml as compose.yaml
 #: answer short-form = No: store has started then, but it is not ready
+docker compose down
 docker compose up -d
+docker wait bakery-api-1
 
 ## step: healthy
 #: save healthy.yaml as compose.yaml
@@ -18,18 +19,17 @@ docker compose up -d
 ## step: restart
 #: save compose.yaml
 docker compose up -d
-pkill -9 -f 'httpd -f -p 8000'
-docker compose ps
+until pkill -9 -f 'httpd -f -p 8000'; do sleep 1; done
+until docker inspect -f '{{.RestartCount}} {{.State.Status}}' bakery-api-1 | grep -q '1 running'; do sleep 1; done
 
 ## step: stopped
 docker kill bakery-api-1
-docker compose ps -a
 docker compose up -d
 #: answer comes-back = No: somebody ended it on purpose
 
 ## step: sick
-docker compose exec store rm /tmp/www/recipes.txt
-until docker inspect bakery-store-1 | grep -q '"unhealthy"'; do sleep 1; done
-docker compose restart -t 1 store
-until docker inspect bakery-store-1 | grep -q '"healthy"'; do sleep 1; done
+docker compose exec store rm -f /tmp/www/recipes.txt
+until docker ps | grep -q '(unhealthy)'; do sleep 1; done
+docker compose restart store
+until docker ps | grep -q '(healthy)'; do sleep 1; done
 #: answer who = Nobody: Docker only says so

@@ -9,9 +9,10 @@ services:
       - ./store:/srv:ro
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:9000/recipes.txt"]
-      interval: 3s
+      interval: 2s
       timeout: 5s
-      retries: 5
+      retries: 3
+      start_period: 30s
 
   api:
     image: busybox:1.37
