@@ -1,5 +1,5 @@
 net:
-  goal: define a network that contains the fixed address
+  goal: define the subnet 172.28.0.0/16, and start seed-1 with its fixed address
   points: 2
   questions:
     refused:
@@ -10,18 +10,28 @@ net:
         - "busybox cannot have a fixed address"
         - "The network cassandra did not exist"
   expect:
-    - compose:
-        file: { services: { seed-1: { networks: { cassandra: { ipv4_address: 172.28.1.2 } } } } }
-        services: { seed-1: { networks: [cassandra] } }
-    - network: { name: weather_cassandra, subnet: 172.28.0.0/16, containers: [weather-seed-1-1] }
+    - compose: { services: { seed-1: { addresses: { cassandra: 172.28.1.2 } } } }
+    - network: { name: weather_cassandra, subnet: 172.28.0.0/16 }
     - answer:
         question: refused
         accept: "The network has no range that contains it"
-        explain: "Read the last line of the failed start: it speaks of a subnet. Which range did the network have then?"
+        explain: "Read the last line of the failed start: it speaks of subnets. Which one had the file configured then?"
   why:
-    network.wrong-subnet: "The network weather_cassandra has a range that Docker chose. Write ipam with subnet: 172.28.0.0/16 into compose.yaml, then run `docker compose down` and `docker compose up -d`."
+    network.wrong-subnet: "The network weather_cassandra has another subnet. Write ipam with subnet: 172.28.0.0/16 into compose.yaml, then run `docker compose down` and `docker compose up -d`."
+  wrong:
+    - name: the fixed address deleted
+      run: ["#: save no-address.yaml as compose.yaml", "docker compose up -d"]
+      code: compose.wrong-address
+      undo: ["docker rm -f weather-seed-1-1"]
+  observe:
+    no-subnet:
+      prints: only when connecting to networks with user configured subnets
+      proves: { refused: "The network has no range that contains it" }
+    subnet:
+      first: ["#: save net.yaml as compose.yaml"]
+      prints: ['"Subnet": "172.28.0.0/16"', '"IPv4Address": "172.28.1.2/16"']
   hints:
-    - "The file names the network but not its range."
+    - "The file names the network but not its subnet."
     - "Below `cassandra:` at the end of the file comes `ipam:`, below it `config:`, and in its list `- subnet: 172.28.0.0/16`. Then down, and up again."
     - |
       Paste the listing over the last two lines of the file. Then:
@@ -37,32 +47,92 @@ ring:
   goal: run three seeds with the addresses 172.28.1.2, .3 and .4
   points: 2
   needs: [net]
+  open: graph
   expect:
     - compose:
         services:
-          seed-1: { networks: [cassandra] }
-          seed-2: { networks: [cassandra] }
-          seed-3: { networks: [cassandra] }
-    - exec: { in: weather-seed-2-1, argv: [grep, -c, "^UN  172.28.1.[234]  seed-[123]$", /tmp/ring], stdout: "^3", wanted: all three seeds in the list of seed-2, reads: true }
+          seed-1: { addresses: { cassandra: 172.28.1.2 } }
+          seed-2: { addresses: { cassandra: 172.28.1.3 } }
+          seed-3: { addresses: { cassandra: 172.28.1.4 } }
+    - script:
+        name: all three seeds in the list of seed-2
+        in: weather-seed-2-1
+        reads: true
+        run: |
+          [ "$(hostname -i)" = 172.28.1.3 ] || { echo "seed-2 does not have the address 172.28.1.3."; exit 1; }
+          timeout 12 sh -c 'until [ "$(grep -c ^UN /tmp/ring)" = 3 ]; do sleep 1; done' 2>/dev/null
+          cat /tmp/ring
+          for node in "2  seed-1" "3  seed-2" "4  seed-3"; do
+            grep -qx "UN  172.28.1.$node" /tmp/ring ||
+              { echo "seed-2 does not see ${node##* } at 172.28.1.${node%% *}. Give it a few seconds; if it stays so, compare the host names and SEEDS of the three services."; exit 1; }
+          done
   why:
-    exec.wrong-output: "seed-2 does not see all three seeds. Give it a few seconds; if it stays so, compare the addresses in compose.yaml with the list in SEEDS."
-    exec.wrong-code: "seed-2 sees no seed at all yet. Give it a few seconds; if it stays so, compare the addresses in compose.yaml with the list in SEEDS."
+    compose.no-service: "compose.yaml needs three services: seed-1, seed-2 and seed-3."
   wrong:
-    - name: an address outside the range
-      run: ["#: save outside.yaml as compose.yaml", "docker compose up -d"]
-      code: compose.not-created
+    - name: an address left to Docker
+      run: ["#: save unfixed.yaml as compose.yaml", "docker compose up -d"]
+      code: compose.wrong-address
+  accepts:
+    - name: with extends
+      run:
+        - "#: save extends.yaml as compose.yaml"
+        - "docker compose up -d"
+        - >-
+          docker exec weather-seed-2-1 sh -c 'until [ "$(grep -c "^UN" /tmp/ring)" = 3 ]; do sleep 1; done'
+  observe:
+    complete:
+      prints: ["UN 172.28.1.2 seed-1", "UN 172.28.1.3 seed-2", "UN 172.28.1.4 seed-3"]
   hints:
     - "Two more services like the first, each with a name and an address of its own."
-    - "Save the listing from the text and run `docker compose up -d`. Then wait until each node has asked the others."
+    - "Copy the whole service `seed-1` twice. In each copy change the service's name, `hostname` and `ipv4_address`. Then apply the file."
     - |
-      Press Save above the listing. Then:
+      ```yaml save=compose.yaml
+      name: weather
+
+      x-node: &node
+        image: busybox:1.37
+        init: true
+        command: sh /srv/node.sh
+        environment:
+          SEEDS: 172.28.1.2,172.28.1.3,172.28.1.4
+        volumes:
+          - ./ring:/srv:ro
+
+      services:
+        seed-1:
+          <<: *node
+          hostname: seed-1
+          networks:
+            cassandra:
+              ipv4_address: 172.28.1.2
+
+        seed-2:
+          <<: *node
+          hostname: seed-2
+          networks:
+            cassandra:
+              ipv4_address: 172.28.1.3
+
+        seed-3:
+          <<: *node
+          hostname: seed-3
+          networks:
+            cassandra:
+              ipv4_address: 172.28.1.4
+
+      networks:
+        cassandra:
+          ipam:
+            config:
+              - subnet: 172.28.0.0/16
+      ```
 
       ```bash run
       docker compose up -d
       ```
 
 scale:
-  goal: find out what fixed addresses and --scale do to each other
+  goal: try to scale a node with a fixed address, then go back to one
   points: 1
   needs: [ring]
   questions:
@@ -74,19 +144,29 @@ scale:
         - "Both have the same address, and take turns"
         - "Compose moves the first to another address"
   expect:
-    - command: { matches: "^docker[ -]compose .*--scale seed-3=[2-9]", wanted: "`docker compose up -d --scale seed-3=2`", code: any }
+    - command: { prints: "Address already in use", wanted: "the error of `docker compose up -d --scale seed-3=2`" }
+    - compose: { services: { seed-3: { replicas: 1, addresses: { cassandra: 172.28.1.4 } } } }
     - answer:
         question: twice
         accept: "It fails: the address is in use"
-        explain: "Try it, and read the last line."
+        explain: "Read the last line of the output. An address belongs to one container of a network at a time."
   why:
-    command.never-ran: "Try it: `docker compose up -d --scale seed-3=2`. It is all right that it fails."
+    compose.start-failed: &second "The second container of seed-3, which could not start, is still there. `docker compose up -d` without `--scale` removes it."
+    compose.port-taken: *second
+  observe:
+    in-use:
+      prints: Address already in use
+      proves: { twice: "It fails: the address is in use" }
   hints:
-    - "Run the command, and read what the engine says."
-    - "An address can belong to one machine of a network at a time."
+    - "Run the command, read what the engine says, and go back to one container."
+    - "An address can belong to one container of a network at a time. `up` without `--scale` goes back to what the file says."
     - |
-      ```bash run
+      ```bash run fails
       docker compose up -d --scale seed-3=2
+      ```
+
+      ```bash run
+      docker compose up -d
       ```
 
       For the question: Address already in use.
@@ -100,22 +180,34 @@ back:
       ask: "Which address does seed-3 have after it came back?"
   expect:
     - event: { type: container, action: die, attributes: { com.docker.compose.service: seed-3 } }
-    - container: { name: stranger, state: running }
-    - exec: { in: weather-seed-1-1, argv: [grep, -c, "^UN", /tmp/ring], stdout: "^3", wanted: all three seeds in the list of seed-1, reads: true }
+    - container: { name: stranger, state: running, networks: [weather_cassandra] }
+    - compose: { services: { seed-3: { addresses: { cassandra: 172.28.1.4 } } } }
     - answer:
         question: same
         accept: "172.28.1.4"
         explain: "`docker compose exec seed-1 sh /srv/status.sh` lists the addresses with the names of the nodes."
   why:
-    exec.wrong-output: "seed-1 does not see all three seeds. Start seed-3 with `docker compose start seed-3`, and give it a few seconds."
-    event.never: "seed-3 has not been stopped yet: `docker compose stop -t 1 seed-3`"
+    event.never: &not-yet "seed-3 has not been stopped yet: `docker compose stop -t 1 seed-3`"
+    event.earlier: *not-yet
+    event.other: *not-yet
+  observe:
+    down:
+      prints: "DN 172.28.1.4"
+      within: 60
+    stranger:
+      prints: 172.28.0.2
+    back:
+      prints: "UN 172.28.1.4 seed-3"
+      lacks: DN
+      within: 60
+      proves: { same: 172.28.1.4 }
   hints:
     - "stop and start of Compose take the name of a service. The stranger comes in between."
     - "`docker compose stop -t 1 seed-3`, then `docker run` with `--network weather_cassandra` and `--name stranger`, then `docker compose start seed-3`."
-    - "Run the three blocks of the text one after the other. For the question: it is the address in `compose.yaml`."
+    - "Run the blocks of the text one after the other. For the question: it is the address in `compose.yaml`."
 
 overlap:
-  goal: see ranges collide, and let the ring work by name
+  goal: see subnets collide, and let the ring work by name
   points: 2
   needs: [back]
   questions:
@@ -127,22 +219,39 @@ overlap:
         - "The new one replaces yours"
         - "Docker changes the new range by itself"
   expect:
-    - command: { matches: "^docker network create .*172\\.28\\.", wanted: "`docker network create --subnet 172.28.1.0/24 other`", code: 1 }
-    - compose: { file: { services: { seed-1: { environment: { SEEDS: "seed-1,seed-2,seed-3" } } } } }
-    - exec: { in: weather-seed-1-1, argv: [grep, -c, "^UN  seed-[123]  seed-[123]$", /tmp/ring], stdout: "^3", wanted: all three seeds by their names in the list of seed-1, reads: true }
+    - command: { prints: "Pool overlaps", wanted: "the error of `docker network create --subnet 172.28.1.0/24 other`" }
+    - compose:
+        services:
+          seed-1: &by-name { environment: { SEEDS: "seed-1,seed-2,seed-3" } }
+          seed-2: *by-name
+          seed-3: *by-name
+    - script:
+        name: all three seeds by their names in the list of seed-1
+        in: weather-seed-1-1
+        reads: true
+        run: |
+          case $SEEDS in *seed-*) ;; *) echo "seed-1 still looks for the others by address."; exit 1 ;; esac
+          timeout 12 sh -c 'until [ "$(grep -c "^UN  seed" /tmp/ring)" = 3 ]; do sleep 1; done' 2>/dev/null ||
+            { cat /tmp/ring; echo "Not all nodes respond by name. Give them a few seconds, then check again."; exit 1; }
     - answer:
         question: inside
         accept: "It fails: the ranges overlap"
-        explain: "Try it, and read the message. If it worked, to which network would a packet for 172.28.1.3 belong?"
-  why:
-    command.never-ran: "Try to create the second network: `docker network create --subnet 172.28.1.0/24 other`. It is all right that it fails."
-    exec.wrong-code: "The ring still works by address. Change SEEDS in compose.yaml to seed-1,seed-2,seed-3, save, run `docker compose up -d`, and give the nodes a few seconds."
-    exec.wrong-output: "Not all nodes answer by name yet. Give them a few seconds, then check again."
+        explain: "Read the message. If it worked, to which network would a packet for 172.28.1.3 belong?"
+  wrong:
+    - name: a restart, which does not apply the file
+      run: ["#: save compose.yaml", "docker restart -t 0 weather-seed-1-1"]
+      code: compose.wrong-environment
+  observe:
+    overlaps:
+      prints: Pool overlaps
+      proves: { inside: "It fails: the ranges overlap" }
+    by-name:
+      prints: ["UN seed-1 seed-1", "UN seed-2 seed-2", "UN seed-3 seed-3"]
   hints:
-    - "One command that fails, and one line of the file that changes."
-    - "The line is `SEEDS`, and it takes the names of the services, with commas and without spaces. Then up again."
+    - "One command that fails, and one setting in the file that changes."
+    - "The setting is `SEEDS`, and it takes the names of the services, with commas and without spaces. Then up again."
     - |
-      ```bash run
+      ```bash run fails
       docker network create --subnet 172.28.1.0/24 other
       ```
 
@@ -163,9 +272,16 @@ tidy:
   why:
     network.still-there: "The network weather_cassandra is still there. Remove the container that is still in it, then run `docker compose down` again."
     container.still-there: "The stranger is still there: `docker rm -f stranger`"
+  wrong:
+    - name: the stranger left in the network
+      run: ["docker compose down -t 0"]
+      code: container.still-there
   accepts:
-    - name: the stranger first, so that one down is enough
-      run: ["docker rm --force stranger", "docker-compose down -t 1"]
+    - name: without Compose's second down
+      run: ["docker compose down -t 1", "docker rm -f $(docker ps -q --filter network=weather_cassandra)", "docker network rm weather_cassandra"]
+  observe:
+    in-use-network:
+      prints: "weather_cassandra ... still in use"
   hints:
     - "`docker network inspect` lists the containers that are in a network."
     - "The stranger was started with `docker run`, so Compose leaves it alone. Remove it, then run down again."

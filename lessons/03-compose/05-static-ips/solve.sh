@@ -1,7 +1,6 @@
 # What a machine types to pass the lesson.
 
 ## step: net
-docker compose up -d
 #: save net.yaml as compose.yaml
 docker compose down
 docker compose up -d
@@ -10,7 +9,7 @@ docker compose up -d
 ## step: ring
 #: save ring.yaml as compose.yaml
 docker compose up -d
-until [ "$(docker compose exec -T seed-2 sh /srv/status.sh | grep -c UN)" = 3 ]; do sleep 1; done
+docker exec weather-seed-2-1 sh -c 'until [ "$(grep -c "^UN" /tmp/ring)" = 3 ]; do sleep 1; done'
 
 ## step: scale
 docker compose up -d --scale seed-3=2
@@ -19,10 +18,8 @@ docker compose up -d
 
 ## step: back
 docker compose stop -t 1 seed-3
-until docker compose exec -T seed-1 sh /srv/status.sh | grep DN; do sleep 1; done
-docker run -d --name stranger --network weather_cassandra busybox:1.37 sleep 600
+docker run -d --name stranger --network weather_cassandra busybox:1.37 sleep infinity
 docker compose start seed-3
-until [ "$(docker compose exec -T seed-1 sh /srv/status.sh | grep -c UN)" = 3 ]; do sleep 1; done
 #: answer same = 172.28.1.4
 
 ## step: overlap
@@ -30,9 +27,8 @@ docker network create --subnet 172.28.1.0/24 other
 #: answer inside = It fails: the ranges overlap
 #: save compose.yaml
 docker compose up -d -t 1
-until [ "$(docker compose exec -T seed-1 sh /srv/status.sh | grep -c 'UN  seed')" = 3 ]; do sleep 1; done
+docker exec weather-seed-1-1 sh -c 'until [ "$(grep -c "^UN  seed" /tmp/ring)" = 3 ]; do sleep 1; done'
 
 ## step: tidy
-docker compose down -t 1
 docker rm -f stranger
-docker compose down
+docker compose down -t 1

@@ -1,31 +1,28 @@
 name: weather
 
-x-node: &node
-  image: busybox:1.37
-  init: true
-  command: sh /srv/node.sh
-  environment:
-    SEEDS: 172.28.1.2,172.28.1.3,172.28.1.4
-  volumes:
-    - ./ring:/srv:ro
-
 services:
   seed-1:
-    <<: *node
+    image: busybox:1.37
+    init: true
     hostname: seed-1
+    command: sh /srv/node.sh
+    environment:
+      SEEDS: 172.28.1.2,172.28.1.3,172.28.1.4
+    volumes:
+      - ./ring:/srv:ro
     networks:
       cassandra:
         ipv4_address: 172.28.1.2
 
   seed-2:
-    <<: *node
+    extends: seed-1
     hostname: seed-2
     networks:
       cassandra:
-        ipv4_address: 172.29.1.3
+        ipv4_address: 172.28.1.3
 
   seed-3:
-    <<: *node
+    extends: seed-1
     hostname: seed-3
     networks:
       cassandra:
