@@ -1,5 +1,5 @@
 name:
-  goal: find out why the till does not reach the kitchen
+  goal: let the till ask for the kitchen by name, and find out why that fails
   points: 1
   questions:
     missing:
@@ -11,23 +11,26 @@ name:
   expect:
     - container: { name: kitchen, state: running }
     - container: { name: till, state: running }
-    - command: { ran: "docker exec till wget -q -O - http://kitchen:8000/today.txt", code: 1 }
+    - command: { prints: "bad address 'kitchen", wanted: "a request from the till to the name kitchen, which fails" }
     - answer:
         question: missing
         accept: "Nobody tells the till which address the name has"
         explain: "With the address the menu came. So the server runs, and the port is open. What was different the first time?"
   why:
     container.missing: "kitchen and till must both exist, and `docker ps -a` does not list both yet. Start the one that is missing, with its `docker run` line from the text."
-    command.never-ran: "Let the till ask for the menu by name: `docker exec till wget -q -O - http://kitchen:8000/today.txt`. It is all right that it fails."
+  observe:
+    by-name: { prints: "bad address 'kitchen" }
+    by-address: { prints: "pea soup" }
   hints:
     - "Start both containers, then compare the two ways to ask: by name and by address."
-    - "Run the three blocks of the text one after the other. The first question fails, the second works."
+    - "Run the three blocks of the text one after the other. The first request fails, the second works."
     - "Run the blocks of the text. For the question: nobody tells the till which address the name has."
 
 network:
-  goal: bring both into the network cafe, and ask by name
+  goal: bring both into the network cafe, so that the till reaches the kitchen by name
   points: 2
   needs: [name]
+  open: graph
   questions:
     half:
       ask: "kitchen is in the network cafe, till is not. Does the till find it by name?"
@@ -37,14 +40,21 @@ network:
         - "Yes, but more slowly"
   expect:
     - network: { name: cafe, containers: [kitchen, till] }
-    - command: { ran: "docker exec till wget -q -O - http://kitchen:8000/today.txt" }
+    - script:
+        name: the menu, fetched by the till from the name kitchen
+        reads: true
+        run: |
+          docker exec till wget -q -O /dev/null http://kitchen:8000/today.txt || { echo "The till does not get http://kitchen:8000/today.txt yet."; exit 1; }
     - answer:
         question: half
         accept: "No: the name works only inside the network"
         explain: "Try it with only the kitchen in the network."
-  why:
-    command.wrong-code: "Both are in the network. Now let the till ask once more: `docker exec till wget -q -O - http://kitchen:8000/today.txt`"
-    command.failed: "Both are in the network. Now let the till ask once more: `docker exec till wget -q -O - http://kitchen:8000/today.txt`"
+  observe:
+    half-connected:
+      prints: "bad address 'kitchen"
+      proves: { half: "No: the name works only inside the network" }
+    connected: { prints: "pea soup" }
+    members: { prints: ['"Containers"', '"Name": "kitchen"', '"Name": "till"'] }
   accepts:
     - name: new containers in the network, instead of connecting the old ones
       run:
@@ -52,7 +62,6 @@ network:
         - "docker rm -f kitchen till"
         - "docker run -d --name kitchen --network cafe -v ./menu:/www:ro busybox httpd -f -p 8000 -h /www"
         - "docker run -d --name till --net cafe busybox sleep 1d"
-        - "docker exec till wget -q -O - http://kitchen:8000/today.txt"
         - "#: answer half = No: the name works only inside the network"
   wrong:
     - name: the till left outside
@@ -69,7 +78,7 @@ network:
       ```
 
 publish:
-  goal: publish the kitchen's menu on port 8080 of the machine
+  goal: publish the kitchen's menu on port 8080 of the machine, and leave the radio on
   points: 2
   needs: [network]
   prepare:
@@ -81,15 +90,23 @@ publish:
     - http: { port: 8080, path: /today.txt, contains: "pea soup" }
     - container: { name: radio, state: running }
   why:
-    container.missing: "There is no container called kitchen at the moment. Use the `docker run` line from the text, but with `-p 8080:8000`."
+    container.missing: "kitchen and radio must both run. For kitchen, use the `docker run` line from the text with another port of the machine. If you removed the radio, bring it back: `docker run -d --name radio -p 8000:80 busybox httpd -f -p 80`"
     container.port-taken: "The container kitchen could not start, because port 8000 of the machine belongs to the radio. Remove kitchen, and create it again with `-p 8080:8000`."
-    http.not-found: "A web server answers, but it has no menu. Mount the folder: -v ./menu:/www:ro"
+    http.not-found: "A web server responds, but it has no menu. Mount the folder: -v ./menu:/www:ro"
+  observe:
+    port-taken: { prints: "port is already allocated" }
+    radio: { prints: [":8000->80/tcp ... radio", "Created ... kitchen"] }
   wrong:
     - name: the radio's port
       run:
         - "docker rm -f kitchen"
         - "docker run -d --name kitchen --network cafe -p 8000:8000 -v ./menu:/www:ro busybox httpd -f -p 8000 -h /www"
       code: container.port-taken
+    - name: published, but no longer in the till's network
+      run:
+        - "docker rm -f kitchen"
+        - "docker run -d --name kitchen -p 8080:8000 -v ./menu:/www:ro busybox httpd -f -p 8000 -h /www"
+      code: container.wrong-network
     - name: a volume called menu instead of the folder
       run:
         - "docker rm -f kitchen"
@@ -106,28 +123,40 @@ publish:
       ```
 
 listen:
-  goal: make Jonas's program reachable from outside, on port 8081
+  goal: run Jonas's server in the container menu, and make it reachable on port 8081
   points: 2
   needs: [publish]
   expect:
-    - container: { name: menu, publishes: { 8081: 8000 } }
+    - container: { name: menu, publishes: { 8081: 8000 }, networks: [cafe] }
     - http: { port: 8081, path: /today.txt, contains: "pea soup" }
     # what to do about http.only-inside: the script may be right already, and only the running server old
     - script:
-        name: a server that listens to others too
+        name: Jonas's server, listening for the guests
         reads: true
         run: |
-          server=$(docker inspect -f '{{.State.Pid}}' menu)
-          grep -q ': 0100007F:1F40 [0-9A-F:]* 0A ' "/proc/$server/net/tcp" || exit 0    # 127.0.0.1:8000, listening
+          started=$(docker inspect -f '{{.State.Pid}} {{.Path}} {{.Args}}' menu) || exit 1
+          case $started in *serve.sh*) ;; *) echo "The container menu does not run Jonas's script. Its command must be sh /www/serve.sh."; exit 1 ;; esac
+          grep -q ': 0100007F:1F40 [0-9A-F:]* 0A ' "/proc/${started%% *}/net/tcp" || exit 0    # 127.0.0.1:8000, listening
           if grep -q '^[^#]*127\.0\.0\.1' menu/serve.sh
-          then echo 'Change the address in menu/serve.sh to 0.0.0.0, and save the file. Then restart the container: `docker restart -t 1 menu`'
-          else echo 'You have changed menu/serve.sh, but the running server still has the old address. Restart the container: `docker restart -t 1 menu`'
+          then echo 'menu/serve.sh tells the server on which address to listen. Change it there, and save the file.'
+          else echo 'You have changed menu/serve.sh, but the running server still has the old address. Restart the container.'
           fi
           exit 1
   why:
-    container.missing: "There is no container called menu yet. Start it: `docker run -d --name menu --network cafe -p 8081:8000 -v ./menu:/www:ro busybox sh /www/serve.sh`"
+    container.missing: "There is no container called menu yet. Run one with the settings that the text lists."
     http.only-inside: "The running server listens on 127.0.0.1, where only the container itself reaches it."
+  accepts:
+    - name: no address at all, and a restart
+      run:
+        - 'docker run -d --name menu -p 8081:8000 --mount type=bind,src="$PWD/menu",dst=/www -w /www busybox sh serve.sh'
+        - "docker network connect cafe menu"
+        - "sed -i 's/127.0.0.1://' menu/serve.sh"
+        - "docker restart -t 1 menu"
   wrong:
+    - name: another server in place of Jonas's
+      run: ["docker run -d --name menu --network cafe -p 8081:8000 -v ./menu:/www:ro busybox httpd -f -p 8000 -h /www"]
+      code: script.failed
+      undo: ["docker rm -f menu"]
     - name: listens only to itself
       run: ["docker run -d --name menu --network cafe -p 8081:8000 -v ./menu:/www:ro busybox sh /www/serve.sh"]
       code: http.only-inside
@@ -140,8 +169,8 @@ listen:
       code: script.failed
       undo: ["docker rm -f menu", "sed -i s/0.0.0.0/127.0.0.1/ menu/serve.sh"]
   hints:
-    - "The port is published, and the program runs. Does it listen to anybody but itself?"
-    - "In `menu/serve.sh`, replace `127.0.0.1` with `0.0.0.0` and save the file. The running server still has the old address, so restart the container."
+    - "The last `docker run` line for the kitchen has all the options that you need. When the container runs, read `menu/serve.sh`: on which address does the server listen?"
+    - "In `menu/serve.sh`, replace `127.0.0.1` with `0.0.0.0` and save the file. A server that is already running keeps the old address, so restart or replace its container."
     - |
       Change the line in `menu/serve.sh`, and save:
 
@@ -149,10 +178,11 @@ listen:
       exec httpd -f -p 0.0.0.0:8000 -h /www
       ```
 
-      Then restart the container:
+      Then start a new container:
 
       ```bash run
-      docker restart -t 1 menu
+      docker rm -f menu
+      docker run -d --name menu --network cafe -p 8081:8000 -v ./menu:/www:ro busybox sh /www/serve.sh
       ```
 
 tidy:
@@ -165,6 +195,13 @@ tidy:
     - container: { name: till, count: 0 }
     - container: { name: menu, count: 0 }
     - container: { name: radio, count: 0 }
+  observe:
+    endpoints: { prints: "has active endpoints" }
+  wrong:
+    - name: stopped the containers instead of removing them
+      run: ["docker kill kitchen till menu", "docker network rm cafe"]
+      code: container.still-there
+      undo: ["docker network create cafe"]
   hints:
     - "A network goes only when nobody is in it."
     - "`docker rm -f` takes several names at once: kitchen, till and menu. Then `docker network rm`."

@@ -10,7 +10,6 @@ docker exec till wget -q -O - http://kitchen:8000/today.txt
 docker network create cafe
 docker network connect cafe kitchen
 docker network connect cafe till
-docker exec till wget -q -O - http://kitchen:8000/today.txt
 #: answer half = No: the name works only inside the network
 
 ## step: publish
