@@ -15,11 +15,7 @@ docker run --name first-try my-python-app
 ## step: copy
 #: save Dockerfile
 docker build -t my-python-app .
-# There is one already if somebody followed the text without adding the line.
-docker rm -f python-container
-docker run -d --name python-container my-python-app
-docker wait python-container
-docker logs python-container
+docker run --name python-container my-python-app
 
 ## step: change
 #: save app.py

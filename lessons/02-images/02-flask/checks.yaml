@@ -2,22 +2,35 @@ app:
   goal: write app.py, and name Flask in requirements.txt
   points: 1
   expect:
-    - file: { path: app.py, contains: ["Flask(__name__)", "Docker and Flask are working!"] }
-    - file: { path: app.py, matches: "host\\s*=\\s*[\"']0\\.0\\.0\\.0[\"']", wanted: "`host=\"0.0.0.0\"` in `app.run`" }
-    - file: { path: requirements.txt, contains: "==3.1.3" }
-  why:
-    file.no-match: "Add host=\"0.0.0.0\" to app.run in app.py. Without it Flask listens on 127.0.0.1, which only the container itself can reach."
+    # This machine has no Flask to run the app with yet. The step "run" tests its behaviour.
+    - file: { path: app.py, contains: ["Flask(", "Docker and Flask are working!"] }
+    - script:
+        name: an app that listens on every address
+        reads: true
+        run: |
+          cut -d '#' -f 1 app.py | grep -qF 0.0.0.0 || { echo 'Give app.run the argument host="0.0.0.0". Without it Flask listens on 127.0.0.1, which only the container itself can reach.'; exit 1; }
+    - script:
+        name: Flask and its exact version in requirements.txt
+        reads: true
+        run: |
+          cut -d '#' -f 1 requirements.txt | tr -d ' \t\r' | grep -qixF flask==3.1.3 || { echo 'requirements.txt needs the line `flask==3.1.3`, with two equals signs for exactly this version.'; exit 1; }
   wrong:
     - name: listens only for itself
       run: ["#: save local.py as app.py", "#: save requirements.txt"]
-      code: file.no-match
+      code: script.failed
+    - name: any newer version will do
+      run: ["#: save app.py", "echo 'flask>=3.1.3' > requirements.txt"]
+      code: script.failed
+  accepts:
+    - name: other quotes, capitals and spaces
+      run: ["#: save app.py", "sed -i \"s/\\\"/'/g\" app.py", "echo 'Flask == 3.1.3  # the web framework' > requirements.txt"]
   hints:
     - "This step needs two files. One is the program; the other tells pip what the program needs."
     - "`app.py` must contain the sentence exactly as in the text, with its capital letters and exclamation mark, and `app.run` needs host and port. `requirements.txt` is one line: a name, two equals signs, a version."
     - "Press Save above both listings in the text. They are the complete `app.py` and `requirements.txt`."
 
 dockerfile:
-  goal: write a Dockerfile that installs first and copies the code last
+  goal: write a Dockerfile with the seven instructions, which installs first and copies the code last
   points: 2
   needs: [app]
   questions:
@@ -29,13 +42,18 @@ dockerfile:
         - "COPY . . and what follows it"
         - "None: app.py is not an instruction"
   expect:
-    - file: { path: Dockerfile, instruction: { name: FROM, matches: "^python:3\\.13-slim", wanted: "FROM python:3.13-slim" } }
-    - file: { path: Dockerfile, instruction: { name: WORKDIR, matches: "^/app/?$", wanted: WORKDIR /app } }
-    - file: { path: Dockerfile, instruction: { name: COPY, contains: requirements.txt, before: RUN pip install } }
-    - file: { path: Dockerfile, instruction: { name: RUN, contains: [pip install, requirements.txt] } }
-    - file: { path: Dockerfile, instruction: { name: COPY, matches: "^(\\.|app\\.py)\\s", wanted: COPY . ., after: RUN pip install } }
-    - file: { path: Dockerfile, instruction: { name: ENTRYPOINT, contains: python, form: exec } }
-    - file: { path: Dockerfile, instruction: { name: CMD, contains: app.py, form: exec } }
+    # A build would take the next step's minute, and leave that step only the cache to show.
+    - file:
+        path: Dockerfile
+        instruction:
+          - { name: FROM, contains: "python:3.13-slim" }
+          - { name: WORKDIR, arguments: /app }
+          - { name: RUN, contains: [pip, install, requirements.txt], wanted: RUN pip install -r requirements.txt }
+          - { name: COPY, after: RUN requirements.txt, wanted: COPY . . }
+          - { name: COPY, contains: requirements.txt, before: RUN requirements.txt, wanted: COPY requirements.txt . }
+          - { name: COPY, count: 2 }
+          - { name: ENTRYPOINT, contains: python, form: exec, wanted: 'ENTRYPOINT ["python"]' }
+          - { name: CMD, contains: app.py, form: exec, wanted: 'CMD ["app.py"]' }
     - answer:
         question: cache
         accept: "COPY . . and what follows it"
@@ -46,6 +64,12 @@ dockerfile:
     - name: copies everything before it installs
       run: ["#: save slow.Dockerfile as Dockerfile", "#: answer cache = COPY . . and what follows it"]
       code: file.wrong-order
+    - name: copies the code before and after it installs
+      run: ["#: save Dockerfile", "sed -i '/^WORKDIR/a COPY . .' Dockerfile", "#: answer cache = COPY . . and what follows it"]
+      code: file.wrong-count
+  accepts:
+    - name: pip3, python3, and only the file that the app needs
+      run: ["#: save other.Dockerfile as Dockerfile", "#: answer cache = COPY . . and what follows it"]
   hints:
     - "Write seven lines, each starting with one of the instructions in the table, in the order of the table."
     - "`COPY` appears twice: `COPY requirements.txt .` before `RUN pip install`, and `COPY . .` after it. `ENTRYPOINT` and `CMD` are lists, with square brackets and double quotes."
@@ -67,11 +91,25 @@ build:
   points: 2
   needs: [dockerfile]
   expect:
-    - image: { ref: docker-flask:1.0, workdir: /app, entrypoint: [python], cmd: [app.py] }
+    - image: { ref: docker-flask:1.0, workdir: /app, history: [requirements.txt, app.py] }
+  observe:
+    listed:
+      prints: ["docker-flask 1.0", "python 3.13-slim"]
+    cached:
+      run: docker build -t docker-flask:1.0 .
+      prints: ["CACHED [2/5] WORKDIR", "CACHED [3/5] COPY", "CACHED [4/5] RUN", "CACHED [5/5] COPY"]
+    changed-code:
+      run: "cp -r . /tmp/typo && echo '# fixed' >> /tmp/typo/app.py && docker build /tmp/typo"
+      prints: ["CACHED [4/5] RUN", "[5/5] COPY"]
+      lacks: "CACHED [5/5]"
   wrong:
     - name: forgot the dot
       run: ["docker build -t docker-flask:1.0"]
       code: image.build-failed
+    - name: a second name for the base image instead of a build
+      run: ["docker tag python:3.13-slim docker-flask:1.0"]
+      code: image.wrong-workdir
+      undo: ["docker rmi docker-flask:1.0"]
   accepts:
     - name: the long names
       run: ["docker image build --tag docker-flask:1.0 ./"]
@@ -86,15 +124,22 @@ build:
       ```
 
 run:
-  goal: run the app so that it answers on port 5000
+  goal: run the app so that it responds on port 5000
   points: 2
   needs: [build]
   expect:
     - container: { image: docker-flask:1.0, state: running, publishes: { 5000: 5000 } }
     - http: { port: 5000, path: /, status: 200, contains: "Docker and Flask are working!", wait: 120 }
-    - command: { ran: docker ps }
   why:
     http.only-inside: "The container is running, but its app listens on 127.0.0.1, which only the container itself can reach. Write host=\"0.0.0.0\" in app.py, build again, remove the old container, and run a new one."
+  observe:
+    up:
+      prints: "docker-flask:1.0 ... Up ... 0.0.0.0:5000->5000/tcp"
+  wrong:
+    - name: exposes the port instead of publishing it
+      run: ["docker run -d --name closed --expose 5000 docker-flask:1.0"]
+      code: container.not-published
+      undo: ["docker rm -f closed"]
   hints:
     - "`docker run` creates a container from an image and starts it. You need two options: one runs it in the background, the other publishes a port."
     - "The options are `-d` for the background and `-p 5000:5000` for the port. Put them before the name of the image. Then look with `docker ps`, and give Flask half a minute."
@@ -105,7 +150,7 @@ run:
       ```
 
 move:
-  goal: publish one container on port 8000 instead
+  goal: remove the container, and publish a new one on port 8000 instead
   points: 2
   needs: [run]
   questions:
@@ -114,6 +159,7 @@ move:
   expect:
     - container: { image: docker-flask:1.0, state: running, publishes: { 8000: 5000 } }
     - container: { image: docker-flask:1.0, count: 1 }
+    - container: { image: docker-flask:1.0, publishes: { 5000: 5000 }, count: 0 }
     - http: { port: 8000, path: /, status: 200, contains: "Docker and Flask are working!", wait: 120 }
     - answer:
         question: inside-port
@@ -123,6 +169,26 @@ move:
     container.too-many: "The first container is still there, running or stopped. Remove it with `docker rm -f` and its name, which `docker ps -a` shows: this step asks for one container in all."
     container.wrong-inside-port: "Port 8000 of the machine leads to a port in the container where nothing listens. Use -p 8000:5000: the machine's port comes first, and Flask still listens on 5000."
     container.port-taken: "The container could not start because port 8000 of the machine is already in use. `docker ps` shows which container uses it; remove that one first."
+    container.still-there: "A container still publishes port 5000, which the projector needs. Remove it with `docker rm -f` and its name, which `docker ps` shows."
+  observe:
+    inside:
+      run: docker logs $(docker ps -q)
+      prints: "Running on http://127.0.0.1:5000"
+      proves: { inside-port: "5000" }
+    gone:
+      run: curl -sS http://localhost:5000/ || true
+      prints: "Failed to connect"
+  wrong:
+    - name: leaves the first container running
+      run: ["docker run -d --name extra -p 8000:5000 docker-flask:1.0", "#: answer inside-port = 5000"]
+      code: container.too-many
+      undo: ["docker rm -f extra"]
+  accepts:
+    - name: the new container first, and the old one by its port
+      run:
+        - "docker run --detach --name room --publish 127.0.0.1:8000:5000 docker-flask:1.0"
+        - "docker ps | awk '/:5000->/ { print $1 }' | xargs docker rm -f"
+        - "#: answer inside-port = 5000"
   hints:
     - "A container keeps its ports for life. To change them, remove the container and run another from the same image."
     - "`docker ps` shows the container's name and id; `docker rm -f` removes it even while it is running. In `-p` only the first number changes, because the app inside has not."
@@ -141,12 +207,24 @@ twice:
   expect:
     - container: { image: docker-flask:1.0, state: running, publishes: { 7000: 5000 } }
     - container: { image: docker-flask:1.0, state: running, publishes: { 8000: 5000 } }
-    - container: { image: docker-flask:1.0, count: 2 }
+    - container: { image: docker-flask:1.0, state: running, count: 2 }
     - http: { port: 7000, path: /, status: 200, contains: "Docker and Flask are working!", wait: 120 }
     - http: { port: 8000, path: /, status: 200, contains: "Docker and Flask are working!", wait: 120 }
   why:
     container.port-taken: "The container could not start because another container uses that port of the machine. Remove it (`docker ps -a` shows its name) and choose a free port."
-    container.too-many: "There are more than two containers from this image, including stopped ones. List them with `docker ps -a` and remove one with `docker rm -f` and its name."
+    container.too-many: "More than two containers from this image are running. List them with `docker ps`, and remove the extra ones with `docker rm -f` and their names."
+  observe:
+    taken:
+      prints: "port is already allocated"
+    created:
+      prints: "Created ... second"
+    two:
+      prints: [":7000->5000/tcp", ":8000->5000/tcp"]
+  wrong:
+    - name: one container with both ports
+      run: ["docker rm -f $(docker ps -q)", "docker run -d --name both -p 7000:5000 -p 8000:5000 docker-flask:1.0"]
+      code: container.too-few
+      undo: ["docker rm -f both", "docker run -d -p 8000:5000 docker-flask:1.0"]
   hints:
     - "Leave the one on 8000 alone. The two containers differ in one number."
     - "Use the same `docker run` as before, with 7000 as the machine's port. Inside, both apps listen on 5000. That is no conflict, because each container has its own network."

@@ -13,7 +13,6 @@ docker build -t docker-flask:1.0 .
 
 ## step: run
 docker run -d -p 5000:5000 docker-flask:1.0
-docker ps
 
 ## step: move
 docker rm -f $(docker ps -q)
@@ -22,4 +21,3 @@ docker run -d -p 8000:5000 docker-flask:1.0
 
 ## step: twice
 docker run -d -p 7000:5000 docker-flask:1.0
-docker ps

@@ -22,7 +22,6 @@ docker build --build-arg SEASON=2027 -t tickets .
 #: save Dockerfile
 #: answer owner = root: USER comes later in the file
 docker build --build-arg SEASON=2027 -t tickets .
-docker run --name first tickets child
 
 ## step: expose
 docker run -d --name page --entrypoint httpd tickets -f -p 8080

@@ -9,14 +9,17 @@ weigh:
         - "About 3 MB: busybox and the log"
         - "About 4 MB: the log counts twice"
   expect:
-    - image: { ref: "choir:1" }
-    - command: { matches: "^docker (image )?history\\b", wanted: "`docker history` with an image" }
+    - image: { ref: "choir:1", history: "rm visits.log" }
     - answer:
         question: size
         accept: "About 3 MB: busybox and the log"
         explain: "Look at the last column of `docker images choir`. Then look at `docker history choir:1`: how much does the line with rm take away?"
-  why:
-    command.never-ran: "The image is there. Now look at its layers: `docker history choir:1`"
+  observe:
+    size:
+      prints: "choir 1 ... 3.3...MB"
+      proves: { size: "About 3 MB: busybox and the log" }
+    history:
+      prints: ["COPY . . ... 1MB", "rm visits.log ... 0B", "<missing>"]
   wrong:
     - name: thinks that rm makes an image smaller
       run: ["#: answer size = About 2 MB: the log is deleted"]
@@ -33,9 +36,19 @@ weigh:
       For the question: deleting takes nothing away, so the log still counts.
 
 secret:
-  goal: find the deleted password in the image
+  goal: print the password that was deleted from choir:old
   points: 2
   needs: [weigh]
+  # The old password is in no file of the workspace, so only the image's layers can give it away.
+  prepare:
+    hidden: true
+    run:
+      - >-
+        folder=$(mktemp -d) && cd "$folder" &&
+        echo '<h1>Choir of the north quay</h1>' > index.html &&
+        echo piano-then-fortissimo > password.txt &&
+        printf 'FROM busybox:1.37\nWORKDIR /srv/choir\nCOPY . .\nRUN rm password.txt\n' > Dockerfile &&
+        docker build -q -t choir:old . && rm -r "$folder"
   questions:
     who:
       ask: "RUN rm deleted password.txt during the build. Who can read it?"
@@ -45,14 +58,28 @@ secret:
         - "Everybody who has the image"
         - "Everybody who visits the website"
   expect:
-    - command: { matches: "find .*password\\.txt|cat .*overlay2.*password\\.txt", wanted: "a command that finds or shows password.txt in the image's layers" }
+    - command: { prints: piano-then-fortissimo, wanted: "a command that prints the old password from the layers of choir:old" }
     - answer:
         question: who
         accept: "Everybody who has the image"
         explain: "The website shows what the container sees, and ls did not list the file there. But the command with find reads it from the layers. What does somebody need to run that command?"
-  why:
-    command.never-ran: "Search the image's layers for the file, with the command find from the text."
+  observe:
+    hidden:
+      prints: index.html
+      lacks: password.txt
+    found:
+      prints: piano-then-fortissimo
+      proves: { who: "Everybody who has the image" }
+  accepts:
+    - name: from the archive that docker save writes
+      run:
+        - "mkdir /tmp/old && docker save choir:old | tar -x -C /tmp/old"
+        - "for layer in /tmp/old/blobs/sha256/*; do tar -xOf $layer srv/choir/password.txt 2>/dev/null; done"
+        - "#: answer who = Everybody who has the image"
   wrong:
+    - name: reads the file in the workspace
+      run: ["cat password.txt", "#: answer who = Everybody who has the image"]
+      code: command.never-ran
     - name: trusts the deletion
       run: ["#: answer who = Nobody"]
       code: answer.wrong
@@ -62,25 +89,40 @@ secret:
     - "Press Run beside the command with find. For the question: the layers come with the image."
 
 ignore:
-  goal: build choir:2, small and without the password
+  goal: keep the log and the password out with .dockerignore, and build choir:2
   points: 3
   needs: [secret]
   expect:
-    - file: { path: .dockerignore, contains: [visits.log, password.txt] }
-    - image: { ref: "choir:2", smaller: 3 }
+    - file: { path: .dockerignore, ignores: [visits.log, password.txt], keeps: [index.html, make-wordlist.sh, songs/ferry.txt] }
+    - image: { ref: "choir:2" }
     - script:
-        name: no password in any layer of choir:2
+        name: the website in choir:2, and neither log nor password in any layer
         reads: true
         run: |
-          folders=$(docker inspect -f '{{.GraphDriver.Data.LowerDir}}:{{.GraphDriver.Data.UpperDir}}' choir:2 | tr : ' ')
-          test -z "$(find $folders -name password.txt)" || { echo "One layer of choir:2 still holds password.txt. Name the file in .dockerignore, and build choir:2 again."; exit 1; }
+          layers=$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}:{{.GraphDriver.Data.LowerDir}}' choir:2 2>/dev/null | tr : ' ')
+          test -n "$layers" || { echo "There is no image choir:2 yet."; exit 1; }
+          files=$(find $layers -type f)
+          for file in password.txt visits.log; do
+            case $files in */$file*) echo "One layer of choir:2 still holds $file. Save .dockerignore, and build choir:2 again."; exit 1 ;; esac
+          done
+          for file in index.html words.txt; do
+            case $files in */$file*) ;; *) echo "choir:2 has no $file, which the website needs. Take only the line with rm out of the Dockerfile, and build again."; exit 1 ;; esac
+          done
   why:
     image.build-failed: "The build has failed. If it says \"can't remove 'visits.log'\", take the line RUN rm out of the Dockerfile: the files are not copied any more, so there is nothing to remove."
-    image.other-tag: "The files are ready. Now build the second version: `docker build -t choir:2 .`"
-    image.too-large: "choir:2 is as large as before, so the log is still in it. Check the two names in .dockerignore, and build again."
+    image.other-tag: "Build the second version: `docker build -t choir:2 .`"
+  observe:
+    smaller:
+      first: "#: save ignore.Dockerfile as Dockerfile"
+      prints: ["choir 2 ... 2.3...MB", "choir 1 ... 3.3...MB"]
+  wrong:
+    - name: a second name for the old image instead of a build
+      run: ["#: save .dockerignore", "docker tag choir:1 choir:2"]
+      code: script.failed
+      undo: ["docker rmi choir:2"]
   accepts:
-    - name: the list written in the terminal
-      run: ["printf 'password.txt\\nvisits.log\\n' > .dockerignore", "#: save ignore.Dockerfile as Dockerfile", "docker build --tag choir:2 ."]
+    - name: patterns instead of names
+      run: ["printf '*.log\\n**/pass*\\n' > .dockerignore", "sed -i '/RUN rm/d' Dockerfile", "docker build --tag choir:2 ."]
   hints:
     - "Which two files should `COPY` never see? And which line of the Dockerfile has nothing left to do then?"
     - "Save `.dockerignore` with the two names, and take the line with rm out of the Dockerfile. Then build with the tag `choir:2`."
@@ -92,7 +134,7 @@ ignore:
       ```
 
 date:
-  goal: correct the date, and predict what the next build repeats
+  goal: correct the date, predict what the next build repeats, and build choir:2 again
   points: 1
   needs: [ignore]
   questions:
@@ -104,42 +146,100 @@ date:
         - "COPY . . and RUN sh make-wordlist.sh"
         - "Everything, from FROM on"
   expect:
-    - file: { path: index.html, contains: "12 June" }
+    - file: { path: index.html, contains: "12 June", lacks: "11 June" }
+    - script:
+        name: the new date in choir:2
+        reads: true
+        run: |
+          layers=$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}:{{.GraphDriver.Data.LowerDir}}' choir:2 2>/dev/null | tr : ' ')
+          test -n "$layers" && grep -qs '12 June' "$(find $layers -name index.html | head -n 1)" ||
+            { echo "The page in choir:2 does not say 12 June. Save index.html, and build choir:2 again."; exit 1; }
     - answer:
         question: again
         accept: "COPY . . and RUN sh make-wordlist.sh"
         explain: "Build, and look which lines say CACHED. The others were done again. Once one instruction has a new result, what happens to those below it?"
+  observe:
+    repeated:
+      first: "#: save index.html"
+      prints: ["CACHED [2/4] WORKDIR", "[3/4] COPY . .", "[4/4] RUN sh make-wordlist.sh"]
+      lacks: ["CACHED [3/4]", "CACHED [4/4]"]
+      proves: { again: "COPY . . and RUN sh make-wordlist.sh" }
   wrong:
-    - name: thinks that only the changed file counts
-      run: ["#: save index.html", "#: answer again = Only COPY . ."]
-      code: answer.wrong
+    - name: changed the page, but did not build
+      run: ["#: save index.html", "#: answer again = COPY . . and RUN sh make-wordlist.sh"]
+      code: script.failed
   hints:
     - "Find the first instruction that reads `index.html`."
     - "`COPY . .` copies the page, so it has a new result. Everything below an instruction with a new result is done again."
-    - "Write 12 June in `index.html` and save it. For the question: `COPY . .` and what stands below it."
+    - "Write 12 June in `index.html`, save it, and run `docker build -t choir:2 .`. For the question: `COPY . .` and what stands below it."
 
 order:
-  goal: change the page once more, without making the list of words again
+  goal: build choir:3, then choir:4 with the new time, without making the word list again
   points: 3
   needs: [date]
   expect:
-    - image: { ref: "choir:3", smaller: 3 }
-    - image: { ref: "choir:4", smaller: 3 }
+    - image: { ref: "choir:3" }
+    - image: { ref: "choir:4" }
     - script:
-        name: choir:4 has the list of words of choir:3, but another page
+        name: the new time in choir:4
         reads: true
         run: |
-          layers() { docker inspect -f '{{range .RootFS.Layers}}{{println .}}{{end}}' "$1" | grep .; }
-          old=$(layers choir:3) new=$(layers choir:4)
-          test "$old" != "$new" || { echo "choir:3 and choir:4 are the same. Change index.html between the two builds, save it, and build choir:4 again."; exit 1; }
-          test "$(echo "$old" | head -n -1)" = "$(echo "$new" | head -n -1)" || { echo "For choir:4 the list of words was made again. Copy make-wordlist.sh and songs first, then RUN, and COPY . . last. Then build choir:3, change index.html, and build choir:4."; exit 1; }
+          layers=$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}:{{.GraphDriver.Data.LowerDir}}' choir:4 2>/dev/null | tr : ' ')
+          test -n "$layers" && grep -qs '8 *pm' "$(find $layers -name index.html | head -n 1)" ||
+            { echo "No image choir:4 has a page that says 8 pm. Save index.html, and build choir:4 from a Dockerfile that copies it."; exit 1; }
+    - script:
+        name: a Dockerfile that makes the word list for new songs, but not for a new page
+        scratch: files
+        timeout: 240
+        run: |
+          build() { docker build -q -t "$SCRATCH:$1" . >/dev/null 2>&1 || { echo "The Dockerfile does not build. Build it yourself to see why."; exit 1; }; }
+          content() { cat "$(find $(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}:{{.GraphDriver.Data.LowerDir}}' "$SCRATCH:$1" 2>/dev/null | tr : ' ') -name "$2" -type f | head -n 1)" 2>/dev/null; }
+          # Songs of one word make the list quickly, and the random line tells one run of the script from another.
+          for song in songs/*.txt; do echo encore > "$song"; done
+          printf '\ncat /proc/sys/kernel/random/uuid >> ../words.txt\n' >> make-wordlist.sh
+          build first
+          list=$(content first words.txt)
+          case $list in *encore:*) ;; *) echo "Built with other songs, the image does not have their words in words.txt. RUN has to make the list, with the songs in a folder named songs, and no COPY may overwrite it."; exit 1 ;; esac
+          echo '<p>Sold out.</p>' >> index.html
+          build second
+          content second index.html | grep -q 'Sold out' || { echo "A change in index.html does not reach the image. The page still has to be copied."; exit 1; }
+          test "$list" = "$(content second words.txt)" || { echo "A change in index.html still makes the word list again. No instruction above the slow one may copy the page."; exit 1; }
   why:
     image.other-tag: "This step needs two builds from the new Dockerfile: choir:3, and after one more change in index.html, choir:4."
+  observe:
+    cached:
+      run: "echo >> index.html && docker build -t choir:4 ."
+      prints: "CACHED ... RUN sh make-wordlist.sh"
+  wrong:
+    - name: keeps the old order
+      run: ["docker tag choir:2 choir:3", "#: save later.html as index.html", "docker build -t choir:4 ."]
+      code: script.failed
+      undo: ["docker rmi choir:3 choir:4", "sed -i 's/8 pm/7 pm/' index.html"]
+    - name: makes the list once, outside the build
+      run:
+        - "sh make-wordlist.sh; sed -i '/^RUN/d' Dockerfile"
+        - "docker tag choir:2 choir:3"
+        - "#: save later.html as index.html"
+        - "docker build -t choir:4 ."
+      code: script.failed
+      undo: ["rm words.txt; docker rmi choir:3 choir:4", "sed -i 's/8 pm/7 pm/' index.html"]
+  accepts:
+    - name: the list from a stage of its own
+      run: ["#: save stages.Dockerfile as Dockerfile", "docker build -t choir:3 .", "sed -i 's/7 pm/8 pm/' index.html && docker build -t choir:4 ."]
   hints:
     - "The slow instruction has to stand above the one that copies the page."
     - "Copy `make-wordlist.sh` and the folder songs, run the script, then `COPY . .` as the last of the four. Build `choir:3`, change the time in `index.html`, save, and build `choir:4`."
     - |
-      The four lines of the text replace `COPY . .` and `RUN`. Save, then:
+      Replace `COPY . .` and `RUN` with these four lines:
+
+      ```dockerfile copy
+      COPY make-wordlist.sh .
+      COPY songs songs
+      RUN sh make-wordlist.sh
+      COPY . .
+      ```
+
+      Save, then:
 
       ```bash run
       docker build -t choir:3 .

@@ -2,11 +2,10 @@
 
 ## step: weigh
 docker build -t choir:1 .
-docker history choir:1
 #: answer size = About 3 MB: busybox and the log
 
 ## step: secret
-find $(docker inspect -f '{{.GraphDriver.Data.LowerDir}}' choir:1 | tr : ' ') -name password.txt -type f -exec cat {} +
+find $(docker inspect -f '{{.GraphDriver.Data.LowerDir}}' choir:old | tr : ' ') -name password.txt -type f -exec cat {} +
 #: answer who = Everybody who has the image
 
 ## step: ignore
@@ -17,6 +16,7 @@ docker build -t choir:2 .
 ## step: date
 #: save index.html
 #: answer again = COPY . . and RUN sh make-wordlist.sh
+docker build -t choir:2 .
 
 ## step: order
 #: save Dockerfile

@@ -2,7 +2,15 @@ one-each:
   goal: build tide:1, and look how large it is
   points: 1
   expect:
-    - image: { ref: "tide:1" }
+    - image: { ref: "tide:1", history: tides.py }
+  observe:
+    size:
+      prints: "tide 1 ... 130MB"
+  wrong:
+    - name: a second name for the base image instead of a build
+      run: ["docker tag python:3.13-slim tide:1"]
+      code: image.wrong-history
+      undo: ["docker rmi tide:1"]
   hints:
     - "The Dockerfile is ready. Build it."
     - "`docker build`, with `-t` for the name and the tag, and a dot for the folder."
@@ -25,18 +33,32 @@ one-run:
         - "Nearly everything is gone"
   expect:
     - file: { path: Dockerfile, instruction: { name: RUN, count: 1 } }
-    - image: { ref: "tide:2", smaller: 128 }
+    - image: { ref: "tide:2" }
+    - script:
+        name: the page in tide:2, and the unpacked log in none of its layers
+        reads: true
+        run: |
+          set -- $(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}:{{.GraphDriver.Data.LowerDir}}' tide:2 2>/dev/null | tr : ' ')
+          holds() { file=$1; shift; for layer; do test -s "$layer/site/$file" && return; done; return 1; }
+          holds index.html "$@" || { echo "No image tide:2 has the page /site/index.html. Save the listing from the text, and build tide:2 from it."; exit 1; }
+          ! holds gauge.log "$@" || { echo "A layer of tide:2 still holds gauge.log. Delete it in the same RUN that unpacks it, and build tide:2 again."; exit 1; }
     - answer:
         question: saves
         accept: "A few per cent"
         explain: "Compare the two sizes that `docker images tide` prints. How large is the difference, compared with tide:1?"
   why:
-    image.other-tag: "The Dockerfile is ready. Now build the second image from it: `docker build -t tide:2 .`"
-    image.too-large: "tide:2 is as large as tide:1. The log has to be deleted in the same RUN that unpacked it. Save the listing from the text, and build tide:2 again."
+    image.other-tag: "Save the listing from the text, and build the second image from it: `docker build -t tide:2 .`"
+  observe:
+    history:
+      prints: ["gunzip gauge.log.gz ... MB", "apt-get update", "rm gauge.log ... 0B"]
+    one-run:
+      prints: ["tide 1 ... 130MB", "tide 2 ... 125MB"]
+      proves: { saves: "A few per cent" }
   wrong:
-    - name: saved the file, but did not build
-      run: ["#: save one-run.Dockerfile as Dockerfile", "#: answer saves = About half"]
-      code: image.other-tag
+    - name: a second name for the first image instead of a build
+      run: ["#: save one-run.Dockerfile as Dockerfile", "docker tag tide:1 tide:2", "#: answer saves = A few per cent"]
+      code: script.failed
+      undo: ["docker rmi tide:2"]
   hints:
     - "Unpack, use and delete in one instruction."
     - "Press Save above the listing, then build with the tag `tide:2`. `docker images tide` shows both sizes."
@@ -61,16 +83,33 @@ stages:
         - "Port 8000 is taken"
   expect:
     - image: { ref: "tide:3", smaller: 10 }
-    - command: { matches: "^docker (container )?run\\b.*\\btide:3\\b", code: any, wanted: "`docker run` with the image tide:3" }
+    - script:
+        name: the page in tide:3
+        reads: true
+        run: |
+          set -- $(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}:{{.GraphDriver.Data.LowerDir}}' tide:3 2>/dev/null | tr : ' ')
+          holds() { file=$1; shift; for layer; do test -s "$layer/site/$file" && return; done; return 1; }
+          holds index.html "$@" || { echo "No image tide:3 has the page /site/index.html. Save the listing from the text, and build tide:3 from it."; exit 1; }
+    - command: { ran: "docker run tide:3", code: any }
     - answer:
         question: why
         accept: "Python stayed in the first stage"
         explain: "The message names a program that Docker did not find. From which image does the last stage begin, and what has been copied into it?"
   why:
-    image.other-tag: "The Dockerfile is ready. Now build the third image from it: `docker build -t tide:3 .`"
+    image.other-tag: "Save the listing from the text, and build the third image from it: `docker build -t tide:3 .`"
     image.too-large: "tide:3 still holds the tools. The second FROM must say busybox:1.37. Save the listing from the text, and build tide:3 again."
-    command.never-ran: "tide:3 is small. Now see whether it works: `docker run --rm tide:3`"
+    command.never-ran: "See whether the small image works: `docker run --rm tide:3`"
+  observe:
+    small:
+      prints: "tide 3 ... 2.3...MB"
+    no-python:
+      prints: "python... not found"
+      proves: { why: "Python stayed in the first stage" }
   wrong:
+    - name: a small image without the page
+      run: ["docker tag busybox tide:3", "docker run --rm tide:3", "#: answer why = Python stayed in the first stage"]
+      code: script.failed
+      undo: ["docker rmi tide:3"]
     - name: blames the file
       run: ["#: answer why = index.html was not copied"]
       code: answer.wrong
@@ -86,21 +125,43 @@ stages:
       For the question: busybox has no Python.
 
 serve:
-  goal: serve the page from the small image, on port 8000
+  goal: build a small tide:4 that serves the page by itself, and publish it on port 8000
   points: 3
   needs: [stages]
   expect:
-    - image: { ref: "tide:4", smaller: 10, cmd: [httpd, "-f", "-p", "8000"] }
-    - container: { image: "tide:4", state: running, publishes: { 8000: 8000 } }
-    - http: { port: 8000, path: /, contains: "High water at the jetty" }
+    - image: { ref: "tide:4", smaller: 10 }
+    - container: { image: "tide:4", state: running }
+    - http: { port: 8000, path: /, contains: ["High water at the jetty", " m</li>"] }
+    - script:
+        name: a page that comes from tide:4 alone
+        reads: true
+        run: |
+          id=$(docker ps --format '{{.ID}} {{.Ports}}' | awk '/:8000->/ { print $1; exit }')
+          test -n "$id" || { echo "No running container publishes port 8000."; exit 1; }
+          starts='{{json .Config.Entrypoint}}{{json .Config.Cmd}}'
+          image=$(docker image inspect -f "{{.Id}} $starts" tide:4 2>/dev/null)
+          container=$(docker inspect -f "{{.Image}} $starts {{len .Mounts}}" "$id")
+          test "${container%% *}" = "${image%% *}" || { echo "The container on port 8000 is not from the current image tide:4. Remove it, and run a new one."; exit 1; }
+          test "$container" = "$image 0" || { echo "The container on port 8000 gets a command or a mount from docker run, but the island gets only the image. Put the command into the Dockerfile, build tide:4, and run it without them."; exit 1; }
   why:
-    image.other-tag: "Change the last line of the Dockerfile to CMD [\"httpd\", \"-f\", \"-p\", \"8000\"], save it, and build it as tide:4."
+    image.other-tag: "There is no image tide:4 yet. Let the last stage of the Dockerfile start httpd, and build it with that tag."
+  observe:
+    page:
+      run: "curl -s http://localhost:8000/ | wc -c"
+      prints: "59"
+  wrong:
+    - name: the server on the command line instead of in the image
+      run: ["docker tag tide:3 tide:4", "docker run -d --name typed -p 8000:8000 tide:4 httpd -f -p 8000"]
+      code: script.failed
+      undo: ["docker rm -f typed", "docker rmi tide:4"]
   accepts:
-    - name: with a name, and the long options
-      run: ["#: save Dockerfile", "docker build -t tide:4 .", "docker run --detach --name jetty --publish 8000:8000 tide:4"]
+    - name: httpd as the entrypoint, on its usual port
+      run:
+        - "sed -i '$d' Dockerfile && echo 'ENTRYPOINT [\"/bin/httpd\", \"-f\", \"-h\", \"/site\"]' >> Dockerfile"
+        - "docker build -t tide:4 . && docker run --detach --name jetty --publish 8000:80 tide:4"
   hints:
     - "The last stage needs a program that is in busybox. Then build and run."
-    - "`CMD` names httpd now. Build with the tag `tide:4`; run with `-d` for the background and `-p` for the port."
+    - "`CMD` has to name httpd and its options, each word in its own quotes. Build with the tag `tide:4`; run with `-d` for the background and `-p` for the port."
     - |
       Change the last line, and save:
 
@@ -121,6 +182,15 @@ compare:
   needs: [serve]
   expect:
     - container: { image: "tide:4", count: 0 }
+  observe:
+    all:
+      prints: ["tide 1 ... 130MB", "tide 2 ... 125MB", "tide 3 ... 2.3...MB", "tide 4 ... 2.3...MB"]
+    running:
+      prints: "tide:4 ... :8000->"
+  wrong:
+    - name: only stops it
+      run: ["docker stop -t 1 $(docker ps -q --filter ancestor=tide:4)"]
+      code: container.still-there
   hints:
     - "`docker ps` lists what runs. Its last column has the names."
     - "`docker rm` removes a container. With `-f` it also removes one that still runs."
@@ -128,5 +198,5 @@ compare:
       This finds the container by its image, and removes it:
 
       ```bash run
-      docker rm -f $(docker ps -q --filter ancestor=tide:4)
+      docker rm -f $(docker ps -aq --filter ancestor=tide:4)
       ```

@@ -20,4 +20,4 @@ docker build -t tide:4 .
 docker run -d -p 8000:8000 tide:4
 
 ## step: compare
-docker rm -f $(docker ps -q --filter ancestor=tide:4)
+docker rm -f $(docker ps -aq --filter ancestor=tide:4)

@@ -11,13 +11,17 @@ refused:
         - "Docker Hub cannot be reached"
   expect:
     - image: { ref: "harbourfair/greeting:1.0" }
-    - command: { matches: "^docker (image )?push\\b.*harbourfair/greeting:1\\.0", code: any, wanted: "`docker push harbourfair/greeting:1.0`" }
+    - command: { ran: "docker push *harbourfair/greeting*", code: any, prints: denied, wanted: "a push of harbourfair/greeting:1.0 while you are not logged in" }
     - answer:
         question: denied
         accept: "Docker does not know that you are harbourfair"
         explain: "Read the last line: access is denied, so somebody was there to refuse it. Whose name stands before the slash, and who are you?"
-  why:
-    command.never-ran: "The image has its new name. Now try to push it: `docker push harbourfair/greeting:1.0`"
+  observe:
+    two-names:
+      prints: ["harbourfair/greeting 1.0", "hello-world latest"]
+    denied:
+      prints: "denied: requested access to the resource is denied"
+      proves: { denied: "Docker does not know that you are harbourfair" }
   wrong:
     - name: takes the refusal for a broken connection
       run: ["#: answer denied = Docker Hub cannot be reached"]
@@ -38,13 +42,25 @@ login:
   points: 2
   needs: [refused]
   expect:
-    - command: { matches: "docker login\\b", wanted: "`docker login`" }
-    - command: { matches: "^docker (image )?push\\b.*harbourfair/greeting:1\\.0", wanted: "`docker push harbourfair/greeting:1.0`" }
+    - event: { type: image, action: push }
+    - command:
+        ran: ["docker push *harbourfair/greeting:1.0", "docker push --all-tags *harbourfair/greeting"]
+        wanted: "`docker push harbourfair/greeting:1.0`"
   why:
-    command.failed: "The last push was refused. Log in as harbourfair first, then push again."
+    event.never: "Docker Hub has not accepted a push yet. Log in as harbourfair, then push harbourfair/greeting:1.0 again."
+  observe:
+    logged-in:
+      prints: "Login Succeeded"
+    digest:
+      prints: "1.0: digest: sha256:"
+  wrong:
+    - name: logs in with another account
+      run: ["echo tin-whistle | docker login -u tarik --password-stdin", "docker push harbourfair/greeting:1.0 2>&1 | tail -n 1"]
+      code: event.never
+      undo: ["docker logout"]
   accepts:
     - name: the password after -p, which Docker warns about
-      run: ["docker login -u harbourfair -p tin-whistle", "docker image push harbourfair/greeting:1.0"]
+      run: ["docker login -u harbourfair -p tin-whistle", "sudo docker image push -a docker.io/harbourfair/greeting"]
   hints:
     - "First say who you are, then repeat the push."
     - "`docker login` takes the account's name with `-u`. If it says that the password is incorrect, the account exists already in this browser, with the password of its first login."
@@ -59,11 +75,23 @@ pull:
   points: 2
   needs: [login]
   expect:
-    - event: { type: image, action: pull, attributes: { name: harbourfair/greeting } }
-    - command: { matches: "^docker (container )?run\\b.*harbourfair/greeting:1\\.0", wanted: "`docker run` with the image harbourfair/greeting:1.0" }
+    - event: { type: image, action: untag }
+    - event: { type: image, action: pull, attributes: { name: "harbourfair/greeting:1.0" } }
+    - event: { type: container, action: start, attributes: { image: "harbourfair/greeting:1.0" } }
   why:
-    event.never: "This machine still had the image, so nothing came from Docker Hub. Remove it with docker rmi harbourfair/greeting:1.0 hello-world, and run it again."
-    event.other: "This machine still had the image, so nothing came from Docker Hub. Remove it with docker rmi harbourfair/greeting:1.0 hello-world, and run it again."
+    event.never: "Remove the image with `docker rmi harbourfair/greeting:1.0 hello-world`. Then run harbourfair/greeting:1.0, so that it has to come from Docker Hub."
+    event.other: "Remove the image with `docker rmi harbourfair/greeting:1.0 hello-world`. Then run harbourfair/greeting:1.0, so that it has to come from Docker Hub."
+  observe:
+    removed:
+      prints: ["Untagged: harbourfair/greeting:1.0", "Deleted: sha256:"]
+    pulled:
+      prints: ["Unable to find image 'harbourfair/greeting:1.0' locally", "Downloaded newer image", "Hello"]
+    found:
+      prints: harbourfair/greeting
+  wrong:
+    - name: pulls an image that is still there
+      run: ["docker pull harbourfair/greeting:1.0"]
+      code: event.never
   hints:
     - "Stand 7 must not have the image before it runs it."
     - "`docker rmi` removes images, here by both of their names. If it says that a container uses the image, remove that container first: `docker ps -a` shows it. `docker run` pulls what is not here."
@@ -74,46 +102,82 @@ pull:
       ```
 
 private:
-  goal: run a registry on port 5000, and push the speech to it
+  goal: run a container named registry on port 5000, and push speech with the tag 1.0 to it
   points: 3
   needs: [pull]
   expect:
-    - container: { image: "registry:2", state: running, publishes: { 5000: 5000 } }
-    - http: { port: 5000, path: /v2/speech/tags/list, contains: "1.0" }
+    - container: { name: registry, state: running, publishes: { 5000: 5000 } }
+    - http: { port: 5000, path: /v2/speech/tags/list, contains: '"1.0"' }
   why:
-    http.not-found: "The registry answers, but it has no image speech yet. Tag it as localhost:5000/speech:1.0 and push that name."
+    http.not-found: "The registry responds, but it has no image speech. An image goes to the registry whose address begins its name, so give it such a name, and push that."
+  observe:
+    catalog:
+      prints: '{"repositories":["speech"]}'
+    volume:
+      run: "docker inspect -f '{{range .Mounts}}{{.Type}} {{.Destination}}{{end}}' registry"
+      prints: "volume /var/lib/registry"
+  wrong:
+    - name: names the image, but does not push it
+      run: ["docker run -d -p 5000:5000 --name registry registry:2", "docker tag harbourfair/greeting:1.0 localhost:5000/speech:1.0"]
+      code: http.not-found
+      undo: ["docker rm -fv registry", "docker rmi localhost:5000/speech:1.0"]
+  accepts:
+    - name: a named volume, and an image built under the registry's name
+      run:
+        - "docker run -d --name registry -p 127.0.0.1:5000:5000 -v speeches:/var/lib/registry registry:2"
+        - "echo 'FROM harbourfair/greeting:1.0' | docker build -t localhost:5000/speech:1.0 -"
+        - "docker image push localhost:5000/speech:1.0"
   hints:
     - "Start the registry, give the image a name that begins with the registry's address, and push that name."
     - "The address is `localhost:5000`. `docker tag` takes the old name first, then the new one."
     - |
       ```bash run
-      docker run -d -p 5000:5000 --restart=always --name registry registry:2
+      docker run -d -p 5000:5000 --name registry registry:2
       docker tag harbourfair/greeting:1.0 localhost:5000/speech:1.0
       docker push localhost:5000/speech:1.0
       ```
 
 friday:
-  goal: fetch the speech from your own registry, then tidy up
+  goal: remove the speech and pull it from your registry, then log out and remove the registry
   points: 2
   needs: [private]
   questions:
     asked:
-      ask: "Which registry did `docker pull speech:1.0` ask?"
+      ask: "Which registry does `docker pull speech:1.0` ask?"
       choices:
         - "The one on port 5000"
         - "Docker Hub"
         - "First one, then the other"
         - "None: the image was not on this machine"
   expect:
-    - command: { matches: "^docker (image )?pull\\b.*localhost:5000/speech:1\\.0", wanted: "`docker pull localhost:5000/speech:1.0`" }
-    - image: { ref: "localhost:5000/speech:1.0" }
+    - event: { type: image, action: untag }
+    - event: { type: image, action: pull, attributes: { name: "localhost:5000/speech:1.0" } }
     - answer:
         question: asked
         accept: "Docker Hub"
-        explain: "Look at the table of names once more. Does speech:1.0 begin with a computer's address?"
-    - command: { ran: docker logout }
+        explain: "The error lists images such as busybox, which your registry does not have. Look at the table of names once more: does speech:1.0 begin with a computer's address?"
+    - script:
+        name: no login for Docker Hub on this machine
+        reads: true
+        run: |
+          ! grep -qs docker.io /root/.docker/config.json || { echo 'Docker still has your password for Docker Hub. Log out with `docker logout`.'; exit 1; }
     - container: { name: registry, count: 0 }
+  why:
+    event.never: "Remove localhost:5000/speech:1.0 with `docker rmi`, and pull it again while the registry is running."
+    event.other: "Remove localhost:5000/speech:1.0 with `docker rmi`, and pull it again while the registry is running."
+  observe:
+    back:
+      prints: "Downloaded newer image for localhost:5000/speech:1.0"
+    hub:
+      prints: ["repository speech not found", "busybox"]
+      lacks: "localhost:5000"
+      proves: { asked: "Docker Hub" }
+    tidy:
+      prints: "Removing login credentials"
   wrong:
+    - name: logs out of the wrong registry
+      run: ["docker logout localhost:5000", "#: answer asked = Docker Hub"]
+      code: script.failed
     - name: thinks that Docker tries all registries
       run: ["#: answer asked = First one, then the other"]
       code: answer.wrong
