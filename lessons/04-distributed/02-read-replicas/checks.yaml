@@ -11,7 +11,7 @@ own:
     - answer:
         question: sees
         accept: "1 Old Street"
-        explain: "copy1 gets each change ten seconds later. What does it have until then?"
+        explain: "copy1 gets each change ten seconds later. Until then it responds with what it has, the old address."
   why:
     history.not-stale: "No read has missed a new address yet. Save another one at main, and read from copy1 within ten seconds."
   accepts:
@@ -29,6 +29,16 @@ own:
         - "docker exec main labctl get mia"
         - "#: answer sees = 1 Old Street"
       code: history.not-stale
+  observe:
+    copied: { prints: "All nodes have the same versions" }
+    old-address:
+      prints: ["1 Old Street", "LAG", "copy1 ... 1 write"]
+      lacks: "2 New Street"
+      proves: { sees: "1 Old Street" }
+    only-late:
+      run: docker exec copy1 labctl get mia
+      prints: "2 New Street"
+      within: 60
   hints:
     - "Write at one server, and read from another before it can know."
     - "main takes the writes. Read from copy1 within ten seconds after a second write."
@@ -53,9 +63,31 @@ read:
         question: where
         accept: main
         explain: "Which server takes the writes?"
-    - history: { in: main, key: mia, holds: [{ kind: put, outcome: done, count: 3 }, { kind: get, node: main, outcome: done }] }
-  why:
-    history.missing: "Save a third address, then read it from the right server: `docker exec … labctl get mia`"
+    - script:
+        name: a third address, read back from the right server
+        in: main
+        reads: true
+        run: |
+          third=$(labctl history --last 5000 mia | grep -v -e '= 1 Old Street (' -e '= 2 New Street (')
+          echo "$third" | grep -q ' put mia = ' || { echo "No third address is saved under the key mia yet."; exit 1; }
+          echo "$third" | grep -q ' get mia = .*, by main$' || { echo "The new address has not been read from the server that is sure to have it. Any other has it only after the lag."; exit 1; }
+  wrong:
+    - name: read from the primary, but saved nothing new
+      run: ["docker exec main labctl get mia", "#: answer where = main"]
+      code: script.failed
+    - name: waited until a replica had it
+      run:
+        - "docker exec main labctl put mia '3 Garden Lane'"
+        - "docker exec main labctl wait check converged"
+        - "docker exec copy1 labctl get mia"
+        - "#: answer where = main"
+      code: script.failed
+  accepts:
+    - name: written through a replica, and the primary asked from another container
+      run:
+        - "docker exec copy1 labctl put mia '7 New Street'"
+        - "docker exec copy2 labctl get --node main mia"
+        - "#: answer where = main"
   hints:
     - "One server has every change before all others."
     - "The server that takes the write can also answer the read."
@@ -79,12 +111,20 @@ dead:
     - answer:
         question: works
         all: ["Reading old addresses"]
-        explain: "What did copy1 say to each of your three commands while main was dead? Who takes the writes, and when do the replicas get them?"
+        explain: "A replica serves reads from what it has. Only main takes writes, and it died before it had copied the last one."
     - container: { name: main, state: running }
-    - history: { in: main, key: order-1, holds: [{ kind: put, outcome: done }], lost: false }
+    - history: { in: main, key: order-1, holds: [{ kind: put, outcome: done }], stale: true, lost: false }
   why:
+    history.not-stale: "No replica has missed the order yet. Write order-1, kill main within ten seconds, and read order-1 from copy1. Then start main again."
     event.never: "main is still alive. Place an order, and kill it at once: `docker kill main`"
     container.exited: "Bring the primary back, and with it the order: `docker start main`"
+  observe:
+    reads: { lacks: "labctl:" }
+    no-orders:
+      prints: ["main ... does not answer", "labctl: ... order-1"]
+      lacks: [confirmed, lamp]
+      proves: { works: "Reading old addresses" }
+    on-disk: { prints: lamp }
   hints:
     - "Order, kill, try three things, start again."
     - "Replicas answer reads from what they have. They take no writes, and the last ones have not reached them."
@@ -92,6 +132,7 @@ dead:
       ```bash run
       docker exec main labctl put order-1 lamp
       docker kill main
+      docker exec copy1 labctl get order-1
       docker start main
       ```
 
@@ -122,13 +163,19 @@ redis:
     - answer:
         question: alone
         accept: "It confirms the order"
-        explain: "What did redis-1 answer to `set order-2 chair`? Did it make you wait?"
+        explain: "Redis replicates asynchronously: the master responds with OK first, and copies the write afterwards if it can."
   why:
     script.no-container: "Redis is not running yet. Run the first block of this step."
-    exec.wrong-output: "redis-1 has no second order. Place it while the line is cut: `docker exec redis-1 redis-cli set order-2 chair`. If the line is back already, begin again with the first block of this step."
-    exec.not-running: "This time the master has to stay alive, and only lose its line. Begin again with the first block of this step."
+    exec.wrong-output: "redis-1 has no second order. Place it while the link is cut: `docker exec redis-1 redis-cli set order-2 chair`. If the link is back already, begin again with the first block of this step."
+    exec.not-running: "This time the master has to stay alive, and only lose its link. Begin again with the first block of this step."
+  observe:
+    replicated: { prints: [OK, lamp, "+slave slave 172.30.0.2:6379"] }
+    promoted:
+      prints: [OK, "+switch-master shop 172.30.0.1 6379 172.30.0.2 6379"]
+      proves: { alone: "It confirms the order" }
+    two-masters: { prints: master, lacks: slave }
   hints:
-    - "Order the lamp, cut the line, order the chair, wait."
+    - "Order the lamp, cut the link, order the chair, wait."
     - "Cut redis-1 off before the second order, so that the replica cannot get it. `docker logs sentinel` shows what Sentinel does."
     - "Run the blocks of the text from top to bottom. For the question: the master confirms the order."
 
@@ -138,7 +185,7 @@ back:
   needs: [redis]
   questions:
     chair:
-      ask: "The line comes back. Which server has the chair a minute later?"
+      ask: "The link comes back. Which server has the chair a minute later?"
       choices: ["Both of them", "Only redis-1", "Neither of them"]
     why:
       ask: "What made this result possible?"
@@ -153,12 +200,12 @@ back:
         in: redis-1
         reads: true
         run: |
-          redis-cli info replication | grep -q master_link_status:up || { echo "redis-1 does not copy redis-2 yet. Sentinel has to reach it, and then takes up to half a minute."; exit 1; }
+          redis-cli info replication | grep -q master_link_status:up || { echo "redis-1 does not copy redis-2 yet. Sentinel has to reach it, and can then take half a minute."; exit 1; }
           [ "$(redis-cli exists order-2)" = 0 ] || { echo "The chair was ordered again at the new master, which hides the result. Remove it: docker exec redis-2 redis-cli del order-2"; exit 1; }
     - answer:
         question: chair
         accept: "Neither of them"
-        explain: "Read line 2 of each answer to `mget`. Only one server can stay master, and the other becomes its copy."
+        explain: "Only one server can stay master, and the other becomes its copy. Sentinel has chosen redis-2, which never had the chair: read line 2 of each response to `mget`."
     - answer:
         question: why
         accept: "The master confirmed the order before a replica had it"
@@ -169,6 +216,11 @@ back:
     - name: answered without the experiment
       run: ["#: answer chair = Neither of them", "#: answer why = The master confirmed the order before a replica had it"]
       code: link.cut
+  observe:
+    chair-gone:
+      prints: ['1) "lamp"', "2) (nil)"]
+      lacks: ['"chair"', "1) (nil)"]
+      proves: { chair: "Neither of them" }
   hints:
     - "Connect, wait, and read from both."
     - "Sentinel has chosen redis-2, and keeps to that. What does a replica do with data that its master does not have?"

@@ -17,6 +17,7 @@ docker exec main labctl put order-1 lamp
 docker kill main
 docker exec copy1 labctl get order-1
 docker start main
+docker exec main labctl wait get order-1
 #: answer works = Reading old addresses
 
 ## step: redis
