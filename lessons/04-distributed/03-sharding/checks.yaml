@@ -19,6 +19,9 @@ find:
         - "docker exec s1 labctl load --fill --keys 100"
         - "#: answer shard = s1"
       code: answer.wrong
+  observe:
+    spread: { prints: ["100 done", KEYS, "s1 ... 23 s", "s2 ... 39 s", "s3 ... 22 s", "s4 ... 16 s"] }
+    remainder: { prints: "1", lacks: ["0", "2", "3"], proves: { shard: s2 } }
   hints:
     - "Store, compute."
     - "The remainder is 0, 1, 2 or 3, and 0 stands for the first server."
@@ -42,7 +45,7 @@ down:
     - answer:
         question: who
         accept: "Those on the other three servers"
-        explain: "One of your two parcels came, and the other was refused. What is different about them? Each parcel is on one server only."
+        explain: "Each parcel is on one server only. key37 is on s1 and can be read; key42 is on s2 and cannot."
     - container: { name: s2, state: running }
   why:
     history.missing: "Kill s2, and ask for two parcels while it is dead: key37, which is elsewhere, and key42."
@@ -54,7 +57,13 @@ down:
         - "docker exec s1 labctl get key37"
         - "docker exec s1 labctl get key42"
         - "docker start s2"
+        - "docker exec s1 labctl wait get key42"
         - "#: answer who = Those on the other three servers"
+  observe:
+    one-shard:
+      prints: ["value 37", "s2 keeps this key and does not answer"]
+      proves: { who: "Those on the other three servers" }
+    back: { prints: "value 42" }
   hints:
     - "Kill the server with the driver's parcel, then ask for that parcel and for another."
     - "`docker kill s2`, then `labctl get key37` and `labctl get key42`, then `docker start s2`."
@@ -80,9 +89,12 @@ modulo:
     - answer:
         question: moved
         number: 85
-        explain: "The answer of `labctl join s5` says how many."
+        explain: "The output of `labctl join s5` says how many."
   why:
     history.moved: "No parcels have moved to a fifth server yet. Let s5 join: `docker exec s1 labctl join s5`"
+  observe:
+    most-move: { prints: "100 keys, 85 moved", proves: { moved: 85 } }
+    a-fifth: { run: docker exec s1 labctl status, prints: "s5 ... 21 s" }
   hints:
     - "The fifth server runs already. It has to join the others."
     - "`labctl join s5` lets it join, and tells how many parcels moved."
@@ -102,19 +114,55 @@ ring:
       ask: "How many of the 100 parcels moved this time?"
   expect:
     - compose: { services: { s1: {}, s5: {} } }
-    - exec: { in: s1, argv: [labctl, status, --json], stdout: '"placement": "ring"', reads: true, wanted: "servers that use the hash ring" }
-    - history: { in: s1, moved: { least: 5, most: 45 } }
+    - script:
+        name: five servers on a ring with 64 positions each
+        in: s1
+        reads: true
+        run: |
+          [ "$(labctl status --json | grep '"placement"' | sort -u | tr -d ' ,')" = '"placement":"ring"' ] ||
+              { echo "Not all servers use the ring. A container keeps the command that it was created with, so a changed file needs new containers."; exit 1; }
+          labctl ring | awk '
+              NR > 1 { nodes++; if (NF - 3 != 64) other = NF - 3 }
+              END {
+                  if (other) { print "A server has " other " positions on the ring instead of 64."; exit 1 }
+                  if (nodes != 5) { print "The ring has " nodes " servers. s5 has to join, after the parcels are stored."; exit 1 }
+              }'
+    - history: { in: s1, holds: [{ kind: put, outcome: done, count: 100 }], moved: { least: 5, most: 45 } }
     - answer:
         question: moved-on-ring
         number: 22
-        tolerance: 1
-        explain: "The answer of `labctl join s5` says how many. The right number is that for `--virtual-nodes 64`, as in the text."
+        explain: "The output of `labctl join` says how many."
   why:
-    exec.wrong-output: "The servers still use modulo. Change compose.yaml, save it, and start new ones: `docker rm -f s1 s2 s3 s4 s5`, then `docker compose up -d`"
-    history.moved: "Store the parcels before s5 joins, so that there is something to move."
+    history.missing: "The new servers do not have the 100 parcels yet."
+    history.moved: "The parcels have to be stored before s5 joins, so that there is something to move. If s5 has joined already, start again with new containers."
+  wrong:
+    - name: changed the file, and kept the old containers
+      run: ["#: save compose.yaml", "#: answer moved-on-ring = 22"]
+      code: script.failed
+    - name: let s5 join an empty store
+      run:
+        - "#: save compose.yaml"
+        - "docker compose up -d -t 1"
+        - "docker exec s1 labctl wait join s5"
+        - "docker exec s1 labctl wait load --fill --keys 100"
+        - "#: answer moved-on-ring = 22"
+      code: history.moved
+  accepts:
+    - name: Compose recreates the servers, and the parcels are written one by one
+      run:
+        - "sed -i 's/--placement modulo/--virtual-nodes=64/' compose.yaml"
+        - "docker compose up -d -t 1 --force-recreate"
+        - "docker exec s3 sh -c 'for n in $(seq 100); do labctl wait put key$n Berlin; done' | tail -1"
+        - "docker exec s3 labctl wait join s5"
+        - "#: answer moved-on-ring = 22"
+  observe:
+    few-move:
+      run: docker exec s1 labctl status
+      prints: "s5 ... 22 s"
+      proves: { moved-on-ring: 22 }
   hints:
     - "Change one line of the file. Then do the same as before, from the start."
-    - "Replace modulo by `ring --virtual-nodes 64`. Then rm, up, load, join."
+    - "The line is `command`. Replace the five containers, store the parcels as in the first step, and let s5 join as in the previous one."
     - |
       Change the line in `compose.yaml`, and save:
 
@@ -122,7 +170,12 @@ ring:
         command: --mode shards --placement ring --virtual-nodes 64
       ```
 
-      Then run the four commands from the text.
+      ```bash run
+      docker rm -f s1 s2 s3 s4 s5
+      docker compose up -d
+      docker exec s1 labctl wait load --fill --keys 100
+      docker exec s1 labctl wait join s5
+      ```
 
 redis:
   goal: store a key in Redis Cluster, where its slot is
@@ -130,7 +183,7 @@ redis:
   needs: [ring]
   questions:
     server:
-      ask: "redis-1 answers MOVED 13290 and an address. What does it want?"
+      ask: "redis-1 responds with MOVED 13290 and an address. What does it want?"
       choices:
         - "Nothing: it has stored the value elsewhere"
         - "The client should ask the server at this address"
@@ -141,14 +194,17 @@ redis:
         in: redis-1
         reads: true
         run: |
-          [ "$(redis-cli -c exists key23)" = 1 ] || { echo "key23 is not stored yet. Try it without -c first. Then follow the MOVED answer: docker exec redis-1 redis-cli -c set key23 Berlin"; exit 1; }
-    - command: { matches: "^docker exec redis-1 redis-cli set key23", code: any, wanted: "`redis-cli set key23` on redis-1, without `-c`" }
+          [ "$(redis-cli -c exists key23)" = 1 ] || { echo "key23 is not stored yet. MOVED stores nothing: the client has to follow it, as in docker exec redis-1 redis-cli -c set key23 Berlin"; exit 1; }
     - answer:
         question: server
         accept: "The client should ask the server at this address"
         explain: "redis-1 has neither stored the value nor passed it on, and no slot is on the move. Why would it give the client an address?"
   why:
     script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
+  observe:
+    ready: { prints: "The cluster is ready.", lacks: "additional replica" }
+    moved: { prints: "MOVED 13290 redis-3:6379" }
+    followed: { prints: OK, lacks: MOVED }
   hints:
     - "First without `-c`, then with it."
     - "`MOVED` names another server. `redis-cli -c` goes there by itself."
@@ -172,8 +228,8 @@ reshard:
         in: redis-2
         reads: true
         run: |
-          [ "$(redis-cli -c exists key37)" = 1 ] || { echo "The 100 parcels are not in Redis yet. Run the line that begins with seq."; exit 1; }
-          redis-cli cluster nodes | grep -Eq 'myself.* 0-(99|[0-9]{3,})( |$)' || { echo "redis-2 does not have the slots 0 to 99. Run the block with --cluster reshard, and let it finish. If you broke it off or moved them elsewhere, run sh cluster.sh and begin this step again."; exit 1; }
+          [ "$(redis-cli -c exists key37)$(redis-cli -c exists key100)" = 11 ] || { echo "The 100 parcels are not in Redis yet. Run the line that begins with seq."; exit 1; }
+          redis-cli cluster nodes | grep -Eq 'myself.* 0-99 5461-10922$' || { echo "redis-2 has not got exactly 100 slots from redis-1. Run the block with --cluster reshard once, and let it finish. If you interrupted it or moved other slots, run sh cluster.sh and begin this step again."; exit 1; }
     - answer:
         question: with-slots
         accept: "About 1"
@@ -181,9 +237,18 @@ reshard:
   why:
     script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
   wrong:
-    - name: stored a parcel and moved nothing
-      run: ["docker exec redis-1 redis-cli -c set key37 Berlin", "#: answer with-slots = About 1"]
+    - name: stored the parcels and moved nothing
+      run:
+        - "seq -f 'set key%g Berlin' 100 | docker exec -i redis-1 redis-cli -c | grep -c OK"
+        - "#: answer with-slots = About 1"
       code: script.failed
+  observe:
+    before: { prints: ["redis-1:6379 ... 32 keys | 5461 slots | 1 slaves", "100 keys in 3 masters"] }
+    # A 32-bit redis-cli prints the int in "N additional replica(s)" as 64 bits, half of them garbage. The block's grep drops that line.
+    one-dot: { prints: ["Moving slot 95 from ...: .", "Moving slot 99 from"], lacks: "additional replica" }
+    after:
+      prints: ["redis-1:6379 ... 31 keys | 5361 slots", "MOVED 95 redis-2:6379"]
+      proves: { with-slots: "About 1" }
   hints:
     - "Store, count, move, count again."
     - "The parcels are spread over all 16,384 slots. What share of the slots is 100?"
@@ -201,19 +266,27 @@ takeover:
         - "After some seconds, from another server"
         - "Only when redis-3 is back"
   expect:
+    - event: { type: container, action: die, attributes: { name: redis-3 } }
     - script:
         name: key23 on a server that has taken over from redis-3
         in: redis-1
         reads: true
         run: |
           redis-cli get key23 | grep -Eq '^MOVED .* redis-[456]:' || { echo "No other server has taken over the slot of key23. Kill redis-3, leave the other five running, and wait ten seconds."; exit 1; }
-          [ "$(redis-cli -c exists key23)" = 1 ] || { echo "The new master does not answer with key23. Wait a few seconds, or store it again: docker exec redis-1 redis-cli -c set key23 Berlin"; exit 1; }
+          [ "$(redis-cli -c exists key23)" = 1 ] || { echo "The new master does not have key23. Wait a few seconds, or store it again: docker exec redis-1 redis-cli -c set key23 Berlin"; exit 1; }
     - answer:
         question: dead-master
         accept: "After some seconds, from another server"
-        explain: "What did the first tries print, and what did the last one? Was redis-3 running by then?"
+        explain: "The other masters first wait five seconds for redis-3. Then they promote its replica, which has the parcel."
   why:
     script.no-container: "Start the six Redis servers first: `sh cluster.sh`"
+  observe:
+    found-again: { prints: Berlin }
+    new-master:
+      prints: "MOVED 13290 redis-"
+      lacks: "redis-3"
+      proves: { dead-master: "After some seconds, from another server" }
+    not-at-once: { run: docker logs redis-1 | grep 'state changed', prints: "Cluster state changed: fail" }
   hints:
     - "Kill it, and keep asking."
     - "Each master has a replica. But first the others have to notice that the master is dead."
