@@ -1,5 +1,5 @@
 ring:
-  goal: fill in who keeps which photo, and compare with six real nodes
+  goal: fill in which nodes keep which photo
   points: 3
   expect:
     - script:
@@ -7,30 +7,26 @@ ring:
         reads: true
         run: |
           test -e table.txt || { echo "There is no table.txt in the workspace folder."; exit 1; }
-          for row in 3:A:B,C 12:B:C,D 19:B:C,D 20:C:D,E 37:D:E,F 40:E:F,A 54:F:A,B; do
-              hash=${row%%:*}
-              found=$(tr a-z A-Z < table.txt | sed 's/, */,/g' | awk -v hash="$hash" '$1 == hash { print $1 ":" $2 ":" $3 }')
+          for row in 3:ABC 12:BCD 19:BCD 20:CDE 37:DEF 40:EFA 54:FAB; do
+              hash=${row%:*}
+              # only the letters count, and the two replicas may come in either order
+              found=$(tr a-z A-Z < table.txt | sed 's/AND//; s/[^A-Z0-9?]/ /g' | awk -v hash="$hash" '$1 == hash { gsub(/[0-9 ]/, ""); last = hash ":" $0 } END { print last }')
               case "$found" in
-                  "$row") ;;
+                  "$row" | "$(echo "$row" | sed 's/\(.\)\(.\)$/\2\1/')") ;;
                   "") echo "table.txt has no line for hash $hash."; exit 1 ;;
                   *\?*) echo "The line for hash $hash still has a question mark."; exit 1 ;;
                   *) echo "The line for hash $hash is not right. Begin at $hash on the clock, go up to the next node, and then on to the two after it."; exit 1 ;;
               esac
           done
-    - exec:
-        in: node-a
-        argv: [labctl, ring, 3, 12, 19, 20, 37, 40, 54]
-        stdout: '3 +a +b,c\n12 +12 +b +c,d\n19 +19 +b +c,d\n20 +20 +c +d,e\n37 +37 +d +e,f\n40 +40 +e +f,a\n54 +54 +f +a,b\n'
-        wanted: "the same table on the nodes"
-        reads: true
-  why:
-    exec.no-container: "Your table is right, but the nodes are gone. Start them again with `docker compose up -d`, and compare."
-    exec.wrong-code: "The nodes do not answer yet. Wait a moment, then check again."
-    exec.wrong-output: "The nodes give another table. Are the positions in compose.yaml still a=9, b=19, c=29, d=39, e=49 and f=59, and is --n 3?"
   wrong:
     - name: replicas counted backwards
       run: ["#: save wrong/table.txt as table.txt"]
       code: script.failed
+  accepts:
+    - name: lower case, other separators, and replicas in alphabetical order
+      run: ["sed -i '5,$d' table.txt", "printf '20 c d e\\n37 | d | e, f\\n40 e a,f\\n54 f a and b\\n' >> table.txt"]
+  observe:
+    same-table: { prints: ["3 3 a b,c", "12 12 b c,d", "19 19 b c,d", "20 20 c d,e", "37 37 d e,f", "40 40 e f,a", "54 54 f a,b"] }
   hints:
     - "Always walk clockwise, to higher numbers. After 59 the clock begins again at 0."
     - "The first node at or after 20 is C, at 29. The replicas are the two nodes after it. After F comes A."
@@ -48,15 +44,15 @@ dead:
   needs: [ring]
   questions:
     reader:
-      ask: "D is dead. Who can still answer for photo 37?"
-      choices: ["Nobody, until D is back", "E and F", "C, the node before D", "All five others"]
+      ask: "D is dead. Which nodes still have photo 37?"
+      choices: ["None, until D is back", "E and F", "C, the node before D", "All five others"]
   expect:
     - event: { type: container, action: die, attributes: { name: node-d } }
     - history: { in: node-a, key: key37, holds: [{ kind: put, outcome: done }, { kind: get, outcome: done, missing: d }] }
     - answer:
         question: reader
         accept: "E and F"
-        explain: "Look up hash 37 in your table. Which nodes have a copy?"
+        explain: "The two nodes after D keep the replicas: look up hash 37 in your table. The others can only pass a request on."
     - container: { name: node-d, state: running }
   why:
     event.never: "All six nodes are alive. Store the photos, then kill D: `docker kill node-d`"
@@ -65,11 +61,17 @@ dead:
   accepts:
     - name: stopped instead of killed, and another node asked
       run:
-        - "docker exec node-a labctl load --fill --keys 60"
+        - "docker exec node-a labctl wait load --fill --keys 60"
         - "docker stop -t 1 node-d"
         - "docker exec node-b labctl get key37"
         - "docker start node-d"
+        - "docker exec node-a labctl wait check converged"
         - "#: answer reader = E and F"
+  observe:
+    replicas-answer:
+      prints: "e ... get key37 = value 37 ... by e, f"
+      proves: { reader: "E and F" }
+    back: { prints: "All nodes have the same versions" }
   hints:
     - "Store, kill, read, start again: the order of the text."
     - "The photo is called key37. `labctl get` reads it, and `docker start node-d` brings D back."
@@ -109,22 +111,32 @@ seventh:
         reads: true
     - history: { in: node-a, converged: true, lost: false, moved: { least: 25 } }
   why:
-    exec.wrong-code: "The nodes do not answer yet. Wait a moment, then check again."
+    exec.wrong-code: "The nodes do not respond yet. Wait a moment, then check again."
     exec.wrong-output: "G is not on the ring yet. Start it with `docker compose up -d g`, then let it join: `docker exec node-a labctl join g`"
     history.moved: "No photos have moved to G, because there were none when it joined. Store them, take G out and let it join again: `docker exec node-a labctl leave g`"
   wrong:
     - name: counted G's and D's stretch
       run: ["#: answer modulo = 49", "#: answer ring = 10"]
       code: answer.wrong
+    - name: started G, which does not join by itself
+      run: ["#: save compose.yaml", "docker compose up -d g", "#: answer modulo = 49", "#: answer ring = 5"]
+      code: exec.wrong-output
+  observe:
+    modulo: { prints: 49, proves: { modulo: 49 } }
+    joined:
+      first: ["#: save compose.yaml"]
+      prints: ["Of 180 copies of 60 keys, 25 moved", "30 30 g", "31 31 g", "32 32 g", "33 33 g", "34 34 g"]
+      lacks: ["29 29", "35 35"]
+      proves: { ring: 5 }
   hints:
     - "Run the loop for modulo. For the ring, count the positions between two nodes."
-    - "G takes the positions after 29, up to 34. Then add the line to `compose.yaml`, start G, and let it join."
+    - "G takes the positions after 29, up to 34. Then add G to `compose.yaml`, start G, and let it join."
     - |
-      The numbers are 49 and 5. Paste the line for `g` at the end of `compose.yaml`, and save. Then:
+      The numbers are 49 and 5. Paste the lines for `g` at the end of `compose.yaml`, and save. Then:
 
       ```bash run
       docker compose up -d g
-      docker exec node-a labctl join g
+      docker exec node-a labctl wait join g
       ```
 
 shares:
@@ -137,13 +149,14 @@ shares:
         in: plan
         reads: true
         run: |
-          labctl ring > /tmp/ring || { echo "The plan does not answer yet. Wait a moment, then check again."; exit 1; }
-          awk '
-              NR > 1 { nodes++; if ($2 > most) { most = $2; who = $1 } }
+          ring=$(labctl ring) || { echo "The plan does not respond yet. Wait a moment, then check again."; exit 1; }
+          echo "$ring" | awk '
+              NR > 1 { nodes++; positions += NF - 3; if ($2 > most) { most = $2; who = $1 } }
               END {
                   if (nodes != 7) { print "The plan has " nodes " nodes, but there are seven machines: --peers a,b,c,d,e,f,g"; exit 1 }
                   if (most > 20) { print toupper(who) " would have " most " % of the work. Give each node more positions: a larger number after --virtual-nodes."; exit 1 }
-              }' /tmp/ring
+                  if (positions == nodes) { print "Each node has only one position. The shares have to come from virtual nodes on a ring."; exit 1 }
+              }'
   why:
     script.no-container: "There is no plan yet. Start one with the command from the text."
   wrong:
@@ -153,6 +166,21 @@ shares:
         - "docker exec plan labctl wait ring"
       code: script.failed
       undo: ["docker rm -f plan"]
+    - name: modulo, which is even but moves nearly everything
+      run:
+        - "docker run -d --name plan --hostname a labstore:1 --peers a,b,c,d,e,f,g --placement modulo"
+        - "docker exec plan labctl wait ring"
+      code: script.failed
+      undo: ["docker rm -f plan"]
+  accepts:
+    - name: set by environment variables, with the smallest number that works
+      run:
+        - "docker run -d --name plan -e LABSTORE_NAME=g -e LABSTORE_PEERS=a,b,c,d,e,f,g -e LABSTORE_VIRTUAL_NODES=10 labstore:1"
+        - "docker exec plan labctl wait ring"
+  observe:
+    half-of-d: { prints: ["c 16.7 %", "d 8.3 %", "e 16.7 %", "g 8.3 %"] }
+    one-position: { prints: "g 69.3 %" }
+    source: { run: docker exec node-a grep Owners /usr/src/labstore/store/ring.go, prints: "func (ring Ring) Owners(" }
   hints:
     - "The more positions a machine has, the more its luck evens out."
     - "Remove the plan, and start it again with a larger number after `--virtual-nodes`. Try 16, then more."

@@ -2,13 +2,13 @@
 
 ## step: ring
 #: save table.txt
-docker exec node-a labctl wait ring 3 12 19 20 37 40 54
 
 ## step: dead
-docker exec node-a labctl load --fill --keys 60
+docker exec node-a labctl wait load --fill --keys 60
 docker kill node-d
-docker exec node-a labctl get key37
+docker exec node-a labctl wait get key37
 docker start node-d
+docker exec node-a labctl wait check converged
 #: answer reader = E and F
 
 ## step: seventh
@@ -16,11 +16,10 @@ docker start node-d
 #: answer ring = 5
 #: save compose.yaml
 docker compose up -d g
-docker exec node-g labctl wait status
-docker exec node-a labctl join g
+docker exec node-a labctl wait join g
 
 ## step: shares
 # there may be a plan from the text
 docker rm -f plan
 docker run -d --name plan --hostname a labstore:1 --peers a,b,c,d,e,f,g --virtual-nodes 200
-docker exec plan labctl wait ring
+docker exec plan labctl wait ring | cut -c 1-13
