@@ -2,6 +2,7 @@
 
 ## step: stale
 docker exec north labctl wait put helmet 90
+docker exec north labctl wait check converged
 docker network disconnect shops east
 docker exec north labctl put helmet 95
 docker exec east labctl get helmet
@@ -10,7 +11,7 @@ docker exec north labctl wait check converged
 #: answer till = 90
 
 ## step: busy
-docker exec north labctl load --count 200 --keys 5
+until docker exec north labctl load --count 200 --keys 5 && docker exec north labctl check stale | grep 'key[1-5]:'; do sleep 1; done
 #: answer line = Yes
 
 ## step: quorum
