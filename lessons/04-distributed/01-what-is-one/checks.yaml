@@ -1,11 +1,14 @@
 together:
-  goal: set a temperature on two panels at the same time
+  goal: set the living room on two panels
   points: 1
   expect:
     - compose: { services: { kitchen: {}, attic: {}, cellar: {} } }
     - history: { in: kitchen, key: living, holds: [{ kind: put, node: kitchen, outcome: done }, { kind: put, node: attic, outcome: done }] }
   why:
     history.missing: "Set the temperature of the living room twice at once: in the kitchen and in the attic. The command is in the text."
+  observe:
+    as-one: { prints: ["confirmed by kitchen", "20"] }
+    both-confirmed: { prints: ["living: ... confirmed by kitchen", "living: ... confirmed by attic"] }
   hints:
     - "Let two of the panels write."
     - "With & between them, two commands run at the same time. The key is called living."
@@ -15,15 +18,15 @@ together:
       ```
 
 alone:
-  goal: freeze a panel, kill it, and compare what the others see
+  goal: freeze a panel, kill it, and compare what the kitchen sees
   points: 2
   needs: [together]
   questions:
     same:
       ask: "How can the kitchen tell a frozen panel from a dead one?"
       choices:
-        - "The status says which it is"
-        - "A dead one answers with an error"
+        - "The error says which it is"
+        - "A dead one says that it has died"
         - "Not at all: in both cases no answer comes"
   expect:
     - event: { type: container, action: pause, attributes: { name: attic } }
@@ -31,27 +34,32 @@ alone:
     - answer:
         question: same
         accept: "Not at all: in both cases no answer comes"
-        explain: "Compare what `labctl status` says of the attic: once with the frozen panel, once with the dead one. Is there a difference by which the kitchen could tell?"
+        explain: "The kitchen knows only what arrives over the network, and neither a frozen panel nor a dead one sends anything. Compare the two errors."
     - container: { name: attic, state: running }
   why:
     event.never: "The panel in the attic has to be frozen once (`docker pause attic`) and killed once (`docker kill attic`)."
     container.exited: "Bring the panel back: `docker start attic`"
     container.paused: "The panel is still frozen: `docker unpause attic`"
   accepts:
-    - name: restarted, which ends the program too
+    - name: resumed and restarted, which stops the process too
       run:
         - "docker pause attic"
         - "docker exec kitchen labctl put bath 21"
         - "docker unpause attic"
         - "docker restart -t 1 attic"
         - "#: answer same = Not at all: in both cases no answer comes"
+  observe:
+    still-works: { prints: "confirmed by kitchen" }
+    frozen: { prints: "A read needs 3 of ...; only kitchen, cellar answered." }
+    dead:
+      prints: "A read needs 3 of ...; only kitchen, cellar answered."
+      proves: { same: "Not at all: in both cases no answer comes" }
   hints:
-    - "Pause, look, unpause, kill, look, start."
-    - "`labctl status` shows what the kitchen hears from the others. Does it differ?"
+    - "Pause, read, kill, read, start."
+    - "`labctl get bath --r 3` says which panels answered the kitchen. Does that differ?"
     - |
       ```bash run
       docker pause attic
-      docker unpause attic
       docker kill attic
       docker start attic
       ```
@@ -64,7 +72,7 @@ clock:
   needs: [alone]
   questions:
     wins:
-      ask: "The cellar says 15, and Rosa says 21 after that. Which setting stays when the line is back?"
+      ask: "The cellar says 15, and Rosa says 21 after that. Which setting stays when the link is back?"
       choices: ["15", "21"]
     panel:
       ask: "Which panel has the wrong clock?"
@@ -76,7 +84,7 @@ clock:
     - answer:
         question: wins
         accept: "15"
-        explain: "The panels kept the other one. Look: `docker exec kitchen labctl get bath`. The next question leads to the reason."
+        explain: "Each panel stamps a setting with its own clock, and by these stamps 15 is the later one. The next question leads to the reason."
     - answer:
         question: panel
         accept: cellar
@@ -94,9 +102,19 @@ clock:
         - "#: answer wins = 21"
         - "#: answer panel = cellar"
       code: history.not-lost
+  observe:
+    evening: { prints: ["confirmed by cellar", "confirmed by kitchen"] }
+    morning:
+      prints: ["All nodes have the same versions", "15"]
+      proves: { wins: "15" }
+    clocks: { prints: ["ITS CLOCK", "cellar ...:...:"] }
+    an-hour-ahead:
+      run: docker exec kitchen labctl status --json | grep -E '^ {6}"node"|"skew"' | paste - -
+      prints: ['"cellar"..."1h0m0s"', '"kitchen"..."0s"', '"attic"..."0s"']
+      proves: { panel: cellar }
   hints:
     - "Cut, set 15 in the cellar, set 21 in the kitchen, connect. Then compare the clocks."
-    - "`docker network disconnect house cellar` cuts the line. `labctl status` shows each panel's clock."
+    - "`docker network disconnect house cellar` cuts the link. `labctl status` shows each panel's clock."
     - "Run the commands of the text from top to bottom. 15 stays, because the cellar's clock is an hour ahead."
 
 repair:
@@ -104,18 +122,65 @@ repair:
   points: 2
   needs: [clock]
   expect:
-    - history: { in: kitchen, key: hall, holds: [{ kind: put, node: cellar, outcome: done }, { kind: put, node: kitchen, outcome: done }] }
     - link: { between: [kitchen, cellar], state: open }
-    - history: { in: kitchen, key: hall, lost: true, converged: true } # lost: neither knew of the other, so the line was cut
-    - exec: { in: cellar, argv: [labctl, get, hall], stdout: "^21", reads: true, wanted: "the hall at 21 degrees" }
+    - script:
+        name: three right clocks, and an evening on which the later setting won
+        in: cellar
+        reads: true
+        # The link was cut if the 15 had not reached the kitchen before the 21. Any room counts: one that was set while
+        # the clock was wrong keeps that stamp for an hour.
+        run: |
+          if labctl status --json | grep '"skew"' | grep -qv '"0s"'; then
+              echo "A clock is still wrong. Compare the panels with labctl status, and change the setting while all three are connected."; exit 1
+          fi
+          rooms=$(labctl history --last 5000 | awk '
+              $4 == "put" {
+                  if ($2 == "cellar" && $7 == 15) room[$5] = "cold"
+                  else if ($2 == "kitchen" && $7 == 21 && room[$5] == "cold") room[$5] = "warm"
+                  else room[$5] = ""
+              }
+              $2 == "kitchen" && $4 == "gets" && room[$5] == "cold" { room[$5] = "" }
+              END { for (name in room) if (room[name] == "warm") print name }')
+          for room in $rooms; do
+              [ "$(labctl get --here "$room")" = 21 ] && exit 0
+          done
+          echo "No 15 from the cut-off cellar has lost against a later 21 yet. Repeat the evening, and give the panels some seconds after connecting. If you set the hall while the clock was wrong, use another room."
+          exit 1
   why:
-    history.missing: "Repeat the evening with the hall: cut off the cellar, set 15 there, then 21 in the kitchen."
-    history.not-lost: "The cellar was not cut off, so the panels had no need to compare clocks. Cut it off before you set the two temperatures."
     link.cut: "Connect the cellar again: `docker network connect house cellar`"
-    exec.wrong-output: "The hall is not at 21. While the cellar is cut off, 15 has to be set there first, and 21 in the kitchen after that. If you did so, the cellar's clock is still wrong: set it while all three are connected, then repeat the evening."
+  wrong:
+    - name: set the clock, but never cut the link
+      run:
+        - "docker exec kitchen labctl set --only cellar skew=0s"
+        - "docker exec cellar labctl put hall 15"
+        - "docker exec kitchen labctl wait check converged"
+        - "docker exec kitchen labctl put hall 21"
+        - "docker exec kitchen labctl wait check converged"
+      code: script.failed
+      undo: ["docker exec kitchen labctl set --only cellar skew=1h"]
+    - name: put the kitchen's clock even further ahead
+      run: ["docker exec kitchen labctl set --only kitchen skew=2h"]
+      code: script.failed
+      undo: ["docker exec kitchen labctl set --only kitchen skew=0s"]
+  accepts:
+    - name: removed the skew from the Compose file
+      run:
+        - "sed -i 's/SKEW: 1h/SKEW: 0s/' compose.yaml"
+        - "docker compose up -d -t 1"
+        - "docker network disconnect house cellar"
+        - "docker exec cellar labctl wait put hall 15"
+        - "docker exec kitchen labctl put hall 21"
+        - "docker network connect house cellar"
+        - "until docker exec cellar labctl get hall | grep 21; do sleep 1; done"
+  observe:
+    counts-up:
+      run: docker exec kitchen labctl history hall | awk '/put hall = 21/ { put = $3 } $2 == "cellar" && /gets hall/ { got = $3 } END { if (put && got > put) print "higher" }'
+      prints: higher
+    lamport: { prints: ["CLOCK", "kitchen ... put hall = 21", "cellar ... gets hall ... from kitchen"] }
+    warm: { prints: ["confirmed by kitchen", "21"] }
   hints:
     - "First the clock of the panel that you found, then the same evening again."
-    - "`labctl set --only cellar skew=0s` sets the clock. Then disconnect, put hall 15 in the cellar, put hall 21 in the kitchen, connect."
+    - "A right clock has a skew of `0s`. The commands for the evening are those of the previous step, with `hall` in place of `bath`."
     - |
       ```bash run
       docker exec kitchen labctl set --only cellar skew=0s
@@ -123,4 +188,5 @@ repair:
       docker exec cellar labctl put hall 15
       docker exec kitchen labctl put hall 21
       docker network connect house cellar
+      docker exec kitchen labctl wait check converged
       ```

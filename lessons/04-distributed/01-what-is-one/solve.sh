@@ -7,7 +7,6 @@ docker exec kitchen labctl put living 19 & docker exec attic labctl put living 2
 ## step: alone
 docker pause attic
 docker exec kitchen labctl put bath 21
-docker unpause attic
 docker kill attic
 docker start attic
 #: answer same = Not at all: in both cases no answer comes
@@ -22,9 +21,7 @@ docker exec kitchen labctl wait check converged
 #: answer panel = cellar
 
 ## step: repair
-# the text ends by clearing away
-docker compose up -d
-docker exec kitchen labctl wait set --only cellar skew=0s
+docker exec kitchen labctl set --only cellar skew=0s
 docker network disconnect house cellar
 docker exec cellar labctl put hall 15
 docker exec kitchen labctl put hall 21
