@@ -22,6 +22,8 @@ docker exec anna labctl wait check converged
 #: answer ending = Only Ben's ending
 
 ## step: merge
+# a copy that one laptop still owes the other would be merged by the new rule on one side only
+while docker exec anna labctl status | grep -Eq '(anna|ben): [0-9]'; do sleep 0.5; done
 docker exec anna labctl set conflicts=merge
 docker network disconnect cafe ben
 docker exec anna labctl append epilogue 'Anna wrote this.'
