@@ -11,15 +11,20 @@ count:
         accept: ["card", "cards", "card 24"]
         explain: "Run `docker exec master labctl mr result --top 12` and skip words such as \"the\" and \"a\"."
   why:
-    exec.no-container: "The machines are gone. Start them with `docker compose up -d`"
+    exec.no-container: "The containers are gone. Start them with `docker compose up -d`"
     exec.wrong-code: "The words have not been counted yet. Run `docker exec master labctl mr run wordcount` and wait until it is done."
   wrong:
     - name: the most frequent word of all
       run: ["docker exec master labctl mr run wordcount", "#: answer word = the"]
       code: answer.wrong
+  observe:
+    counted:
+      prints: [map 6 of 6, wordcount-1 is done]
+    top:
+      prints: [the 42, card 24]
   hints:
     - "Run the job, and read its result."
-    - "Run the two commands with `labctl mr`. The list begins with words that every text has."
+    - "Run the two commands with `labctl mr`. Most words on the list are in every text."
     - |
       ```bash run
       docker exec master labctl mr run wordcount
@@ -40,7 +45,9 @@ shuffle:
         - "In both, each with a part of the sum"
         - "In none: the master keeps the sums"
   expect:
-    - command: { matches: "grep .*card.* /output", wanted: "`grep` for card in the files below `/output`" }
+    - command:
+        ran: ["docker exec master * ... /output*", "docker exec -w /output* master ...", "docker cp master:/output* ..."]
+        wanted: "a look into the master's files below `/output`"
     - answer:
         question: files
         accept: "In one, with the sum of all three"
@@ -49,7 +56,14 @@ shuffle:
     command.never-ran: "Look into the result files: `docker exec master grep -rw card /output`"
   accepts:
     - name: through a shell
-      run: ["docker exec master sh -c 'grep -r card /output'", "#: answer files = In one, with the sum of all three"]
+      run: ["docker exec master sh -c 'cd /output && grep -rc card .'", "#: answer files = In one, with the sum of all three"]
+  observe:
+    one-file:
+      prints: "/output/wordcount-1/part-1:card...24"
+      lacks: wordcount-1/part-0
+      proves: { files: "In one, with the sum of all three" }
+    hash:
+      prints: hash.Sum32() % uint32(reducers)
   hints:
     - "Think of the sentence about the shuffle: what decides where a pair goes?"
     - "Equal words go to the same reduce task, and each reduce task writes one file."
@@ -73,7 +87,7 @@ lost:
         - "All six months"
         - "Nothing: the master finishes his work"
   expect:
-    - event: { type: container, action: die, attributes: { name: ben, exitCode: "137" } }
+    - event: { type: container, action: die, attributes: { name: ben } }
     - script:
         name: a job that lost a finished task and still has the right result
         in: master
@@ -94,11 +108,18 @@ lost:
       run: ["docker kill ben"]
       code: script.failed
       undo: ["docker start ben", "until docker exec master labctl mr status | grep -q 'ben *nothing'; do sleep 1; done"]
+  observe:
+    gone:
+      prints: [wordcount-... is done, "map ... ben gone ... won", "ben lost ... won"]
+      within: 90
+      proves: { again: Both months }
+    same:
+      prints: the same
   hints:
     - "Run the three lines, wait, and read the list of tasks."
     - "Two tasks have more than one attempt. Both first attempts were Ben's."
     - |
-      Run the three lines from the text, and wait fifteen seconds. Then:
+      Run the three lines from the text, and wait ten seconds. Then:
 
       ```bash run
       docker exec master labctl mr status
@@ -119,22 +140,37 @@ slow:
         - "For ever: the master waits for him"
   expect:
     - script:
+        name: a worker ben that needs a minute for a task
+        reads: true
+        run: |
+          docker inspect --format '{{.State.Status}} {{.Config.Env}} {{.Args}}' ben | grep -Eiq '^running .*delay[= ](60s|1m)' ||
+            { echo "ben does not run with a delay of 60s. Is the new line in the service ben, in the column of hostname? Save the file, and apply it: docker compose up -d ben"; exit 1; }
+    - script:
         name: a job in which somebody was faster than Ben
         in: master
         reads: true
         run: |
-          labctl mr status --json > /tmp/status || exit 1
-          grep -q '"state": "running"' /tmp/status && { echo "The job is still running. Give it a few seconds."; exit 1; }
-          grep -q '"outcome": "late"' /tmp/status || { echo "In the last job nobody was too late. Is the new line in the service ben, in the column of hostname? Save the file, run docker compose up -d ben, and start the job again."; exit 1; }
+          labctl mr status > /tmp/status || exit 1
+          grep -q ' is running$' /tmp/status && { echo "The job is still running. Give it a few seconds."; exit 1; }
+          grep -q 'ben late' /tmp/status || { echo "Ben was not late in the last job. When he runs with the new delay, start the job again."; exit 1; }
           labctl mr result | grep -qE '^card +24$' || { echo "The last job has another result than the first one."; exit 1; }
     - answer:
         question: time
         accept: "Less than 30 seconds: somebody else does his task as well"
         explain: "The last line of `docker exec master labctl mr run wordcount` says how long the job took."
   wrong:
-    - name: the setting saved, but the container not made anew
-      run: ["#: save slow.yaml as compose.yaml", "docker start ben", "docker exec master labctl mr run wordcount"]
+    - name: the setting saved, but the container not recreated
+      run: ["#: save slow.yaml as compose.yaml", "docker start ben"]
       code: script.failed
+  observe:
+    measured:
+      first: ["#: save slow.yaml as compose.yaml"]
+      prints: "is done: ... keys in"
+      lacks: [keys in 3, keys in 4, keys in 5, keys in 6]
+      proves: { time: "Less than 30 seconds: somebody else does his task as well" }
+    late:
+      prints: "map ... ben late ... won"
+      lacks: ben won
   hints:
     - "Change the service ben, apply the file, and run the job once more."
     - "The new line stands below `hostname: ben`, in the same column. Then `docker compose up -d ben`"
@@ -162,7 +198,7 @@ search:
     floor:
       ask: "On which floor are the rooms with bad cards?"
   expect:
-    - command: { matches: "labctl mr search card", wanted: "`labctl mr search card`" }
+    - command: { ran: ["docker exec * labctl ... mr search card", "docker run * labctl ... mr search card"], wanted: "`labctl mr search card`" }
     - answer:
         question: ben
         accept: "An answer without his part, after ten seconds"
@@ -173,16 +209,76 @@ search:
         explain: "Read the numbers in front of the comments. What is the first digit of each?"
   why:
     command.never-ran: "Ask the workers for the lines: `docker exec master labctl mr search card`"
-    command.wrong-code: "The answer was not complete, because Ben did not answer in time. Kill him with `docker kill ben`, wait ten seconds, and ask again."
-    command.failed: "The answer was not complete, because Ben did not answer in time. Kill him with `docker kill ben`, wait ten seconds, and ask again."
+    command.wrong-code: "The result was not complete, because Ben did not respond in time. Kill him with `docker kill ben`, wait ten seconds, and ask again."
+    command.failed: "The result was not complete, because Ben did not respond in time. Kill him with `docker kill ben`, wait ten seconds, and ask again."
+  observe:
+    incomplete:
+      prints: ["april.txt: 312:", "ben 0 10.", lines may be missing]
+      lacks: ["august.txt:", "may.txt:"]
+      proves: { ben: "An answer without his part, after ten seconds" }
+    complete:
+      prints: ["april.txt: 312:", "august.txt: 313:", "may.txt: 302:"]
+      lacks: [".txt: 1", ".txt: 2", ".txt: 4"]
+      proves: { floor: third }
   hints:
     - "Search once with Ben, and once without him. Then read the room numbers."
     - "The first answer lacks Ben's part. Kill him, wait until the master has noticed, and search again."
     - |
       ```bash run
       docker kill ben
-      sleep 13
-      docker exec master labctl mr search card
+      docker exec master labctl wait mr search card
       ```
 
       For the questions: an answer without his part. All rooms begin with 3, so it is the third floor.
+
+months:
+  goal: list the months of every word in one result file, with another job
+  points: 2
+  needs: [search]
+  questions:
+    window:
+      ask: "In which months did guests write about the window?"
+      several: true
+      choices: [April, May, June, July, August, September]
+  expect:
+    - script:
+        name: a job that lists the months of every word in one file
+        in: master
+        reads: true
+        run: |
+          labctl mr status | grep -q ' is running$' && { echo "The job is still running. Give it a few seconds."; exit 1; }
+          reason="No job has listed the files in which each word is. Which map function in functions.go emits the name of the file?"
+          for result in /output/index-*/part-0; do
+            [ -e "$result" ] || continue
+            [ -e "${result%0}1" ] || exit 0
+            reason="That is the right job, but its result is several files. What decides how many there are?"
+          done
+          echo "$reason"
+          exit 1
+    - answer:
+        question: window
+        all: [May, July, August, September]
+        explain: "Find the line that begins with \"window\" in the result of your job."
+  wrong:
+    - name: looked up without a job
+      run: ["grep -lw window comments/*", "#: answer window = May | July | August | September"]
+      code: script.failed
+  accepts:
+    - name: started in the background from a worker, and read from the file
+      run:
+        - "docker compose exec ana labctl mr run --reducers=1 --background index"
+        - "until docker exec master grep -rh '^window.*txt' /output; do sleep 1; done"
+        - "#: answer window = May | July | August | September"
+  observe:
+    window:
+      run: docker exec master labctl mr result | grep -w window
+      prints: window august.txt july.txt may.txt september.txt
+      proves: { window: May | July | August | September }
+  hints:
+    - "Look for a map function that emits the word together with the file. And remember who writes the result files."
+    - "The job is called `index`. Each reduce task writes one file, and an option of `labctl mr run` sets their number."
+    - |
+      ```bash run
+      docker exec master labctl mr run index --reducers 1
+      docker exec master labctl mr result | grep -w window
+      ```

@@ -26,6 +26,9 @@ docker exec master labctl mr run wordcount
 docker exec master labctl mr search card
 #: answer ben = An answer without his part, after ten seconds
 docker kill ben
-sleep 13
-docker exec master labctl mr search card
+docker exec master labctl wait mr search card
 #: answer floor = third
+
+## step: months
+docker exec master labctl mr run index --reducers 1
+#: answer window = May | July | August | September
