@@ -11,24 +11,34 @@ group:
         - "It gets every order a second time"
   expect:
     - script:
-        name: three vans that read a partition each
+        name: four vans in one group, on a topic with three partitions
         in: broker1
         reads: true
         run: |
           labctl mq read orders > /tmp/orders || { echo "There is no topic orders yet. Run the lines from the text."; exit 1; }
           [ "$(wc -l < /tmp/orders)" -ge 30 ] || { echo "The topic has fewer than thirty orders. Run the line with labctl mq produce."; exit 1; }
+          test -s /lab/sent || { echo "The shop has no record of its orders, and later steps need one. Write it: docker exec broker1 labctl mq read orders | cut -f 3 > lab/sent"; exit 1; }
           labctl mq status > /tmp/status
           parts=$(grep -cE '^orders +[0-9]' /tmp/status)
           [ "$parts" = 3 ] || { echo "The topic orders has another number of partitions than 3 ($parts), and that cannot be changed. Begin again with new brokers: docker compose down -t 1, then docker compose up -d, then the lines from the text."; exit 1; }
-          [ "$(grep -cE '^trial +orders +[0-9] +[a-z]' /tmp/status)" = 3 ] || { echo "Not all three partitions have a reader yet. Run the line that begins with: for van in red blue green white. Then give the vans a few seconds."; exit 1; }
+          labctl mq status --json | awk '/]/ { inside = 0 } inside && ++vans == 4 { found = 1 } /"members": \[$/ { inside = 1; vans = 0 } END { exit !found }' ||
+            { echo "No group has four vans yet. Run the line that begins with: for van in red blue green white. Then give the vans a few seconds."; exit 1; }
     - answer:
         question: fourth
         accept: "Nothing: there is no partition left for it"
         explain: "Look at the last table of `docker exec broker1 labctl mq status`. How many names are in the column READ BY?"
   wrong:
     - name: a topic without orders
-      run: ["docker exec broker1 labctl mq create orders --partitions 3"]
+      run: ["docker exec broker1 labctl wait mq status", "docker exec broker1 labctl mq create orders --partitions 3"]
       code: script.failed
+  observe:
+    sent:
+      prints: [created orders, "sent 30, acknowledged 30"]
+    readers:
+      prints: [trial orders 0 blue, trial orders 1 green, trial orders 2 red]
+      lacks: white
+      within: 60
+      proves: { fourth: "Nothing: there is no partition left for it" }
   hints:
     - "Run the lines from the text, one block after the other."
     - "Each partition has one reader. Count the partitions, and count the vans."
@@ -49,6 +59,13 @@ broker:
   expect:
     - event: { type: container, action: die, attributes: { name: broker1 } }
     - exec: { in: broker2, argv: [labctl, mq, status], reads: true }
+    - script:
+        name: a partition that another broker has taken over
+        in: broker2
+        reads: true
+        run: |
+          labctl mq status --json | grep -A 3 '"topic": "orders"' | grep -Eq '"epoch": ([2-9]|[0-9]{2})' ||
+            { echo "broker1 was back before the others noticed. Kill it again, and start it only when you have counted the orders."; exit 1; }
     - answer:
         question: lost
         accept: "Another broker has copies and takes over"
@@ -64,6 +81,13 @@ broker:
         - "docker start broker1"
         - "docker exec broker2 labctl wait mq status"
         - "#: answer lost = Another broker has copies and takes over"
+  observe:
+    all-there:
+      prints: 30 lab/left
+      proves: { lost: Another broker has copies and takes over }
+    in-sync:
+      prints: "orders 0 broker... broker..., broker..., broker... 0 to 10"
+      lacks: orders 0 broker1
   hints:
     - "Kill it, count, and start it again."
     - "Thirty orders were sent. How many does `docker exec broker2 labctl mq read orders` find without broker1?"
@@ -102,6 +126,11 @@ least:
         question: mistake
         accept: "They are delivered again"
         explain: "Read the result of `labctl mq compare`: is anything lost, or repeated?"
+  observe:
+    repeated:
+      prints: "sent 30, received 30 different ones, lost 0, repeated"
+      lacks: repeated 0
+      proves: { mistake: They are delivered again }
   hints:
     - "Run the lines from the text and wait for the van. Then compare."
     - "The broker knows only what the van has told it. The next van goes on from there."
@@ -109,7 +138,7 @@ least:
       Run the block that begins with `sh van.sh at-least-once`. For the question: they are delivered again.
 
 most:
-  goal: do the same with a van that delivers at most once
+  goal: let a van that delivers at most once break down and finish, and count
   points: 2
   needs: [least]
   questions:
@@ -126,22 +155,54 @@ most:
         in: broker1
         reads: true
         run: |
-          test -e /lab/at-most-once || { echo "No van has delivered at most once yet. Run: sh van.sh at-most-once"; exit 1; }
+          test -e /lab/at-most-once || { echo "No van has delivered at most once yet. The comment in van.sh says how to send one."; exit 1; }
+          labctl mq status | awk '$1 ~ /^at-most-once/ { if ($1 != last) lag = 0; last = $1; lag += $NF } END { exit last == "" || lag }' ||
+            { echo "Orders are still waiting for the van. Start the same van again, and let it finish."; exit 1; }
           labctl mq compare --json /lab/sent /lab/at-most-once > /tmp/compared
-          grep -q '"lost": 0,' /tmp/compared && { echo "Nothing is lost: the van was not killed, or just after it had delivered all ten. Begin again with a new van: sh van.sh at-most-once"; exit 1; }
+          grep -q '"lost": 0,' /tmp/compared && { echo "Every order came exactly once: the van did not break down, or just after a batch of ten. Begin again with a new van."; exit 1; }
           exit 0
     - answer:
         question: reported-first
         accept: "They are never delivered"
-        explain: "Read the result of the second `labctl mq compare`: is anything lost, or repeated?"
+        explain: "Compare /lab/sent with /lab/at-most-once: is anything lost, or repeated?"
   why:
-    container.wrong-state: "The van is still driving. Wait for it: `docker wait van`"
-    container.wrong-exit-code: "The van broke down and nobody has started it again: `docker start van`, then `docker wait van`"
+    container.wrong-state: "The van has not finished yet. Wait until its container has exited."
+    container.wrong-exit-code: "The van broke down, and nobody has started it again."
+  wrong:
+    - name: the van stopped, and never started again
+      run:
+        - "sh van.sh at-most-once"
+        - "until grep -c . lab/at-most-once 2> /dev/null | grep -qv '^[01]$'; do sleep 0.2; done; docker stop -t 1 van"
+        - "#: answer reported-first = They are never delivered"
+      code: script.failed
+  accepts:
+    - name: restarted in one go, during the first ten
+      run:
+        - "sh van.sh at-most-once"
+        - "until test -s lab/at-most-once; do sleep 0.2; done; docker restart -t 1 van"
+        - "docker wait van"
+        - "#: answer reported-first = They are never delivered"
+  observe:
+    lost:
+      run: docker exec broker1 labctl mq compare /lab/sent /lab/at-most-once || true
+      prints: "sent 30, ... repeated 0"
+      lacks: lost 0
+      proves: { reported-first: They are never delivered }
   hints:
-    - "The same lines, with the other word after `van.sh`."
-    - "The broker believes what the van has said: ten orders are done. So nobody looks at them again."
+    - "It is the experiment of the last step, with another kind of van."
+    - "`van.sh` takes the kind of delivery as its argument, and records the deliveries in a file of that name in `lab`. Kill the container while that file grows."
     - |
-      Run the block that begins with `sh van.sh at-most-once`. For the question: they are never delivered.
+      ```bash run
+      sh van.sh at-most-once
+      until [ "$(cat lab/at-most-once 2> /dev/null | wc -l)" -ge 11 ]; do sleep 0.2; done
+      docker kill van
+      docker start van
+      docker wait van
+      ```
+
+      ```bash run fails
+      docker exec broker1 labctl mq compare /lab/sent /lab/at-most-once
+      ```
 
 nats:
   goal: see NATS deliver again what nobody acknowledged
@@ -161,25 +222,31 @@ nats:
         reads: true
         run: |
           labctl nats status --json > /tmp/nats || { echo "The NATS servers are not ready. All three must run. Then wait for them: docker exec shop labctl wait nats status"; exit 1; }
-          grep -q '"name": "ORDERS"' /tmp/nats || { echo "There is no stream ORDERS yet. Run the second block of this step. If labctl keeps trying in vain, one server has not joined. Restart them first: docker compose -f nats.yaml restart -t 1"; exit 1; }
+          grep -q '"name": "ORDERS"' /tmp/nats || { echo "There is no stream ORDERS yet. Run the second block of this step."; exit 1; }
           grep -q '"num_replicas": 3' /tmp/nats || { echo "The stream needs --replicas 3. Remove the servers with docker compose -f nats.yaml down -t 1, and begin this step again."; exit 1; }
           grep -Eq '"messages": ([3-9]|[0-9]{2})' /tmp/nats || { echo "The stream has fewer than three orders. Send them: docker exec shop labctl nats pub orders.tulips --count 3 --name tulips"; exit 1; }
           grep -Eq '"stream_seq": ([3-9]|[0-9]{2})' /tmp/nats || { echo "No van has acknowledged the orders yet. Run the last block of this step: first the van with --no-ack, then the second van."; exit 1; }
-    - command: { matches: "labctl nats consume ORDERS .*--no-ack", wanted: "`labctl nats consume ORDERS` with `--no-ack`" }
+    - command: { prints: "(delivery ...)", wanted: "a second van that gets orders which the first did not acknowledge" }
     - answer:
         question: second
         accept: "The same three"
         explain: "Send both vans, and read what the second one prints. Which orders are there, and what does \"delivery 2\" say about them?"
   why:
     script.no-container: "NATS is not running yet. Run the first block of this step."
-    command.never-ran: "Let the first van read without an acknowledgement: `docker exec shop labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s`"
   wrong:
     - name: a stream without orders
       run:
         - "docker rm -f broker1 broker2 broker3 van"
         - "docker compose -f nats.yaml up -d"
-        - "docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3 || { docker compose -f nats.yaml restart -t 1 && docker exec shop labctl wait nats stream add ORDERS --subjects 'orders.>' --replicas 3; }"
+        - "until docker exec shop labctl wait --for 90s nats stream add ORDERS --subjects 'orders.>' --replicas 3; do docker compose -f nats.yaml restart -t 1; done"
       code: script.failed
+  observe:
+    stored:
+      prints: ["ORDERS keeps orders.>", "sent 3, acknowledged 3; the last one is number 3 of ORDERS"]
+    again:
+      prints: ["tulips-1...(delivery 2)", "tulips-2...(delivery 2)", "tulips-3...(delivery 2)"]
+      lacks: too early
+      proves: { second: The same three }
   hints:
     - "Run the three blocks. The last one takes about ten seconds."
     - "A message that nobody acknowledges is not done, so the server delivers it again after five seconds."
@@ -218,6 +285,15 @@ leader:
         question: roses
         accept: "The roses and the lilies"
         explain: "Send the van, and read what it prints. The other servers copy the messages, and also how far each consumer has come."
+  observe:
+    roses:
+      prints: "ORDERS orders.> 4 1 to 4 nats-"
+    elected:
+      prints: "ORDERS orders.> 4 1 to 4 nats-"
+    delivered:
+      prints: [orders.roses...roses, orders.lilies...lilies]
+      lacks: tulips
+      proves: { roses: The roses and the lilies }
   hints:
     - "Order, kill the leader, order again, and send the van."
     - "Two of three servers are a majority. They need some seconds to elect a new leader, and `labctl wait` waits for that."

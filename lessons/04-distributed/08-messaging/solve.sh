@@ -1,11 +1,11 @@
 # What a machine types to pass the lesson.
 
 ## step: group
-docker exec broker1 labctl mq create orders --partitions 3
 docker exec broker1 labctl wait mq status
+docker exec broker1 labctl mq create orders --partitions 3
 docker exec broker1 labctl mq produce orders --count 30 --name order --record /lab/sent
 for van in red blue green white; do docker exec -d broker1 labctl mq consume orders --group trial --name $van; done
-docker exec broker1 sh -c "until labctl mq status | grep -Eq '^trial +orders +2 +[a-z]'; do sleep 0.5; done"
+until docker exec broker1 labctl mq status --json | grep -A 4 '"members"' | grep -c '^ *"[a-z]*",\?$' | grep -q 4; do sleep 0.5; done
 #: answer fourth = Nothing: there is no partition left for it
 
 ## step: broker
@@ -36,7 +36,7 @@ docker wait van
 docker rm -f broker1 broker2 broker3 van
 docker compose -f nats.yaml up -d
 # now and then a server starts mute: see "NATS" in docs/hub.md
-docker exec shop labctl wait nats stream add ORDERS --subjects "orders.>" --replicas 3 || { docker compose -f nats.yaml restart -t 1 && docker exec shop labctl wait nats stream add ORDERS --subjects "orders.>" --replicas 3; }
+until docker exec shop labctl wait --for 90s nats stream add ORDERS --subjects "orders.>" --replicas 3; do docker compose -f nats.yaml restart -t 1; done
 docker exec shop labctl nats pub orders.tulips --count 3 --name tulips
 docker exec shop labctl nats consume ORDERS --consumer van --no-ack --ack-wait 5s
 sleep 5
