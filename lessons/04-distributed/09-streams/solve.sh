@@ -22,5 +22,10 @@ docker exec view sh -c 'while labctl mq view --json | grep -q "batch.: 21,"; do 
 ## step: function
 #: save function/on-entry.sh
 docker exec -d broker labctl mq consume entries --group stewards --run 'sh /function/on-entry.sh'
-until [ "$(sort -u function/stewards.txt | wc -l)" -ge 6 ]; do sleep 0.5; done
+until docker exec broker labctl mq status | grep -cE '^stewards .* 0$' | grep -q 3; do sleep 0.5; done
 #: answer behind = They wait
+
+## step: children
+#: save function/on-child.sh
+docker exec -d broker labctl mq consume entries --group tent --run 'sh /function/on-child.sh'
+until docker exec broker labctl mq status | grep -cE '^tent .* 0$' | grep -q 3; do sleep 0.5; done
