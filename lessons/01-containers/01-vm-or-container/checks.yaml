@@ -9,13 +9,25 @@ kernel:
         - "On the kernel of the machine"
         - "On none: it does not need a kernel"
   expect:
-    - command: { ran: docker run busybox uname -r }
+    - command:
+        ran:
+          - "docker run * uname ..."
+          - "docker exec * uname ..."
+          - "docker run --entrypoint uname"
+          - "docker run * cat /proc/version"
+          - "docker run * cat /proc/sys/kernel/osrelease"
+        wanted: "`uname -r` in a container"
     - answer:
         question: kernel
         accept: "On the kernel of the machine"
         explain: "Compare the two versions that uname -r printed."
   why:
     command.never-ran: "Ask a container for its kernel: `docker run --rm busybox uname -r`"
+  observe:
+    same:
+      run: '[ "$(uname -r)" = "$(docker run --rm busybox uname -r)" ]; echo "difference: $?"'
+      prints: "difference: 0"
+      proves: { kernel: "On the kernel of the machine" }
   wrong:
     - name: a kernel in the image
       run: ["docker run --rm busybox uname -r", "#: answer kernel = On its own: the image contains one"]
@@ -31,18 +43,25 @@ kernel:
       For the question: both versions are the same, because it is one and the same kernel.
 
 process:
-  goal: find the container's process on the machine, and end it from there
+  goal: find the container's process on the machine, and kill it from there
   points: 2
   needs: [kernel]
   questions:
     killed:
-      ask: "The machine ends the process httpd with pkill -9. What becomes of the container?"
+      ask: "The machine kills the process httpd with pkill -9. What becomes of the container?"
       choices:
         - "Nothing: the process that was killed is only a copy"
         - "It goes on running, without a program"
         - "It exits, because it was that process"
   expect:
     - container: { name: results, image: busybox, state: exited, exitCode: 137 }
+    - script:
+        name: a process that was killed from the machine, not by Docker
+        reads: true
+        run: |
+          started=$(docker inspect -f '{{.State.StartedAt}}' results 2>/dev/null) || { echo "Start the container results first."; exit 1; }
+          [ -z "$(docker events --since "$started" --until "$(date +%s.%N)" --filter container=results --filter event=kill)" ] ||
+            { echo "Docker has sent the signal to results. Start it again with docker start results, and kill its process with pkill -9 httpd."; exit 1; }
     - answer:
         question: killed
         accept: "It exits, because it was that process"
@@ -50,8 +69,17 @@ process:
   why:
     container.missing: "There is no container called results yet. If its command is still running, wait for the prompt. Otherwise start it: `docker run -d --name results busybox httpd -f -p 80`"
     container.other-name: "No container is called results yet. Start it with the `docker run` line from the text, with `--name results`."
-    container.running: "The container results is running. End its process from the machine, with pkill -9 httpd."
-    container.wrong-exit-code: "The container results has exited, but not in this way. Start it again with `docker start results`, and end its process from the machine: `pkill -9 httpd`"
+    container.running: "The container results is running. Kill its process from the machine, with pkill -9 httpd."
+    container.wrong-exit-code: "The container results has exited, but not in this way. Start it again with `docker start results`, and kill its process from the machine: `pkill -9 httpd`"
+  observe:
+    inside:
+      prints: ["1 root ... httpd -f -p 80", "root ... ps"]
+    outside:
+      prints: "root httpd -f -p 80"
+    exited:
+      prints: "Exited (137) ... results"
+      within: 30
+      proves: { killed: "It exits, because it was that process" }
   accepts:
     - name: by its number instead of its name
       run:
@@ -66,8 +94,14 @@ process:
         - "#: answer killed = It exits, because it was that process"
       code: container.running
       undo: ["docker rm -f results"]
+    - name: killed through Docker
+      run:
+        - "docker run -d --name results busybox httpd -f -p 80"
+        - "docker kill results"
+      code: script.failed
+      undo: ["docker rm -f results"]
   hints:
-    - "First start the container, then look for its process on the machine. `pkill` ends a process by its name."
+    - "First start the container, then look for its process on the machine. `pkill` kills a process by its name."
     - "Use the `docker run` line from the text, then `pkill -9` with the name of the program."
     - |
       ```bash run
@@ -76,7 +110,7 @@ process:
       ```
 
 namespaces:
-  goal: run two containers that both use port 80, and say why they can
+  goal: start results again, and find out what it has to itself
   points: 2
   needs: [process]
   questions:
@@ -90,23 +124,24 @@ namespaces:
         - "Network ports"
   expect:
     - container: { name: results, state: running }
-    - container: { name: members, image: busybox, state: running }
     - answer:
         question: own
         all: ["A host name", "A list of processes", "Network ports"]
         explain: "Look for uts, pid and net in the list of namespaces, and remember what uname -r said in the first step."
   why:
-    container.missing: "results and members must both exist, and `docker ps -a` does not list both yet. If the command for members is still running, wait for the prompt. Otherwise start it: `docker run -d --name members busybox httpd -f -p 80`"
-    container.other-name: "No container is called members yet. Start the second program with the `docker run` line from the text, with `--name members`."
-    container.exited: "One of the two containers has exited; `docker ps -a` shows which. Start results again with `docker start results`. If it is members, remove it with `docker rm members`, and run its line from the text once more."
-    container.stopped: "One of the two containers has exited; `docker ps -a` shows which. Start results again with `docker start results`. If it is members, remove it with `docker rm members`, and run its line from the text once more."
+    container.missing: "There is no container called results any more. Create it again: `docker run -d --name results busybox httpd -f -p 80`"
+    container.other-name: "There is no container called results any more. Create it again: `docker run -d --name results busybox httpd -f -p 80`"
+  observe:
+    namespaces:
+      prints: ["NPROCS", "pid 1 ... httpd", "uts 1 ... httpd", "net 1 ... httpd", "mnt 1 ... httpd", "ipc 1 ... httpd", "cgroup 1 ... httpd", "user"]
+      lacks: "user ... httpd"
+      proves: { own: "A host name | A list of processes | Network ports" }
   hints:
-    - "results exists already and only has to be started. members is new."
-    - "`docker start results`. Then `docker run` with `--name members`, and otherwise the same line as for results."
+    - "results still exists and only has to be started. Then list its namespaces."
+    - "Look for the lines in which NPROCS is 1, and look them up in the table. Is there a namespace for the kernel?"
     - |
       ```bash run
       docker start results
-      docker run -d --name members busybox httpd -f -p 80
       ```
 
       For the question: all but the kernel.
@@ -123,27 +158,78 @@ memory:
         - "What httpd uses"
         - "That of the whole machine"
   expect:
-    - command: { ran: docker exec results cat /sys/fs/cgroup/memory.current }
+    - command: { ran: [docker exec, docker run], prints: Mem, wanted: "`free -m` in a container" }
     - answer:
         question: free
         accept: "That of the whole machine"
         explain: "Compare the column total in the two tables."
   why:
-    command.never-ran: "Ask for what the container uses: `docker exec results cat /sys/fs/cgroup/memory.current`"
+    command.never-ran: "Ask the container how much memory it sees: `docker exec results free -m`"
+    command.earlier: "Ask the container how much memory it sees: `docker exec results free -m`"
+  observe:
+    free:
+      prints: "Mem:"
+    rss:
+      prints: ["PID RSS", "httpd -f -p 80"]
+    totals:
+      run: '[ "$(grep MemTotal /proc/meminfo)" = "$(docker exec results grep MemTotal /proc/meminfo)" ]; echo "difference: $?"'
+      prints: "difference: 0"
+      proves: { free: "That of the whole machine" }
+    small:
+      run: '[ $(ps -C httpd -o rss=) -lt 3000 ] && echo "under $((3)) MB"'
+      prints: "under 3 MB"
   hints:
-    - "Ask the same question in both places, and compare the totals. Then read the counter of the control group."
-    - "`docker exec results` and then the program: first `free -m`, then cat with the file from the text."
+    - "Run the same program in both places, and compare the totals."
+    - "`docker exec results` and then the program, `free -m`."
     - |
       ```bash run
-      docker exec results cat /sys/fs/cgroup/memory.current
+      docker exec results free -m
       ```
 
       For the question: the totals are equal.
 
-decide:
-  goal: decide which wish needs a virtual machine, and clear away
+second:
+  goal: run a second container, members, that also listens on port 80
   points: 1
   needs: [memory]
+  open: graph
+  expect:
+    - container: { name: results, state: running }
+    - container: { name: members, image: busybox, state: running, background: true }
+    - script:
+        name: a server on port 80 in each of the two containers
+        reads: true
+        run: |
+          listens() { cat "/proc/$1/net/tcp" "/proc/$1/net/tcp6" 2>/dev/null | grep -q ':0050 [0:]* 0A '; }
+          for name in members results; do
+            pid=$(docker inspect -f '{{.State.Pid}}' "$name" 2>/dev/null)
+            [ "${pid:-0}" != 0 ] || { echo "No container called $name is running."; exit 1; }
+            listens "$pid" || { sleep 2; listens "$pid"; } ||
+              { echo "Nothing listens on port 80 in $name. Remove it with docker rm -f $name, and run it again with the web server on that port."; exit 1; }
+          done
+  why:
+    container.missing: "This step needs two containers, results and members, and `docker ps -a` does not list both yet."
+    container.exited: "A container has exited. It runs only as long as its process, so httpd must stay in the foreground. Remove the container with `docker rm` and its name, and run it again."
+  wrong:
+    - name: avoids the conflict with another port
+      run: ["docker run -d --name members busybox httpd -f -p 8080"]
+      code: script.failed
+      undo: ["docker rm -f members"]
+  accepts:
+    - name: created and started separately, with the default port
+      run: ["docker create --name members busybox sh -c 'httpd -f -h /tmp'", "docker start members"]
+  hints:
+    - "Look at how you started results in the second step. What must be different, and what can stay?"
+    - "Two containers cannot have the same name. Image, program and port stay as they are."
+    - |
+      ```bash run
+      docker run -d --name members busybox httpd -f -p 80
+      ```
+
+decide:
+  goal: decide which wish needs a virtual machine, and clean up
+  points: 1
+  needs: [second]
   questions:
     wish:
       ask: "Which of these wishes needs a virtual machine?"
@@ -158,6 +244,10 @@ decide:
         question: wish
         accept: "A program that runs only on Windows, on this Linux server"
         explain: "A container brings its own files, programs and libraries. Which of the wishes needs something that the image cannot bring?"
+  observe:
+    removed:
+      prints: [results, members]
+      lacks: Error
   hints:
     - "A container shares one thing with its machine. Which wish cannot live with that?"
     - "Python is a program with files, and an image can bring those. Windows programs need another kernel."

@@ -12,12 +12,14 @@ docker wait results
 
 ## step: namespaces
 docker start results
-docker run -d --name members busybox httpd -f -p 80
 #: answer own = A host name | A list of processes | Network ports
 
 ## step: memory
-docker exec results cat /sys/fs/cgroup/memory.current
+docker exec results free -m
 #: answer free = That of the whole machine
+
+## step: second
+docker run -d --name members busybox httpd -f -p 80
 
 ## step: decide
 docker rm -f results members

@@ -1,5 +1,5 @@
 once:
-  goal: run a container that exits, and find it again
+  goal: run a container that exits, and find it in the list with its status
   points: 1
   questions:
     after:
@@ -10,17 +10,23 @@ once:
         - "It is still running, and waits for the next program"
   expect:
     - container: { image: busybox, state: exited, exitCode: 0 }
-    - command: { ran: docker ps -a }
+    - command: { prints: "Exited (0)", wanted: "a list that shows the stopped container with its status: `docker ps -a`" }
     - answer:
         question: after
         accept: "It has stopped, but it still exists"
         explain: "Compare `docker ps` with `docker ps -a`. What does the second one list that the first one leaves out?"
   why:
     container.missing: "No container has been created from busybox yet. Run one: `docker run busybox date`"
+  observe:
+    time:
+      prints: "...:...:... UTC"
+    listed:
+      prints: 'busybox "date" ... Exited (0)'
+      proves: { after: "It has stopped, but it still exists" }
   wrong:
     - name: looks only at what runs
       run: ["docker run busybox date", "docker ps"]
-      code: command.almost
+      code: command.never-ran
   hints:
     - "One command creates a container and starts it. Another command lists containers; it needs an option to list the stopped ones too."
     - "`docker run` takes the name of an image, then the program and its arguments. `docker ps` takes `-a`, for all."
@@ -33,19 +39,39 @@ once:
       For the question: it has stopped, but it still exists.
 
 background:
-  goal: run a clock in the background that goes on
+  goal: run a clock in the background that keeps printing the time, and read its log
   points: 1
   needs: [once]
   expect:
     - container: { name: clock, image: busybox, state: running, background: true }
-    - command: { ran: docker logs clock }
+    - command: { ran: docker logs clock, code: any }
+    - script:
+        name: a clock that prints the time again and again
+        reads: true
+        run: |
+          for attempt in 1 2 3 4 5 6; do
+            times=$(docker logs --tail 20 clock 2>/dev/null | grep -c '[0-9]:[0-9][0-9]')
+            [ "$times" -lt 2 ] || exit 0
+            [ "$(docker inspect -f '{{.State.Running}}' clock 2>/dev/null)" = true ] || { echo "No container called clock is running."; exit 1; }
+            sleep 1
+          done
+          echo "clock is running, but it does not keep printing the time. Compare its program with the loop in the text."
+          exit 1
   why:
     container.missing: "There is no container called clock yet. Start it with the loop: `docker run -d --name clock busybox sh -c 'while true; do date; sleep 2; done'`"
     container.gone: "You have removed the container clock. Now start it with the loop: `docker run -d --name clock busybox sh -c 'while true; do date; sleep 2; done'`"
-    container.exited: "The program of clock has ended, and with it the container. Compare your command with the loop in the text. Then remove the container with `docker rm clock`, and run it again."
+    container.exited: "The program of clock has exited, and with it the container. Compare your command with the loop in the text. Then remove the container with `docker rm clock`, and run it again."
     container.other-name: "No container is called clock yet. Run one with `--name clock`, in front of the word busybox. If your clock runs under another name, `docker ps` shows it; remove it with `docker rm -f` and that name."
+  observe:
+    printed:
+      first: ["docker wait clock"]
+      prints: "...:...:... UTC"
   wrong:
-    - name: a program that ends at once
+    - name: prints the time once, and sleeps
+      run: ["docker run -d --name clock busybox sh -c 'date; sleep 1d'", "docker logs clock"]
+      code: script.failed
+      undo: ["docker rm -f clock"]
+    - name: a program that exits at once
       run: ["docker run -d --name clock busybox date", "docker wait clock"]
       code: container.exited
       undo: ["docker rm clock"]
@@ -71,10 +97,23 @@ inside:
     - answer:
         question: first-process
         accept: [sh, "sh -c", "/bin/sh", "sh -c while true; do date; sleep 2; done"]
+        matches: '^([Tt]he |[Aa] )?(/bin/)?(a?sh|[Ss]hell)\b'
         explain: "Run `docker exec clock ps` and find the line whose first number is 1. The answer is the word in the last column, without its arguments."
   why:
     container.missing: "There is no container called clock any more. Start it again: `docker run -d --name clock busybox sh -c 'while true; do date; sleep 2; done'`"
     exec.wrong-code: "There is no file /tmp/here in the container clock yet. Run touch in the container with docker exec; touch creates an empty file."
+  observe:
+    processes:
+      prints: "1 root ... sh -c while true"
+      lacks: dockerd
+      proves: { first-process: sh }
+    outside:
+      run: ls /tmp/here
+      prints: No such file
+  wrong:
+    - name: the file in a new container
+      run: ["docker run --rm busybox touch /tmp/here"]
+      code: exec.wrong-code
   hints:
     - "`docker run` creates a new container. To run another program in a running container, there is a different command."
     - "`docker exec`, then the container's name, then the program. `touch /tmp/here` creates the file."
@@ -90,29 +129,31 @@ stop:
   goal: stop clock
   points: 1
   needs: [inside]
+  open: graph
   expect:
     - container: { name: clock, state: exited }
     - event: { type: container, action: stop, attributes: { name: clock } }
-    - command: { ran: docker ps -a }
   why:
     container.running: "The container clock is still running. Run `docker stop clock` and wait ten seconds, until the prompt is back."
     container.missing: "The container clock has been removed, but this step only stops it. Create it again as in the second step, then stop it."
     container.gone: "The container clock has been removed, but this step only stops it. Create it again as in the second step, then stop it."
+  observe:
+    stopped:
+      prints: "Exited (137) ... clock"
   wrong:
     - name: killed instead of stopped
-      run: ["docker kill clock", "docker ps -a"]
+      run: ["docker kill clock", "docker wait clock", "docker ps -a"]
       code: event.other-way
       undo: ["docker start clock"]
   accepts:
     - name: with less patience, and the long names
-      run: ["docker container stop --time 1 clock", "docker container ls --all"]
+      run: ["docker container stop --time 1 clock"]
   hints:
     - "There is a polite command and a rude one. Use the polite one."
-    - "`docker stop` and the container's name. It takes ten seconds; the text says why. Then list all containers, including the stopped ones."
+    - "`docker stop` and the container's name. It takes ten seconds; the text says why."
     - |
       ```bash run
       docker stop clock
-      docker ps -a
       ```
 
 again:
@@ -128,14 +169,34 @@ again:
         - "Only if the image contains it"
   expect:
     - container: { name: clock, state: running }
-    - exec: { in: clock, argv: [ls, /tmp/here], wanted: "the file `/tmp/here` in the container clock", reads: true }
+    - script:
+        name: the file /tmp/here from before the stop
+        reads: true
+        run: |
+          set -- $(docker inspect -f '{{.State.Pid}} {{.State.StartedAt}}' clock 2>/dev/null)
+          [ "${1:-0}" != 0 ] || { echo "No container called clock is running."; exit 1; }
+          file=/proc/$1/root/tmp/here
+          [ -e "$file" ] || { echo "clock has no file /tmp/here: it is a new container, not the old one started again. Create the file in it, stop it, and start it again."; exit 1; }
+          [ "$(date -r "$file" +%s%N)" -lt "$(date -d "$2" +%s%N)" ] ||
+            { echo "/tmp/here was written after clock started, so it has not survived a stop yet. Stop this container, and start it again."; exit 1; }
     - answer:
         question: file
         accept: "Yes: it is the same container"
         explain: "Look into the folder /tmp of the container."
   why:
-    container.missing: "The container clock has been removed, so nobody can start it again. Create a new one with the loop of the second step, and a file in it: `docker exec clock touch /tmp/here`"
-    exec.wrong-code: "clock is running, but it has no file /tmp/here: it is a new container, not the old one started again. Create the file with `docker exec clock touch /tmp/here`."
+    container.missing: "The container clock has been removed, so nobody can start it again. Create a new one with the loop of the second step, and the file /tmp/here in it. Then stop it and start it."
+  observe:
+    file:
+      prints: here
+      proves: { file: "Yes: it is the same container" }
+  wrong:
+    - name: a new container with a new file
+      run:
+        - "docker rm clock"
+        - "docker run -d --name clock busybox sh -c 'while true; do date; sleep 2; done'"
+        - "docker exec clock touch /tmp/here"
+      code: script.failed
+      undo: ["docker stop -t 0 clock"]
   hints:
     - "The container still exists, so you can start it again. `docker run` is the wrong command for that."
     - "`docker start` and the container's name."
@@ -155,23 +216,50 @@ kill:
       ask: "The exit code of a killed program is 128 plus the number of the signal. What is the number of the signal KILL?"
   expect:
     - container: { name: clock, state: exited, exitCode: 137 }
-    - command: { ran: docker kill clock }
+    - script:
+        name: a clock that was killed, not stopped
+        reads: true
+        run: |
+          started=$(docker inspect -f '{{.State.StartedAt}}' clock 2>/dev/null) || { echo "There is no container called clock. Run it again as in the second step, and kill it."; exit 1; }
+          events=$(docker events --since "$started" --until "$(date +%s.%N)" --filter container=clock --format '{{.Action}}:{{index .Actor.Attributes "signal"}}')
+          case $events in
+            *kill:15*stop:*) echo "clock was stopped, which sends TERM first. Start it again, and kill it."; exit 1 ;;
+          esac
     - container: { name: three, image: busybox, state: exited, exitCode: 3 }
     - answer:
         question: signal
-        accept: ["9"]
+        number: 9
         explain: "`docker ps -a` shows the exit code of clock in brackets. Subtract 128."
   why:
-    container.missing: "Now the second container: there is none called three yet. Use `docker run` with `--name three`, the image busybox, and the program from the text."
-    container.other-name: "Now the second container: there is none called three yet. Use `docker run` with `--name three`, the image busybox, and the program from the text."
+    container.missing: "This step needs two containers, clock and three, and `docker ps -a` does not list both. Give the new one its name with `--name`, and leave out `--rm`."
+    container.other-name: "This step needs two containers, clock and three, and `docker ps -a` does not list both. Give the new one its name with `--name`, and leave out `--rm`."
+  observe:
+    codes:
+      run: docker ps -a
+      prints: ["Exited (137) ... clock", "Exited (3) ... three"]
+      proves: { signal: 9 }
   wrong:
     - name: the name without its option
-      run: ["docker kill clock", "docker run three busybox sh -c 'exit 3'"]
+      run: ["docker run three busybox sh -c 'exit 3'"]
       code: container.name-as-image
+    - name: stopped instead of killed
+      run: ["docker stop -t 1 clock"]
+      code: script.failed
       undo: ["docker start clock"]
+    - name: prints the number instead of exiting with it
+      run: ["docker run --name three busybox echo 3"]
+      code: container.wrong-exit-code
+      undo: ["docker rm three"]
+  accepts:
+    - name: the signal from the machine, and the code from awk
+      run:
+        - "kill -9 $(docker inspect -f '{{.State.Pid}}' clock)"
+        - "docker run -d --name three busybox awk 'BEGIN { exit 3 }'"
+        - "docker wait clock three"
+        - "#: answer signal = 9"
   hints:
-    - "`docker kill` is the rude command. For the second container, run a shell that exits with a number."
-    - "The program of the second container is `sh -c 'exit 3'`, and `--name three` gives it its name. It needs no `-d`, because it exits at once."
+    - "`docker kill` takes a container's name, as `docker stop` does. For the second container, look at how you started the clock."
+    - "After `docker run` come the name, the image and the program. The program is a shell whose only command is `exit` with the code. `docker ps -a` shows exit codes."
     - |
       ```bash run
       docker kill clock
@@ -181,12 +269,20 @@ kill:
       For the question: 137 - 128 = 9.
 
 remove:
-  goal: remove all stopped containers, and run one that removes itself
+  goal: remove the containers of this lesson, and run one that removes itself
   points: 1
   needs: [kill]
   expect:
     - container: { image: busybox, state: exited, count: 0 }
+    - container: { name: clock, count: 0 }
     - command: { ran: docker run --rm }
+  observe:
+    gone:
+      first: ["docker rm $(docker ps -aq -f ancestor=busybox -f exited=0)"]
+      prints: gone
+    nothing-left:
+      run: docker ps -a
+      lacks: busybox
   accepts:
     - name: all at once
       run: ["docker container prune -f", "docker run --rm busybox echo gone"]

@@ -6,7 +6,6 @@ docker ps -a
 #: answer after = It has stopped, but it still exists
 
 ## step: background
-docker rm -f clock
 docker run -d --name clock busybox sh -c 'while true; do date; sleep 2; done'
 docker logs clock
 
@@ -17,7 +16,6 @@ docker exec clock touch /tmp/here
 
 ## step: stop
 docker stop clock
-docker ps -a
 
 ## step: again
 docker start clock
@@ -29,6 +27,6 @@ docker run --name three busybox sh -c 'exit 3'
 #: answer signal = 9
 
 ## step: remove
-# The very first container has a name that Docker made up. Those that the text has removed are no error for -f.
-docker rm -f clock three $(docker ps -aq -f ancestor=busybox -f exited=0)
+# The very first container has a name that Docker made up.
+docker rm clock three $(docker ps -aq -f ancestor=busybox -f exited=0)
 docker run --rm busybox echo gone

@@ -2,7 +2,6 @@
 
 ## step: pull
 docker pull memcached:1.6
-docker history memcached:1.6
 #: answer exists = It belongs to an image that is here already
 
 ## step: tag
@@ -25,3 +24,7 @@ docker rmi cache:stable
 
 ## step: shared
 #: answer deleted = 5 MB
+
+## step: pin
+docker pull memcached:1.6
+docker run -d --name prices $(docker inspect -f '{{index .RepoDigests 0}}' memcached:1.6)

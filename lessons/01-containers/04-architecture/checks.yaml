@@ -10,17 +10,22 @@ client:
         - "The container"
         - "The kernel"
   expect:
-    - command: { ran: docker version }
-    - command: { ran: "docker -H unix:///tmp/nobody.sock ps", code: 1 }
+    - command: { prints: "Cannot connect to the Docker daemon", wanted: "a docker command that is sent to a socket with no engine behind it" }
     - answer:
         question: who
         accept: "The client"
         explain: "Behind the socket of this command there was nobody who could have written anything. Who was left?"
   why:
-    command.never-ran: "Run both commands of this step: docker version, and the one that fails."
+    command.never-ran: "Send the client to a socket that does not exist: `docker -H unix:///tmp/nobody.sock ps`"
+  observe:
+    version:
+      prints: ["Client:", "Server:"]
+    nobody:
+      prints: "Cannot connect to the Docker daemon at unix:///tmp/nobody.sock"
+      proves: { who: "The client" }
   wrong:
     - name: blames the engine
-      run: ["docker version", "docker -H unix:///tmp/nobody.sock ps", "#: answer who = The engine"]
+      run: ["docker -H unix:///tmp/nobody.sock ps", "#: answer who = The engine"]
       code: answer.wrong
   hints:
     - "Run both commands. Which of the two programs took part in the second?"
@@ -39,17 +44,31 @@ ask:
   needs: [client]
   questions:
     state:
-      ask: "What does the engine's answer say after \"State\": ?"
+      ask: "What does the engine's response say after \"State\": ?"
   expect:
     - container: { name: library, state: running }
+    - command:
+        ran: ["curl *containers/*json*", "sh ask.sh GET *containers/*json*"]
+        wanted: "a request for `/containers/json`, sent with curl"
     - answer:
         question: state
         accept: ["running", "\"running\""]
-        explain: "Look for the word State in the answer, with a capital S. It comes after the container's ports and labels."
+        explain: "Look for the word State in the response, with a capital S. It comes after the container's ports and labels."
   why:
     container.missing: "There is no container called library yet. Start it: `docker run -d --name library busybox httpd -f -p 80`"
+  observe:
+    list:
+      prints: '"Names":["/library"]..."Labels":..."State":"running"'
+      proves: { state: running }
+    script:
+      prints: '"ApiVersion"'
+  wrong:
+    - name: asks with the client
+      run: ["docker run -d --name library busybox httpd -f -p 80", "docker ps"]
+      code: command.never-ran
+      undo: ["docker rm -f library"]
   hints:
-    - "Start the container, then run the line with `curl`. The answer is one long line."
+    - "Start the container, then run the line with `curl`. The response is one long line."
     - "The list is at `/containers/json`. The word after State says how the container is."
     - |
       ```bash run
@@ -60,9 +79,10 @@ ask:
       For the question: running.
 
 create:
-  goal: create and start a container without docker run
+  goal: create and start a container with your own requests to the Engine API
   points: 2
   needs: [ask]
+  open: calls
   questions:
     between:
       ask: "What does `docker run` ask for after it has created the container, and before it starts it?"
@@ -79,10 +99,16 @@ create:
         - "No: its image has to be pulled first"
   expect:
     - container: { name: greeting, image: hello-world, state: exited, exitCode: 0 }
+    - command:
+        ran: ["curl *containers/create*", "sh ask.sh POST *containers/create* ..."]
+        wanted: "a request to `/containers/create`, sent with ask.sh or curl"
+    - command:
+        ran: ["curl *containers/*/start*", "sh ask.sh POST *containers/*/start* ..."]
+        wanted: "a request that starts greeting, sent with ask.sh or curl"
     - answer:
         question: between
         accept: "It connects to the container's output"
-        explain: "Look at the calls of `docker run` in the tab Lab, under Calls: /containers/create, then …, then /start. If the client came later, it would miss what the container prints first."
+        explain: "Look at the calls of `docker run` in the Inspector, under Calls: /containers/create, then …, then /start. If the client came later, it would miss what the container prints first."
     - answer:
         question: running
         accept: "No: somebody has to start it"
@@ -90,15 +116,36 @@ create:
   why:
     container.missing: "There is no container called greeting yet. Ask the engine for one, with the request from the text that begins with sh ask.sh POST \"/containers/create?name=greeting\""
     container.wrong-state: "The container greeting exists, but nobody has started it: `sh ask.sh POST /containers/greeting/start`"
+  observe:
+    hello:
+      prints: "Hello from Docker"
+    order:
+      run: "docker events --since 24h --until $(date +%s.%N) --filter type=container --filter image=hello-world --format '{{.Action}}' | xargs"
+      prints: "create attach start"
+      proves: { between: "It connects to the container's output" }
+    created:
+      prints: '"Id":"'
+    status:
+      prints: "hello-world ... Created greeting"
+      proves: { running: "No: somebody has to start it" }
+    greeted:
+      prints: "Hello from Docker"
+      within: 30
+    no-image:
+      prints: "No such image: nginx"
   accepts:
-    - name: with the two commands of the client
+    - name: with curl itself, and by the container's id
       run:
-        - "docker create --name greeting hello-world"
-        - "docker start greeting"
+        - "curl -s --unix-socket /var/run/docker.sock -H 'Content-Type: application/json' -d '{\"Image\": \"hello-world:latest\"}' 'http://localhost/containers/create?name=greeting'"
+        - "curl -X POST --unix-socket /var/run/docker.sock http://localhost/containers/$(docker ps -lq)/start"
         - "docker wait greeting"
         - "#: answer between = It connects to the container's output"
         - "#: answer running = No: somebody has to start it"
   wrong:
+    - name: lets the client do it
+      run: ["docker run --name greeting hello-world"]
+      code: command.never-ran
+      undo: ["docker rm greeting"]
     - name: created and not started
       run: ["sh ask.sh POST '/containers/create?name=greeting' '{\"Image\": \"hello-world\"}'"]
       code: container.wrong-state
@@ -106,7 +153,7 @@ create:
   hints:
     - "Two requests: one creates the container, the other starts it."
     - "Both are in the text. The second one has the container's name in its path."
-    - "Run the first two blocks of the text one after the other. For the questions: it connects to the output; somebody has to start it."
+    - "Run the two `ask.sh` blocks of the text that name greeting, one after the other. For the questions: it connects to the output; somebody has to start it."
 
 tree:
   goal: find the parent of the container's process
@@ -114,13 +161,20 @@ tree:
   needs: [create]
   questions:
     parent:
-      ask: "Which program is the parent of httpd?"
+      ask: "Which process is the parent of httpd?"
       choices: ["dockerd", "containerd", "containerd-shim", "docker"]
   expect:
     - answer:
         question: parent
         accept: "containerd-shim"
         explain: "Take the number in the column PPID of the line httpd, and find it in the column PID."
+  observe:
+    processes:
+      prints: [dockerd, containerd-shim, httpd]
+    parent:
+      run: "ps -o comm= -p $(ps -C httpd -o ppid=)"
+      prints: containerd-shim
+      proves: { parent: containerd-shim }
   hints:
     - "The column PPID of httpd has a number. Whose is it?"
     - "Look for that number in the column PID."
@@ -130,22 +184,50 @@ screen:
   goal: list all containers for the screen, without the docker command
   points: 2
   needs: [tree]
+  open: calls
   expect:
-    - file: { path: screen.sh, lacks: "docker ps" }
     - script:
-        name: a list with the stopped containers
-        reads: true
+        name: a script that lists running and stopped containers without the docker command
+        scratch: files
         run: |
-          names=$(sh screen.sh 2>&1) || { echo "screen.sh ends with an error: $names"; exit 1; }
-          echo "$names" | grep -q library || { echo "screen.sh does not print the name of the container library. Is it running?"; exit 1; }
-          echo "$names" | grep -q greeting || { echo "screen.sh lists what runs, but not greeting, which has stopped. Ask for /containers/json?all=true"; exit 1; }
-  why:
-    file.holds-text: "screen.sh still uses the docker command, which the server does not have. Save the script from the text."
+          [ -f screen.sh ] || { echo "There is no screen.sh in the workspace."; exit 1; }
+          docker run --name "$SCRATCH-stopped" --network none busybox true
+          running=$(docker ps --format '{{.Names}}')
+          # Only in this mount namespace, the client is replaced by a script that fails.
+          printf '#!/bin/sh\necho "docker: command not found" >&2\nexit 127\n' >.no-docker
+          chmod +x .no-docker screen.sh
+          unshare --mount sh -c 'for client in $(which -a docker); do mount --bind .no-docker "$client" || exit; done; ./screen.sh' >.names 2>.errors
+          ! grep -q "docker: command not found" .errors || { echo "screen.sh still uses the docker command, which the server does not have."; exit 1; }
+          [ -s .names ] || { cat .errors; echo "screen.sh prints nothing. Try it with sh screen.sh."; exit 1; }
+          ! grep -q '"Names"' .names || { echo "screen.sh prints JSON. The screen needs only the names, one on each line."; exit 1; }
+          for name in $running; do
+            grep -qwF -e "$name" .names || { echo "screen.sh does not print $name, which is running."; exit 1; }
+          done
+          grep -qF -e "$SCRATCH-stopped" .names || { echo "The check ran a new container, which has stopped, and screen.sh does not print its name."; exit 1; }
+  observe:
+    names:
+      run: sh screen.sh
+      prints: [library, greeting]
   wrong:
     - name: only those that run
       run: ["#: save running.sh as screen.sh"]
       code: script.failed
+    - name: the names written into the script
+      run: ["echo 'echo library; echo greeting' >screen.sh"]
+      code: script.failed
+    - name: the client by its full path
+      run: ["echo \"$(which docker) container ls -a\" >screen.sh"]
+      code: script.failed
+  accepts:
+    - name: curl, and another filter
+      run:
+        - >-
+          echo "curl -sG -d all=true --unix-socket /run/docker.sock http://docker/containers/json | tr , '\n' | grep Names | cut -d/ -f2 | tr -d '\"]'" >screen.sh
   hints:
-    - "Save the script from the text first. Then it lacks only a small addition to the path."
-    - "The addition is `?all=true`, and it belongs inside the quotes."
-    - "Change the path in `screen.sh` to `\"/containers/json?all=true\"`, and save."
+    - "`docker ps -a` lists the stopped containers too. Run it, and compare its request in Calls with that of `docker ps`."
+    - "The path is `/containers/json` with a parameter after a question mark. Send that with `ask.sh`, and put `|` and the filter after it."
+    - |
+      ```bash save=screen.sh
+      # Prints the names of all containers, for the screen in the hall.
+      sh ask.sh GET "/containers/json?all=1" | grep -o '"Names":\["/[^"]*' | cut -d / -f 2
+      ```

@@ -13,7 +13,7 @@ sh ask.sh GET /containers/json
 ## step: create
 sh ask.sh POST "/containers/create?name=greeting" '{"Image": "hello-world"}'
 sh ask.sh POST /containers/greeting/start
-until docker inspect -f '{{.State.Status}}' greeting | grep exited; do sleep 1; done
+docker wait greeting
 #: answer between = It connects to the container's output
 #: answer running = No: somebody has to start it
 

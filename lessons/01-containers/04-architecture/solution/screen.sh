@@ -1,2 +1,2 @@
-# Prints which containers run, for the screen in the hall.
-sh ask.sh GET "/containers/json?all=true" | grep -o '"Names":\["/[^"]*' | cut -d / -f 2
+# Prints the names of all containers, for the screen in the hall.
+sh ask.sh GET "/containers/json?all=1" | grep -o '"Names":\["/[^"]*' | cut -d / -f 2
