@@ -1,3 +1,3 @@
 id: containers
 title: Containers
-summary: Run, watch, stop and remove containers, and look inside them.
+summary: Run and inspect containers, and give them volumes, networks and limits.
