@@ -9,14 +9,15 @@ compare:
         - "A file in Tariq's home folder"
         - "Enough memory"
   expect:
-    - command: { ran: sh order.sh }
-    - command: { ran: docker run busybox sh order.sh, code: any }
+    - command: { prints: "120 kg of flour", wanted: "a run of order.sh on the laptop" }
+    - command: { prints: "can't open ...bakery.conf", wanted: "a run of order.sh in a busybox container" }
     - answer:
         question: relies
         accept: "A file in Tariq's home folder"
         explain: "The message names the file that could not be opened. Where is that file on the laptop?"
-  why:
-    command.never-ran: "Run the script in both places: `sh order.sh`, and then the line that begins with `docker run`."
+  observe:
+    laptop: { prints: ["Order for ...day:", "120 kg of flour"], lacks: '\n' }
+    shop: { prints: "can't open '/root/bakery.conf'", lacks: "flour" }
   hints:
     - "Run both commands, and read what the second one says."
     - "The message names a file. The second line of `order.sh` reads it; `~` is the home folder."
@@ -40,29 +41,42 @@ next:
         - "The kernel"
         - "The clock"
   expect:
-    - file: { path: bakery.conf, contains: "FLOUR=" }
-    - file: { path: order.sh, contains: ". ./bakery.conf" }
-    - command: { ran: docker run busybox sh order.sh }
+    - file: { path: bakery.conf }
+    - script:
+        name: a script that reads the settings beside it
+        scratch: files
+        run: |
+          echo FLOUR=731 > bakery.conf
+          docker run --rm --name "$SCRATCH" -v "$PWD:/app" -w /app busybox sh order.sh 2>&1 | grep -q '731 kg' && exit 0
+          echo "In the shop, order.sh does not take the amount from the bakery.conf beside it. Change its second line, and save the file."
+          exit 1
+    - command: { prints: "invalid date", wanted: "another run of order.sh in a busybox container" }
     - answer:
         question: differs
         accept: "The programs behind the names sh and date"
         explain: "Compare the two lists of files. To what do the arrows lead?"
   why:
     file.missing: "The settings are not in the workspace yet. Copy them: cp ~/bakery.conf ."
-    file.lacks-text: "The second line of order.sh has to read ./bakery.conf. Change it, and save the file."
-    command.wrong-code: "The settings are in place. Now run the script in the shop once more."
-    command.failed: "The settings are in place. Now run the script in the shop once more."
+  observe:
+    nonsense:
+      first: ["#: save order.sh"]
+      prints: ["invalid date 'tomorrow'", 'Order for :\n120 kg of flour']
+    programs: { prints: ["/bin/sh -> dash", "/bin/sh -> busybox", "/bin/date -> busybox"] }
   accepts:
-    - name: edited in the terminal
+    - name: the settings found from the script's own path
       run:
         - "cp ~/bakery.conf ."
-        - "sed -i 's/~/./' order.sh"
+        - "sed -i 's|~|$(dirname \"$0\")|' order.sh"
         - "docker run --rm -v \"$PWD\":/app -w /app busybox sh order.sh"
         - "#: answer differs = The programs behind the names sh and date"
   wrong:
     - name: the script still looks in the home folder
       run: ["cp ~/bakery.conf ."]
-      code: file.lacks-text
+      code: script.failed
+    - name: the amount written into the script
+      run: ["sed -i '2s/.*/FLOUR=120/' order.sh", "docker run --rm -v ./:/app -w /app busybox sh order.sh"]
+      code: script.failed
+      undo: ["sed -i '2s|.*|. ~/bakery.conf|' order.sh"]
   hints:
     - "Copy one file, change one line, and run the script in the shop again."
     - "The second line of `order.sh` becomes `. ./bakery.conf`, with a dot and a space in front."
@@ -84,11 +98,27 @@ image:
   points: 2
   needs: [next]
   expect:
-    - file: { path: Dockerfile, instruction: { name: FROM, contains: "debian" } }
-    - image: { ref: order, cmd: [sh, order.sh] }
+    - image: { ref: order }
+    - script:
+        name: an image that prints the order by itself
+        scratch: files
+        run: |
+          docker image inspect order >/dev/null 2>&1 || { echo "Build the image first."; exit 1; }
+          printed=$(docker run --rm --name "$SCRATCH" order 2>&1)
+          echo "$printed" | grep -qx 'Order for [A-Z][a-z]*day:' && echo "$printed" | grep -qx '[0-9][0-9]* kg of flour' && exit 0
+          echo "$printed"
+          echo "Run with no mount and no command, the image does not print the order as the laptop does."
+          exit 1
     - command: { ran: docker run order }
   why:
     command.never-ran: "The image is there. Run it as Greta would: `docker run --rm order`"
+  observe:
+    packed: { prints: ["Order for ...day:", "120 kg of flour"], lacks: ['\n', "invalid date"] }
+  wrong:
+    - name: the files packed, but not the programs
+      run: ["#: save Dockerfile", "sed -i s/debian:trixie-slim/busybox/ Dockerfile", "docker build -t order .", "docker run --rm order"]
+      code: script.failed
+      undo: ["docker rmi order"]
   hints:
     - "Save the Dockerfile, build the image, and run it."
     - "`docker build` takes the name after `-t`, and the folder at the end; a dot means the one you are in."
@@ -101,7 +131,7 @@ image:
       ```
 
 change:
-  goal: order 150 kg of flour
+  goal: order 150 kg of flour from the image, in a container called mill
   points: 2
   needs: [image]
   questions:
@@ -109,27 +139,40 @@ change:
       ask: "The file says 150. What does `docker run order` print?"
       choices: ["120 kg of flour", "150 kg of flour", "An error"]
   expect:
-    - container: { name: mill, image: order, exitCode: 0 }
+    - container: { name: mill, exitCode: 0 }
     - script:
         name: an order of 150 kg
         reads: true
         run: |
-          docker logs mill 2>&1 | grep -q '^150 kg' && exit 0
-          if grep -q '^FLOUR=.*150' bakery.conf
-          then echo 'bakery.conf says 150, but the mill has received an order for another amount. Build the image again, remove the container with `docker rm mill`, and run it once more.'
-          else echo 'bakery.conf does not say FLOUR=150 yet. Change the number and save the file. Then build the image again, remove the container with `docker rm mill`, and run it once more.'
-          fi
-          exit 1
+          grep -q '^[^#]*FLOUR=[^0-9]*150' bakery.conf || { echo 'bakery.conf does not say FLOUR=150 yet. Change the number, and save the file.'; exit 1; }
+          mill=$(docker inspect -f '{{.Image}} {{len .Mounts}} {{json .Config.Entrypoint}} {{json .Config.Cmd}}' mill) || exit 1
+          plain=$(docker inspect -f '{{.Id}} 0 {{json .Config.Entrypoint}} {{json .Config.Cmd}}' "${mill%% *}")
+          [ "$mill" = "$plain" ] || { echo 'The order must come from the image alone. Remove mill, and run it with no mount and no command of your own.'; exit 1; }
+          docker logs mill 2>&1 | grep -q '^150 kg' || { echo 'bakery.conf says 150, but the image that mill ran has another amount. Bring the image up to date, remove mill, and run it again.'; exit 1; }
     - answer:
         question: festival
         accept: "120 kg of flour"
         explain: "When was bakery.conf copied into the image, and what did it say then?"
   why:
-    container.other-name: "The mill has received nothing yet. Look whether bakery.conf says 150, build the image again, and run it in a container called mill: `docker run --name mill order`"
-    container.old-image: "The mill has received the order of the old image. Remove the container with `docker rm mill`, and run it once more."
+    container.missing: "The mill has received nothing yet: there is no container called mill."
+  observe:
+    old-amount:
+      first: ["#: save more.conf as bakery.conf"]
+      prints: "120 kg of flour"
+      proves: { festival: "120 kg of flour" }
+  accepts:
+    - name: a new tag for the new amount
+      run:
+        - "sed -i s/120/150/ bakery.conf"
+        - "docker build -t order:festival . && docker create --name mill order:festival && docker start -a mill"
+        - "#: answer festival = 120 kg of flour"
   wrong:
     - name: forgot to build again
       run: ["#: save more.conf as bakery.conf", "docker run --name mill order"]
+      code: script.failed
+      undo: ["docker rm mill"]
+    - name: the new file mounted over the old one
+      run: ["docker run --name mill -v ./:/app order"]
       code: script.failed
       undo: ["docker rm mill"]
   hints:
@@ -138,6 +181,7 @@ change:
     - |
       ```bash run
       docker build -t order .
+      docker rm -f mill
       docker run --name mill order
       ```
 
@@ -147,26 +191,38 @@ zone:
   goal: run oven.js in a container that knows Berlin's time
   points: 1
   needs: [change]
+  prepare:
+    files: { oven.js: oven.js }
   questions:
     hour:
       ask: "It is eight on a winter morning in Berlin. What time does oven.js print in a container?"
       choices: ["7:00", "8:00", "9:00"]
   expect:
-    - command: { ran: "docker run -e TZ=Europe/Berlin node:20-slim node oven.js" }
+    - command: { prints: "It is ... (Central European", wanted: "a run of oven.js that prints Berlin's time" }
     - answer:
         question: hour
         accept: "7:00"
-        explain: "Look at what the program printed after the time: GMT+0000. In winter, Berlin is one hour ahead of that."
+        explain: "Without TZ, look at what the program prints after the time: GMT+0000. In winter, Berlin is one hour ahead of that."
   why:
-    command.never-ran: "Save oven.js, and run it in a container with -e TZ=Europe/Berlin."
-    command.almost: "The program ran, but the container did not know its time zone. Put -e TZ=Europe/Berlin after --rm."
+    command.never-ran: "oven.js has not printed Berlin's time yet. It must run in a container, and `TZ` must be set inside that container."
+  observe:
+    utc:
+      run: docker run --rm -v ./:/app -w /app node:20-slim node oven.js
+      prints: "It is ... GMT+0000"
+      proves: { hour: "7:00" }
+  accepts:
+    - name: the program on standard input, the zone from a file
+      run:
+        - "echo TZ=Europe/Berlin > zone.env"
+        - "docker run --rm -i --env-file zone.env node:20-slim node - < oven.js"
+        - "#: answer hour = 7:00"
   wrong:
-    - name: without the time zone
-      run: ["#: save oven.js", "docker run --rm -v ./:/app -w /app node:20-slim node oven.js"]
-      code: command.almost
+    - name: the variable set for the docker command, not for the container
+      run: ["TZ=Europe/Berlin docker run --rm -v ./:/app -w /app node:20-slim node oven.js"]
+      code: command.never-ran
   hints:
-    - "The container needs one more setting: a variable called `TZ`."
-    - "Take the command from above, and write `-e TZ=Europe/Berlin` between `--rm` and `-v`."
+    - "The container needs two things from you: the program, and the variable."
+    - "Take the `docker run` line of the first step, and change its image and its command. Options such as `-e` go before the image's name."
     - |
       ```bash run
       docker run --rm -e TZ=Europe/Berlin -v ./:/app -w /app node:20-slim node oven.js

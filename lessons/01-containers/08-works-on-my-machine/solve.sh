@@ -24,6 +24,5 @@ docker run --name mill order
 #: answer festival = 120 kg of flour
 
 ## step: zone
-#: save oven.js
 docker run --rm -e TZ=Europe/Berlin -v ./:/app -w /app node:20-slim node oven.js
 #: answer hour = 7:00
