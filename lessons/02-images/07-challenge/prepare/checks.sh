@@ -1,0 +1,56 @@
+# shellcheck shell=sh
+# Shared by the checks in checks.yaml, which run in a scratch copy of the workspace.
+
+line="{{line}}"
+home_pier="{{pier}}"
+other_pier=$((home_pier % 6 + 1))
+# Different in every check, so that no prepared output contains it.
+probe=$(cut -c 1-8 /proc/sys/kernel/random/uuid)
+board=
+
+fail() {
+    echo "$1"
+    exit 1
+}
+
+# The student reads the last line as the reason, and the board below it.
+fail_with_board() {
+    echo "$board"
+    fail "$1"
+}
+
+shows() {
+    echo "$board" | grep -qF -- "$1"
+}
+
+# Restores the company's files, and adds a sailing from two piers and a notice.
+renew_files() {
+    mkdir -p notices
+    cp -r /opt/ferry/compile.sh /opt/ferry/app /opt/ferry/data .
+    printf '%s,%s,23:59,Isle-%s\n' "$line" "$home_pier" "$probe" "$line" "$other_pier" "$probe" >> data/sailings.csv
+    echo "Notice $probe" > "notices/$probe.txt"
+}
+
+# Takes further options of docker build.
+build() {
+    log=$(docker build -q -t "$SCRATCH" "$@" . 2>&1) || { echo "$log"; fail "The Dockerfile does not build."; }
+}
+
+# Runs the image $1 for the pier $2, or with no argument, and requires that pier's sailings and no others.
+print_board() {
+    pier=${2:-$home_pier}
+    how="Run with no arguments"
+    [ $# -eq 1 ] || how="Run with the argument $2"
+    board=$(docker run --rm --name "$SCRATCH" "$@" 2>&1) || fail_with_board "$how, the container fails."
+    shows "Line $line, edition " || fail_with_board "$how, the image does not print the board of line $line."
+    missing=$(cd /opt/ferry && sh compile.sh "$line" | grep "^pier $pier " | grep -vxF -- "$board")
+    others=$(echo "$board" | grep '^pier ' | grep -v "^pier $pier ")
+    [ -z "$missing$others" ] || fail_with_board "$how, the image does not print the sailings from pier $pier alone."
+}
+
+# As print_board, for the image that was built after renew_files.
+print_new_board() {
+    print_board "$SCRATCH" "$@"
+    shows "to Isle-$probe" || fail_with_board "Built from a new export, the board lacks the new sailing."
+    shows "Notice $probe" || fail_with_board "Built with a new file in notices, the board lacks that notice."
+}

@@ -1,0 +1,10 @@
+FROM busybox:1.37
+WORKDIR /srv
+COPY compile.sh ./
+RUN --mount=source=data,target=data sh compile.sh {{line}} > timetable.txt && mkdir -m 777 log
+COPY app/ app/
+COPY notices/ notices/
+ARG SEASON
+ENV SEASON=${SEASON:-2026}
+USER 1000:1000
+ENTRYPOINT ["sh", "-c", "exec sh app/departures.sh ${1:-{{pier}}}", "board"]
