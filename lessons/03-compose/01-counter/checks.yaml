@@ -1,9 +1,9 @@
 up:
-  goal: start the project, and find out what the page misses
+  goal: start the project, and find out what the page is missing
   points: 1
   questions:
     missing:
-      ask: "The page comes, but without a number. What does the web server miss?"
+      ask: "The page loads, but without a number. What is the web server missing?"
       choices:
         - "A published port for the database"
         - "A container that answers to the name redis"
@@ -14,7 +14,7 @@ up:
     - answer:
         question: missing
         accept: "A container that answers to the name redis"
-        explain: "Read the sentence on the page: it names the machine that does not answer. `docker compose ps` lists the containers that this project has."
+        explain: "Read the sentence on the page: it names the host that does not respond. `docker compose ps` lists the containers that this project has."
   accepts:
     - name: the old spelling
       run: ["docker-compose up --detach", "#: answer missing = A container that answers to the name redis"]
@@ -22,6 +22,16 @@ up:
     - name: the wrong reason
       run: ["docker compose up -d", "#: answer missing = A published port for the database"]
       code: answer.wrong
+  observe:
+    created:
+      prints: ["Network stall_default Created", "Container stall-web-1 Started"]
+    no-number:
+      run: curl -s localhost:8000
+      prints: ["Nobody is counting", "<code>redis</code>"]
+      within: 30
+    hyphen:
+      run: docker-compose ps
+      prints: stall-web-1
   hints:
     - "One command starts everything that the compose file describes."
     - "The command is `docker compose up`, with `-d` for the background. Run it in the folder with `compose.yaml`; a new terminal is there already. Then open the page."
@@ -30,7 +40,7 @@ up:
       docker compose up -d
       ```
 
-      For the question: the page says that a machine called redis does not answer. No container has that name yet.
+      For the question: the page says that a host called redis does not respond. No container has that name yet.
 
 redis:
   goal: add a service called redis, and start it
@@ -45,23 +55,39 @@ redis:
         - "It fails, because web exists already"
         - "It creates a second web"
   expect:
-    - compose:
-        file: { services: { redis: { image: "redis:8" } } }
-        services: { web: {}, redis: { image: "redis:8" } }
-    - exec: { in: stall-redis-1, argv: [redis-cli, get, visitors], stdout: "^[1-9]", wanted: a number of visitors in Redis, reads: true }
+    - compose: { services: { web: {}, redis: { image: "redis:8" } } }
+    - script:
+        name: a web server that reaches Redis by the name redis
+        in: stall-web-1
+        reads: true
+        run: |
+          for _ in 1 2 3; do
+            printf 'PING\r\nQUIT\r\n' | nc -w 5 redis 6379 | grep -q PONG && exit 0
+            sleep 1
+          done
+          echo "web gets no response from redis. If Redis has just started, check again in a moment. Otherwise make sure that both services are in the same network."; exit 1
     - answer:
         question: second-up
         accept: "It leaves web running and creates redis"
         explain: "Read what Compose printed about each container: \"Running\" means that it had nothing to do. Compose compares the file with what is there, and changes only what differs."
-  why:
-    exec.wrong-output: "Redis runs, but its number is still nothing. Open the page on port 8000 once; each visit adds one."
   wrong:
-    - name: another name for the service
-      run:
-        - "#: save wrong-name.yaml as compose.yaml"
-        - "docker compose up -d"
+    - name: Redis started by hand, not as a service
+      run: ["docker run -d --name redis --network stall_default redis:8"]
       code: compose.no-service
-      undo: ["docker compose down"]
+      undo: ["docker rm -fv redis"]
+    - name: another name for the service
+      run: ["#: save wrong-name.yaml as compose.yaml", "docker compose up -d"]
+      code: compose.no-service
+      undo: ["docker rm -fv stall-database-1"]
+  observe:
+    only-redis:
+      first: ["#: save step-redis.yaml as compose.yaml"]
+      prints: ["Container stall-web-1 Running", "Container stall-redis-1 Started"]
+      proves: { second-up: "It leaves web running and creates redis" }
+    counts:
+      run: curl -s localhost:8000
+      prints: "Visitor number 1<"
+      within: 60
   hints:
     - "A second entry below services, beside web. Its name matters: the web server looks for it."
     - "`redis:` begins in the same column as `web:`, and `image: redis:8` stands two spaces further in. Save the file, then run `docker compose up -d` again and open the page."
@@ -86,18 +112,29 @@ look:
   points: 1
   needs: [redis]
   expect:
-    - command: { ran: docker compose ps }
-    - command: { ran: docker compose logs web }
-    - exec: { in: stall-redis-1, argv: [redis-cli, get, visitors], stdout: "^[1-9][0-9][0-9]", wanted: a number of visitors above 99, reads: true }
+    - exec: { in: "redis:8", argv: [redis-cli, get, visitors], stdout: "^1[0-9][0-9]\\b", wanted: a counter that was set to 100, reads: true }
   why:
-    exec.wrong-output: "The number in Redis is still below 100. Set it with `docker compose exec redis redis-cli set visitors 100`"
+    exec.wrong-output: "The key visitors in the running Redis has not been set to 100. Run `redis-cli` in the container of the service redis, as the line with `get` does."
+  wrong:
+    - name: redis-cli in a new container
+      run: ["docker compose run --rm redis redis-cli set visitors 100"]
+      code: exec.wrong-output
+  accepts:
+    - name: with docker exec
+      run: ["docker exec stall-redis-1 redis-cli SET visitors 100"]
+  observe:
+    listed:
+      prints: ["stall-web-1 ... Up", "stall-redis-1 ... Up", "web-1 | "]
+    count:
+      prints: '"1"'
+    continues:
+      run: curl -s localhost:8000
+      prints: Visitor number 101
   hints:
-    - "The first two commands are in the text. The third runs `redis-cli` in the container of the service redis, as the line with get does."
-    - "Replace `get visitors` by `set visitors 100`. `docker compose exec` takes the service's name, then the program with its arguments."
+    - "Run `redis-cli` in the container of the service redis, as the line with `get` does."
+    - "Replace `get visitors` by `set visitors 100`. `docker compose exec` takes the service's name, then the command with its arguments."
     - |
       ```bash run
-      docker compose ps
-      docker compose logs web
       docker compose exec redis redis-cli set visitors 100
       ```
 
@@ -105,92 +142,173 @@ lost:
   goal: close the stall, open it again, and say where the number went
   points: 2
   needs: [look]
+  open: graph
   questions:
     where:
-      ask: "The page counts from 1 again. Where was the number before?"
+      ask: "The page counts from 1 again. Where is the old number now?"
       choices:
         - "In the image redis:8"
-        - "In the files of the container stall-redis-1"
+        - "In a volume that no container uses any more"
+        - "Nowhere: it was deleted with the container"
         - "In the memory of the web server"
-        - "In compose.yaml"
   expect:
-    - command: { ran: docker compose down }
+    - event: { type: container, action: destroy, attributes: { com.docker.compose.service: redis } }
     - compose: { services: { web: {}, redis: {} } }
     - answer:
         question: where
-        accept: "In the files of the container stall-redis-1"
-        explain: "down removed two containers and a network; images and your files are still there. Which of the four went with them, and belonged to Redis?"
+        accept: "In a volume that no container uses any more"
+        explain: "Redis saves its data in /data. Look at the graph: what was mounted there before, and did `down` remove it?"
   why:
+    event.never: &open "The container of redis has not been removed in this step. Close the stall with `docker compose down`."
+    event.earlier: *open
+    event.other: *open
     compose.not-started: "The stall is closed. Open it again with `docker compose up -d`, and look at the page."
+  wrong:
+    - name: a restart, which keeps the containers
+      run: ["docker compose restart", "#: answer where = In a volume that no container uses any more"]
+      code: event.earlier
+  observe:
+    removed:
+      prints: ["Container stall-redis-1 Removed", "Network stall_default Removed"]
+    from-one:
+      run: curl -s localhost:8000
+      prints: "Visitor number 1<"
+      within: 60
+    old-number:
+      run: "docker run --rm -v $(docker volume ls -q -f dangling=true):/data redis:8 sh -c 'redis-server --daemonize yes; until redis-cli get visitors | grep ^1; do sleep 1; done' | tail -n 1"
+      prints: 101
+      proves: { where: "In a volume that no container uses any more" }
   hints:
-    - "First down, then up. Then look at the number on the page."
-    - "`docker compose down` removes the containers with all files in them. `docker compose up -d` makes new ones from the same images."
+    - "First down, then up. Then look at the number on the page, and at the volumes."
+    - "Compare the volume that Redis uses now with the one that it used before. Is the earlier one still listed?"
     - |
       ```bash run
       docker compose down
       docker compose up -d
       ```
 
-      For the question: down removed the container stall-redis-1, and its files with it.
+      For the question: the old volume is still there, but the new container has another one.
 
 volume:
-  goal: keep the number in a volume, and prove it
+  goal: keep the number in the volume counter-vol, use the network counter-net, and prove that 500 survives
   points: 3
   needs: [lost]
   expect:
     - compose:
-        file:
-          services:
-            web: { networks: [counter-net] }
-            redis: { networks: [counter-net], volumes: ["counter-vol:/data"] }
-          networks: { counter-net: true }
-          volumes: { counter-vol: true }
-    - compose:
         services:
           web: { networks: [counter-net] }
-          redis: { networks: [counter-net], volumes: [counter-vol] }
-    - command: { ran: docker compose down }
-    - exec: { in: stall-redis-1, argv: [redis-cli, get, visitors], stdout: "^[1-9][0-9][0-9]", wanted: a number of visitors above 99, reads: true }
+          redis: { networks: [counter-net], volumes: ["counter-vol:/data"] }
+    # Applying the changed file replaces one container; the test replaces the next.
+    - event: { type: container, action: destroy, attributes: { com.docker.compose.service: redis }, count: 2 }
+    - script:
+        name: a number of at least 500 that Redis has loaded from the volume
+        in: "redis:8"
+        reads: true
+        run: |
+          timeout 15 sh -c 'until redis-cli ping 2>&1 | grep -q PONG; do sleep 1; done' || { echo "Redis is not ready yet. Check again in a moment."; exit 1; }
+          [ "$(redis-cli get visitors)" -ge 500 ] 2>/dev/null ||
+            { echo "The counter is below 500. Set it to 500, then take the project down, without its volumes, and start it again."; exit 1; }
+          ! redis-cli info commandstats | grep -q '^cmdstat_set:' ||
+            { echo "The counter was set in the container that runs now. Take the project down and start it again, to see whether the number survives."; exit 1; }
   why:
-    command.earlier: "The number is in the volume, but you have not put it to the test. Close the stall with `docker compose down` and open it again with `docker compose up -d`."
-    exec.wrong-output: "The number in Redis is below 100. Set it with `docker compose exec redis redis-cli set visitors 500`, then close the stall and open it again."
+    event.too-few: &untested "The number has not outlived a container yet. Set it to 500, then take the project down and start it again. A restart keeps the container."
+    event.earlier: *untested
+    event.never: *untested
+  wrong:
+    - name: the number set after the test
+      run:
+        - "#: save compose.yaml"
+        - "docker compose up -d && docker compose down && docker compose up -d"
+        - "until docker exec stall-redis-1 redis-cli set visitors 500; do sleep 1; done"
+      code: script.failed
+      undo: ["docker compose down --volumes"]
+  accepts:
+    - name: in an override file, with the long syntax
+      run:
+        - "#: save step-redis.yaml as compose.yaml"
+        - "#: save override.yaml as compose.override.yaml"
+        - "docker compose up -d"
+        - "until docker exec stall-redis-1 redis-cli set visitors 500; do sleep 1; done"
+        - "docker compose down && docker compose up -d"
+        - "until docker exec stall-redis-1 redis-cli ping; do sleep 1; done"
+  observe:
+    survives:
+      run: curl -s localhost:8000
+      prints: Visitor number 501
   hints:
-    - "Three things: the service redis uses a volume, both services use a network, and the volume and the network are declared at the end of the file."
-    - "Save the file from the text, run `docker compose up -d`, set the number to 500, then `docker compose down` and `docker compose up -d`. The indentation in the file matters."
+    - "Three changes: redis mounts a volume, both services list a network, and the volume and the network are declared at the end of the file."
+    - "Redis saves its data in `/data`, so the mount is `counter-vol:/data`. Apply the file first, then set the number, then `down` and `up`."
     - |
-      Press Save above the listing. Then:
+      ```yaml save=compose.yaml
+      name: stall
+
+      services:
+        web:
+          build: .
+          ports:
+            - "8000:8000"
+          networks:
+            - counter-net
+
+        redis:
+          image: redis:8
+          networks:
+            - counter-net
+          volumes:
+            - counter-vol:/data
+
+      networks:
+        counter-net:
+
+      volumes:
+        counter-vol:
+      ```
 
       ```bash run
       docker compose up -d
+      ```
+
+      ```bash run
       docker compose exec redis redis-cli set visitors 500
+      ```
+
+      ```bash run
       docker compose down
       docker compose up -d
       ```
 
 tidy:
-  goal: remove the project with its volume and the network left over
+  goal: remove the project with its volume and the leftover network
   points: 1
   needs: [volume]
   questions:
     left:
-      ask: "What does `docker compose down` without `--volumes` leave behind?"
+      ask: "What of the current file does a plain `docker compose down` leave behind?"
       choices: ["The containers", "The network", "The volume", "Nothing"]
   expect:
-    - compose: { down: true }
-    - volume: { name: stall_counter-vol, exists: false }
+    - compose: { down: true, volumes: [] }
     - answer:
         question: left
         accept: "The volume"
-        explain: "Run `docker compose down`, then `docker ps -a`, `docker network ls` and `docker volume ls`. Which of them still lists something that begins with stall?"
-  why:
-    volume.still-there: "The containers are gone, but the volume stall_counter-vol is still there. `docker compose down --volumes` removes it too, and still works when the containers are gone."
+        explain: "Run `docker compose down`, then `docker ps -a`, `docker network ls` and `docker volume ls`. Which of them still lists something that the file describes?"
   wrong:
     - name: the network of the old file forgotten
       run: ["docker compose down --volumes", "#: answer left = The volume"]
       code: compose.leftover-network
+  accepts:
+    - name: each by its name
+      run: ["docker compose down", "docker volume rm -f stall_counter-vol", "docker network prune -f", "#: answer left = The volume"]
+  observe:
+    leftovers:
+      prints: ["local stall_counter-vol", "stall_default bridge"]
+      lacks: "stall_counter-net bridge"
+      proves: { left: "The volume" }
+    anonymous:
+      run: docker volume prune -f
+      prints: "Deleted Volumes:"
   hints:
-    - "down has an option for the volumes."
-    - "The option is `--volumes`, or `-v`. You can run it although the containers are gone already. The leftover network has a command of its own: `docker network rm`."
+    - "`down` has an option for the volumes."
+    - "The option is `--volumes`, or `-v`. It works although the containers are gone already. The leftover network has a command of its own: `docker network rm`."
     - |
       ```bash run
       docker compose down --volumes
