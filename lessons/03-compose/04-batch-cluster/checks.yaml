@@ -3,12 +3,20 @@ cluster:
   points: 1
   expect:
     - compose: { services: { master: { state: running, publishes: { 8080: 8080 } }, worker: { state: running } } }
-    - http: { port: 8080, path: /, contains: "alive" }
-  why:
-    http.wrong-text: "The master answers, but no worker has registered yet. Wait a few seconds; `docker compose logs worker` says whom it asks."
+    - script:
+        name: a worker on the master's list
+        reads: true
+        run: |
+          timeout 8 sh -c 'until curl -s localhost:8080 | grep -q ": alive"; do sleep 1; done' ||
+            { echo "No worker has registered with the master yet. Wait a few seconds; the log of worker says whom it asks."; exit 1; }
   accepts:
     - name: by the names of the services
       run: ["docker compose up --detach master worker", "until curl -s localhost:8080 | grep alive; do sleep 1; done"]
+  observe:
+    registered:
+      run: curl -s localhost:8080
+      prints: "<li>worker: alive"
+      within: 30
   hints:
     - "The file describes both. One command starts them."
     - "`docker compose up -d`, then open port 8080 and wait until a worker is on the list."
@@ -31,20 +39,37 @@ two:
         - "Only one of them was in the network"
   expect:
     - compose: { services: { master: {}, worker: { replicas: 2 } } }
-    - exec: { argv: [sh, -c, "curl -s localhost:8080 | grep -c '<li>[0-9a-f]\\{12\\}: alive'"], stdout: "^[2-9]", wanted: two workers with names of their own on the master's list, reads: true }
+    - script:
+        name: two workers with names of their own on the master's list
+        reads: true
+        run: |
+          workers=$(docker ps -q -f label=com.docker.compose.project=museum -f label=com.docker.compose.service=worker)
+          names=$(docker inspect -f '{{.Config.Hostname}}' $workers 2>/dev/null | sort -u)
+          [ "$(echo "$names" | wc -l)" -ge 2 ] || { echo "There are no two workers with different host names. Which line of compose.yaml gives them theirs?"; exit 1; }
+          for name in $names; do
+            timeout 8 sh -c 'until curl -s localhost:8080 | grep -qF "<li>$0: alive"; do sleep 1; done' "$name" ||
+              { echo "The master has not heard from the worker $name. Give it a few seconds."; exit 1; }
+          done
     - answer:
         question: names
         accept: "Both said that they are called worker"
-        explain: "worker.sh tells the master the name of the machine that it runs on: hostname. Look at the service worker in compose.yaml: what is each of its containers called?"
-  why:
-    exec.wrong-code: "The master does not know two workers with names of their own. Remove both container_name and hostname from the service worker, save, and run `docker compose up -d --scale worker=2`. Then give them a few seconds."
-    exec.wrong-output: "The master knows only one worker with a name of its own yet. Give the other a few seconds."
+        explain: "worker.sh tells the master its host name. Look at the service worker in compose.yaml: what is each of its containers called?"
   wrong:
     - name: only container_name removed
-      run:
-        - "#: save one-name.yaml as compose.yaml"
-        - "docker compose up -d --scale worker=2"
-      code: exec.wrong-code
+      run: ["#: save one-name.yaml as compose.yaml", "docker compose up -d --scale worker=2"]
+      code: script.failed
+    - name: another host name, again the same for both
+      run: ["sed -i 's/hostname: worker/hostname: worker-2/' compose.yaml", "docker compose up -d --scale worker=2"]
+      code: script.failed
+  observe:
+    refused:
+      prints: "container name"
+    two-containers:
+      first: ["#: save one-name.yaml as compose.yaml"]
+      prints: ["museum-worker-1 ... Up", "museum-worker-2 ... Up"]
+    one-name:
+      prints: "1 <li>worker: alive"
+      within: 30
   hints:
     - "Two lines in the service worker give it a name. Names have to be unique."
     - "`container_name` stops Compose from making two containers; hostname makes both introduce themselves under one name. Remove both, save, and scale again."
@@ -63,21 +88,63 @@ notebook:
     the:
       ask: "How often does the diary say \"the\"?"
   expect:
-    - compose:
-        file: { services: { notebook: { ports: ["8900:8900"], depends_on: [master], environment: { MASTER: "master:8080" } } } }
-        services: { notebook: { publishes: { 8900: 8900 } }, worker: { replicas: 2 } }
+    - compose: { services: { notebook: { publishes: { 8900: 8900 } }, worker: {} } }
     - http: { port: 8900, path: /, contains: "113 words", wait: 5 }
+    - http: { port: 8080, path: /cgi-bin/master/result, contains: "24 the", wanted: the result of the job }
     - answer:
         question: the
-        accept: ["24", "24 times"]
+        number: 24
         explain: "The output of the job, and the notebook's page, list the most frequent words with their numbers."
   why:
-    http.wrong-text: "The notebook is there, but it shows no result. Run the job: `docker compose exec notebook sh /srv/wordcount.sh`"
+    http.refused: "A page does not respond. The master must be running on port 8080, and the notebook on port 8900."
+    http.wrong-text: "The cluster has not finished the job yet. Run `/srv/wordcount.sh` with `sh` in the running container of notebook. If it prints errors, look at MASTER."
+  wrong:
+    - name: a result that the cluster did not compute
+      run:
+        - "#: save compose.yaml"
+        - "docker compose up -d --scale worker=2"
+        - "docker exec museum-notebook-1 sh -c 'echo 113 words > /tmp/result'"
+        - "#: answer the = 24"
+      code: http.wrong-text
+  accepts:
+    - name: in an override file, with one worker and docker exec
+      run:
+        - "#: save two.yaml as compose.yaml"
+        - "#: save override.yaml as compose.override.yaml"
+        - "docker compose up -d"
+        - "docker exec museum-notebook-1 sh /srv/wordcount.sh"
+        - "#: answer the = 24 times"
+  observe:
+    result:
+      run: curl -s localhost:8900
+      prints: ["113 words", "24 the"]
+      proves: { the: 24 }
+    old-name:
+      run: curl -s localhost:8080
+      prints: "<li>worker: lost"
+      within: 30
   hints:
-    - "A third service, then up again, then the job."
-    - "Paste the service above the last `volumes:` in the file, with `notebook:` in the column of `master:`. Then up, and `docker compose exec notebook sh /srv/wordcount.sh`"
+    - "A third service, much like worker, with a published port like master. Then apply the file, then run the job."
+    - "The service needs `image`, `command`, `environment`, `ports` and `volumes`. It goes above the last `volumes:` of the file. `docker compose exec` runs a command in a service's container."
     - |
-      Paste the service above the last `volumes:`, and save. Then:
+      Paste this above the last `volumes:`, and save:
+
+      ```yaml copy
+        notebook:
+          image: busybox:1.37
+          init: true
+          command: sh /srv/notebook.sh
+          environment:
+            MASTER: "master:8080"
+          ports:
+            - "8900:8900"
+          volumes:
+            - ./notebook:/srv:ro
+          depends_on:
+            - master
+      ```
+
+      Then:
 
       ```bash run
       docker compose up -d --scale worker=2
@@ -98,10 +165,20 @@ more:
     - exec: { argv: [sh, -c, "curl -s localhost:8080/cgi-bin/master/log | grep -o 'done by [0-9a-f]*' | sort -u | wc -l"], stdout: "^[3-9]", wanted: a job that at least three workers have shared, reads: true }
     - answer:
         question: four
-        accept: ["4", "4 s", "4 seconds", "four", "four seconds"]
-        explain: "Four workers do four tasks at the same time. How many rounds are that?"
+        accept: ["four", "four seconds"]
+        number: 4
+        explain: "Four workers do four tasks at the same time. How many rounds is that?"
   why:
     exec.wrong-output: "Four workers run, but the last job was not shared by them. Run it again: `docker compose exec notebook sh /srv/wordcount.sh`"
+  wrong:
+    - name: scaled, but not measured
+      run: ["docker compose up -d --scale worker=4", "#: answer four = 4"]
+      code: exec.wrong-output
+  observe:
+    measured:
+      prints: ["done after ... seconds", "113 words"]
+      lacks: ["after 0 seconds", "after 1 seconds", "after 2 seconds", "after 3 seconds"]
+      proves: { four: 4 }
   hints:
     - "Scale the workers, then run the job once more."
     - "`--scale worker=4`. Eight tasks for four workers are two rounds."
@@ -126,7 +203,7 @@ lost:
         - "The notebook has to be started again"
         - "The dead worker finishes it later"
   expect:
-    - event: { type: container, action: die, attributes: { com.docker.compose.service: worker, exitCode: "137" } }
+    - event: { type: container, action: die, attributes: { com.docker.compose.service: worker } }
     - http: { port: 8080, path: /cgi-bin/master/log, contains: "went back" }
     - http: { port: 8900, path: /, contains: "113 words" }
     - exec: { argv: [curl, -s, "localhost:8080/cgi-bin/master/open"], stdout: "^0", wanted: a master without open tasks, reads: true }
@@ -135,32 +212,55 @@ lost:
         accept: "The master gives it to another worker after a while"
         explain: "Watch the log on the master's page: after fifteen seconds it says what the master did with the task."
   why:
-    event.never: "No worker has been killed yet. Start the job in the background, and run `docker kill` with the name of a worker that has a task."
+    event.never: &not-yet "No worker has been killed yet. Start the job in the background, and run `docker kill` with the name of a worker that has a task."
+    event.earlier: *not-yet
+    event.other: *not-yet
     http.wrong-text: "No task went back to the master. The worker that you killed had none at that moment, or the fifteen seconds are not over. If the page says so for long, start the job again and kill a worker while the page says that it is working."
     exec.wrong-output: "The job is not finished yet. Wait until the master's page says that no task is waiting or with a worker."
+  wrong:
+    - name: an idle worker killed
+      run: ["docker kill $(docker compose ps -q worker | head -n 1)", "#: answer task = The master gives it to another worker after a while"]
+      code: http.wrong-text
+      undo: ["docker compose up -d --scale worker=4"]
+  observe:
+    went-back:
+      prints: ["0 waiting, 0 with a worker, 8 done", "went back"]
+      within: 120
+      proves: { task: "The master gives it to another worker after a while" }
+    same-result:
+      run: "curl -s localhost:8080/cgi-bin/master/result | awk '{ sum += $1 } END { print sum, \"words\" }'"
+      prints: 113 words
   hints:
     - "Start the job with `-d`, so that your terminal is free, and kill a worker that has a task."
-    - "The three lines in the text do it. Then wait: the master needs fifteen seconds of silence before it takes a task back."
+    - "The three lines in the text do it. Then wait: the master needs fifteen seconds before it takes a task back."
     - "Run the three lines from the text, then wait until the log says \"went back\" and no task is open."
 
 keep:
   goal: see the results outlive the cluster, then remove everything
   points: 1
   needs: [lost]
+  open: graph
   questions:
     started:
       ask: "Which containers does `docker compose up -d master` start?"
       choices: ["all of the project", "master only", "master and one worker", "none"]
   expect:
-    - command: { matches: "^docker[ -]compose up (-d|--detach) master$", wanted: "`docker compose up -d master`" }
-    - compose: { down: true }
-    - volume: { name: museum_master-data, exists: false }
+    - command: { ran: "docker compose up master" }
+    - compose: { down: true, volumes: [] }
     - answer:
         question: started
         accept: "master only"
         explain: "With the name of a service, up starts that service and what it depends on. Does master have a depends_on?"
-  why:
-    volume.still-there: "The results are still in the volume museum_master-data. `docker compose down --volumes` removes it."
+  wrong:
+    - name: the volume left behind
+      run: ["docker compose down -t 1", "docker compose up master -d", "docker compose down -t 1", "#: answer started = master only"]
+      code: compose.leftover-volume
+  observe:
+    results:
+      prints: ["museum-master-1 ... Up", "24 the", "10 day", "5 and", "5 on", "5 wind"]
+      lacks: [museum-worker, museum-notebook]
+      within: 30
+      proves: { started: master only }
   hints:
     - "First down, then up with the name of one service; then look at the result; then down with the volumes."
     - "`docker compose up -d master` starts one service. `--volumes` removes the volumes too."

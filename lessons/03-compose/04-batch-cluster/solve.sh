@@ -5,9 +5,9 @@ docker compose up -d
 until curl -s localhost:8080 | grep alive; do sleep 1; done
 
 ## step: two
-docker compose up -d --scale worker=2
 #: save two.yaml as compose.yaml
 docker compose up -d --scale worker=2
+until [ "$(curl -s localhost:8080 | grep -c '[0-9a-f]\{12\}: alive')" = 2 ]; do sleep 1; done
 #: answer names = Both said that they are called worker
 
 ## step: notebook
@@ -23,8 +23,8 @@ docker compose exec notebook sh /srv/wordcount.sh
 
 ## step: lost
 docker compose exec -d notebook sh /srv/wordcount.sh
-until curl -s localhost:8080 | grep -q 'working on it'; do sleep 0.2; done
-docker kill $(curl -s localhost:8080 | grep -o '[0-9a-f]* is working' | head -n 1 | cut -d ' ' -f 1)
+until busy=$(curl -s localhost:8080 | grep -o '[0-9a-f]\{12\} is working'); do sleep 0.2; done
+docker kill $(echo "$busy" | head -n 1 | cut -d ' ' -f 1)
 until curl -s localhost:8080/cgi-bin/master/log | grep -q 'went back'; do sleep 1; done
 until [ "$(curl -s localhost:8080/cgi-bin/master/open)" = 0 ]; do sleep 1; done
 #: answer task = The master gives it to another worker after a while
@@ -32,6 +32,5 @@ until [ "$(curl -s localhost:8080/cgi-bin/master/open)" = 0 ]; do sleep 1; done
 ## step: keep
 docker compose down -t 1
 docker compose up -d master
-curl -s localhost:8080/cgi-bin/master/result | head -n 3
 docker compose down -t 1 --volumes
 #: answer started = master only

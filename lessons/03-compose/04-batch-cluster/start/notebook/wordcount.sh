@@ -3,6 +3,7 @@ ask() { wget -q -T 5 -O - "$@"; }
 address="http://$MASTER/cgi-bin/master"
 
 ask "$address/clear"
+began=$(date +%s)
 number=0
 while read -r line; do
     number=$((number + 1))
@@ -11,7 +12,6 @@ while read -r line; do
 done < /srv/text.txt
 echo "notebook: $number tasks are with the master"
 
-began=$(date +%s)
 until [ "$(ask "$address/open")" = 0 ]; do sleep 1; done
 echo "notebook: done after $(($(date +%s) - began)) seconds"
 ask "$address/result" > /tmp/counts
