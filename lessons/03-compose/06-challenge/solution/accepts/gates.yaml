@@ -1,0 +1,18 @@
+services:
+  desk:
+    environment: ["LEDGER=books:{{ledger-port}}"]
+    networks: [front, back]
+    ports: [{ target: 8000, published: "{{port}}" }]
+  ledger:
+    networks:
+      back: { aliases: [books] }
+    volumes: ["./data:/ledger-{{season}}"]
+    healthcheck: { test: "nc -z 127.0.0.1 {{ledger-port}}", interval: 1s, start_period: 30s }
+  printer:
+    restart: on-failure
+    depends_on:
+      ledger: { condition: service_healthy }
+  gate:
+    {{gate-key}}: !reset null
+    deploy: { replicas: {{gates}} }
+    ports: !override ["9{{pier}}1-9{{pier}}{{gates}}:8000"]

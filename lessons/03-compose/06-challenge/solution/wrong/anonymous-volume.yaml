@@ -1,0 +1,3 @@
+services:
+  ledger:
+    volumes: ["/ledger-{{season}}"]
