@@ -26,7 +26,7 @@ export class YamlFile {
         readonly firstLine = 1,
     ) {
         this.#text = text.split("\n");
-        this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false });
+        this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, logLevel: "error" });
         if (this.#document.errors.some(({ code }) => code !== "DUPLICATE_KEY")) {
             const mended = mendSlips(text);
             for (const { line, ...slip } of mended.slips)

@@ -10,7 +10,7 @@ import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
 import { startServer, type RunningServer } from "../../src/server/server";
 
-const LIFECYCLE = "The life of a container";
+const LIFECYCLE = "The container lifecycle";
 const FLASK = "Flask in a container";
 const patience = { timeout: 120_000, interval: 200 };
 

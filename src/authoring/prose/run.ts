@@ -26,7 +26,7 @@ export interface ProseReport {
     step: string;
     /** What in the text does not work or is not true; undefined if all is. */
     problem: string | undefined;
-    /** The blocks and the right answers alone did not pass it. */
+    /** Following the text and giving the right answers did not pass it. */
     ownWork: boolean;
     seconds: number;
 }
@@ -82,7 +82,7 @@ export async function runProse(
         const report: ProseReport = {
             step: step.id,
             problem: [...walker.untrue, ...(broken === undefined ? [] : [broken])].join("\n    ") || undefined,
-            ownWork: walker.ownWork,
+            ownWork: walker.solved,
             seconds: Math.round((performance.now() - began) / 100) / 10,
         };
         reports.push(report);
@@ -96,8 +96,8 @@ export async function runProse(
 class StepWalk {
     /** The observations that did not hold. */
     readonly untrue: string[] = [];
-    ownWork = false;
-    #solved = false;
+    /** Its solution had to be typed. */
+    solved = false;
     /** An author who states observations also says where the student acts, so the solution cannot hide a broken block. */
     readonly #strict: boolean;
 
@@ -116,7 +116,7 @@ class StepWalk {
             if (action.kind === "answer") this.walk.answers.set(action.question, action.text);
         const record = this.walk.records.find(one => one.step === this.step)!;
         if (await this.#passes(record)) return undefined;
-        if (!this.#solved) await this.#solve();
+        if (!this.solved) await this.#solve();
         if (await this.#passes(record)) return undefined;
         return `Its checks fail after its text and its solution: ${failures(record.results)}`;
     }
@@ -152,7 +152,7 @@ class StepWalk {
                 continue;
             }
             let problem = await this.#run(action, code, stays);
-            if (problem !== undefined && !this.#solved && !this.#strict) {
+            if (problem !== undefined && !this.solved && !this.#strict) {
                 await this.#solve(); // the text may speak of what the student has done by now
                 problem = await this.#run(action, code, stays);
             }
@@ -207,15 +207,13 @@ class StepWalk {
     }
 
     async #solve(): Promise<void> {
-        this.#solved = true;
+        this.solved = true;
         await this.#act(this.step.solve);
     }
 
     /** What the student does by hand. */
     async #act(lines: readonly string[]): Promise<void> {
-        const { lesson, target, answers, records, onWork, signal } = this.walk;
-        const open = records.some(({ step, passedAt }) => step === this.step && passedAt === undefined);
-        this.ownWork ||= open && lines.length > 0;
+        const { lesson, target, answers, onWork, signal } = this.walk;
         for (const action of solveActions(lines)) {
             signal?.throwIfAborted();
             if (action.kind === "answer") answers.set(action.question, action.text);

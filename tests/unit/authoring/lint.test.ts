@@ -68,7 +68,7 @@ describe("what the linter says about a check", () => {
                 "exec: { argv: [touch, /x], reads: false }",
                 "http: { port: 80, method: POST, reads: false }",
                 "http: { port: 80 }",
-                'file: { path: app.py, matches: "^hello$", wanted: a greeting }',
+                'http: { port: 80, matches: "^hello$", wanted: a greeting }',
             ),
         ).toBe("");
     });

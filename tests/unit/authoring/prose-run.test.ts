@@ -207,7 +207,10 @@ describe("observations", () => {
     test("the solution does not rescue a block that fails, but what the student does first does", async () => {
         const inspect = fence("run observe=built", "docker inspect small");
         expect((await second(inspect, "{ lacks: error }")).problem).toContain("exit status 1: docker inspect small");
-        expect(await second(inspect, "{ first: docker build . }")).toMatchObject({ problem: undefined, ownWork: true });
+        expect(await second(inspect, "{ first: docker build . }")).toMatchObject({
+            problem: undefined,
+            ownWork: false,
+        });
     });
 
     test("a block is repeated while the student is told to wait", async () => {

@@ -57,7 +57,7 @@ test("a change of the solution gives up the attempt and begins another; a change
     ]);
 });
 
-test("with the prose followed, its change counts", async () => {
+test("with the prose followed, a change of its blocks counts", async () => {
     const solved: string[] = [];
     const { watch, save } = watched({
         prose: true,
@@ -67,7 +67,9 @@ test("with the prose followed, its change counts", async () => {
     await watch.idle();
     await save({ "lesson.md": lessonMd.replace("Welcome.", "Hello you.") });
     await watch.idle();
-    expect(solved).toEqual(["Welcome.", "Hello yo"]);
+    await save({ "lesson.md": lessonMd.replace("Welcome.", "Greeting").replace("-t small", "--tag small") });
+    await watch.idle();
+    expect(solved).toEqual(["Welcome.", "Greeting"]);
 });
 
 test("a lesson with mistakes waits, and the mistakes are told; corrected, it is solved", async () => {

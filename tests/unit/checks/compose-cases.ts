@@ -163,6 +163,13 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
     ],
     [
         "compose.no-service",
+        { file: { services: { redis: {}, redis2: {} } } },
+        up,
+        "compose.yaml has no service redis2. Write it below `services:`.",
+    ],
+    ["compose.missing-key", { file: { services: { redis: { depends_on: ["web"] } } } }, up, "Add `depends_on: [web]`."],
+    [
+        "compose.no-service",
         { file: { services: { database: {} } } },
         up,
         "compose.yaml has no service database. Write it below `services:`.",

@@ -195,7 +195,7 @@ describe("the registry", () => {
         // the first release had no limit, so a long expression is a note (patterns.test.ts)
         expect(issues("file", { path: "a", matches: "a".repeat(1_001) })).toEqual([]);
         expect(issues("file", { path: "Dockerfile", instruction: { name: "COPPY" } })).not.toEqual([]);
-        expect(issues("command", {})).toEqual([": needs `ran` or `matches`"]);
+        expect(issues("command", {})).toEqual([": needs `ran`, `prints` or `matches`"]);
         expect(issues("exec", { argv: [] })).toEqual(["argv: must name a program"]);
         expect(issues("answer", { question: "a" })).toEqual([": needs `accept`, `matches`, `all` or `number`"]);
     });

@@ -51,7 +51,7 @@ export const serviceFailing: [code: string, fields: object, world: World, said: 
         "service.no-image",
         { name: "web" },
         swarm([task({ state: "rejected", desired: "shutdown", error: "No such image: nginx:1.29", containerId: "" })]),
-        "but none is running. A machine could not get the image nginx:1.29.",
+        "but none is running. A node could not get the image nginx:1.29.",
     ],
     [
         "service.failing",
@@ -67,7 +67,7 @@ export const serviceFailing: [code: string, fields: object, world: World, said: 
         "service.failing",
         { name: "web" },
         swarm([task(), task({ state: "complete", desired: "shutdown" })]),
-        "The latest ended with code 0",
+        "The latest exited with code 0",
     ],
     ["service.too-few", { name: "web" }, swarm([task()]), "Look at `docker service ps web`."],
     [

@@ -57,6 +57,7 @@ describe("a lesson that breaks every rule made after 99c6034", () => {
             "misplaced-passed",
             "misplaced-question",
             "no-work-pane",
+            "pattern-on-spelling",
             "pattern-without-words",
             "slow-pattern",
             "unfinished-line",

@@ -29,14 +29,14 @@ test("in a fence, a list or a sentence it is text", () => {
         expect(order(prose, "size")).toEqual([prose, "? size"]);
 });
 
-const BEFORE = "Run:\n";
-const placed = (text: string) => parseCourse(broken("lesson.md", BEFORE, `${text}\n\n${BEFORE}`), kinds);
+const BEFORE = "Then look at";
+const placed = (text: string) => parseCourse(broken("lesson.md", BEFORE, `\n${text}\n\n${BEFORE}`), kinds);
 
 test("a placed question is no mistake, and not a word for the search", () => {
     const { course, problems } = placed("{question: order}");
     expect(problems).toEqual([]);
     const lesson = course.parts[0]!.lessons[0]!;
-    expect(placeQuestions(lesson.steps[1]!.prose, lesson.steps[1]!.questions)[0]).toMatchObject({ id: "order" });
+    expect(placeQuestions(lesson.steps[1]!.prose, lesson.steps[1]!.questions)[1]).toMatchObject({ id: "order" });
     expect(JSON.stringify(searchTexts(lesson))).not.toContain("{question");
 });
 
@@ -48,7 +48,7 @@ test.each([
 ])("the linter finds %s", (text, code, message, advice) => {
     const { problems } = placed(text);
     expect(problems).toHaveLength(1);
-    expect(problems[0]).toMatchObject({ code, line: text.includes("\n") ? 24 : 22 });
+    expect(problems[0]).toMatchObject({ code, line: text.includes("\n") ? 30 : 28 });
     expect(problems[0]!.message).toContain(message);
     expect(problems[0]!.advice).toContain(advice);
 });

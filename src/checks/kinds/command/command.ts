@@ -90,7 +90,7 @@ async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResul
             found: "other output",
             excerpt: endOf(last),
         });
-    const earlier = lines.findLast(isIt);
+    const earlier = lines.findLast(line => isIt(line) && wanted.printedBy(line));
     const example = exampleOf(spec);
     return (
         mistyped(isIt, recent) ??

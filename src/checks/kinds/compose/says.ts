@@ -3,7 +3,7 @@ import { closest } from "../../../base/closest";
 import { at, differenceIn, type Difference, type Path } from "./difference";
 import { fail } from "./failures";
 import type { ComposeFile } from "./file";
-import { inWords, type Shape } from "./shapes";
+import { inWords, isMap, type Shape } from "./shapes";
 import { around, spoken, type Fail } from "../../outcome";
 
 export function fileProblem(asked: Record<string, unknown>, file: ComposeFile): Fail | undefined {
@@ -55,7 +55,12 @@ function problemOf(difference: Difference, asked: Record<string, unknown>, file:
             });
         case "missing":
             return path.length === 2 && path[0] === "services"
-                ? noService(key, difference.siblings, file)
+                ? noService(
+                      key,
+                      difference.siblings,
+                      file,
+                      Object.keys(isMap(asked["services"]) ? asked["services"] : {}),
+                  )
                 : missingKey(difference, written(asked, path, difference.wanted), file);
         case "item":
             return fail("compose.missing-item", {
@@ -77,8 +82,17 @@ function problemOf(difference: Difference, asked: Record<string, unknown>, file:
     }
 }
 
-export function noService(name: string, others: readonly string[], file: ComposeFile): Fail {
-    const near = closest(name, others);
+/** `wanted`: services that the step asks for as well, which are therefore no misspelling of this one. */
+export function noService(
+    name: string,
+    others: readonly string[],
+    file: ComposeFile,
+    wanted: readonly string[] = [],
+): Fail {
+    const near = closest(
+        name,
+        others.filter(other => !wanted.includes(other)),
+    );
     return fail("compose.no-service", {
         message: `${file.path} has no service ${name}${near === undefined ? ". Write it below `services:`." : `, but there is ${near} (line ${file.lineOf(["services", near])}). Rename it to ${name}.`}`,
         expected: name,

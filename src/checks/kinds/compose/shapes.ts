@@ -207,6 +207,8 @@ export function inWords(shape: Shape, key: string | undefined): string {
         if (key === "volumes" && "target" in shape)
             return `${shape["type"] === "bind" && /^(?!\.$)[^/~$]/.test(parts("source")) ? "./" : ""}${parts("source", "target")}${shape["read_only"] === "true" ? ":ro" : ""}`;
         if ((key === "secrets" || key === "configs") && Object.keys(shape).join() === "source") return parts("source");
+        if (key === "depends_on" && Object.values(shape).every(one => isMap(one) && Object.keys(one).length === 0))
+            return `[${Object.keys(shape).join(", ")}]`;
         const inner = Object.entries(shape).map(([name, value]) => `${name}: ${inWords(value as Shape, name)}`);
         return inner.length === 0 ? "{}" : `{ ${inner.join(", ")} }`;
     }

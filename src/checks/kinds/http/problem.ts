@@ -90,10 +90,11 @@ async function nobody(
             .filter(binding => binding.hostPort !== undefined)
             .map(binding => `${binding.hostPort} (${callOf(one)})`),
     );
-    const hint =
-        elsewhere.length > 0
-            ? `The published ports are ${spoken(elsewhere)}. Remove the container and run it with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`
-            : `No container publishes it. Run one with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`;
+    const hint = all.some(one => "com.docker.compose.project" in one.labels)
+        ? `No service publishes it. Add \`"${spec.port}:PORT"\` to the \`ports\` of the service, where PORT is the one that the app listens on, and run \`docker compose up -d\`.`
+        : elsewhere.length > 0
+          ? `The published ports are ${spoken(elsewhere)}. Remove the container and run it with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`
+          : `No container publishes it. Run one with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`;
     return fail("http.refused", {
         message: `Nothing listens on port ${spec.port} of the VM. ${hint}`,
         expected,
