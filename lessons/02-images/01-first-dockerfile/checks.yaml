@@ -128,6 +128,7 @@ copy:
           test "$1" = "$(docker image inspect -f '{{.Id}}' my-python-app)" || { echo "python-container was not created from the current image my-python-app: $again."; exit 1; }
           test "$2" = 0 || { echo "python-container gets files from a mount, but the program has to be in the image. Build the image, $again without -v."; exit 1; }
           case $* in *app.py*) ;; *) echo "python-container did not run app.py. Let the image's CMD start it: $again."; exit 1 ;; esac
+          docker diff python-container | grep -q 'app\.py$' && { echo "app.py was copied into python-container, but it has to be in the image. Build the image, $again."; exit 1; }
           docker logs python-container 2>&1 | grep -qF 'Hello from Docker!' || { echo "python-container did not print \"Hello from Docker!\". Copy Noor's app.py as it is: build the image, $again."; exit 1; }
   why:
     container.missing: "No container is named python-container yet. Complete the Dockerfile, build the image again, and run it with that name."
@@ -195,6 +196,7 @@ change:
           test "$1" = "$(docker image inspect -f '{{.Id}}' my-python-app)" || { echo "evening was not created from the current image my-python-app: $again."; exit 1; }
           test "$2" = 0 || { echo "evening gets files from a mount, but the program has to be in the image. Build the image, $again without -v."; exit 1; }
           case $* in *app.py*) ;; *) echo "evening did not run app.py. Let the image's CMD start it: $again."; exit 1 ;; esac
+          docker diff evening | grep -q 'app\.py$' && { echo "app.py was changed in the container evening, but it has to be in the image. Build the image, $again."; exit 1; }
           docker logs evening 2>&1 | grep -qF 'Good evening!' || { echo "evening did not print \"Good evening!\". An image holds app.py as it was at the build. Save the new text, build the image, $again."; exit 1; }
   why:
     container.missing: "No container is named evening yet. Get the new text into the image, then run it with that name."
@@ -207,6 +209,10 @@ change:
   wrong:
     - name: forgot to build again
       run: ["#: save app.py", "docker run --name evening my-python-app", "#: answer prints = Hello from Docker!"]
+      code: script.failed
+      undo: ["docker rm evening"]
+    - name: copies the file into the container
+      run: ["docker create --name evening my-python-app", "docker cp app.py evening:/app/", "docker start -a evening", "#: answer prints = Hello from Docker!"]
       code: script.failed
       undo: ["docker rm evening"]
     - name: prints the text without the program

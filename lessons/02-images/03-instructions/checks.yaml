@@ -186,6 +186,7 @@ user:
           docker run --rm --name "$SCRATCH-user" --entrypoint sh tickets -c '
             test "$(id -u)" != 0 || { echo "Containers from tickets still run as root. Set USER in the Dockerfile, and build again."; exit 1; }
             test -O journal || { echo "The folder journal does not belong to $(id -un). Change its owner in a RUN above USER, and build again."; exit 1; }
+            test -z "$(find journal -maxdepth 0 -perm -002)" || { echo "Every user may write to the folder journal. Only its owner should: leave out the chmod, and build again."; exit 1; }
             sh ticket.sh child >/dev/null 2>&1
             grep -qs child journal/today || { echo "ticket.sh does not write the ticket into journal/today. The museum needs its journal."; exit 1; }
           ' || exit 1
@@ -206,7 +207,7 @@ user:
     - name: opens the folder to everybody
       run:
         - "#: save Dockerfile"
-        - "sed -i 's/chown nobody/chmod 777/' Dockerfile"
+        - "sed -i 's/chown nobody journal/& \\&\\& chmod 777 journal/' Dockerfile"
         - "docker build --build-arg SEASON=2027 -t tickets ."
         - "#: answer owner = root: USER comes later in the file"
       code: script.failed
