@@ -196,6 +196,9 @@ export function parseLesson(
         stepIds,
         questions: new Map([...fields].map(([id, step]) => [id, Object.keys(step.questions)])),
         solved,
+        prepared: [scene, ...steps.map(step => step.prepare)]
+            .flatMap(one => one?.files.map(({ path }) => path) ?? [])
+            .filter(path => !path.startsWith("/")),
     };
     const references = checkMarkdown(at("lesson.md"), document, around, problems);
     for (const [id, { hints }] of fields) references.push(...checkHints(checks, id, hints, around));

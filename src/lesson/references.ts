@@ -25,6 +25,8 @@ export interface LessonFiles {
     questions: ReadonlyMap<string, readonly string[]>;
     /** Paths of the workspace that solve.sh saves files under. */
     solved: readonly string[];
+    /** Paths of the workspace that a setup writes. */
+    prepared: readonly string[];
 }
 
 /** Adds to `problems`; returns the references to other lessons. */
@@ -37,7 +39,9 @@ export function checkMarkdown(
     const problem = (line: number, code: string, message: string, advice: string) =>
         problems.push({ file, line, code, message, advice });
     const saved = document.fences.flatMap(fence => (fence.action.kind === "save" ? [fence.action.path] : []));
-    const known = [...new Set([...files.start.keys(), ...files.solution.keys(), ...files.solved, ...saved])].sort();
+    const known = [
+        ...new Set([...files.start.keys(), ...files.solution.keys(), ...files.solved, ...files.prepared, ...saved]),
+    ].sort();
 
     for (const fence of document.fences) {
         for (const { message, advice } of fence.mistakes) problem(fence.line, "lesson.unknown-fence", message, advice);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { packCourse, unpackLesson } from "../../../src/lesson/pack";
 import { readPacked } from "../../../src/lesson/packed";
 import { parseCourse } from "../../../src/lesson/parse";
-import { broken, course, kinds } from "./fixture";
+import { broken, course, kinds, withBuildStep } from "./fixture";
 
 const folder = "lessons/02-images/01-small";
 const ofLesson = (yaml: string) => broken("lesson.md", "minutes: 8", `minutes: 8\nprepare: ${yaml}`);
@@ -84,4 +84,10 @@ describe("mistakes", () => {
             `${folder}/prepare/left.txt:1 lesson.unused-file No setup puts this file anywhere.`,
         ]);
     });
+});
+
+test("a link may lead to a file that a setup writes", () => {
+    const files = withBuildStep("Read [the note](file:note.txt).", "prepare: { files: { note.txt: note.txt } }");
+    files.set("lessons/02-images/01-small/prepare/note.txt", "hello");
+    expect(parseCourse(files, kinds).problems).toEqual([]);
 });
