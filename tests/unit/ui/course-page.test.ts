@@ -83,6 +83,7 @@ describe("record", () => {
             allLessons: 4,
             earned: 3,
             possible: 8,
+            help: { hints: 0, solutionsShown: 0, solutionsApplied: 0, wrongGuesses: 0 },
         });
         expect(parts.flatMap(({ lessons }) => lessons.map(one => [one.lesson.id, one.earned, one.at]))).toEqual([
             ["first/a", 2, Date.UTC(2026, 0, 11, 12)],

@@ -59,7 +59,7 @@ describe("lesson pane", () => {
         expect(results.textContent).toContain("<b>App.py</b>");
         expect(results.querySelector("b")).toBeNull();
         expect(results.textContent).not.toContain("Expected"); // a file beside a name says nothing new
-        expect(screen.getByRole("status").textContent).toContain("Not passed yet: Title of write");
+        await expect.poll(() => screen.getByRole("status").textContent).toContain("Not passed yet: Title of write");
     });
 
     test("what belongs behind the check comes when the step has passed", async () => {
