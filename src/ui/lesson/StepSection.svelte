@@ -23,7 +23,10 @@
     const current = $derived(view.current?.id === step.id);
     const pending = $derived(view.pending(step.id));
     const checking = $derived(state.kind === "checking" || pending !== undefined);
-    const results = $derived(state.kind === "locked" ? [] : state.results);
+    // "Press Check to test this" has no place beside a running check
+    const results = $derived(
+        state.kind === "locked" ? [] : state.results.filter(({ result }) => !checking || result.status !== "waiting"),
+    );
     const hints = $derived(view.state.hintsShown[step.id] ?? 0);
     const solved = $derived(view.state.solutionShown[step.id] ?? false);
     const score = $derived(view.state.score.steps[step.id]!);

@@ -104,6 +104,22 @@ test("a slow check says which one it is, until it is done", async () => {
     await waitFor(() => expect(text()).not.toContain("Checking 2"));
 });
 
+test("a running check does not ask the student to press Check", async () => {
+    const done = deferred<void>();
+    const check: CheckStep = async (_step, _observed, { readsOnly }) => {
+        if (!readsOnly) await done.promise;
+        return [
+            { kind: "script", describes: "a cold start", result: { status: "waiting", message: "Press Check now." } },
+        ];
+    };
+    const { workbench } = await shown([stepOf("web")], {}, check);
+    workbench.lesson.engine.checkSoon();
+    await screen.findByText("Press Check now.", {}, { timeout: 10_000 });
+    await press("Check");
+    await waitFor(() => expect(text()).not.toContain("Press Check now."));
+    done.resolve();
+});
+
 test("a step opens its view when it is reached, and leaves a phone on the lesson", async () => {
     const { workbench, graded } = await shown([stepOf("web"), stepOf("db", { open: "calls", needs: ["web"] })]);
     const { panes, lab } = workbench;
