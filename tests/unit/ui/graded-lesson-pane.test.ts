@@ -112,8 +112,8 @@ test("a running check does not ask the student to press Check", async () => {
             { kind: "script", describes: "a cold start", result: { status: "waiting", message: "Press Check now." } },
         ];
     };
-    const { workbench } = await shown([stepOf("web")], {}, check);
-    workbench.lesson.engine.checkSoon();
+    const { engine } = await shown([stepOf("web")], {}, check);
+    engine.checkSoon();
     await screen.findByText("Press Check now.", {}, { timeout: 10_000 });
     await press("Check");
     await waitFor(() => expect(text()).not.toContain("Press Check now."));
