@@ -25,6 +25,7 @@ const POLLING = 100;
 
 export class Student {
     #ended = 0;
+    #justLoaded = false;
 
     constructor(readonly page: Page) {}
 
@@ -36,6 +37,7 @@ export class Student {
 
     async ready(): Promise<void> {
         this.#ended = 0;
+        this.#justLoaded = true;
         await this.page.waitForFunction(
             () => ["engine", "prompt"].every(moment => performance.getEntriesByName(`drydock:${moment}`).length > 0),
             undefined,
@@ -67,9 +69,18 @@ export class Student {
     /** Types a command and Enter, and waits for it to end. */
     async type(command: string, options: { timeout?: number } = {}): Promise<CommandMeasure> {
         await this.focusTerminal();
+        if (this.#justLoaded) await this.#emptyPrompt();
+        this.#justLoaded = false;
         await this.page.keyboard.type(command);
         await this.page.keyboard.press("Enter");
         return this.commandEnd(options);
+    }
+
+    /** A checkpoint that was saved in the middle of typing brings the half-typed line back. */
+    async #emptyPrompt(): Promise<void> {
+        // the terminal draws a moment after the prompt is reported
+        await this.page.locator(".xterm-rows:visible", { hasText: /\S/ }).first().waitFor({ timeout: COMMAND_TIMEOUT });
+        if (!(await this.terminalText()).endsWith("#")) await this.page.keyboard.press("Control+u");
     }
 
     /** The next command to end in any terminal after the last one that was waited for. */

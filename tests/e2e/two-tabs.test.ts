@@ -46,7 +46,7 @@ describe.each(["localhost", CLASSROOM])("a lesson in two tabs at %s", host => {
         await first.keyboard.insertText(" # not saved yet");
         await second.keyboard.press("Enter");
         await says(first, MOVED);
-        expect(first.workers()).toEqual([]);
+        await expect.poll(() => first.workers().length).toBe(0);
         const student = new Student(second);
         await student.ready();
         await student.type("cat mine.txt app.py");
