@@ -1,10 +1,10 @@
 FROM busybox:1.37 AS words
-COPY songs/ /work/songs/
-COPY make-wordlist.sh /work/
-RUN cd /work && sh make-wordlist.sh
+COPY songs/ /build/songs/
+COPY make-wordlist.sh /build/
+RUN cd /build && sh make-wordlist.sh
 
 FROM busybox:1.37
 WORKDIR /srv/choir
 COPY . .
-COPY --from=words /work/words.txt .
+COPY --from=words /build/words.txt .
 CMD ["httpd", "-f", "-p", "8000"]
