@@ -7,7 +7,7 @@ import { adviceOn, spelled, type Shelf } from "../internet/hub/image-families";
 import type { Course, Problem } from "../lesson/lesson";
 import { COURSE_FILE } from "../lesson/course-file";
 import { parseCourse } from "../lesson/parse";
-import type { ImageUse } from "../lesson/parse-lesson";
+import type { ImageUse } from "../lesson/image-uses";
 import { placeholderProblems } from "./lint-placeholders";
 import { usedImages } from "./lint-images";
 import { lineProblem, typedLines } from "./lint-typed";

@@ -5,7 +5,7 @@ import { checkChallenge } from "./challenge";
 import { parseDocument, type LessonDocument } from "./document";
 import { treeOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
-import { baseImages } from "./base-images";
+import { imageUses, type ImageUse } from "./image-uses";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
 import { findCircle } from "./needs";
@@ -28,15 +28,6 @@ import { chooseVariables, substitute, type Variables } from "./variables";
 import { YamlFile } from "./yaml-file";
 import { isFields } from "./yaml-shape";
 import * as v from "valibot";
-
-/** An image that a lesson needs, and where it says so. */
-export interface ImageUse {
-    ref: string;
-    /** The lesson lets other images stand in. */
-    standIns: boolean;
-    file: string;
-    line: number;
-}
 
 export interface ParsedLesson {
     lesson: Lesson | undefined;
@@ -376,33 +367,4 @@ function checkHints(checks: YamlFile, step: string, hints: readonly string[], ar
         checks.problems.push(...found.map(placed));
         return references.map(placed);
     });
-}
-
-/** Images named in the header; a Dockerfile's base image must be among them, or offline students cannot build. */
-function imageUses(
-    at: (name: string) => string,
-    yaml: YamlFile,
-    header: LessonHeader,
-    files: ReadonlyMap<string, FileContent>,
-    variables: Variables,
-    problems: Problem[],
-): ImageUse[] {
-    for (const [path, content] of files) {
-        if (!/^(start|solution)\/(.*\/)?([^/]*\.)?Dockerfile[^/]*$/.test(path) || typeof content !== "string") continue;
-        for (const { ref, line } of baseImages(substitute(content, variables)))
-            if (!header.requires.images.includes(ref))
-                problems.push({
-                    file: at(path),
-                    line,
-                    code: "lesson.image-not-required",
-                    message: `The Dockerfile starts from ${ref}, which the lesson does not require.`,
-                    advice: `Add "${ref}" to requires.images in lesson.md, so that it is known to be in the bundle.`,
-                });
-    }
-    return header.requires.images.map((ref, index) => ({
-        ref,
-        standIns: header.requires.standIns,
-        file: at("lesson.md"),
-        line: yaml.lineOf(["requires", "images", index]),
-    }));
 }

@@ -7,7 +7,8 @@ import type { ExpectationParser } from "./kinds";
 import type { Course, Lesson, Part, Problem } from "./lesson";
 import { findCircle } from "./needs";
 import { startFiles, type StartFiles } from "./start-from";
-import { parseLesson, type ImageUse, type ParsedLesson } from "./parse-lesson";
+import type { ImageUse } from "./image-uses";
+import { parseLesson, type ParsedLesson } from "./parse-lesson";
 import { partSchema } from "./schema";
 import { YamlFile } from "./yaml-file";
 
