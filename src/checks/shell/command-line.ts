@@ -18,11 +18,8 @@ export const splitLine = (line: string): string[][] =>
 
 /** Parses the words of one command. Variable assignments and wrappers such as `sudo` are ignored. */
 export function parseCommand(words: readonly string[]): Command {
-    const {
-        words: [program, ...rest],
-        wrappers,
-    } = unwrap(words);
-    if (program === undefined) return { verb: wrappers.slice(-1), flags: [], words: [] };
+    const [program, ...rest] = unwrap(words).words;
+    if (program === undefined) return { verb: [], flags: [], words: [] };
     if (/(^|\/)docker-compose$/.test(program)) return parseDocker(["compose", ...rest]);
     return /(^|\/)docker$/.test(program) ? parseDocker(rest) : { verb: [program], ...parseFlags(rest, {}, false) };
 }

@@ -125,7 +125,7 @@ function inOrder(asked: readonly string[], typed: readonly { word: string; optio
     return places.has(asked.length);
 }
 
-function sameWord(wanted: string, given: string): boolean {
+export function sameWord(wanted: string, given: string): boolean {
     const [one, other] = [plainPath(wanted), plainPath(given)];
     return fitsPieces(other, one.replaceAll(UNKNOWN, "*").split("*")) || fitsPieces(one, other.split(UNKNOWN));
 }

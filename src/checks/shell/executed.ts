@@ -9,6 +9,7 @@ export interface Executed {
     /** Without `sudo` and the like. */
     words: string[];
     invocation: Invocation;
+    writes: string[];
     /** "failed": with some status other than 0. undefined: the shell reports only that of the line's last command. */
     status: number | "failed" | undefined;
 }
@@ -43,7 +44,12 @@ export function executedBy(line: Line, variables: Variables = new Map()): Execut
         const status = statusOf(command, line, suspects);
         const stopped = status === INTERRUPTED || (status === TIMED_OUT && wrappers.includes("timeout"));
         const endless = wrappers.includes("watch") || ENDLESS.test(words.join(" "));
-        return { words: whole, invocation: invocationOf(whole), status: stopped && endless ? 0 : status };
+        return {
+            words: whole,
+            invocation: invocationOf(whole),
+            writes: command.writes,
+            status: stopped && endless ? 0 : status,
+        };
     });
 }
 
@@ -70,13 +76,12 @@ function statusOf(
     const { link } = command;
     if (link === "exact") return code;
     if (link === "retried") return code === INTERRUPTED ? "failed" : 0;
-    if (link === "chained" && (code === 0 || suspects.at(-1) === command)) return code;
     return suspects.length === 1 && suspects[0] === command && ERROR.test(printed) ? "failed" : undefined;
 }
 
 /** The commands that a shell got from this one: by `sh -c`, or typed at the prompt of `docker exec -it … sh`. */
 function handedOn(
-    { words: typed, link }: SimpleCommand,
+    { words: typed, writes, link }: SimpleCommand,
     { printed = "" }: Line,
     variables: Variables,
 ): SimpleCommand[] {
@@ -89,7 +94,8 @@ function handedOn(
         simpleCommands(text, new Map(variables)).map(one => ({
             ...one,
             words: [...before, ...one.words],
-            link: own || one.link === "hidden" || link === "hidden" ? "hidden" : link === "exact" ? one.link : link,
+            writes: [...writes, ...one.writes],
+            link: own || one.link === "hidden" ? "hidden" : link === "exact" ? one.link : link,
         }));
     const atPrompt = (prompt: RegExp, before: readonly string[]): SimpleCommand[] =>
         printed.split("\n").flatMap(shown => behind(prompt.exec(shown)?.[1] ?? "", before, true));

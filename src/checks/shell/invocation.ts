@@ -1,4 +1,5 @@
 /** A command in the one spelling in which it is compared: `python3` is `python`, `wget -qO-` is `curl`, `.25` is `0.25`. */
+import { programName } from "../inspect/programs";
 import { parseCommand, runsProgram, splitOnce } from "./command-line";
 import { unwrap } from "./wrappers";
 
@@ -46,7 +47,7 @@ function dockerFlag(typed: string): Argument[] {
 }
 
 function otherProgram([typed = "", ...rest]: readonly string[]): Invocation {
-    const name = typed.replace(/^\/(?:usr\/(?:local\/)?)?s?bin\//, "").replace(/^(python|pip)3(\.\d+)?$/, "$1");
+    const name = programName(typed.replace(/(?<=python3|pip3)\.\d+$/, ""));
     const [first = "", ...others] = rest;
     if (name === "python" && first === "-m" && others[0] === "pip") return otherProgram(others.slice(0, 100));
     if (SHELL.test(name) && first !== "" && !first.startsWith("-"))

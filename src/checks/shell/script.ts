@@ -2,14 +2,16 @@
 import { forEachChild, parse, type Command, type SyntaxNode, type Word, type WordPart } from "unbash";
 
 /**
- * What the line's exit status says about a command of it. "exact": it is the command's. "chained": if it is 0, the
- * command's is too. "retried": the command was repeated until it succeeded. "hidden": nothing.
+ * What the line's exit status says about a command of it. "exact": it counts as the command's; in a chain
+ * with `&&` that holds for each, since a failure does not tell which ran. "retried": the command was repeated until it succeeded. "hidden": nothing.
  */
-export type StatusLink = "exact" | "chained" | "retried" | "hidden";
+export type StatusLink = "exact" | "retried" | "hidden";
 
 export interface SimpleCommand {
     /** Without quotes and redirections; assignments before the program are words too. */
     words: string[];
+    /** The files that its output is redirected to. */
+    writes: string[];
     link: StatusLink;
     /** It is in `$(…)`. */
     nested: boolean;
@@ -68,8 +70,8 @@ class ScriptReader {
                     node.prefixes.some(({ type }) => type === "Negation") ? "hidden" : link,
                 );
             case "AndOr": {
-                const chained = link !== "hidden" && node.operators.every(operator => operator === "&&");
-                return node.commands.forEach(one => this.visit(one, chained ? "chained" : "hidden"));
+                const chained = node.operators.every(operator => operator === "&&");
+                return node.commands.forEach(one => this.visit(one, chained ? link : "hidden"));
             }
             case "Subshell":
             case "BraceGroup":
@@ -113,7 +115,7 @@ class ScriptReader {
         }
     }
 
-    #command({ name, prefix, args }: Command, link: StatusLink): void {
+    #command({ name, prefix, args, redirects }: Command, link: StatusLink): void {
         const assigned = prefix.flatMap(one => (one.type === "Assignment" ? [this.#assignment(one)] : []));
         const typed = [...(name ? [name] : []), ...args].flatMap(one =>
             one.type === "Assignment" ? [this.#assignment(one)] : this.#expand(one),
@@ -124,8 +126,11 @@ class ScriptReader {
         else if (program === "alias") this.#remember(rest.map(definition => `alias ${definition}`));
         const alias = this.variables?.get(`alias ${program}`);
         const words = [...assigned, ...(alias === undefined ? typed : [...alias.trim().split(/\s+/), ...rest])];
+        const writes = redirects.flatMap(one =>
+            one.type === "Redirect" && /^&?>[>|]?$/.test(one.operator) && one.target ? this.#expand(one.target) : [],
+        );
         if (words.length > 0 && this.commands.length < LIMITS.commands)
-            this.commands.push({ words, link, nested: this.#depth > 0 });
+            this.commands.push({ words, writes, link, nested: this.#depth > 0 });
     }
 
     #assignment({ name, value, text }: Extract<SyntaxNode, { type: "Assignment" }>): string {

@@ -21,18 +21,23 @@ export interface Unwrapped {
     wrappers: string[];
 }
 
+const isAssignment = (word: string): boolean => /^[A-Za-z_]\w*=/.test(word);
+
 export function unwrap(typed: readonly string[]): Unwrapped {
     const found: string[] = [];
     let at = 0;
     for (;;) {
-        while (/^[A-Za-z_]\w*=/.test(typed[at] ?? "")) at++;
+        while (isAssignment(typed[at] ?? "")) at++;
         const name = typed[at] ?? "";
         const wrapper = wrappers.get(name);
         // `command -v docker` runs nothing
         if (!wrapper || (name === "command" && typed[at + 1]?.startsWith("-")))
             return { words: typed.slice(at), wrappers: found };
-        found.push(name);
+        const from = at;
         for (at++; typed[at]?.startsWith("-"); at++) if (wrapper.valued?.includes(typed[at]!)) at++;
         at += wrapper.operands ?? 0;
+        // with nothing to run, as in a bare `env`, it is the program itself
+        if (typed.slice(at).every(isAssignment)) return { words: typed.slice(from), wrappers: found };
+        found.push(name);
     }
 }

@@ -49,6 +49,9 @@ describe("the same command in another spelling", () => {
         ["pip install flask", "python3 -m pip install flask"],
         ["python3 app.py", "/usr/bin/python ./app.py"],
         ["sh order.sh", "./order.sh"],
+        ["python app.py", "python3.13 app.py"],
+        ["echo hi > a.txt", "echo 'hi' >./a.txt 2>&1"],
+        ["docker exec clock env", "sudo docker exec -it clock env | sort"],
     ])("%s: %s", async (ran, typed) => expect(await statusOf({ ran }, [typed, 0])).toBe("pass"));
 
     test("variables and aliases hold for later lines", async () => {
@@ -85,6 +88,10 @@ describe("another command", () => {
         ["docker run --cpus 0.25", "docker run --cpus 2.5 busybox"],
         ["docker exec e etcdctl get a --consistency=s", "docker exec e etcdctl get a --consistency=l"],
         ["curl localhost:8000", "curl localhost:8001"],
+        ["echo hi > a.txt", "echo hi"],
+        ["echo hi > a.txt", "echo hi > b.txt"],
+        ["env", "A=1"],
+        ["docker exec clock env", "docker exec clock time"],
     ])("%s: %s", async (ran, typed) => expect(await statusOf({ ran }, [typed, 0])).toMatch(/^command\./));
 
     test("a flag that must be left out", async () => {
@@ -100,11 +107,24 @@ test.each([
     ["docker push a || true", 0, "denied: requested access to the resource is denied", "command.failed"],
     ["docker push a && echo done", 1, "", "command.failed"],
     ["docker push a; false", 1, "1.0: digest: sha256:1", "pass"],
-    ["docker push a && docker pull b", 1, "Error response from daemon: no b", "pass"],
+    ["docker push a && docker pull b", 1, "denied: requested access to the resource is denied", "command.failed"],
+    ["false && docker push a && docker ps", 1, "", "command.failed"],
     ["until docker push a; do sleep 1; done", 0, "denied: not yet\n1.0: digest", "pass"],
 ])("the status of a command in %s", async (typed, code, printed, expected) =>
     expect(await statusOf({ ran: "docker push a" }, [typed, code, printed])).toBe(expected),
 );
+
+test("a command that must fail needs a sign of its failure", async () => {
+    const spec = { ran: "docker rmi a", code: 1 };
+    expect(await statusOf(spec, ["docker rmi a; echo $?", 0, "Untagged: a\n0"])).toBe("command.wrong-code");
+    expect(await statusOf(spec, ["docker rmi a 2>&1 | tail", 0, "Error response from daemon: conflict"])).toBe("pass");
+});
+
+test("a redirection in a Compose command is part of it", async () => {
+    const files = { "compose.yaml": "services:\n  web:\n    image: busybox\n    command: echo hi\n" };
+    const result = await check("compose", { file: { services: { web: { command: "echo hi > a" } } } }, { files });
+    expect(result).toMatchObject({ code: "compose.wrong-value" });
+});
 
 test("output counts however it came about, unless the line makes it up", async () => {
     const spec = { prints: "api ... gave up" };

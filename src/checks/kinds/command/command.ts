@@ -55,9 +55,7 @@ async function run(spec: CommandSpec, context: CheckContext): Promise<CheckResul
     const named = spec.ran !== undefined || spec.matches !== undefined;
     const wantedCode = spec.code ?? (named ? 0 : "any");
     const endsRight = (status: Executed["status"]): boolean =>
-        wantedCode === "any" ||
-        status === undefined ||
-        (status === "failed" ? wantedCode !== 0 : status === wantedCode);
+        wantedCode === "any" || (status === "failed" ? wantedCode !== 0 : (status ?? 0) === wantedCode);
     // a log that is being followed has printed what it has printed
     const shown = spec.prints && spec.code === undefined ? running.filter(({ since }) => since > began) : [];
     const good = [...recent, ...shown].flatMap(line =>
@@ -159,10 +157,10 @@ function mistyped(isIt: (line: Line) => boolean, recent: readonly CommandRecord[
 function almost(wanted: WantedCommand, expected: string, recent: readonly Line[]): CheckResult | undefined {
     const one = wanted.choices[0]?.[0];
     if (!one) return undefined;
-    const other = (differs: (given: Invocation) => string | undefined): CheckResult | undefined => {
+    const other = (differs: (given: Invocation, whole: Executed) => string | undefined): CheckResult | undefined => {
         for (const { command: line, executed } of recent.toReversed())
-            for (const { invocation } of executed) {
-                const words = differs(invocation);
+            for (const whole of executed) {
+                const words = differs(whole.invocation, whole);
                 if (words === undefined) continue;
                 return fail("command.almost", {
                     message: `You ran \`${line.trim()}\`, but this step asks for ${expected}.${words}`,
@@ -177,9 +175,9 @@ function almost(wanted: WantedCommand, expected: string, recent: readonly Line[]
     const isDocker = ({ program }: Invocation): boolean => program.startsWith("docker ");
     const object = operandsOf(one).join(" ");
     return (
-        other(given =>
+        other((given, whole) =>
             sameProgram(one, given)
-                ? (listed("Missing", wanted.lackOf(one, given)) ?? listed("Leave out", wanted.unwantedIn(given)))
+                ? (listed("Missing", wanted.lackOf(one, whole)) ?? listed("Leave out", wanted.unwantedIn(given)))
                 : undefined,
         ) ??
         other(given =>

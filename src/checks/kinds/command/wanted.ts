@@ -3,7 +3,7 @@ import { hasLine } from "../../../base/wildcards";
 import type { CheckContext } from "../../check";
 import { toPattern, type Pattern } from "../../patterns/patterns";
 import { parseCommand } from "../../shell/command-line";
-import { lackOf, sameProgram, type Named } from "../../shell/compare";
+import { lackOf, sameProgram, sameWord, type Named } from "../../shell/compare";
 import type { Executed } from "../../shell/executed";
 import { invocationOf, type Invocation } from "../../shell/invocation";
 import { simpleCommands } from "../../shell/script";
@@ -17,15 +17,22 @@ export interface Line {
     executed: readonly Executed[];
 }
 
+interface Asked extends Invocation {
+    /** The files that it must redirect its output to. */
+    writes: string[];
+}
+
 export class WantedCommand {
     /** For each choice, the commands that must all be in one line. */
-    readonly choices: Invocation[][];
+    readonly choices: Asked[][];
     #pattern: Pattern | undefined;
     #named: Named[] = [];
 
     private constructor(private readonly spec: CommandSpec) {
         this.choices = choicesOf(spec).map(line =>
-            simpleCommands(line, new Map()).flatMap(({ words, nested }) => (nested ? [] : [invocationOf(words)])),
+            simpleCommands(line, new Map()).flatMap(({ words, writes, nested }) =>
+                nested ? [] : [{ ...invocationOf(words), writes: writes.filter(file => file !== "/dev/null") }],
+            ),
         );
     }
 
@@ -46,7 +53,7 @@ export class WantedCommand {
         if (this.choices.length === 0) return matched ?? [line.code];
         if (matched?.length === 0) return [];
         const found = this.choices.flatMap(commands => {
-            const each = commands.map(one => line.executed.filter(other => this.#fits(one, other.invocation)));
+            const each = commands.map(one => line.executed.filter(other => this.#fits(one, other)));
             return each.every(some => some.length > 0) ? (each.at(-1) ?? []) : [];
         });
         return [...new Set(found)].map(({ status }) => status);
@@ -58,8 +65,9 @@ export class WantedCommand {
         return !(echoed && ECHO.test(command)) && prints.every(text => hasLine(printed, text));
     }
 
-    lackOf(wanted: Invocation, given: Invocation): string[] {
-        return lackOf(wanted, given, this.#named);
+    lackOf(wanted: Asked, { invocation, writes }: Executed): string[] {
+        const files = wanted.writes.filter(file => !writes.some(other => sameWord(file, other)));
+        return [...lackOf(wanted, invocation, this.#named), ...files.map(file => `> ${file}`)];
     }
 
     /** The flags of `without` that it has. */
@@ -76,9 +84,11 @@ export class WantedCommand {
         );
     }
 
-    #fits(wanted: Invocation, given: Invocation): boolean {
+    #fits(wanted: Asked, given: Executed): boolean {
         return (
-            sameProgram(wanted, given) && this.lackOf(wanted, given).length === 0 && this.unwantedIn(given).length === 0
+            sameProgram(wanted, given.invocation) &&
+            this.lackOf(wanted, given).length === 0 &&
+            this.unwantedIn(given.invocation).length === 0
         );
     }
 

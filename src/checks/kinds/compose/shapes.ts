@@ -142,7 +142,9 @@ function mountShape(value: unknown, home: string | undefined): unknown {
 function commandShape(value: unknown): unknown {
     if (Array.isArray(value)) return shellWords(value.map(String));
     const line = String(value).trim();
-    return /[;|&#\n]/.test(line) ? line : shellWords(splitLine(line).flat());
+    return /[;|&#\n]/.test(line) || /[<>()]/.test(line.replace(/'[^']*'|"[^"]*"/g, ""))
+        ? line
+        : shellWords(splitLine(line).flat());
 }
 
 /** With and without a shell are the same here: what is run counts. */
