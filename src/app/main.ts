@@ -6,6 +6,7 @@ import { mount } from "svelte";
 import { delay } from "../base/abort";
 import { breath } from "../base/breath";
 import { DrydockError, messageOf } from "../base/errors";
+import { siteStorage } from "../base/site";
 import { createHttpBundle } from "../internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
 import { createInternet } from "../internet/router";
@@ -113,7 +114,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     // first of all: anything created below may report a problem at once
     const notices = new Notices();
     const tell = ({ message, advice }: DrydockError): void => notices.problem(message, advice);
-    const kept = new KeptValues(() => localStorage, tell);
+    const kept = new KeptValues(() => siteStorage(), tell);
     const settings = new Settings(kept);
     followTheme(settings);
     if (typeof WebAssembly === "undefined")

@@ -1,4 +1,5 @@
 /** Whether the page begins with the list of courses or with a lesson. Small, because the first script asks it. */
+import { siteStorage } from "../base/site";
 import { localKey } from "../storage/local-format";
 import { parsePageAddress } from "../ui/address";
 import { lastLesson } from "./last-lesson";
@@ -8,7 +9,7 @@ const KEPT = "drydock.courses";
 /** Ids of the courses that this browser keeps, as far as can be told at once. */
 export function keptCourseIds(): string[] {
     try {
-        const ids: unknown = JSON.parse(localStorage.getItem(localKey(localStorage, KEPT)) ?? "[]");
+        const ids: unknown = JSON.parse(siteStorage().getItem(localKey(siteStorage(), KEPT)) ?? "[]");
         return Array.isArray(ids) ? ids.filter(id => typeof id === "string") : [];
     } catch (thrown) {
         console.warn("The browser does not tell which courses it keeps.", thrown);
@@ -18,9 +19,9 @@ export function keptCourseIds(): string[] {
 
 export function noteKeptCourses(ids: readonly string[]): void {
     try {
-        const key = localKey(localStorage, KEPT);
-        if (ids.length === 0) localStorage.removeItem(key);
-        else localStorage.setItem(key, JSON.stringify(ids));
+        const key = localKey(siteStorage(), KEPT);
+        if (ids.length === 0) siteStorage().removeItem(key);
+        else siteStorage().setItem(key, JSON.stringify(ids));
     } catch (thrown) {
         console.warn("The start page will not open by itself.", thrown);
     }

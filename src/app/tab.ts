@@ -1,6 +1,7 @@
 /** This page among the other tabs of the browser. */
 import { toHex } from "../base/bytes";
 import { secureContext } from "../base/secure-context";
+import { siteStorage } from "../base/site";
 import { lockedLessons } from "../storage/claim/web-lock";
 
 const TAB = "drydock.tab";
@@ -30,13 +31,13 @@ export function noteOpen(lesson: string, tab: string): void {
     if (secureContext.locks) return;
     const key = OPEN + lesson;
     try {
-        localStorage.setItem(key, tab);
+        siteStorage().setItem(key, tab);
     } catch (thrown) {
         console.warn("Other tabs cannot be told at once that the lesson is open here.", thrown);
         return; // the claim in the database tells them a moment later
     }
     addEventListener("pagehide", () => {
-        if (localStorage.getItem(key) === tab) localStorage.removeItem(key);
+        if (siteStorage().getItem(key) === tab) siteStorage().removeItem(key);
     });
 }
 
@@ -52,7 +53,9 @@ async function openLessons(): Promise<string[]> {
     try {
         const { locks } = secureContext;
         if (locks) return await lockedLessons(locks);
-        return Object.keys(localStorage).flatMap(key => (key.startsWith(OPEN) ? [key.slice(OPEN.length)] : []));
+        return siteStorage()
+            .keys()
+            .flatMap(key => (key.startsWith(OPEN) ? [key.slice(OPEN.length)] : []));
     } catch (thrown) {
         console.warn("The browser does not tell which lessons are open in other tabs.", thrown);
         return [];

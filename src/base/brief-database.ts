@@ -1,4 +1,5 @@
 import { openDB, type DBSchema, type IDBPDatabase, type OpenDBCallbacks } from "idb";
+import { storageName } from "./site";
 
 /** Whether a database refused to open because a newer release has raised its version. */
 export const isNewerDatabase = (thrown: unknown): boolean =>
@@ -14,7 +15,7 @@ export function briefDatabase<Schema extends DBSchema>(
     upgrade: NonNullable<OpenDBCallbacks<Schema>["upgrade"]>,
 ): <T>(work: (database: IDBPDatabase<Schema>) => Promise<T>) => Promise<T> {
     return async work => {
-        const database = await openDB<Schema>(name, version, { upgrade });
+        const database = await openDB<Schema>(storageName(name), version, { upgrade });
         try {
             return await work(database);
         } finally {

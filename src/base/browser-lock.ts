@@ -1,14 +1,15 @@
-/** A lock for all tabs and workers of this origin. The browser frees it when its holder is closed or crashes. */
+/** A lock for all tabs and workers of this site. The browser frees it when its holder is closed or crashes. */
 import type { DBSchema } from "idb";
 import { briefDatabase } from "./brief-database";
 import type { Exclusively } from "./exclusively";
 import { secureContext } from "./secure-context";
+import { storageName } from "./site";
 
 /** For short work: without Web Locks, the holder keeps the browser's database busy. */
 export function browserLock(name: string): Exclusively {
     return async work => {
         const { locks } = secureContext;
-        return locks ? await locks.request(name, work) : inTransaction(name, work);
+        return locks ? await locks.request(storageName(name), work) : inTransaction(name, work);
     };
 }
 

@@ -1,6 +1,7 @@
 /** Storage in the browser's database. When the browser refuses something, it becomes a named error. */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from "idb";
 import { DrydockError, messageOf } from "../base/errors";
+import { storageName } from "../base/site";
 import { asideKey, type StoredProgress } from "./stores";
 import type { Storage } from "./memory";
 
@@ -36,7 +37,7 @@ export async function openIndexedDb(
 ): Promise<Storage> {
     let database: Promise<IDBPDatabase<Schema>> | undefined;
     const open = (): Promise<IDBPDatabase<Schema>> => {
-        const opened = openDB<Schema>(name, 2, {
+        const opened = openDB<Schema>(storageName(name), 2, {
             upgrade(created, before) {
                 if (before < 1) {
                     created.createObjectStore("progress", { keyPath: "lesson" });

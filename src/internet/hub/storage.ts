@@ -1,6 +1,7 @@
 import { DrydockError } from "../../base/errors";
 import { oneAtATime } from "../../base/exclusively";
 import { secureContext } from "../../base/secure-context";
+import { storageName } from "../../base/site";
 import { StoredBlobs, type BlobStore } from "./blob-store";
 import type { ByteFiles } from "./byte-files";
 import { DatabaseRecords, openHubDatabase, type HubDatabase } from "./database";
@@ -47,7 +48,7 @@ async function openWhole(onDamage: (error: DrydockError) => void): Promise<HubDa
 /** Without locks, two tabs that delete and push the same layer at the same moment may make a second push necessary. */
 function acrossTabs(): HubStorage["exclusive"] {
     const { locks } = secureContext;
-    return locks ? async work => locks.request("drydock-hub", work) : oneAtATime();
+    return locks ? async work => locks.request(storageName("drydock-hub"), work) : oneAtATime();
 }
 
 async function chooseFiles(database: HubDatabase): Promise<ByteFiles> {
@@ -58,7 +59,7 @@ async function chooseFiles(database: HubDatabase): Promise<ByteFiles> {
         return new DatabaseFiles(database);
     try {
         const root = await privateFiles();
-        return new OpfsFiles(await root.getDirectoryHandle("drydock-hub", { create: true }));
+        return new OpfsFiles(await root.getDirectoryHandle(storageName("drydock-hub"), { create: true }));
     } catch (thrown) {
         // in Firefox's private windows the function exists but refuses the call
         console.warn("There is no private file system, so pushed images go to IndexedDB.", thrown);

@@ -1,6 +1,7 @@
 /** What the tabs of one lesson say to each other. A tab hears every message but its own. */
 import * as v from "valibot";
 import type { Stop } from "../../base/lifetime";
+import { storageName } from "../../base/site";
 
 const tab = v.string();
 
@@ -29,7 +30,7 @@ export interface Channel {
 }
 
 export function openChannel(lesson: string): Channel {
-    const channel = new BroadcastChannel(`drydock-lesson:${lesson}`);
+    const channel = new BroadcastChannel(storageName(`drydock-lesson:${lesson}`));
     return {
         post: message => channel.postMessage(message),
         listen(listener) {

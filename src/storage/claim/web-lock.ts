@@ -1,11 +1,12 @@
 /** With Web Locks, the browser itself frees the lesson of a tab that was closed or has crashed. */
 import { messageOf } from "../../base/errors";
 import { Signal } from "../../base/store";
+import { storageName } from "../../base/site";
 import type { ClaimStore } from "../stores";
 import { ANSWER_MILLISECONDS, type LessonLock } from "./lock";
 import { holderKeeps, type Channel } from "./messages";
 
-const PREFIX = "drydock-lesson:";
+const PREFIX = storageName("drydock-lesson:");
 
 /** The lessons that tabs of this browser hold. */
 export async function lockedLessons(locks: LockManager): Promise<string[]> {

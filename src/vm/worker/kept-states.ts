@@ -8,6 +8,7 @@
  */
 import { decodeText, encodeText, type Bytes } from "../../base/bytes";
 import { secureContext } from "../../base/secure-context";
+import { storageName } from "../../base/site";
 import type { ImageManifest } from "../image/image";
 import type { StateReader } from "../image/saved-state";
 
@@ -26,7 +27,7 @@ export interface KeptStates {
     forget(): Promise<void>;
 }
 
-const FOLDER = "snapshots";
+const FOLDER = storageName("snapshots");
 
 /** The share for the state of the image in use; the student's files and pushed images come first. */
 const SHARE_OF_FREE_SPACE = 0.2;
