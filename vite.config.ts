@@ -80,6 +80,7 @@ export default defineConfig({
             guestProject("promises", { maxWorkers: 2, testTimeout: 600_000 }),
             guestProject("courses", { maxWorkers: 2 }),
             guestProject("e2e", { fileParallelism: false, testTimeout: 1_200_000 }),
+            guestProject("deployments", { fileParallelism: false, testTimeout: 1_200_000 }),
         ],
     },
 });

@@ -21,7 +21,7 @@ export const test: Command = {
 Tests the core, and every pack and lesson that has changed since its recorded pass. Installs and builds what those tests need, runs
 two jobs at a time, names what it left out, and ends with "N passed, N failed". Each job's output is also in tests/output/logs.
 
-  --all              everything: all packs, promises, courses, and every lesson both natively and in the VM
+  --all              everything: all packs, promises, courses, deployments, and every lesson both natively and in the VM
   --changed          only what your changes can affect: the working tree, and commits that are not on main
   --since REVISION   as --changed, against another git revision
   --only SUITE,…     only these suites

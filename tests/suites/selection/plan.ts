@@ -5,6 +5,7 @@ import { lessonJob } from "../jobs/lesson";
 import { toolJobs, TSC } from "../jobs/tools";
 import { runVitest } from "../jobs/vitest";
 import type { TestOptions } from "../options";
+import type { ProjectName } from "../projects";
 import { suiteNames, type SuiteName } from "../suites";
 import type { LessonEntry, Project, TestEntry } from "./project";
 
@@ -73,9 +74,10 @@ export function planRun(choice: Choice, project: Project): Plan {
 function whyNotRun(test: TestEntry, { all, only }: Choice, { changes }: Project): string | undefined {
     if (changes?.affectsTest(test) === false) return UNAFFECTED;
     const { project, pass } = test;
-    const onRequest = project === "promises" || project === "courses";
+    const onlyOnRequest = project === "courses" || project === "deployments";
+    const onRequest = onlyOnRequest || project === "promises";
     if (all || (onRequest && only !== undefined)) return undefined;
-    if (project === "courses" || (onRequest && !pass)) return `runs with --all or --only ${project}`;
+    if (onlyOnRequest || (onRequest && !pass)) return `runs with --all or --only ${project}`;
     return pass?.valid ? UNCHANGED : undefined;
 }
 
@@ -100,6 +102,8 @@ function planNamed({ all, only, words }: Choice, project: Project): Plan {
     return { jobs, omitted };
 }
 
+const inBrowser = (project: ProjectName): boolean => project === "e2e" || project === "deployments";
+
 function testJobs(tests: readonly TestEntry[]): Job[] {
     const unit = tests.filter(({ project }) => project === "unit").map(({ path }) => path);
     const shards = Math.min(UNIT_SHARDS, Math.ceil(unit.length / 20));
@@ -120,7 +124,7 @@ function testJobs(tests: readonly TestEntry[]): Job[] {
             name: path,
             seconds: SECONDS.guestFile,
             alone,
-            needs: { packs: [...uses, ...tested], page: project === "e2e", skopeo: true },
+            needs: { packs: [...uses, ...tested], page: inBrowser(project), skopeo: true },
             run: context => runVitest(project, [path], context),
             record: pass?.record,
         }));
