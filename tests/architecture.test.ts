@@ -78,7 +78,8 @@ const allowed: Record<string, readonly string[]> = {
         "internet",
         "base",
     ],
-    cli: ["authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
+    site: ["image-builder", "server", "host", "vm", "internet", "base"],
+    cli: ["site", "authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
 };
 
 /** The one folder that owns each outside package which shapes the code around it. */

@@ -2,4 +2,4 @@
 export const isContentAddressed = (path: string): boolean =>
     /^(files\/[0-9a-f]{16}-[\w.-]+|disk\/[0-9a-f]{2}\/[0-9a-f]+\.zst|internet\/hub\/blobs\/sha\d+\/[0-9a-f]+)$/.test(
         path,
-    );
+    ) || /\/part-[0-9a-f]{64}$/.test(path);

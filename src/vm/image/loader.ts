@@ -2,6 +2,7 @@
 import { within } from "../../base/abort";
 import { toHex, type Bytes } from "../../base/bytes";
 import { DrydockError, isAbort } from "../../base/errors";
+import { joinParts } from "../../base/split-file";
 import { basePath } from "./base";
 import { sha256 } from "./digest";
 import { damaged, unreachable, wrongFormat } from "../errors";
@@ -77,10 +78,23 @@ export class ImageLoader {
         }
     }
 
+    /** The content of a file, joined if the site stores it in parts. Unchecked. Rejects with "image.unreachable". */
+    async open(path: string, cache: RequestCache): Promise<ReadableStream<Bytes>> {
+        const stored = async (path: string): Promise<ReadableStream<Bytes>> => {
+            const response = await this.#request(path, cache);
+            refuseFailed(response, path);
+            return response.body as ReadableStream<Bytes>;
+        };
+        const joined = joinParts(path, await stored(path), stored);
+        try {
+            return (await within(joined, this.silenceLimit, path)).body;
+        } catch (thrown) {
+            throw unreachable(path, thrown);
+        }
+    }
+
     async #attempt(file: ImageFile, cache: RequestCache, onProgress: (loaded: number) => void): Promise<Bytes> {
-        const response = await this.#request(file.path, cache);
-        refuseFailed(response, file.path);
-        const bytes = await this.#read(response, file, onProgress);
+        const bytes = await this.#read(await this.open(file.path, cache), file, onProgress);
         if (toHex(await sha256(bytes)) !== file.sha256)
             throw damaged(file.path, new Error("its sha256 differs from the manifest's"));
         return bytes;
@@ -95,9 +109,9 @@ export class ImageLoader {
         }
     }
 
-    async #read(response: Response, file: ImageFile, onProgress: (loaded: number) => void): Promise<Bytes> {
+    async #read(body: ReadableStream<Bytes>, file: ImageFile, onProgress: (loaded: number) => void): Promise<Bytes> {
         const bytes = new Uint8Array(file.bytes);
-        const reader = response.body!.getReader();
+        const reader = body.getReader();
         let size = 0;
         try {
             for (;;) {

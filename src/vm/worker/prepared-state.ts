@@ -3,8 +3,8 @@
  * the image. A machine that cannot use it starts from the snapshot all the same.
  */
 import { within } from "../../base/abort";
-import { pointDamaged, pointOfOtherImage, unreachable } from "../errors";
-import type { ImageLoader } from "../image/loader";
+import { pointDamaged, pointOfOtherImage } from "../errors";
+import { ImageLoader } from "../image/loader";
 import { importFiles } from "../kept/exported";
 import { openPoint, RECORD, type OpenPoint } from "../kept/open-point";
 import type { PointBasis } from "./machine-points";
@@ -16,8 +16,7 @@ export async function loadPrepared(
     path: string,
 ): Promise<OpenPoint> {
     // the name stays when the base changes, and release 318b8ed served it as immutable
-    const response = await fetchFile(new URL(path, base).href, { cache: "no-cache" });
-    if (!response.ok) throw unreachable(path, new Error(`status ${response.status}`));
+    const response = new Response(await new ImageLoader(base, fetchFile).open(path, "no-cache"));
     const files = new Map(await importFiles(await response.blob()));
     const record = [...files.keys()].find(name => name.endsWith(RECORD)) ?? "";
     return openPoint(record.slice(0, -RECORD.length), async name => files.get(name));
