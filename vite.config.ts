@@ -15,7 +15,7 @@ const editorLayers = ["base", "platform", "editor/common"].map(layer => ({
 /** What the first script shares with others: inside one of Monaco's layers, it would make the machine wait for Monaco. */
 const loader = {
     name: "loader",
-    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/base\/(errors|advice)\.ts/,
+    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/base\/(errors|advice|site)\.ts/,
     priority: 1,
 };
 
@@ -43,6 +43,8 @@ const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteU
 
 export default defineConfig({
     root: "src/app",
+    // relative, so that one build works under any path
+    base: "./",
     publicDir: "../../static",
     plugins: [svelte(), svelteTesting({ autoCleanup: false }), lessonFiles(), previewFiles()],
     // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55

@@ -3,6 +3,7 @@
  * is even loaded. The address says which lesson is opened, and so which machine it needs, without a look at the course.
  */
 import start from "virtual:drydock-course";
+import { siteUrl } from "../base/site";
 import { courseOf, lessonPath, PLAYGROUND, type MachineNeeds } from "../lesson/lesson-address";
 import { createBrowserMachine } from "../vm/browser-machine";
 import { parseAddress } from "../ui/address";
@@ -13,7 +14,7 @@ import { startMachine } from "./starting";
 import { lessonMayBeFree } from "./tab";
 
 /** The site's image. */
-const base = new URL("/vm/", location.href).href;
+const base = siteUrl("vm/").href;
 const createMachine = ({ memory, prepared }: MachineNeeds, boot?: StartFrom) =>
     createBrowserMachine({
         image: { base },
@@ -23,9 +24,9 @@ const createMachine = ({ memory, prepared }: MachineNeeds, boot?: StartFrom) =>
     });
 /** Not part of the first script: most visits need it later. */
 const openPoints = async () => (await import("../vm/kept/browser-points")).openPoints();
-const fetchFile = (path: string) => fetch(new URL(`/${path}`, location.href));
+const fetchFile = (path: string) => fetch(siteUrl(path));
 
-const config = fetch("/config.json", { cache: "no-store" });
+const config = fetch(siteUrl("config.json"), { cache: "no-store" });
 config.catch(() => undefined); // whoever reads it reports the error
 const asked = parseAddress(location.hash);
 

@@ -2,6 +2,7 @@
 import { DrydockError } from "../../base/errors";
 import type { Stop } from "../../base/lifetime";
 import { secureContext } from "../../base/secure-context";
+import { siteUrl } from "../../base/site";
 import { offerErrand } from "../../laptop/errand";
 import { treeOf } from "../../lesson/file-tree";
 import { explain } from "../common/explain";
@@ -51,7 +52,7 @@ export async function openLaptopTab(command: string, options: LaptopTabOptions):
     if (!agreed) return undefined;
     const { theme } = document.documentElement.dataset;
     const { id, stop } = offerErrand(async () => ({ command, files: treeOf(await files()), theme }));
-    if (window.open(`/laptop.html#${id}`, "_blank")) return stop;
+    if (window.open(siteUrl(`laptop.html#${id}`), "_blank")) return stop;
     stop();
     notices.problem("The browser did not open a new tab.", "Allow pop-up windows for this page, and try again.");
     return undefined;
