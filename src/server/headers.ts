@@ -1,4 +1,5 @@
 /** Security headers of both origins. */
+import { previewFrameSources } from "./preview-policy";
 
 export interface Origins {
     page: string;
@@ -30,7 +31,7 @@ export function pagePolicy({ previews }: Origins, development: boolean): string 
         "font-src 'self' data:",
         "media-src 'self'",
         "manifest-src 'self'",
-        frameSources(previews),
+        previewFrameSources(previews),
         "base-uri 'none'",
         "form-action 'none'",
         "frame-ancestors 'none'",

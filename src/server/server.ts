@@ -20,6 +20,7 @@ import {
     tabPolicy,
 } from "./headers";
 import { answerPack, type ServedPacks } from "./pack-routes";
+import { RUNNER_FILE, runnerHeaders } from "./preview-policy";
 import { previewTab } from "./preview-tab";
 import { currentImageId, findVmFile, type ServedImages } from "./vm-files";
 
@@ -167,6 +168,8 @@ async function servePage(
     response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
     if (isLaptop(path))
         for (const [name, value] of Object.entries(laptopHeaders(development))) response.setHeader(name, value);
+    if (path === `/${RUNNER_FILE}`)
+        for (const [name, value] of Object.entries(runnerHeaders)) response.setHeader(name, value);
     const tab = previewTab(request.url ?? "/", origins.previews);
     if (tab !== undefined) {
         response.setHeader("Content-Security-Policy", tabPolicy(origins));

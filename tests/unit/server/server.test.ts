@@ -112,7 +112,9 @@ describe("the page's origin", () => {
         expect(policy).toContain("default-src 'none'");
         expect(policy).toContain("script-src 'self' 'wasm-unsafe-eval';");
         expect(policy).toContain("worker-src 'self' blob:");
-        expect(policy).toContain(`frame-src ${previewOrigins(Number(new URL(server.previewUrl).port)).join(" ")};`);
+        expect(policy).toContain(
+            `frame-src 'self' ${previewOrigins(Number(new URL(server.previewUrl).port)).join(" ")};`,
+        );
         expect(policy).toContain("frame-ancestors 'none'");
         expect(policy).not.toContain("unsafe-eval' ");
         expect(headers["x-content-type-options"]).toBe("nosniff");
@@ -164,7 +166,7 @@ describe("the page's origin", () => {
                 courses: ["mine"],
             });
             expect(String((await get("/", { Host: host })).headers["content-security-policy"])).toContain(
-                "frame-src 'none'",
+                "frame-src 'self';",
             );
         }
     });
