@@ -7,10 +7,9 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import type { Page } from "playwright-core";
 import { takeLongTasks, watchLongTasks } from "../bench/browser";
 import type { Student } from "../browser/student";
+import { flaskSteps, SENTENCE } from "../deployments/lessons";
 import { root } from "../../src/host/project";
 import { SLOW, solution, Visit } from "./visit";
-
-const SENTENCE = "Docker and Flask are working!";
 
 describe("a student in Chromium", () => {
     let visit: Visit;
@@ -27,9 +26,7 @@ describe("a student in Chromium", () => {
 
     beforeEach(({ task }) => console.log(`${new Date().toISOString().slice(11, 19)} ${task.name}`));
 
-    const passes = (title: string) => visit.passes(title);
     const saysWhy = (title: string, why: string | RegExp) => visit.saysWhy(title, why);
-    const previewShows = (port: number, text: string) => visit.previewShows(port, text);
 
     test("gets a prompt with the engine up", async () => visit.start());
 
@@ -43,20 +40,14 @@ describe("a student in Chromium", () => {
         await expect.poll(() => student.terminalText()).toMatch(/unknown instruction:\s+WORKDIRR/i);
     });
 
-    test("corrects it, answers the question, and passes", async () => {
-        await student.writeFile("Dockerfile", solution("Dockerfile"));
-        await student.openStep("Write the Dockerfile");
-        await student.step("Write the Dockerfile").getByRole("radio", { name: "COPY . . and what follows it" }).check();
-        await passes("Write the Dockerfile");
-    });
+    test("corrects it, answers the question, and passes", async () => flaskSteps.writeDockerfile(visit));
 
     test("builds an app that exits at once and is told so", async () => {
         await student.writeFile(
             "app.py",
             `raise SystemExit("no database")\n# ${SENTENCE} Flask(__name__) host="0.0.0.0"`,
         );
-        expect((await student.type("docker build -t docker-flask:1.0 .", { timeout: SLOW })).code).toBe(0);
-        await passes("Build the image");
+        await flaskSteps.build(visit);
         expect((await student.type("docker run -d --name broken -p 5000:5000 docker-flask:1.0")).code).toBe(0);
         await saysWhy("Run it and open it", /no database/);
         expect((await student.type("docker rm -f broken")).code).toBe(0);
@@ -79,34 +70,18 @@ describe("a student in Chromium", () => {
     });
 
     test("runs it and sees its sentence in the preview", async () => {
-        expect((await student.type("docker run -d -p 5000:5000 docker-flask:1.0")).code).toBe(0);
-        await student.type("docker ps");
-        await previewShows(5000, SENTENCE);
-        await passes("Run it and open it");
+        await flaskSteps.run(visit);
         await page.screenshot({ path: join(root, "tests/output/lesson.png") });
     });
 
-    test("publishes it on 8000 instead", async () => {
-        await student.type("docker rm -f $(docker ps -q)");
-        expect((await student.type("docker run -d -p 8000:5000 docker-flask:1.0")).code).toBe(0);
-        await student.openStep("Publish it on another port");
-        await student.step("Publish it on another port").getByRole("textbox").fill("5000");
-        await student.step("Publish it on another port").getByRole("textbox").press("Tab");
-        await previewShows(8000, SENTENCE);
-        await previewShows(5000, "Nothing answers on port 5000");
-        await passes("Publish it on another port");
-    });
+    test("publishes it on 8000 instead", async () => flaskSteps.publishElsewhere(visit));
 
     test("takes a port that is taken, is told so, and runs the image twice", async () => {
         expect((await student.type("docker run -d --name second -p 8000:5000 docker-flask:1.0")).code).not.toBe(0);
         await expect.poll(() => student.terminalText()).toContain("port is already allocated");
         await saysWhy("Run it twice", /port/);
         await student.type("docker rm second");
-        expect((await student.type("docker run -d -p 7000:5000 docker-flask:1.0")).code).toBe(0);
-        await previewShows(7000, SENTENCE);
-        await previewShows(8000, SENTENCE);
-        await passes("Run it twice");
-        await page.getByText("Lesson done").waitFor();
+        await flaskSteps.runTwice(visit);
     });
 
     test("finds files and progress again after a reload", async () => {
