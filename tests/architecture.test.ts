@@ -21,8 +21,10 @@ const allowed: Record<string, readonly string[]> = {
     checks: ["faults", "docker", "agent", "base"],
     laptop: ["base"],
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
+    backup: ["engine", "workspace", "storage", "lesson", "base"],
     preview: ["agent", "base"],
     ui: [
+        "backup",
         "preview",
         "laptop",
         "engine",
@@ -42,6 +44,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     app: [
         "ui",
+        "backup",
         "preview",
         "laptop",
         "engine",

@@ -86,6 +86,10 @@ export async function openIndexedDb(
 
     const allOf = (lesson: string) => IDBKeyRange.bound([lesson], [lesson, []]);
     return {
+        lessons: () =>
+            use(async opened => [
+                ...new Set([...(await opened.getAllKeys("progress")), ...(await opened.getAllKeys("workspaces"))]),
+            ]),
         progress: {
             load: lesson => use(opened => opened.get("progress", lesson)),
             save: stored =>

@@ -5,6 +5,8 @@ export interface Storage {
     readonly progress: ProgressStore;
     readonly workspace: WorkspaceStore;
     readonly claims: ClaimStore;
+    /** The keys under which progress or a workspace is stored, including those of what is set aside. */
+    lessons(): Promise<string[]>;
 }
 
 export function createMemoryStorage(): Storage {
@@ -17,6 +19,7 @@ export function createMemoryStorage(): Storage {
         return files;
     };
     return {
+        lessons: async () => [...new Set([...progress.keys(), ...workspaces.keys()])],
         progress: {
             load: async lesson => structuredClone(progress.get(lesson)),
             save: async stored => void progress.set(stored.lesson, structuredClone(stored)),
