@@ -5,9 +5,14 @@ import { packCourse } from "../lesson/pack";
 import { inCourse, ownCourse, readCourse, refuseBroken, refuseTaken, type CourseFolder } from "./course-folder";
 import { stateOf } from "./folder-changes";
 import { formatProblems } from "./lint";
+import { describePublication } from "./publication";
 import { readLessons } from "./read-lessons";
 
-type Packed = ReadonlyMap<string, string | Uint8Array>;
+interface Packed {
+    files: ReadonlyMap<string, string | Uint8Array>;
+    /** What its author was told about it. */
+    published: string;
+}
 
 interface Course {
     id: string;
@@ -28,7 +33,7 @@ export class ServedCourses {
         this.#courses = new Map(courses.map(course => [course.id, course]));
     }
 
-    /** Rejects as `readCourse` does, and with "course.broken" or "course.duplicate-id". `tell` gets mistakes. */
+    /** Rejects as `readCourse` does, and with "course.broken" or "course.duplicate-id". `tell` gets mistakes, and what is published. */
     static async open(named: readonly string[], tell: (text: string) => void): Promise<ServedCourses> {
         if (named.length === 0) return new ServedCourses([], tell);
         const read: CourseFolder[] = [await ownCourse()];
@@ -70,7 +75,7 @@ export class ServedCourses {
         const course = this.#courses.get(id);
         if (!course) return undefined;
         await this.#refresh(course);
-        return (await course.packed).get(`lessons/${path}`);
+        return (await course.packed).files.get(`lessons/${path}`);
     }
 
     async #refresh(course: Course): Promise<void> {
@@ -78,7 +83,8 @@ export class ServedCourses {
             const state = await stateOf(course.folder);
             if (state === course.state) return;
             course.state = state;
-            const packed = readLessons(course.folder).then(files => pack(files, course.shown, this.tell));
+            const { published } = await course.packed;
+            const packed = readLessons(course.folder).then(files => pack(files, course.shown, this.tell, published));
             packed.catch(() => undefined); // awaited below
             await packed;
             course.packed = packed;
@@ -88,9 +94,12 @@ export class ServedCourses {
     }
 }
 
-function pack(files: Awaited<ReturnType<typeof readLessons>>, shown: string, tell: (text: string) => void): Packed {
-    const { files: packed, problems } = packCourse(files, checkKinds);
+/** `told`: as `Packed.published`, of the version before; it is not repeated. */
+function pack(files: CourseFolder["files"], shown: string, tell: (text: string) => void, told?: string): Packed {
+    const { files: packed, problems, publication } = packCourse(files, checkKinds);
+    const published = describePublication(shown, publication);
+    if (published !== told) tell(published);
     if (problems.length > 0)
         tell(`The course in ${shown} has mistakes:\n${formatProblems(problems.map(one => inCourse(shown, one)))}`);
-    return packed;
+    return { files: packed, published };
 }

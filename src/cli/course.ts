@@ -4,9 +4,12 @@ import { inCourse, readCourse, refuseBroken } from "../authoring/course-folder";
 import { formatProblems, lintCourse } from "../authoring/lint";
 import { PLACEHOLDER } from "../authoring/lint-placeholders";
 import { bundledImages } from "../authoring/bundled-images";
+import { describePublication } from "../authoring/publication";
 import { lintedKinds } from "../checks/authors/remarks";
+import { checkKinds } from "../checks/registry";
 import { COURSE_FILE } from "../lesson/course-file";
 import { PACKAGE_ENDING, writePackage } from "../lesson/course-package";
+import { packCourse } from "../lesson/pack";
 import { DrydockError, messageOf } from "../base/errors";
 import { writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
@@ -20,6 +23,9 @@ export const course: Command = {
 Packs the course in a folder (laid out like lessons/, with a course.yaml) as one file. Students open it on the page that lists
 the courses, by choosing or dropping it; the page needs no network for that. A course with mistakes is not packed, nor is one
 in which the text of a skeleton still stands.
+
+Only files that lessons use are packed, without comments, and the others are named. Students can read the solutions unless
+course.yaml has "withholdSolutions: true".
 
   -o, --output FILE  where to write it (default: <id>${PACKAGE_ENDING} in the folder you are in)`,
 
@@ -38,7 +44,8 @@ in which the text of a skeleton still stands.
             );
         console.error(`Checking the course in ${read.shown} ...`);
         const problems = lintCourse(read.files, lintedKinds, await bundledImages(undefined)).problems;
-        const wrong = problems
+        const { publication } = packCourse(read.files, checkKinds);
+        const wrong = [...problems, ...publication.problems]
             .filter(problem => !problem.note || problem.code === PLACEHOLDER)
             .map(problem => inCourse(read.shown, problem));
         if (wrong.length > 0) {
@@ -47,8 +54,8 @@ in which the text of a skeleton still stands.
             );
             return 1;
         }
-        console.error("Packing it ...");
-        const packed = await writePackage(read.files);
+        console.error(describePublication(read.shown, publication));
+        const packed = await writePackage(publication.files);
         const file = await writeOutput(values.output ?? `${read.about.id}${PACKAGE_ENDING}`, packed);
         console.log(
             `${file}: ${(packed.byteLength / 1_000).toFixed(1)} kB. Students open it on the page that lists the courses.`,

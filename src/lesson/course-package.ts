@@ -1,5 +1,5 @@
 /**
- * A course as one file: its files as their author wrote them, in JSON, compressed. The page parses them as it parses any
+ * A course as one file: its published files, in JSON, compressed. The page parses them as it parses any
  * lesson, so a packed course is trusted no more than a folder.
  */
 import * as v from "valibot";
@@ -55,7 +55,7 @@ export interface OpenedPackage {
     files: Map<string, FileContent>;
 }
 
-/** `files`: as `parseCourse` takes them. Rejects with "course.too-large". */
+/** `files`: those of a `Publication`. Rejects with "course.too-large". */
 export async function writePackage(files: ReadonlyMap<string, FileContent>): Promise<Uint8Array<ArrayBuffer>> {
     const named = [...files].map(([path, content]) => [path.replace(/^lessons\//, ""), written(content)] as const);
     const text = JSON.stringify({

@@ -55,6 +55,12 @@ export const courseSchema = v.strictObject({
         v.optional(v.boolean(), false),
         v.description("true: the lessons are for practice; no points are shown or counted."),
     ),
+    withholdSolutions: v.pipe(
+        v.optional(v.boolean()),
+        v.description(
+            "true: the page offers no solutions, and solve.sh, solution/, `wrong`, `accepts` and the commands and output in `observe` are not published. A challenge's never are.",
+        ),
+    ),
     scoring: v.pipe(
         v.optional(scoringSchema),
         v.description(

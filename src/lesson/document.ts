@@ -1,6 +1,6 @@
 /** Splits lesson.md into front matter, introduction and steps, and lists what its Markdown refers to, with lines. */
 import { parseFence, type Fence } from "./fences";
-import { attribute, markdownParser } from "./markdown";
+import { attribute, markdownParser, uncommented } from "./markdown";
 import { placedQuestion } from "./placed-questions";
 
 export interface DocumentStep {
@@ -30,7 +30,12 @@ export interface LessonDocument {
     }[];
     /** Places of `{passed}`; `alone`: it is a paragraph of its own. Steps as in `questions`. */
     passed: { alone: boolean; step: number; line: number }[];
+    /** The first HTML tag of each paragraph that has one; the page shows it as text. */
+    tags: { tag: string; line: number }[];
 }
+
+/** Any end tag, and elements that have none. `<name>` alone is more likely a placeholder. */
+const htmlTag = /<\/[a-z][a-z0-9]*>|<(?:br|hr|img|details|div|p|iframe|video)(?:\s[^<>]*)?\/?>/i;
 
 const stepHeading = /^(.*?)\s*\{#([^}]*)\}\s*$/;
 
@@ -39,7 +44,8 @@ export function parseDocument(text: string): LessonDocument {
     const end = lines[0] === "---" ? lines.indexOf("---", 1) : -1;
     const header = end < 0 ? undefined : { text: lines.slice(1, end).join("\n"), line: 2 };
     const bodyStart = end + 1;
-    const body = lines.slice(bodyStart);
+    const shown = uncommented(lines.slice(bodyStart).join("\n"));
+    const body = shown.text.split("\n");
 
     const document: LessonDocument = {
         header,
@@ -50,9 +56,10 @@ export function parseDocument(text: string): LessonDocument {
         pictures: [],
         questions: [],
         passed: [],
+        tags: [],
     };
     const headings: { index: number; end: number; content: string }[] = [];
-    const tokens = markdownParser.parse(body.join("\n"), {});
+    const tokens = markdownParser.parse(shown.text, {});
     tokens.forEach((token, index) => {
         const line = bodyStart + (token.map?.[0] ?? 0) + 1;
         if (token.type === "heading_open" && token.markup === "##" && token.level === 0)
@@ -66,7 +73,14 @@ export function parseDocument(text: string): LessonDocument {
         if (placed !== undefined) document.questions.push({ id: placed, step, line });
         const ends = alone && token.content.trim() === "{passed}";
         if (ends) document.passed.push({ alone, step, line });
+        let tagged = false;
         for (const child of token.children ?? []) {
+            const tag = child.type === "text" && !tagged ? htmlTag.exec(child.content)?.[0] : undefined;
+            // an escaped tag is meant as text
+            if (tag !== undefined && token.content.replaceAll("\\<", "").includes(tag)) {
+                document.tags.push({ tag, line: inlineLine });
+                tagged = true;
+            }
             if (child.type === "softbreak" || child.type === "hardbreak") inlineLine++;
             if (placed === undefined && child.type === "text" && /\{question\b/.test(child.content))
                 document.questions.push({ id: undefined, step, line: inlineLine });
@@ -98,5 +112,9 @@ export function parseDocument(text: string): LessonDocument {
             after: passed ? prose(end! + 1, next) : "",
         };
     });
+    // up to here, lines were counted without the comments
+    const { steps, fences, links, pictures, questions, passed, tags } = document;
+    for (const placed of [steps, fences, links, pictures, questions, passed, tags].flat())
+        placed.line = bodyStart + (shown.lines[placed.line - bodyStart - 1] ?? 0) + 1;
     return document;
 }

@@ -33,6 +33,8 @@ export interface Lesson {
     scoring?: Scoring;
     /** It gives no commands and shows no solutions. */
     challenge?: true;
+    /** It was published without its solution: `solution` and each step's `solve` are empty. */
+    withheld?: Withheld;
     /** By variable: how many variants it has. Left out if no variable has any. */
     variants?: Record<string, number>;
     objectives: string[];
@@ -58,6 +60,14 @@ export interface Lesson {
     /** The files that the workspace starts with, and those that the solution writes over them. */
     start: FileSystemTree;
     solution: FileSystemTree;
+}
+
+/** What a withheld solution uses, for which the page prepares. */
+export interface Withheld {
+    files: boolean;
+    compose: boolean;
+    /** As `indexesUsedBy` names them. */
+    indexes: string[];
 }
 
 export interface Step {

@@ -11,6 +11,7 @@
  */
 import createMarkdownIt, { type Env, type MarkdownIt, type Token } from "markdown-it";
 import { parseFence } from "./fences";
+import { withoutComments, type Uncommented } from "./html-comments";
 import { parseLink, type LessonLink } from "./links";
 
 export interface MarkdownOptions {
@@ -31,8 +32,10 @@ export const markdownParser = createParser();
 export function renderMarkdown(markdown: string, options: MarkdownOptions = {}): string {
     const key: Env = {};
     environments.set(key, { picture: options.picture, closers: [] });
-    return markdownParser.render(markdown, key);
+    return markdownParser.render(uncommented(markdown).text, key);
 }
+
+export const uncommented = (markdown: string): Uncommented => withoutComments(markdown, markdownParser);
 
 function createParser(): MarkdownIt {
     const parser = createMarkdownIt({ html: false, linkify: false, typographer: false });

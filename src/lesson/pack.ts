@@ -16,6 +16,7 @@ import {
     type MachineNeeds,
 } from "./lesson-address";
 import type { CourseIndex, IndexedLesson, PackedLesson } from "./packed";
+import { publishCourse, type Publication } from "./publish/course-files";
 import { USUAL_MEMORY } from "./schema";
 import { searchTexts } from "./search-texts";
 import { shuffleChoices } from "./shuffle-choices";
@@ -27,9 +28,13 @@ export interface PackedCourse {
     files: Map<string, string | Uint8Array>;
     /** Problems of the whole course. What cannot be read is left out; the rest is packed. */
     problems: Problem[];
+    /** What `files` was made from, and what was left out. */
+    publication: Publication;
 }
 
 /**
+ * Packs only what students should get; see publish/.
+ *
  * `files`: as `parseCourse` takes them, each path beginning with "lessons/". `prepared` names the state of a lesson whose
  * scene is set ahead of time; without it, none is.
  */
@@ -38,16 +43,22 @@ export function packCourse(
     kinds: ExpectationParser,
     prepared: (lesson: Lesson) => string | undefined = () => undefined,
 ): PackedCourse {
-    const { course, problems, folders, bases } = parseCourse(files, kinds);
+    const parsed = parseCourse(files, kinds);
+    const { course, folders } = parsed;
+    const publication = publishCourse(files, parsed);
+    const { published, withheld } = publication.solutions;
     const { about } = course;
-    const lessons = course.parts.flatMap(part => part.lessons.map(lesson => ({ part, lesson })));
+    const parts = course.parts.map(part => ({
+        ...part,
+        lessons: part.lessons.filter(({ id }) => published.includes(id) || withheld.includes(id)),
+    }));
+    const lessons = parts.flatMap(part => part.lessons.map(lesson => ({ part, lesson })));
     const packed = new Map<string, string | Uint8Array>();
     const machines: Record<string, MachineNeeds> = {};
     for (const [index, { part, lesson }] of lessons.entries()) {
-        const home = folders.get(lesson.id)!;
-        const folder = `${home}/`;
-        const own = new Map([...(bases.get(home) ?? [])].map(([path, content]) => [`start/${path}`, content]));
-        for (const [whole, content] of files) {
+        const folder = `${folders.get(lesson.id)!}/`;
+        const own = new Map<string, FileContent>();
+        for (const [whole, content] of publication.files) {
             if (!whole.startsWith(folder)) continue;
             const path = whole.slice(folder.length);
             const inTree = /^(start|solution|prepare)\//.test(path);
@@ -83,11 +94,13 @@ export function packCourse(
             practice: about.practice,
             ...(about.scoring && { scoring: about.scoring }),
         },
-        parts: course.parts.map(part => ({ ...part, lessons: part.lessons.map(indexed) })),
+        parts: parts.map(part => ({ ...part, lessons: part.lessons.map(indexed) })),
     };
     packed.set(INDEX_PATH, JSON.stringify(index));
-    packed.set(SEARCH_PATH, JSON.stringify(lessons.flatMap(({ lesson }) => searchTexts(lesson))));
-    return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems };
+    const texts = lessons.flatMap(({ lesson }) => searchTexts(lesson, withheld.includes(lesson.id)));
+    packed.set(SEARCH_PATH, JSON.stringify(texts));
+    const problems = [...parsed.problems, ...publication.problems];
+    return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems, publication };
 }
 
 const rulesOf = ({ language, gate, practice, scoring }: CourseAbout): CourseRules => ({

@@ -25,6 +25,7 @@ import { checkAnswers, readSolve } from "./parse-solve";
 import { checksSchema, headerSchema, stepSchema, type LessonHeader, type StepFields } from "./schema";
 import { savedPaths } from "./solve-script";
 import { chooseVariables, substitute, type Variables } from "./variables";
+import { readWithheld, WITHHELD_FILE } from "./withheld";
 import { YamlFile } from "./yaml-file";
 import { isFields } from "./yaml-shape";
 import * as v from "valibot";
@@ -101,6 +102,7 @@ export function parseLesson(
         solveText === undefined ? undefined : readSolve(at("solve.sh"), solveText, stepIds, solution, problems);
 
     const solved = savedPaths(solveText ?? "");
+    const withheld = solveText === undefined ? readWithheld(raw(WITHHELD_FILE)) : undefined;
 
     const steps: Step[] = [];
     const asked = new Set<string>();
@@ -249,6 +251,7 @@ export function parseLesson(
               open: { panes: kept.open.panes, lab: kept.open.lab, file: kept.open.file },
               ...(scene && { prepare: scene }),
               ...(ahead && { ahead }),
+              ...(withheld && { withheld }),
               ...(variants.length > 0 && { variants: Object.fromEntries(variants) }),
               introduction: document.introduction,
               steps,

@@ -157,12 +157,23 @@ function sortIntoFolders(files: ReadonlyMap<string, FileContent>, problems: Prob
             problem(`The folders "${other}" and "${folder}" have the same number.`, "Give each folder its own number.");
         else numbers.set(`${above}${number}`, folder);
     };
-    for (const path of [...files.keys()].sort(byText)) {
-        const [partFolder, second, ...rest] = path
+    const namesOf = (path: string) =>
+        path
             .replace(/^(?:.*?\/)?lessons\//, "")
             .replace(/^\.?\//, "")
             .split("/");
+    const ofCourse = new Set(
+        [...files.keys()].map(namesOf).flatMap(([part, second, third]) => {
+            if (second === "part.yaml") return [part];
+            return /^(lesson\.md|checks\.yaml|solve\.sh)$/.test(third ?? "") ? [part, `${part}/${second}`] : [];
+        }),
+    );
+    /** Such as slides/: it has neither a number nor a file of a part or a lesson. */
+    const isOther = (...names: string[]) => !/^\d\d-/.test(names.at(-1)!) && !ofCourse.has(names.join("/"));
+    for (const path of [...files.keys()].sort(byText)) {
+        const [partFolder, second, ...rest] = namesOf(path);
         if (partFolder === undefined || second === undefined) continue; // a note beside the parts
+        if (isOther(partFolder) || (rest.length > 0 && isOther(partFolder, second))) continue;
         if (!parts.has(partFolder)) {
             numbered(partFolder, "lessons/");
             parts.set(partFolder, { yaml: undefined, lessons: new Map() });

@@ -119,6 +119,13 @@ export function checkMarkdown(
     const note = (line: number, code: string, message: string, advice: string) =>
         problems.push({ file, line, code, message, advice, note: true });
     checkPlacedQuestions(document, files.questions, note);
+    for (const { tag, line } of document.tags)
+        note(
+            line,
+            "lesson.html",
+            `Students see ${tag} as text: lessons have no HTML but comments.`,
+            "Use Markdown, or put the tag between backticks if it is meant as text.",
+        );
     document.passed.forEach(({ alone, step, line }, index) => {
         if (alone && step >= 0 && !document.passed.slice(0, index).some(other => other.step === step)) return;
         note(

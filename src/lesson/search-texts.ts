@@ -21,13 +21,15 @@ export type SearchText = v.InferOutput<typeof searchText>;
 /** Throws a ValiError for anything else. */
 export const readSearchTexts = (value: unknown): SearchText[] => v.parse(v.array(searchText), value);
 
-export function searchTexts({ id, title, summary, objectives, introduction, steps, challenge }: Lesson): SearchText[] {
+/** `withheld`: its solution is not published. */
+export function searchTexts(lesson: Lesson, withheld = lesson.challenge === true): SearchText[] {
+    const { id, title, summary, objectives, introduction, steps } = lesson;
     const opening = wordsOf(introduction);
     return [
         { lesson: id, title, text: [summary, ...objectives, opening.text].join("\n"), commands: opening.commands },
         ...steps.map(step => {
-            // in a challenge, the text for a passed step gives the solution away
-            const { text, commands } = wordsOf(`${step.prose}\n\n${challenge ? "" : (step.after ?? "")}`);
+            // the text for a passed step can give the solution away
+            const { text, commands } = wordsOf(`${step.prose}\n\n${withheld ? "" : (step.after ?? "")}`);
             return { lesson: id, step: step.id, title: step.title, text: `${text}\n${step.goal}`, commands };
         }),
     ];

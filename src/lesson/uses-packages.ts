@@ -12,5 +12,5 @@ export function indexesUsedBy(lesson: Lesson): string[] {
     // in JSON the line break before a command is "\n", whose letter would join the command's name
     const text = JSON.stringify(lesson, (_, value: unknown) => (ArrayBuffer.isView(value) ? undefined : value));
     const words = text.replace(/\\[nt]/g, " ");
-    return Object.entries(clients).flatMap(([index, client]) => (client.test(words) ? [index] : []));
+    return Object.entries(clients).flatMap(([index, client]) => (client.test(words) || lesson.withheld?.indexes.includes(index) ? [index] : []));
 }

@@ -8,7 +8,7 @@
     /** The hints of a step that the student has opened, and the solution after the last hint. */
     let { view, lesson, step }: { view: LessonView; lesson: Lesson; step: Step } = $props();
     const shown = $derived(view.state.hintsShown[step.id] ?? 0);
-    const solved = $derived(view.state.solutionShown[step.id] ?? false);
+    const solved = $derived(!lesson.withheld && (view.state.solutionShown[step.id] ?? false));
     /** What was open when the step was opened; only what comes later moves the page. */
     const before = untrack(() => ({ shown, solved }));
 

@@ -28,7 +28,7 @@
         {/each}
         <p class="goal"><span lang="en">Goal:</span> {step.goal}</p>
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
-        {#if step.after && !lesson.challenge}{@html html(step.after)}{/if}
+        {#if step.after && !lesson.challenge && !lesson.withheld}{@html html(step.after)}{/if}
     {/each}
 </article>
 

@@ -135,6 +135,13 @@ describe("served courses", () => {
         const told: string[] = [];
         return { told, courses: await ServedCourses.open(folders, text => told.push(text)) };
     };
+    const readable = expect.stringContaining("Students can read the solutions");
+
+    test("have only what lessons use, and name the rest", async () => {
+        const { courses, told } = await open(mine({ "02-images/01-small/key.svg": "<svg/>" }));
+        expect(await courses.file("my-course", "images/small/key.svg")).toBeUndefined();
+        expect(told).toEqual([expect.stringContaining("\n  02-images/01-small/key.svg\n")]);
+    });
 
     test("are packed under their ids", async () => {
         const { courses, told } = await open(mine(), onDisk("other"));
@@ -145,7 +152,7 @@ describe("served courses", () => {
         expect(await courses.file("my-course", "images/small/parts.svg")).toBe("<svg/>");
         expect(await courses.file("my-course", "images/none.json")).toBeUndefined();
         expect(await courses.file("none", "index.json")).toBeUndefined();
-        expect(told).toEqual([]);
+        expect(told).toEqual([readable, readable]);
     });
 
     test("none named: none beside the page's own", async () => {
@@ -172,12 +179,12 @@ describe("served courses", () => {
         expect(await title()).toBe("My lab");
         rmSync(dirname(folder), { recursive: true });
         expect(await title()).toBe("My lab");
-        expect(told).toEqual([expect.stringContaining("could not be read")]);
+        expect(told).toEqual([readable, expect.stringContaining("could not be read")]);
     });
 
     test("tell the mistakes in them, with the folder's own names", async () => {
         const folder = mine({ "02-images/02-two/lesson.md": "none" });
         const { told } = await open(folder);
-        expect(told).toEqual([expect.stringContaining(`${folder}/02-images/02-two/lesson.md:1: `)]);
+        expect(told).toEqual([readable, expect.stringContaining(`${folder}/02-images/02-two/lesson.md:1: `)]);
     });
 });

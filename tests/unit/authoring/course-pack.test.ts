@@ -21,6 +21,15 @@ test("a course becomes one file, which reads back", async () => {
     expect([...files.keys()].filter(path => path.includes("git"))).toEqual([]);
 });
 
+test("files that no lesson uses are named, not packed, and the author learns that solutions are readable", async () => {
+    const folder = onDisk("lab", { "course.yaml": aboutMine, "grades.csv": "x", "slides/1.txt": "x" });
+    const file = join(folder, "..", "out.drydock");
+    expect(await course.run(["pack", folder, "-o", file])).toBe(0);
+    const { files } = await readPackage(new Blob([readFileSync(file)]));
+    expect([...files.keys()].filter(path => /grades|slides/.test(path))).toEqual([]);
+    expect(vi.mocked(console.error).mock.lastCall![0]).toMatch(/grades\.csv\n {2}slides\/1\.txt\nStudents can read/);
+});
+
 test("a course with mistakes is not packed, and they are told with the folder's names", async () => {
     const folder = onDisk("lab", { "course.yaml": aboutMine, "02-images/02-two/lesson.md": "none" });
     const file = join(folder, "..", "out.drydock");

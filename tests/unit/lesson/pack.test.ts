@@ -9,6 +9,7 @@ import { readIndex, readPacked } from "../../../src/lesson/packed";
 import { parseCourse } from "../../../src/lesson/parse";
 import { shuffleChoices } from "../../../src/lesson/shuffle-choices";
 import { course as small, kinds as smallKinds } from "./fixture";
+import { unsolved } from "./unsolved";
 
 const read = (files: Map<string, string | Uint8Array>, path: string): unknown => JSON.parse(files.get(path) as string);
 
@@ -35,7 +36,7 @@ function unpacked(files: ReadonlyMap<string, FileContent>): Lesson {
 }
 
 describe("a packed course", () => {
-    test("each lesson unpacks to what the linter reads", async () => {
+    test("each lesson unpacks to what the linter reads; a challenge, without its solution", async () => {
         const files = await readLessons();
         const { course } = parseCourse(files, checkKinds, { seed: "somebody" });
         const packed = packCourse(files, checkKinds);
@@ -44,8 +45,11 @@ describe("a packed course", () => {
         expect(lessons.length).toBeGreaterThan(1);
         for (const lesson of lessons) {
             const own = readPacked(read(packed.files, lessonPath(lesson.id)));
+            const { steps, ...rest } = shuffleChoices(lesson, "somebody");
             expect(unpackLesson(own, checkKinds, "somebody")).toEqual({
-                ...shuffleChoices(lesson, "somebody"),
+                ...rest,
+                steps: lesson.challenge ? steps.map(unsolved) : steps,
+                ...(lesson.challenge && { solution: {}, withheld: expect.any(Object) }),
                 language: "en",
                 practice: false,
             });
@@ -86,11 +90,13 @@ describe("a packed course", () => {
         const bytes = Uint8Array.from({ length: 20_000 }, (_, index) => index % 256);
         files.set("lessons/02-images/02-flask/start/logo.png", bytes);
         files.set("lessons/02-images/02-flask/pictures/layers.png", bytes);
+        const prose = "lessons/02-images/02-flask/lesson.md";
+        files.set(prose, `${files.get(prose) as string}\n![The layers](pictures/layers.png)\n`);
         const packed = packCourse(files, checkKinds);
         const lesson = unpackLesson(readPacked(read(packed.files, lessonPath("images/flask"))), checkKinds, "")!;
         expect(lesson.start["logo.png"]).toEqual({ file: { contents: bytes } });
         expect(packed.files.get("lessons/images/flask/pictures/layers.png")).toEqual(bytes);
-        expect(packed.files.get(lessonPath("images/flask"))).not.toContain("pictures/");
+        expect(readPacked(read(packed.files, lessonPath("images/flask"))).files["pictures/layers.png"]).toBeUndefined();
     });
 
     test("a lesson that cannot be read is left out and named; its neighbours stay", async () => {
