@@ -3,6 +3,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { svelteTesting } from "@testing-library/svelte/vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
+import { notePackages, pageLicenses } from "./src/licenses/page-plugin.ts";
 import { previewFiles } from "./src/server/preview-build.ts";
 import { projectFiles, type ProjectName } from "./tests/suites/projects.ts";
 
@@ -46,7 +47,7 @@ export default defineConfig({
     // relative, so that one build works under any path
     base: "./",
     publicDir: "../../static",
-    plugins: [svelte(), svelteTesting({ autoCleanup: false }), lessonFiles(), previewFiles()],
+    plugins: [svelte(), svelteTesting({ autoCleanup: false }), lessonFiles(), pageLicenses(), previewFiles()],
     // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
     resolve: { alias: { "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker" } },
     build: {
@@ -59,7 +60,7 @@ export default defineConfig({
             output: { codeSplitting: { groups: [loader, ...editorLayers, libraries] } },
         },
     },
-    worker: { format: "es" },
+    worker: { format: "es", plugins: () => [notePackages()] },
     test: {
         root: ".",
         projects: [

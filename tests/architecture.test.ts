@@ -81,8 +81,9 @@ const allowed: Record<string, readonly string[]> = {
         "internet",
         "base",
     ],
-    site: ["image-builder", "server", "host", "vm", "internet", "base"],
-    cli: ["site", "authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
+    licenses: ["image-builder", "host", "vm", "internet", "base"],
+    site: ["licenses", "image-builder", "server", "host", "vm", "internet", "base"],
+    cli: ["licenses", "site", "authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
 };
 
 /** The one folder that owns each outside package which shapes the code around it. */
@@ -94,7 +95,7 @@ const owners: Record<string, readonly string[]> = {
     svelte: ["ui", "app"],
     hono: ["internet"],
     yaml: ["lesson", "checks"],
-    zstddec: ["vm", "image-builder"],
+    zstddec: ["vm", "image-builder", "licenses"],
     re2js: ["checks"],
 };
 

@@ -20,6 +20,7 @@ const commands: Record<string, () => Promise<Command>> = {
     import: async () => (await import("./import")).importLessons,
     docs: async () => (await import("./docs")).docs,
     course: async () => (await import("./course")).course,
+    sources: async () => (await import("./sources")).sources,
     solve: async () => (await import("./solve")).solve,
     preview: async () => (await import("./preview")).preview,
     "try-check": async () => (await import("./try-check")).tryCheck,

@@ -45,6 +45,8 @@ export interface ServerOptions extends ServedImages {
     /** Courses beside the page's own, below /courses/<id>/. */
     courses?: ServedFiles;
     version?: string;
+    /** The text of /NOTICES.txt for the page in `dist`; without it, the file there is served. */
+    notices?: (dist: string) => Promise<string>;
     /** A file of the page's own course, by its path below /lessons/, in place of the built one. */
     lessons?: (path: string) => Promise<string | Uint8Array | undefined>;
     /** Answers everything below /author/, for an author's preview. */
@@ -187,6 +189,7 @@ async function servePage(
         return options.middleware(request, response);
     if (refused(request, response)) return;
     if (path === "/config.json") return sendConfig(response, origins, options);
+    if (options.notices && path === "/NOTICES.txt") return plain(response, 200, await options.notices(options.dist));
     const [, id, rest] = /^\/courses\/([a-z0-9-]+)\/([\w./-]+)$/.exec(path) ?? [];
     if (path.startsWith("/courses/"))
         return sendCourseFile(response, rest, async name => options.courses?.file(id!, name));

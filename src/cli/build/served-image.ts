@@ -3,13 +3,14 @@ import { currentImage } from "../../host/current-image";
 import { storedImages } from "../../host/stored-images";
 import { packs } from "../../image-builder/packs/list";
 import { seconds, type Reporter } from "../../image-builder/workshop/reporter";
+import { servedNotices } from "../../licenses/notices";
 import type { ServedPacks } from "../../server/pack-routes";
 import type { ServerOptions } from "../../server/server";
 import { canAddPacks, type Builder } from "./builder";
 import { PackQueue } from "./pack-queue";
 
 export interface ServedImage {
-    options: Pick<ServerOptions, "image" | "earlier" | "packs">;
+    options: Pick<ServerOptions, "image" | "earlier" | "packs" | "notices">;
     /** Builds these packs at low priority, then the base with their layers and the lessons' checkpoints. */
     buildInBackground(names: readonly string[]): Promise<void>;
     close(): Promise<void>;
@@ -53,8 +54,10 @@ export async function openServedImage(builder: Builder): Promise<ServedImage> {
             if (!(await isInImage(name))) queue.want(name);
         },
     };
+    const notices = servedNotices();
     return {
         options: {
+            notices: async page => notices((await currentImage()).folder, page),
             image: async () => (await currentImage()).folder,
             earlier: async () => (await storedImages()).map(image => image.folder),
             packs: (await canAddPacks(await currentImage())) ? served : undefined,

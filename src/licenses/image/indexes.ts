@@ -1,0 +1,66 @@
+/** The packages that the sandbox's own package indexes offer. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { createFileBundle } from "../../host/file-bundle";
+import type { PackageIndex } from "../../image-builder/packs/list";
+import { ARCHITECTURE, SUITE } from "../../image-builder/pins/debian";
+import type { ImageLock } from "../../image-builder/pins/lock";
+import { readGoIndex } from "../../internet/go-index";
+import { NODE_FOLDER, readNodeIndex } from "../../internet/node-index";
+import { PYTHON_FOLDER, readPythonIndex, versionOf } from "../../internet/python-index";
+import type { Component, Section } from "../components";
+import { debianPackages } from "../dpkg";
+
+export const readIndexSection = (index: PackageIndex, folder: string, pins: ImageLock): Promise<Section> =>
+    ({ python, debian, node, go })[index](folder, pins);
+
+async function python(folder: string): Promise<Section> {
+    const components: Component[] = [];
+    for (const [name, files] of await readPythonIndex(createFileBundle(folder)))
+        for (const [version, file] of new Map(files.map(one => [versionOf(one.filename), one]))) {
+            const path = PYTHON_FOLDER + file.filename;
+            const license = licenseIn(await readFile(join(folder, `${path}.metadata`), "utf8"));
+            components.push({ kind: "python", name, version, license, wheel: { path, sha256: file.sha256 } });
+        }
+    const remark = 'From PyPI. Drydock adds Python\'s bytecode to the wheels that have "1drydock" in their names.';
+    return { title: "Packages for pip", remark, components };
+}
+
+/** `License` comes last: many packages put a copyright line or a whole text there. */
+export function licenseIn(metadata: string): string | undefined {
+    const [fields = ""] = metadata.split(/\r?\n\r?\n/, 1);
+    const all = (field: RegExp) => [...fields.matchAll(field)].map(found => found[1]!.trim());
+    return [/^License-Expression: (.+)/gm, /^Classifier: License ::.* :: (.+)/gm, /^License: (.{1,60})$/gm]
+        .map(field => all(field).join(", "))
+        .find(found => found !== "");
+}
+
+async function debian(folder: string): Promise<Section> {
+    const list = join(folder, `internet/debian/dists/${SUITE}/main/binary-${ARCHITECTURE}/Packages`);
+    const remark = "Debian's, compressed again with zstd. Their content is unchanged.";
+    return { title: "Packages for apt", remark, components: debianPackages(await readFile(list, "utf8")) };
+}
+
+async function node(folder: string): Promise<Section> {
+    const components = [...(await readNodeIndex(createFileBundle(folder))).values()].flat().map(
+        ({ manifest: { name, version, license }, file, integrity }): Component => ({
+            kind: "npm",
+            name,
+            version,
+            license: typeof license === "string" ? license : undefined,
+            integrity,
+            path: NODE_FOLDER + file,
+        }),
+    );
+    return { title: "Packages for npm", remark: "Unchanged.", components };
+}
+
+async function go(folder: string, { goModules }: ImageLock): Promise<Section> {
+    const components = [...(await readGoIndex(createFileBundle(folder)))].flatMap(([name, { versions }]) =>
+        versions.map((version): Component => {
+            const sum = goModules.find(line => line.startsWith(`${name} ${version} `))?.split(" ")[2];
+            return { kind: "go", name, version, sum };
+        }),
+    );
+    return { title: "Modules for go", remark: "Unchanged.", components };
+}
