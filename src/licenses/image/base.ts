@@ -1,13 +1,11 @@
 /** What a VM starts from: emulator, BIOS, kernel and disk. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fileSystemOf, openDisk } from "../../host/disk/image-disk";
 import type { ImageLock } from "../../image-builder/pins/lock";
-import { chunkPath, ChunkTable } from "../../vm/disk/chunk-table";
 import type { ImageManifest } from "../../vm/image/image";
-import { decodeFrame } from "../../vm/image/zstd";
 import type { Component, DebianComponent, Section } from "../components";
 import { debianPackages } from "../dpkg";
-import { openExt4, type ReadDisk } from "./ext4";
 import { ownProgram } from "./own-program";
 
 /** `guest`: the Debian packages on the disk, which `sections` has too. */
@@ -16,8 +14,8 @@ export async function readBase(
     manifest: ImageManifest,
     pins: ImageLock,
 ): Promise<{ sections: Section[]; guest: DebianComponent[] }> {
-    const onDisk = await openExt4(await openDisk(folder, manifest));
-    const status = await onDisk("/var/lib/dpkg/status");
+    const disk = await fileSystemOf(await openDisk(folder, manifest));
+    const status = await disk?.file("/var/lib/dpkg/status");
     if (!status) throw new Error("the disk has no list of its packages");
     const guest = debianPackages(status.toString());
     const sections: Section[] = [
@@ -32,7 +30,7 @@ export async function readBase(
             components: [biosOf(await readFile(join(folder, manifest.bios.path)))],
         },
         { title: "The VM's disk", components: guest },
-        ...ownProgram("The guest agent", await onDisk("/usr/libexec/drydock/agent")),
+        ...ownProgram("The guest agent", await disk?.file("/usr/libexec/drydock/agent")),
         {
             title: "The programs in /usr/libexec/drydock",
             remark: "Drydock's own, from vm-images/runtime. They are linked statically with the GNU C library (LGPL-2.1-or-later) of the computer that built the image.",
@@ -40,24 +38,6 @@ export async function readBase(
         },
     ];
     return { sections, guest };
-}
-
-async function openDisk(folder: string, { disk }: ImageManifest): Promise<ReadDisk> {
-    const { chunkBytes } = disk;
-    const table = new ChunkTable(await readFile(join(folder, disk.table.path)), chunkBytes);
-    const chunks = new Map<number, Uint8Array>();
-    const load = async (hash: string | undefined): Promise<Uint8Array> =>
-        hash === undefined
-            ? new Uint8Array(chunkBytes)
-            : decodeFrame(await readFile(join(folder, chunkPath(hash))), chunkBytes);
-    return async (offset, length) => {
-        const parts: Uint8Array[] = [];
-        for (let chunk = Math.floor(offset / chunkBytes); chunk * chunkBytes < offset + length; chunk++) {
-            if (!chunks.has(chunk)) chunks.set(chunk, await load(table.hash(chunk)));
-            parts.push(chunks.get(chunk)!);
-        }
-        return Buffer.concat(parts).subarray(offset % chunkBytes, (offset % chunkBytes) + length);
-    };
 }
 
 /** The x86 boot protocol: a header field that leads to the version text, counted from the header's sector. */

@@ -28,6 +28,8 @@ export interface ChunkStoreOptions {
     answerWithin?: number;
     /** Milliseconds after which a silent network becomes an error; never, if left out. */
     patience?: number;
+    /** Chunks that the site may not have: a silent network is an error at once. */
+    isOptional?: (chunk: number) => boolean;
     /**
      * Called when a chunk that is needed now does not come because the network is silent (with its error), and when no
      * such chunk is missing any more (with undefined).
@@ -70,9 +72,11 @@ export class ChunkStore {
             lastPause = LAST_PAUSE,
             answerWithin = ANSWER_WITHIN,
             patience = Number.POSITIVE_INFINITY,
+            isOptional = () => false,
             onWaiting = () => undefined,
         } = options;
-        this.#options = { ...options, memoryLimit, firstPause, lastPause, answerWithin, patience, onWaiting };
+        const pauses = { firstPause, lastPause, answerWithin, patience };
+        this.#options = { ...options, ...pauses, memoryLimit, isOptional, onWaiting };
         this.table = options.table;
         this.#memory = new LeastRecentlyUsed(memoryLimit);
         this.#zeros = new Uint8Array(options.table.chunkBytes);
@@ -158,9 +162,9 @@ export class ChunkStore {
     }
 
     async #fetch(chunk: number, hash: string, priority: RequestPriority, cache: RequestCache): Promise<Bytes> {
-        const { base, firstPause, lastPause, patience, onWaiting } = this.#options;
+        const { base, firstPause, lastPause, patience, isOptional, onWaiting } = this.#options;
         const url = new URL(chunkPath(hash), base).href;
-        const end = performance.now() + patience;
+        const end = performance.now() + (isOptional(chunk) ? 0 : patience);
         for (let pause = firstPause, failures = 1; ; pause = Math.min(2 * pause, lastPause), failures++) {
             try {
                 const bytes = await this.#attempt(chunk, url, priority, cache);

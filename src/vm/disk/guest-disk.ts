@@ -1,6 +1,7 @@
 /** The guest's hard disk as v86 expects it: the image's chunks underneath, the guest's writes on top. */
 import type { V86Disk } from "../v86";
 import type { ChunkStore } from "./chunk-store";
+import type { LeftOut } from "./left-out";
 import { Overlay, SECTOR_BYTES } from "./overlay";
 
 /** Chunks to read ahead when the guest reads sequentially. */
@@ -20,10 +21,14 @@ export class GuestDisk implements V86Disk {
     #reads = 0;
     #idle: (() => void)[] = [];
     #lastChunk = Number.NaN;
+    #leftOut: LeftOut | undefined;
+    /** Left-out chunks that the site turned out not to have. */
+    #absent = new Set<number>();
 
     /** `onFailure`: a read has no answer and never will; the guest cannot continue. */
-    constructor(chunks: ChunkStore, onFailure: (thrown: unknown) => void) {
+    constructor(chunks: ChunkStore, onFailure: (thrown: unknown) => void, leftOut?: LeftOut) {
         this.#chunks = chunks;
+        this.#leftOut = leftOut;
         this.#onFailure = onFailure;
         this.byteLength = chunks.table.diskBytes;
     }
@@ -131,8 +136,17 @@ export class GuestDisk implements V86Disk {
         this.#noteRead(start, bytes.byteLength);
         const loads: Promise<void>[] = [];
         for (let chunk = first; chunk <= last; chunk++)
-            loads.push(this.#chunks.load(chunk).then(below => copyChunk(bytes, start, below, chunk * chunkBytes)));
+            loads.push(this.#load(chunk).then(below => copyChunk(bytes, start, below, chunk * chunkBytes)));
         await Promise.all(loads);
+    }
+
+    /** A left-out chunk is requested all the same: the site may have had its pack before, or have got it since. */
+    async #load(chunk: number): Promise<Uint8Array> {
+        if (!this.#leftOut?.has(chunk)) return this.#chunks.load(chunk);
+        const bytes = this.#absent.has(chunk) ? undefined : await this.#chunks.load(chunk).catch(() => undefined);
+        if (bytes) return bytes;
+        this.#absent.add(chunk);
+        return this.#leftOut.substitute(chunk);
     }
 
     async #writeUnaligned(start: number, bytes: Uint8Array): Promise<void> {
@@ -156,7 +170,7 @@ export class GuestDisk implements V86Disk {
         this.#lastChunk = chunk;
         if (!inARow) return;
         for (let next = chunk + 1; next <= Math.min(chunk + READ_AHEAD, count - 1); next++) {
-            if (this.#chunks.has(next)) continue;
+            if (this.#chunks.has(next) || this.#leftOut?.has(next)) continue;
             // the read that needs the chunk will report what is wrong with it
             this.#chunks.load(next, "low").catch(() => undefined);
         }

@@ -14,6 +14,19 @@ export interface ImageFile {
     sha256: string;
 }
 
+/** A WebAssembly module. A site also has it in gzip, for hosts that do not compress their responses. */
+export interface WasmFile extends ImageFile {
+    gzip?: ImageFile;
+}
+
+/** Chunks of the disk that a site need not have: see disk/left-out.ts. */
+export interface LeftOutChunks {
+    /** Of chunk numbers: the first, and how many. */
+    ranges: [number, number][];
+    /** The blocks in them that are no file's content, each after its number; deflated. */
+    blocks: ImageFile;
+}
+
 /**
  * The compiled pages of a snapshot. They fit only the state saved with them, which includes the emulator's own memory,
  * in the same emulator.
@@ -23,7 +36,7 @@ export interface SnapshotCode {
      * WebAssembly modules with a function for each page. They are not compressed, so that browsers cache what they
      * compile of them.
      */
-    modules: ImageFile[];
+    modules: WasmFile[];
     /** Where the guest's memory begins in the emulator's, bytes. */
     guestAt: number;
     /** The guest's time stamp counter, low and high half. */
@@ -37,7 +50,7 @@ export interface ImageManifest {
     format: typeof IMAGE_FORMAT;
     /** Identifies the base together with its packs. Checkpoints depend on the base alone: see base.ts. */
     id: string;
-    emulator: { version: string; /** patched libv86.mjs */ module: ImageFile; /** patched v86.wasm */ wasm: ImageFile };
+    emulator: { version: string; /** patched libv86.mjs */ module: ImageFile; /** patched v86.wasm */ wasm: WasmFile };
     bios: ImageFile;
     vgaBios: ImageFile;
     kernel: ImageFile;
@@ -54,6 +67,7 @@ export interface ImageManifest {
         table: ImageFile;
         /** Numbers of the chunks that the common commands read, in order of first use. */
         prefetch: number[];
+        leftOut?: LeftOutChunks;
     };
     /**
      * `file`: one zstd frame. `raw`: what it unpacks to (saved-state.ts); its sha256 names the unpacked state that a

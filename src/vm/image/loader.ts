@@ -15,7 +15,7 @@ import { parseManifest } from "./manifest";
  */
 export type FetchFile = (
     url: string,
-    options?: { cache?: RequestCache; priority?: RequestPriority; signal?: AbortSignal; integrity?: string },
+    options?: Pick<RequestInit, "cache" | "mode" | "priority" | "integrity"> & { signal?: AbortSignal },
 ) => Promise<Response>;
 
 /** A server that has been silent for this many milliseconds is gone. */
@@ -28,6 +28,8 @@ function refuseFailed({ ok, body, status }: Response, path: string): void {
 export class ImageLoader {
     /** Bytes fetched so far, whole image files only. */
     fetchedBytes = 0;
+    /** Whether the last manifest came with a Content-Encoding. */
+    hostCompresses = false;
 
     constructor(
         readonly base: string,
@@ -55,6 +57,7 @@ export class ImageLoader {
 
     async #readManifest(response: Response, path: string): Promise<ImageManifest> {
         refuseFailed(response, path);
+        this.hostCompresses = response.headers.has("Content-Encoding");
         const text = await within(response.text(), this.silenceLimit, path).catch(thrown => {
             throw unreachable(path, thrown);
         });

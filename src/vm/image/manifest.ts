@@ -10,13 +10,14 @@ const positive = v.pipe(v.number(), v.integer(), v.minValue(1));
 const path = v.pipe(v.string(), v.regex(/^(?!.*(?:^|\/)\.\.?(?:\/|$))[^\\:/][^\\:]*$/, "not a path inside the image"));
 const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, "not a sha256"));
 const file = v.object({ path, bytes: count, sha256 });
+const wasm = v.object({ ...file.entries, gzip: v.optional(file) });
 
-const code = v.object({ modules: v.array(file), guestAt: positive, clock: v.tuple([count, count]) });
+const code = v.object({ modules: v.array(wasm), guestAt: positive, clock: v.tuple([count, count]) });
 
 const manifest = v.object({
     format: v.literal(IMAGE_FORMAT),
     id: v.string(),
-    emulator: v.object({ version: v.string(), module: file, wasm: file }),
+    emulator: v.object({ version: v.string(), module: file, wasm }),
     bios: file,
     vgaBios: file,
     kernel: file,
@@ -26,6 +27,7 @@ const manifest = v.object({
         chunkBytes: v.pipe(positive, v.multipleOf(4096)),
         table: file,
         prefetch: v.array(count),
+        leftOut: v.optional(v.object({ ranges: v.array(v.tuple([count, positive])), blocks: file })),
     }),
     snapshot: v.object({ file, raw: v.object({ bytes: positive, sha256 }), memory: positive, code: v.optional(code) }),
     preloaded: v.array(v.object({ ref: v.string(), digest: v.string(), bytes: count, contents: v.string() })),
@@ -51,5 +53,7 @@ export function parseManifest(text: string): ImageManifest {
     if (disk.bytes % disk.chunkBytes !== 0) throw wrongFormat("disk.bytes is not a multiple of disk.chunkBytes");
     if (disk.table.bytes !== (disk.bytes / disk.chunkBytes) * 16)
         throw wrongFormat("disk.table does not have 16 bytes for each chunk");
+    if ((disk.leftOut?.ranges.reduce((sum, [, chunks]) => sum + chunks, 0) ?? 0) > disk.bytes / disk.chunkBytes)
+        throw wrongFormat("disk.leftOut has more chunks than the disk");
     return result.output;
 }

@@ -4,7 +4,7 @@
  */
 import { abortable } from "../../base/abort";
 import { damaged, unreachable, wrongFormat } from "../errors";
-import type { ImageFile } from "../image/image";
+import type { ImageFile, WasmFile } from "../image/image";
 import type { ImageLoader } from "../image/loader";
 import type { LoadProgress } from "./load-progress";
 import type { V86Module } from "../v86";
@@ -33,11 +33,11 @@ export async function loadModule(loader: ImageLoader, file: ImageFile): Promise<
  */
 export async function loadWasm(
     loader: ImageLoader,
-    file: ImageFile,
+    file: WasmFile,
     progress?: LoadProgress,
 ): Promise<WebAssembly.Module> {
     const loaded = progress?.track(file);
-    const streamed = await compileStreamed(loader, file);
+    const streamed = (await compileGzipped(loader, file)) ?? (await compileStreamed(loader, file));
     if (streamed) {
         loaded?.(file.bytes);
         return streamed;
@@ -47,6 +47,32 @@ export async function loadWasm(
         return await WebAssembly.compile(bytes);
     } catch (thrown) {
         throw damaged(file.path, thrown);
+    }
+}
+
+/**
+ * From a host that does not compress, the modules are half of all that the first prompt waits for, and in gzip an eighth
+ * of that. But browsers cache no optimised code of what a script has unpacked. So only the first visit takes the gzip, and
+ * finding it in the browser's cache marks a later one.
+ */
+async function compileGzipped(loader: ImageLoader, { gzip }: WasmFile): Promise<WebAssembly.Module | undefined> {
+    if (!gzip || loader.hostCompresses) return undefined;
+    const url = loader.urlOf(gzip);
+    const signal = AbortSignal.timeout(loader.silenceLimit);
+    const cached = await loader
+        .fetchFile(url, { cache: "only-if-cached", mode: "same-origin", signal })
+        .catch(() => undefined); // it is not in the cache
+    try {
+        await cached?.body?.cancel();
+        if (cached?.ok) return undefined;
+        const { body } = await abortable(loader.fetchFile(url, { signal, integrity: integrityOf(gzip) }), signal);
+        const unpacked = body!.pipeThrough(new DecompressionStream("gzip"));
+        const response = new Response(unpacked, { headers: { "Content-Type": "application/wasm" } });
+        const module = await abortable(WebAssembly.compileStreaming(response), signal);
+        loader.fetchedBytes += gzip.bytes;
+        return module;
+    } catch {
+        return undefined; // the module itself will do
     }
 }
 

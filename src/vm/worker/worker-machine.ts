@@ -10,6 +10,7 @@ import { deferred } from "../../base/deferred";
 import { ChunkStore } from "../disk/chunk-store";
 import { ChunkTable } from "../disk/chunk-table";
 import { GuestDisk } from "../disk/guest-disk";
+import { LeftOut } from "../disk/left-out";
 import { prefetchChunks } from "../disk/prefetch";
 import {
     diskWaiting,
@@ -193,15 +194,18 @@ export class WorkerMachine {
             loadWasm(loader, manifest.emulator.wasm, progress),
             loader.file(manifest.disk.table, progress.track(manifest.disk.table)),
         ]);
+        const { leftOut: omitted, chunkBytes } = manifest.disk;
+        const leftOut = omitted && new LeftOut(omitted, chunkBytes, () => loader.file(omitted.blocks));
         this.#chunks = new ChunkStore({
             base: options.base,
             fetchFile: this.#scope.fetchFile,
-            table: new ChunkTable(table, manifest.disk.chunkBytes),
+            table: new ChunkTable(table, chunkBytes),
+            isOptional: chunk => leftOut?.has(chunk) ?? false,
             onWaiting: cause => this.#stall(cause),
         });
         // v86 looks at the first sector for partitions before it is ready, so have it here by then
         this.#chunks.load(0).catch(() => undefined); // v86's own read reports what is wrong
-        const machine: Prepared = { options, manifest, memory, module, wasm, chunks: this.#chunks };
+        const machine: Prepared = { options, manifest, memory, module, wasm, chunks: this.#chunks, leftOut };
         let pages: readonly Run[] = [];
 
         if (snapshot) {
@@ -292,10 +296,10 @@ export class WorkerMachine {
     }
 
     #create(
-        { options, memory, module, wasm, chunks }: Prepared,
+        { options, memory, module, wasm, chunks, leftOut }: Prepared,
         boot?: { bios: Bytes; vgaBios: Bytes; kernel: Bytes; commandLine: string },
     ): Promise<Emulator> {
-        this.#disk = new GuestDisk(chunks, thrown =>
+        const diskFailed = (thrown: unknown): void =>
             this.#fail(
                 asDrydockError(
                     thrown,
@@ -303,8 +307,8 @@ export class WorkerMachine {
                     "The machine's disk cannot be read.",
                     adviceFor({ page: "Check the connection and reload the page.", commandLine: BUILD_AGAIN }),
                 ),
-            ),
-        );
+            );
+        this.#disk = new GuestDisk(chunks, diskFailed, leftOut);
         const log = new KernelLog(line => {
             if (options.kernelLog) this.#scope.post({ kind: "kernel-log", line });
             if (line.includes("Kernel panic - not syncing")) this.#fail(kernelPanic(line));
@@ -398,4 +402,5 @@ interface Prepared {
     module: Awaited<ReturnType<typeof loadModule>>;
     wasm: WebAssembly.Module;
     chunks: ChunkStore;
+    leftOut: LeftOut | undefined;
 }

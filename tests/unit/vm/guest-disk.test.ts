@@ -1,7 +1,9 @@
 import { describe, expect, test, vi } from "vitest";
 import { ChunkStore } from "../../../src/vm/disk/chunk-store";
 import { GuestDisk } from "../../../src/vm/disk/guest-disk";
-import { BASE, CHUNK_BYTES, fakeImage, randomNumbers, type FakeImage } from "./fake-image";
+import { LeftOut } from "../../../src/vm/disk/left-out";
+import { deflate } from "../../../src/vm/kept/deflate";
+import { BASE, CHUNK_BYTES, fakeImage, randomNumbers, type FakeImage, type Fault } from "./fake-image";
 
 function open(image: FakeImage, memoryLimit?: number) {
     const store = new ChunkStore({
@@ -147,4 +149,33 @@ describe("guest disk", () => {
         expect(image.requests.find(({ path }) => path === image.pathOf(4))?.priority).toBe("low");
         expect(store.has(8)).toBe(false);
     });
+});
+
+describe("a chunk that a site leaves out", () => {
+    async function read(fault?: Fault) {
+        const image = fakeImage(3);
+        if (fault) image.fail(image.pathOf(1), [fault], true);
+        const leftOut = new LeftOut({ ranges: [[1, 1]] }, CHUNK_BYTES, () => deflate(new Uint8Array()));
+        // with the page's endless patience
+        const store = new ChunkStore({ ...image, base: BASE, isOptional: chunk => leftOut.has(chunk) });
+        const bytes = await new Promise<Uint8Array>((resolve, reject) =>
+            new GuestDisk(store, reject, leftOut).get(CHUNK_BYTES, 512, resolve),
+        );
+        return { text: Buffer.from(bytes).toString(), real: image.content.subarray(CHUNK_BYTES, CHUNK_BYTES + 512), store };
+    }
+
+    test("is read like any other if the site has it after all", async () => {
+        const { text, real } = await read();
+        expect(text).toBe(Buffer.from(real).toString());
+    });
+
+    test.each<Fault>([{ status: 404 }, { throws: "offline" }, { bytes: new TextEncoder().encode("<!doctype html>") }])(
+        "neither stops nor stalls the guest: %j",
+        async fault => {
+            const { text, store } = await read(fault);
+            expect(text).toMatch(/^This site leaves this file out/);
+            // a checkpoint takes pages from the store
+            expect(store.peek(1)).toBeUndefined();
+        },
+    );
 });

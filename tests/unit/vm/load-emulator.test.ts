@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { gzipSync } from "node:zlib";
 import { describe, expect, test, vi, type Mock } from "vitest";
 import type { ImageFile } from "../../../src/vm/image/image";
 import { ImageLoader, type FetchFile } from "../../../src/vm/image/loader";
@@ -82,6 +83,30 @@ describe("WebAssembly of the image", () => {
     test("what stays silent, or damaged, is named", async () => {
         await expect(load(() => streamed(silent())).module).rejects.toMatchObject({ code: "image.unreachable" });
         await expect(load(() => streamed(new Uint8Array(8))).module).rejects.toMatchObject({ code: "image.damaged" });
+    });
+});
+
+describe("WebAssembly that a site also has in gzip", () => {
+    const packed = gzipSync(content);
+    const gzip = { path: "gzip", bytes: packed.length, sha256: createHash("sha256").update(packed).digest("hex") };
+
+    test.each([
+        ["a first visit", {}, ["gzip"]],
+        ["a later visit, for the browser's code cache", { isCached: true }, ["code.wasm"]],
+        ["a host that compresses", { hostCompresses: true }, ["code.wasm"]],
+        ["an offline visit, which has only the module", { isGone: true }, ["gzip", "code.wasm"]],
+    ])("%s", async (_, state: { isCached?: boolean; hostCompresses?: boolean; isGone?: boolean }, downloads) => {
+        const fetched: string[] = [];
+        const loader = new ImageLoader("http://image.test/", async (url, options) => {
+            const path = new URL(url).pathname.slice(1);
+            if (options?.cache !== "only-if-cached") fetched.push(path);
+            else if (!state.isCached) throw new TypeError("Failed to fetch");
+            if (path === "gzip" && state.isGone) throw new TypeError("Failed to fetch");
+            return path === "gzip" ? new Response(packed) : streamed(content);
+        });
+        loader.hostCompresses = state.hostCompresses ?? false;
+        expect(await loadWasm(loader, { ...file, gzip })).toBeInstanceOf(WebAssembly.Module);
+        expect(fetched).toEqual(downloads);
     });
 });
 
