@@ -8,6 +8,7 @@ import { courseOf, lessonPath, PLAYGROUND, type MachineNeeds } from "../lesson/l
 import { createBrowserMachine } from "../vm/browser-machine";
 import { parseAddress } from "../ui/address";
 import { preparedPath, type StartFrom } from "../vm/machine";
+import { isFramed, offerOwnTab } from "./framed";
 import { lastPoint } from "./last-machine";
 import { keptCourseIds, wantsStartPage } from "./several";
 import { startMachine } from "./starting";
@@ -24,7 +25,8 @@ const createMachine = ({ memory, prepared }: MachineNeeds, boot?: StartFrom) =>
     });
 /** Not part of the first script: most visits need it later. */
 const openPoints = async () => (await import("../vm/kept/browser-points")).openPoints();
-const fetchFile = (path: string) => fetch(siteUrl(path));
+/** Revalidated: a static host may not say how long a lesson can be cached, and browsers then guess. */
+const fetchFile = (path: string) => fetch(siteUrl(path), { cache: "no-cache" });
 
 const config = fetch(siteUrl("config.json"), { cache: "no-store" });
 config.catch(() => undefined); // whoever reads it reports the error
@@ -53,6 +55,7 @@ function request(lesson: string | undefined): Promise<Response> | undefined {
 
 const main = import("./main");
 void lessonToOpen().then(async lesson => {
+    if (isFramed()) return offerOwnTab();
     // what a lesson of another course needs is in its own file; most need the usual machine
     const needs = (lesson !== undefined && start.machines[lesson]) || {};
     const first = begin(lesson, needs);

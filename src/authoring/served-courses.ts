@@ -78,6 +78,12 @@ export class ServedCourses {
         return (await course.packed).files.get(`lessons/${path}`);
     }
 
+    /** All files of a course, by the paths that `file` takes. */
+    async files(id: string): Promise<Map<string, string | Uint8Array>> {
+        const packed = await this.#courses.get(id)?.packed;
+        return new Map([...(packed?.files ?? [])].map(([path, content]) => [path.slice("lessons/".length), content]));
+    }
+
     async #refresh(course: Course): Promise<void> {
         try {
             const state = await stateOf(course.folder);

@@ -26,6 +26,7 @@ const commands: Record<string, () => Promise<Command>> = {
     "try-check": async () => (await import("./try-check")).tryCheck,
     bench: () => fromTests("bench/command.ts", "bench"),
     serve: async () => (await import("./serve")).serve,
+    site: async () => (await import("./site")).site,
 };
 
 async function main(argv: string[]): Promise<number> {

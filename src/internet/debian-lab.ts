@@ -18,6 +18,8 @@ const indexSchema = v.object({
     /** By path below the repository's root. */
     files: v.record(v.string(), v.object({ bytes: v.number(), sha256: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)) })),
     packages: v.array(v.object({ name: v.string(), version: v.string(), summary: v.string() })),
+    /** Names of the pack's packages that a site was written without. */
+    leftOut: v.optional(v.array(v.string()), []),
 });
 type Index = v.InferOutput<typeof indexSchema>;
 
@@ -29,8 +31,9 @@ export function debianLab(bundle: Bundle): Hono {
     app.get("/", async c => c.text(`${overview(await index())}\n`));
     app.get("/lacking", async c => {
         const asked = (c.req.query("names") ?? "").split(",");
+        const { packages, leftOut } = await index();
         return c.text(
-            lackingWords(asked, (await index()).packages)
+            lackingWords(asked, packages, leftOut)
                 .map(line => `${line}\n`)
                 .join(""),
         );

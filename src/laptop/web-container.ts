@@ -19,7 +19,7 @@ export async function openWebContainer(): Promise<Laptop> {
         throw new DrydockError(
             "laptop.not-isolated",
             "The browser does not isolate this page from others (cross-origin isolation), and its Node.js needs that.",
-            "Open Drydock by https, or on the computer that serves it. If another web server is in between, it must pass on Drydock's headers.",
+            "Close this tab and continue: the lesson does not need it. Whoever hosts Drydock can enable it with https and the headers Cross-Origin-Opener-Policy and Cross-Origin-Embedder-Policy, which some static hosts cannot send.",
         );
     const late = () =>
         new DrydockError(

@@ -1,5 +1,5 @@
 /** Security headers of both origins. */
-import { previewFrameSources } from "./preview-policy";
+import { previewFrameSources, RUNNER_FILE, runnerHeaders } from "./preview-policy";
 
 export interface Origins {
     page: string;
@@ -15,7 +15,7 @@ export interface Origins {
  * are for v86: it compiles its translated code, and its yield helper is a worker made from a blob. `style-src
  * 'unsafe-inline'` is for xterm.js and Monaco, which write style elements. No script is ever inline.
  */
-export function pagePolicy({ previews }: Origins, development: boolean): string {
+function pagePolicy({ previews }: Pick<Origins, "previews">, development: boolean): string {
     return [
         "default-src 'none'",
         // Vite's development client is an inline module.
@@ -50,18 +50,18 @@ export const isOnlineWorker = (path: string): boolean => /\/online-worker[\w.-]*
  * that its own script came with, so the page keeps the strict one: even markup smuggled into the page cannot reach
  * another host.
  */
-export function onlinePolicy(development: boolean): string {
+function onlinePolicy(development: boolean): string {
     return `default-src 'none'; script-src 'self'; connect-src https:${development ? " ws:" : ""}`;
 }
 
 /** The document in which the browser's own Node.js runs; the lesson opens it when the student has agreed. */
-export const isLaptop = (path: string): boolean => path === "/laptop.html";
+const isLaptop = (path: string): boolean => path === "/laptop.html";
 
 /**
  * Node.js comes in a frame of stackblitz.com, which needs shared memory: browsers give that only to isolated documents,
  * which the lesson's page is not. The frame learns this page's origin anyway, so it may see it as the referrer.
  */
-export const laptopHeaders = (development: boolean): Record<string, string> => ({
+const laptopHeaders = (development: boolean): Record<string, string> => ({
     "Content-Security-Policy": [
         "default-src 'none'",
         `script-src 'self'${development ? " 'unsafe-inline'" : ""}`,
@@ -75,6 +75,30 @@ export const laptopHeaders = (development: boolean): Record<string, string> => (
     "Cross-Origin-Embedder-Policy": "require-corp",
     "Referrer-Policy": "strict-origin-when-cross-origin",
 });
+
+/** Sent with every response of the page's origin. */
+export const isolationHeaders: Record<string, string> = {
+    "Cross-Origin-Opener-Policy": "same-origin",
+    "Cross-Origin-Resource-Policy": "same-origin",
+};
+
+/**
+ * For the file at `path` on the page's origin, after `commonHeaders`. The server sends these, and a site has them in its
+ * header files and meta elements (src/site/host-files.ts, page-files.ts).
+ */
+export const headersFor = (
+    path: string,
+    origins: Pick<Origins, "previews">,
+    development: boolean,
+): Record<string, string> => ({
+    "Content-Security-Policy": isOnlineWorker(path) ? onlinePolicy(development) : pagePolicy(origins, development),
+    ...isolationHeaders,
+    ...(isLaptop(path) && laptopHeaders(development)),
+    ...(path === `/${RUNNER_FILE}` && runnerHeaders),
+});
+
+/** A course's picture that is opened as a page must not run what its author wrote into it. */
+export const PICTURE_POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox";
 
 /** For our own documents on the preview origin; what the guest serves gets its policy from the service worker. */
 export function bridgePolicy(embedders: readonly string[]): string {

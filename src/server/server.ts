@@ -8,19 +8,15 @@ import {
     bridgePolicy,
     commonHeaders,
     embeddersFor,
-    isLaptop,
-    isOnlineWorker,
-    laptopHeaders,
-    onlinePolicy,
+    headersFor,
     type Origins,
     originsFor,
-    pagePolicy,
+    PICTURE_POLICY,
     previewHeaders,
     previewOrigins,
     tabPolicy,
 } from "./headers";
 import { answerPack, type ServedPacks } from "./pack-routes";
-import { RUNNER_FILE, runnerHeaders } from "./preview-policy";
 import { previewTab } from "./preview-tab";
 import { currentImageId, findVmFile, type ServedImages } from "./vm-files";
 
@@ -162,16 +158,7 @@ async function servePage(
 ): Promise<void> {
     const path = pathOf(request);
     const development = options.middleware !== undefined;
-    response.setHeader(
-        "Content-Security-Policy",
-        isOnlineWorker(path) ? onlinePolicy(development) : pagePolicy(origins, development),
-    );
-    response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
-    response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
-    if (isLaptop(path))
-        for (const [name, value] of Object.entries(laptopHeaders(development))) response.setHeader(name, value);
-    if (path === `/${RUNNER_FILE}`)
-        for (const [name, value] of Object.entries(runnerHeaders)) response.setHeader(name, value);
+    for (const [name, value] of Object.entries(headersFor(path, origins, development))) response.setHeader(name, value);
     const tab = previewTab(request.url ?? "/", origins.previews);
     if (tab !== undefined) {
         response.setHeader("Content-Security-Policy", tabPolicy(origins));
@@ -276,7 +263,6 @@ async function sendCourseFile(
     const type = courseTypes[path.split(".").at(-1)!.toLowerCase()];
     const content = type === undefined ? undefined : await read(path);
     if (content === undefined) return plain(response, 404, "There is no such file of a course.");
-    // a picture opened as a page of its own must not run what its author wrote into it
-    response.setHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; sandbox");
+    response.setHeader("Content-Security-Policy", PICTURE_POLICY);
     response.writeHead(200, { "Content-Type": type!, "Cache-Control": "no-cache" }).end(content);
 }

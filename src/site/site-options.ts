@@ -15,6 +15,8 @@ export interface SiteOptions {
     earlierImages?: readonly string[];
     /** Packs beyond the core. The image must have them. */
     packs: readonly string[];
+    /** Of the pack apt, only these packages and what they depend on; all if left out. */
+    debs?: readonly string[];
     /** Courses beside Drydock's own: by id, their files by path below courses/<id>/. */
     courses?: ReadonlyMap<string, ReadonlyMap<string, string | Uint8Array>>;
     version: string;
@@ -44,7 +46,8 @@ export interface WrittenSite {
     written: Amount;
     earlier: Amount;
     pruned: Amount;
+    /** Paths of header files that somebody else has written or edited. */
+    leftAlone: string[];
+    /** Ids of earlier bases that may lack the layers of a pack that this call has added. */
+    incompleteBases: string[];
 }
-
-/** Rejects with "site.foreign-files", "site.busy", "site.newer", "site.damaged" or "site.pack-missing". */
-export type WriteSite = (options: SiteOptions) => Promise<WrittenSite>;

@@ -4,6 +4,7 @@ const limits = {
     dockerPsAgain: { name: "navigation to an answered docker ps, warm HTTP cache", unit: "s", limit: 5 },
     bytesBeforePrompt: { name: "bytes before the prompt", unit: "MB", limit: 27 },
     bytesBeforeDockerPs: { name: "bytes before docker ps has answered", unit: "MB", limit: 40 },
+    flaskDownload: { name: "the Flask lesson from a static server that compresses nothing", unit: "MB", limit: 70 },
     firstRun: { name: "docker run, first after the prompt", unit: "s", limit: 8 },
     firstRunWarmedUp: { name: "docker run, first after the warm-up", unit: "s", limit: 3.5 },
     flaskImage: { name: "Flask image, BuildKit, first after the warm-up", unit: "s", limit: 40 },

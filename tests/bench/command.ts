@@ -14,6 +14,7 @@ import { root } from "../../src/host/project";
 import { startServer } from "../../src/server/server";
 import { setUp } from "../../src/cli/set-up";
 import { takeLongTasks, openBench } from "./browser";
+import { measureDownload } from "./download";
 import { measureAll, median, succeed, type Measurement } from "./measure";
 import { findQemu, startQemu } from "./qemu";
 import { bar, type Bar } from "./bars";
@@ -41,6 +42,7 @@ export const bench: Command = {
     summary: "measure start, bytes, docker commands; Chromium, Node and QEMU side by side",
     help: `npm run drydock -- bench [--no-browser] [--no-node] [--no-qemu] [--json FILE]
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
+npm run drydock -- bench --download
 
 Measures, in one run on this machine:
   Chromium   navigation to prompt and to an answered \`docker ps\`, first visit and with a warm HTTP cache; bytes; \`docker run\`
@@ -51,6 +53,7 @@ Measures, in one run on this machine:
 
   --scenes NAMES   instead of all this, in Chromium: the Flask image, pulls of large images, compose, five labstore nodes, a
                    reload of a kept machine, the lab; "all" for all
+  --download       instead of all this: the bytes that a first visit to the Flask lesson takes from `python3 -m http.server`
   --json FILE      write all results there`,
 
     async run(argv) {
@@ -61,12 +64,14 @@ Measures, in one run on this machine:
                 "no-node": { type: "boolean" },
                 "no-qemu": { type: "boolean" },
                 scenes: { type: "string" },
+                download: { type: "boolean" },
                 json: { type: "string" },
             },
         });
         const names = sceneNames(values.scenes);
-        const withQemu = !values["no-qemu"] && values.scenes === undefined;
-        const withBrowser = !values["no-browser"] || values.scenes !== undefined;
+        const isWhole = values.scenes === undefined && !values.download;
+        const withQemu = !values["no-qemu"] && isWhole;
+        const withBrowser = !values["no-browser"] || !isWhole;
         if (withQemu) findQemu();
         await setUp({
             image: true,
@@ -87,6 +92,7 @@ Measures, in one run on this machine:
         const columns: Record<string, Measurement[]> = {};
         const limits: Bar[] = [];
 
+        if (values.download) limits.push(...(await measureDownload(say)));
         if (values.scenes !== undefined) {
             const server = await startServer({ port: 0, dist: await ensurePage(), image: folder });
             try {
@@ -94,7 +100,7 @@ Measures, in one run on this machine:
             } finally {
                 await server.close();
             }
-        } else if (!values["no-browser"]) {
+        } else if (withBrowser && isWhole) {
             const server = await startServer({ port: 0, dist: await ensurePage(), image: folder });
             const browser = await openBench(`${server.url}#/images/flask`);
             try {
@@ -135,7 +141,7 @@ Measures, in one run on this machine:
                 await server.close();
             }
         }
-        if (!values["no-node"] && values.scenes === undefined) {
+        if (!values["no-node"] && isWhole) {
             const guest = await openHeadless();
             try {
                 await guest.engineReady();

@@ -25,7 +25,7 @@ export interface ImageContent {
 }
 
 /** The manifest names every index, so one whose pack is not built is there, and empty. */
-const EMPTY_INDEXES: Record<PackageIndex, object> = {
+export const EMPTY_INDEXES: Record<PackageIndex, object> = {
     python: { packages: {} },
     debian: { files: {}, packages: [] },
     node: { packages: {} },

@@ -12,6 +12,8 @@ const packSchema = v.object({
     summary: v.string(),
     /** The folder below internet/ of the package index that it fills. */
     index: v.optional(v.string()),
+    /** A site was written without it. */
+    leftOut: v.optional(v.literal(true)),
     /** `name` with its owner: "library/nginx". */
     repositories: v.array(v.object({ name: v.string(), description: v.string(), tags: v.array(v.string()) })),
 });
@@ -37,11 +39,13 @@ export function holdsImage({ repositories }: UnbuiltPack, ref: string): boolean 
 /** Resolves when the bundle has the pack. Rejects with a DrydockError that names the cause. */
 export type BuildPack = (pack: UnbuiltPack) => Promise<void>;
 
-export const notBuilt = ({ name, summary }: UnbuiltPack): DrydockError =>
+export const notBuilt = ({ name, summary, leftOut }: UnbuiltPack): DrydockError =>
     new DrydockError(
         "pack.not-built",
-        `The pack ${name} (${summary}) is not built.`,
-        `Whoever hosts Drydock can build it: npm run drydock -- image build ${name}`,
+        `The pack ${name} (${summary}) is not ${leftOut ? "on this site" : "built"}.`,
+        leftOut
+            ? `Whoever publishes the site can add it: drydock site --pack ${name}`
+            : `Whoever hosts Drydock can build it: npm run drydock -- image build ${name}`,
     );
 
 /** For places where nothing can be built. */

@@ -30,6 +30,10 @@ describe("packages that debian.lab lacks", () => {
         expect(said[0]!.endsWith(advice), said[0]).toBe(true);
     });
 
+    test("one that a site was written without", () => {
+        expect(lackingWords(["git"], packages, ["git"])).toEqual([expect.stringMatching(/^git is not on .* --pack apt$/)]);
+    });
+
     test("a version", () => {
         expect(words("curl=7.*")).toEqual([
             "debian.lab, the part of Debian that this sandbox has, has curl 8.14.1-2 and not 7.*. Leave the version out: apt-get install -y curl",

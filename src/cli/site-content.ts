@@ -1,0 +1,39 @@
+/** Which courses and packs go into a site. */
+import { ownCourse, readCourses } from "../authoring/course-folder";
+import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
+import { ServedCourses } from "../authoring/served-courses";
+import { packs as allPacks, withNeeds } from "../image-builder/packs/list";
+import { debsNamedBy } from "../lesson/uses-packages";
+import { packOfImage } from "../site/image/hub-part";
+import type { SiteOptions } from "../site/site-options";
+
+const APT = "apt";
+
+/** What students install unasked, to look around in a container: 11 MB with their dependencies. */
+const EVERYDAY_DEBS = ["curl", "nano", "procps", "iputils-ping", "tree", "jq"];
+
+export interface SiteContent extends Pick<SiteOptions, "packs" | "debs" | "courses"> {
+    /** Ids of the lessons of Drydock's own course, for which checkpoints are prebuilt. */
+    ownLessons: string[];
+}
+
+/** `asked`: further packs, or "all". `tell` gets mistakes, and what is published. Rejects as `ServedCourses.open` does. */
+export async function siteContent(
+    folders: readonly string[],
+    asked: readonly string[],
+    tell: (text: string) => void,
+): Promise<SiteContent> {
+    const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
+    const served = await ServedCourses.open(folders, tell);
+    const own = lessonsOf(await ownCourse());
+    const others = folders.length > 0 ? (await readCourses(folders)).flatMap(lessonsOf) : [];
+    const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
+    const beyondOwn = [...further, ...others.flatMap(packsOfLesson)];
+    return {
+        packs: withNeeds([...own.flatMap(packsOfLesson), ...ofImages, ...beyondOwn]),
+        // apt is a quarter of a site, for the two packages of one lesson; what another course's students install is unknown
+        debs: beyondOwn.includes(APT) ? undefined : [...own.flatMap(debsNamedBy), ...EVERYDAY_DEBS],
+        courses: new Map(await Promise.all(served.ids.map(async id => [id, await served.files(id)] as const))),
+        ownLessons: own.map(({ id }) => id),
+    };
+}

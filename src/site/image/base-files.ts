@@ -1,0 +1,87 @@
+/** A base as a site has it: the same VM, in files that suit any static host. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { gzipSync } from "node:zlib";
+import type { Bytes } from "../../base/bytes";
+import { openDisk } from "../../host/disk/image-disk";
+import { sha256 } from "../../image-builder/formats/deb-repository";
+import { chunkPath } from "../../vm/disk/chunk-table";
+import type { ImageFile, ImageManifest, WasmFile } from "../../vm/image/image";
+import { PAGE_BYTES } from "../../vm/image/saved-state";
+import { DISK_ENTRY } from "../../vm/kept/draft";
+import { importFiles } from "../../vm/kept/exported";
+import { STATE } from "../../vm/kept/open-point";
+import { KIND, kindOf, numberOf } from "../../vm/kept/source";
+import { readState } from "../../vm/kept/state-file";
+import { filesBelow } from "../files-below";
+import type { Content } from "../site-options";
+import { rangesOf, unusedChunks } from "./left-out-layers";
+
+type Base = Pick<ImageManifest, "emulator" | "disk" | "snapshot">;
+
+/**
+ * With the prebuilt checkpoints. `files`: by path in the image; `base`: the fields of the manifest that differ. `layers`:
+ * the diff ids of the site's images.
+ */
+export async function baseFiles(
+    folder: string,
+    manifest: ImageManifest,
+    layers: ReadonlySet<string>,
+): Promise<{ base: Base; files: Map<string, Content> }> {
+    const { emulator, bios, vgaBios, kernel, snapshot } = manifest;
+    const files = new Map<string, Content>();
+    const copy = (path: string, to = path): void => void files.set(to, { file: join(folder, path) });
+    const add = (name: string, content: Uint8Array): ImageFile => {
+        const hash = sha256(content);
+        const path = `files/${hash.slice(0, 16)}-${name}`;
+        files.set(path, content);
+        return { path, bytes: content.byteLength, sha256: hash };
+    };
+    // not ".gz": some hosts send such a file with a Content-Encoding, and the browser then unpacks it
+    const withGzip = async (file: WasmFile): Promise<WasmFile> => {
+        copy(file.path);
+        return { ...file, gzip: add("wasm-gzip", gzipSync(await readFile(join(folder, file.path)))) };
+    };
+
+    for (const { path } of [bios, vgaBios, kernel, manifest.disk.table, snapshot.file]) copy(path);
+    // Browsers import a script only if the host calls it one, and many hosts do not know ".mjs". Node needs the package.json.
+    const module = { ...emulator.module, path: emulator.module.path.replace(/\.mjs$/, ".js") };
+    copy(emulator.module.path, module.path);
+    files.set("files/package.json", '{ "type": "module" }\n');
+
+    const disk = await openDisk(folder, manifest);
+    const pinned = new Set(manifest.disk.prefetch);
+    for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
+        copy(`prepared/${path}`);
+        for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);
+    }
+    const unused = await unusedChunks(disk, layers, pinned);
+    const isUnused = new Set(unused.chunks);
+    for (let chunk = 0; chunk < disk.table.length; chunk++) {
+        const hash = disk.table.hash(chunk);
+        if (hash !== undefined && !isUnused.has(chunk)) copy(chunkPath(hash));
+    }
+    const leftOut =
+        isUnused.size > 0 ? { ranges: rangesOf(unused.chunks), blocks: add("left-out", unused.blocks) } : undefined;
+
+    const code = snapshot.code && { ...snapshot.code, modules: await Promise.all(snapshot.code.modules.map(withGzip)) };
+    return {
+        files,
+        base: {
+            emulator: { ...emulator, module, wasm: await withGzip(emulator.wasm) },
+            disk: { ...manifest.disk, leftOut },
+            snapshot: { ...snapshot, code },
+        },
+    };
+}
+
+/** A checkpoint takes a page from any chunk that was loaded and has the same bytes, whichever file they belong to. */
+async function chunksNamedBy(checkpoint: string, chunkBytes: number): Promise<number[]> {
+    const parts = await importFiles(new Blob([(await readFile(checkpoint)) as Bytes]));
+    const stateFile = parts.find(([name]) => name.endsWith(STATE))?.[1];
+    const state = stateFile && (await readState(stateFile));
+    if (typeof state !== "object") return []; // no VM can start from it
+    const sources = [...state.memory, ...state.disk.filter((_, at) => at % DISK_ENTRY === DISK_ENTRY - 1)];
+    const blocks = sources.filter(source => kindOf(source) === KIND.disk).map(numberOf);
+    return blocks.map(block => Math.floor((block * PAGE_BYTES) / chunkBytes));
+}

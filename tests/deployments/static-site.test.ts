@@ -1,0 +1,95 @@
+// @packs apt node nginx redis registry memcached etcd nats labstore
+/** `drydock site` as an instructor runs it, and its folder under a sub-path of `python3 -m http.server`. */
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import type { Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { LARGEST_FILE } from "../../src/base/split-file";
+import { root } from "../../src/host/project";
+import { filesBelow } from "../../src/site/files-below";
+import { parseSiteFile } from "../../src/site/site-file";
+import type { WrittenSite } from "../../src/site/site-options";
+import { openBrowser, type Browser } from "../browser/chromium";
+import { LessonPage } from "../browser/lesson-page";
+import { completeCap, completeFlask } from "./lessons";
+import { serveStatic, type StaticServer } from "./static-site";
+
+const PATH = "~ada/docker course/";
+const host = mkdtempSync(join(tmpdir(), "drydock-site-"));
+const out = join(host, PATH);
+let server: StaticServer;
+let first: WrittenSite;
+
+async function site(...argv: string[]): Promise<WrittenSite> {
+    const command = ["--import", "tsx", "src/cli/main.ts", "site", out, "--no-build", "--json", ...argv];
+    return JSON.parse((await promisify(execFile)(process.execPath, command, { cwd: root })).stdout) as WrittenSite;
+}
+
+beforeAll(async () => {
+    first = await site();
+    server = await serveStatic(host);
+});
+
+afterAll(async () => {
+    await server?.close();
+    rmSync(host, { recursive: true, force: true });
+});
+
+test("parts 1 to 4 fit in 500 MB and 10,000 files of at most 24 MiB, which site.json lists", async () => {
+    const files = await filesBelow(out);
+    const sizes = [...files.values()].map(({ file }) => statSync(file).size);
+    expect(first.total).toEqual({ files: sizes.length, bytes: sizes.reduce((sum, size) => sum + size) });
+    expect(first.total.bytes).toBeLessThan(500e6);
+    expect(first.total.files).toBeLessThan(10_000);
+    expect(Math.max(...sizes)).toBeLessThanOrEqual(LARGEST_FILE);
+    const listed = Object.keys(parseSiteFile(readFileSync(join(out, "site.json"), "utf8")).files);
+    expect([...files.keys()].sort()).toEqual([...listed, "site.json"].sort());
+});
+
+test("a second run writes nothing", async () => {
+    expect((await site()).written).toEqual({ files: 0, bytes: 0 });
+});
+
+describe("a student", () => {
+    let browser: Browser;
+    let page: Page;
+    let complaints: string[];
+    const url = (): string => new URL(PATH, server.url).href;
+
+    beforeEach(async () => {
+        browser = await openBrowser();
+        page = await browser.context.newPage();
+        complaints = [];
+        page.on("pageerror", error => complaints.push(String(error)));
+    });
+
+    afterEach(async () => {
+        await browser.close();
+        expect(complaints).toEqual([]);
+        expect(server.served.filter(({ path }) => !path.startsWith(`/${PATH}`))).toEqual([]);
+    });
+
+    test("completes the Flask lesson, and finds it again after a reload", async () => {
+        const lesson = await completeFlask(page, url());
+        await lesson.findsAgain("Run it twice", "Dockerfile", "FROM python:3.13-slim");
+    });
+
+    test("completes the CAP lesson", async () => {
+        await completeCap(page, url());
+        expect(await page.getByText("(passed)").count()).toBeGreaterThanOrEqual(5);
+    });
+
+    test("installs what the site has of apt, is told of the rest, and can read the whole disk", async () => {
+        const lesson = new LessonPage(page, url());
+        await lesson.start();
+        await lesson.succeeds("apt-get update && apt-get install -y bc && echo 6*7 | bc");
+        expect((await lesson.student.type("clear; apt-get install -y g++")).code).not.toBe(0);
+        await lesson.terminalShows("g++ is not on this site");
+        // layers of images that the site does not offer, if the base has any
+        await lesson.succeeds("clear; find /var/lib/docker/overlay2 -type f -size +8M -exec head -c 2M {} + | wc -c");
+        await lesson.succeeds("docker run --rm node:20-slim node --version");
+    });
+});

@@ -1,0 +1,45 @@
+import { describe, expect, test } from "vitest";
+import { siteContent } from "../../../src/cli/site-content";
+import { fieldsOf } from "../../../src/image-builder/formats/deb-repository";
+import { packs } from "../../../src/image-builder/packs/list";
+import { withDependencies } from "../../../src/site/image/debian-part";
+import { packOfImage } from "../../../src/site/image/hub-part";
+
+const content = (...asked: string[]) => siteContent([], asked, () => undefined);
+
+describe("the packs of a site", () => {
+    test("are those that its lessons need, with a part of apt", async () => {
+        const { packs, debs } = await content();
+        expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis"]));
+        expect(packs).not.toContain("postgres");
+        expect(debs).toEqual(expect.arrayContaining(["bc", "less"]));
+        expect(debs).not.toContain("gcc");
+    });
+
+    test("and those that are asked for, with what they need", async () => {
+        expect((await content("wordpress")).packs).toEqual(expect.arrayContaining(["wordpress", "php"]));
+        expect((await content("apt")).debs).toBeUndefined();
+        expect((await content("all")).packs).toHaveLength(packs.length);
+        await expect(content("postgress")).rejects.toMatchObject({ code: "pack.unknown" });
+    });
+
+    test.each([
+        ["library/python:3.13-slim", "core"],
+        ["library/python:3.13-alpine-like", "alpine-like"],
+        ["library/redis:8-alpine-like", "redis"],
+        ["wordpress", "wordpress"],
+        ["docker/dockerfile:1", "dockerfile"],
+        ["bitnami/kafka:3", "added-images"],
+    ])("%s is in %s", (ref, pack) => expect(packOfImage(ref)).toBe(pack));
+});
+
+test("a Debian package comes with all that it depends on", () => {
+    const all = [
+        "Package: tool\nPre-Depends: early\nDepends: libc6 (>= 2.38), absent | liba:any (>= 1) | libb, awk\nRecommends: libb",
+        "Package: liba\nDepends: tool",
+        "Package: libb",
+        "Package: early",
+        "Package: mawk\nProvides: awk (= 1)",
+    ].map(fieldsOf);
+    expect([...withDependencies(all, ["tool", "unknown"])].sort()).toEqual(["early", "liba", "mawk", "tool"]);
+});
