@@ -128,7 +128,7 @@ export function chooseFrom(
         for (const [course, all] of folders) {
             const name = word.replace(/\/$/, "");
             const below = name.startsWith(`${course.shown}/`) ? name.slice(course.shown.length + 1) : name;
-            const typed = relative(course.folder, callerPath(word));
+            const typed = relative(course.folder, callerPath(word)).replaceAll("\\", "/");
             for (const [id, folder] of all)
                 if (id === word || folder === `lessons/${below}` || folder === `lessons/${typed}`) {
                     chosen.get(course)!.set(id, folder);

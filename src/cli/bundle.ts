@@ -5,6 +5,7 @@ import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../base/errors";
 import type { Command } from "./command";
 import { cacheFolder } from "../host/cache";
+import { requireCheckout } from "../host/project";
 import { usage } from "../host/usage";
 import { DOCKER_HUB, resolveImage } from "../image-builder/bundle/images";
 import { ADDED_IMAGES, CORE } from "../image-builder/packs/list";
@@ -62,6 +63,7 @@ export const bundle: Command = {
             );
         if (!isKind(kind)) throw usage("bundle", `say what to ${action}: ${bundleKinds.join(", ")}`);
         if (names.length === 0) throw usage("bundle", `say which ${kind} to ${action}`);
+        requireCheckout("Changing the bundle");
         const before = await readBundleLock();
         const [after, changed] =
             action === "add" ? await add(before, kind, names, options) : remove(before, kind, names);

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { DrydockError } from "../base/errors";
 import { handBack } from "../host/as-root";
 import { PACKING, packFolder } from "../host/packed-files";
-import { root } from "../host/project";
+import { isCheckout, root } from "../host/project";
 
 const sources = ["src", "lessons", "static", "vite.config.ts", "package-lock.json"];
 const mark = join(root, "dist", ".built-from");
@@ -25,9 +25,20 @@ function fingerprint(): string {
     return hash.digest("hex");
 }
 
-/** Builds `dist/` unless it was built from exactly these sources. Rejects with "page.build-failed". */
+/**
+ * Builds `dist/` unless it was built from exactly these sources, or came with the installed package. Rejects with
+ * "page.build-failed" or "page.missing".
+ */
 export async function ensurePage({ lowPriority = false } = {}): Promise<string> {
     const folder = join(root, "dist");
+    if (!isCheckout) {
+        if (existsSync(mark)) return folder;
+        throw new DrydockError(
+            "page.missing",
+            "This package was made without its page.",
+            "Pack or install it again without --ignore-scripts: its `prepare` script builds the page.",
+        );
+    }
     const wanted = fingerprint();
     if (existsSync(mark) && readFileSync(mark, "utf8") === wanted) return folder;
     console.error("Building the page ...");

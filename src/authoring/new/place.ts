@@ -4,6 +4,7 @@ import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
+import { requireCheckout } from "../../host/project";
 import { COURSE_FILE } from "../../lesson/course-file";
 import type { FileContent } from "../../lesson/file-tree";
 import { name } from "../../lesson/schema";
@@ -21,6 +22,8 @@ export interface OpenCourse {
 
 /** `named`: undefined for Drydock's own course. Rejects with "course.missing". A course may still be without parts. */
 export async function openCourse(named: string | undefined): Promise<OpenCourse> {
+    if (named === undefined)
+        requireCheckout("Adding to Drydock's own course", "Name your course with --course FOLDER.");
     const shown = named?.replace(/(?<=.)\/+$/, "") ?? "lessons";
     const folder = named === undefined ? lessonsFolder : locate(named);
     const missing = (message: string) =>

@@ -3,7 +3,7 @@
  * without types, comments and line breaks. So a change to one kind does not touch the records of lessons without it.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import ts from "typescript";
 import { root } from "../../host/project";
 import { hashOf } from "../../image-builder/workshop/stage";
@@ -19,7 +19,7 @@ export function checkSources(folder = checksFolder): (kind: string) => string {
         return known;
     };
     return kind =>
-        hashOfCode([join(folder, `kinds/${kind}/${kind}.ts`)], path => path.startsWith(`${folder}/`), programOf);
+        hashOfCode([join(folder, `kinds/${kind}/${kind}.ts`)], path => path.startsWith(folder + sep), programOf);
 }
 
 /** Where the code that solves and checks any lesson begins, below src. */
@@ -39,7 +39,7 @@ const IN_RUNNER = /^(authoring\/(solve-|prose\/|students\/)|base\/wildcards|engi
 export const runnerSource = (src = join(root, "src")): string =>
     hashOfCode(
         RUNNER.map(path => join(src, path)),
-        path => IN_RUNNER.test(relative(src, path)),
+        path => IN_RUNNER.test(relative(src, path).replaceAll(sep, "/")),
         compile,
     );
 
