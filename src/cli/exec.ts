@@ -4,6 +4,7 @@ import { Readable, Writable } from "node:stream";
 import { DrydockError } from "../base/errors";
 import type { Command } from "./command";
 import { canAddPacks, withBuilder } from "./build/builder";
+import { isFixed, lacksPacks } from "./build/fixed-image";
 import { currentImage, type BuiltImage } from "../host/current-image";
 import { notBuilt, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { openHeadless } from "../host/headless";
@@ -79,7 +80,9 @@ A pack that the command needs is built first.
 };
 
 async function buildPack(pack: UnbuiltPack): Promise<BuiltImage> {
-    if (!(await canAddPacks(await currentImage()))) throw notBuilt(pack);
+    const image = await currentImage();
+    if (await isFixed(image)) throw await lacksPacks(image, [pack.name]);
+    if (!(await canAddPacks(image))) throw notBuilt(pack);
     return withBuilder((builder, building) => builder.image({ packs: [pack.name], anyBase: true }, building));
 }
 

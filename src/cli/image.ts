@@ -5,28 +5,34 @@ import { parseArgs } from "node:util";
 import type { Command } from "./command";
 import { usage } from "../host/usage";
 import { cacheFolder } from "../host/cache";
-import { currentImage, makeCurrent, openImage, type BuiltImage } from "../host/current-image";
+import { currentImage, type BuiltImage } from "../host/current-image";
+import { requireCheckout } from "../host/project";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { installDebianPackages } from "../host/debian-packages";
 import { packNamed, packs } from "../image-builder/packs/list";
 import { writeLock } from "../image-builder/pins/lock";
 import { createReporter, megabytes } from "../image-builder/workshop/reporter";
 import { withBuilder } from "./build/builder";
+import { requireBuildHost } from "./build/fixed-image";
+import { useImage } from "./image-use";
 import { pruneCommand } from "./prune";
 
 export const image: Command = {
     name: "image",
-    summary: "build the VM image and its packs, pin its inputs, clean up old builds",
+    summary: "build the VM image and its packs, or take one from a site; clean up old builds",
     help: `npm run drydock -- image <build|packs|prepare|use|lock|prune|packages>
 
   build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
-                 named packs ("core" alone is the least). Needs root, and calls sudo for it
+                 named packs ("core" alone is the least). Needs Linux and root, and calls sudo
     --all        everything: the lessons' prebuilt checkpoints too
     --force      build every stage again
     --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
     --json       print {id, folder} at the end
   packs          list the packs, and which of them the current image has
-  prepare        prebuild lesson checkpoints for the current image; \`npm start\` does it too
+  prepare        prebuild lesson checkpoints for the current image; \`start\` does it too
+  use FOLDER|URL take the image of a site that \`site\` wrote, instead of building one: on any system, without root. Verifies
+                 every file, resumes if it was interrupted, and changes nothing if it fails. The image has the site's packs.
+                 \`start\` uses it from then on, until you run \`image build\`
   use ID         use an image that is in the cache already, such as one copied from another computer
   lock           pin the package versions that the mirrors have today, in vm-images/image.lock.json
   prune          remove old builds. Students' checkpoints on a removed base no longer resume, so on a terminal it asks first
@@ -47,14 +53,8 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
             case "prepare":
                 await withBuilder((builder, building) => builder.checkpoints("all", building));
                 return 0;
-            case "use": {
-                if (rest.length !== 1)
-                    throw usage("image", "use takes the id of one image, which is its folder's name");
-                const { id, folder } = await openImage(rest[0]!);
-                await makeCurrent(id);
-                console.log(`This clone uses the VM image ${id} now: ${folder}`);
-                return 0;
-            }
+            case "use":
+                return useImage(rest);
             case "lock":
                 return lock();
             case "prune":
@@ -86,6 +86,7 @@ async function build(argv: string[]): Promise<number> {
     });
     if (values.all && positionals.length > 0) throw usage("image", "--all builds every pack, so name none");
     const wanted = (positionals.length > 0 ? positionals.map(packNamed) : packs).map(pack => pack.name);
+    requireBuildHost();
     installDebianPackages(await imageHostPackages());
     const built = await withBuilder(async (builder, building) => {
         const built = await builder.image({ packs: wanted, force: values.force, locked: values.locked }, building);
@@ -110,6 +111,7 @@ function describe({ id, folder, manifest }: BuiltImage): string {
 }
 
 async function lock(): Promise<number> {
+    requireCheckout("Changing the lock file");
     await mkdir(join(cacheFolder(), "logs"), { recursive: true });
     const report = createReporter(process.stderr);
     const stage = report.begin("lock");

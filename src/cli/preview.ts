@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { bundledImages } from "../authoring/bundled-images";
 import { chooseFrom, ownCourse, readCourse, readCourses } from "../authoring/course-folder";
 import { followChanges } from "../authoring/folder-changes";
+import { lessonsOf } from "../authoring/lesson-packs";
 import { AuthorLink } from "../authoring/preview/author-link";
 import { lessonState } from "../authoring/preview/lesson-state";
 import { noteRunning } from "../authoring/preview/running";
@@ -13,6 +14,7 @@ import { inCourse } from "../lesson/lesson-address";
 import { ensurePage } from "../server/page";
 import { startServer } from "../server/server";
 import { Builder } from "./build/builder";
+import { warnOfMissingPacks } from "./build/fixed-image";
 import { openServedImage } from "./build/served-image";
 import type { Command } from "./command";
 import { port } from "./port";
@@ -43,6 +45,7 @@ page. \`try-check\` tries one check in the page's VM.
         ];
         const id = inCourse(values.course === undefined ? undefined : course.about.id, [...lessons.keys()][0]!);
         const [images, image] = await Promise.all([bundledImages(undefined), openServedImage(new Builder())]);
+        await warnOfMissingPacks(async () => lessonsOf(course).filter(lesson => lessons.has(lesson.id)));
         const read = () => (values.course === undefined ? ownCourse() : readCourse(values.course));
         const link = new AuthorLink(async lesson => lessonState(lesson, await read(), images));
         const courses = await ServedCourses.open(named, () => undefined); // the page tells the mistakes

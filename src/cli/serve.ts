@@ -3,13 +3,16 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../base/errors";
+import { ownCourse, readCourses } from "../authoring/course-folder";
+import { lessonsOf } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import type { Command } from "./command";
 import { port } from "./port";
 import { Builder } from "./build/builder";
+import { warnOfMissingPacks } from "./build/fixed-image";
 import { openServedImage } from "./build/served-image";
 import { ensurePage } from "../server/page";
-import { root } from "../host/project";
+import { requireCheckout, root } from "../host/project";
 import { interrupted } from "../host/interrupted";
 import { usage } from "../host/usage";
 import { type RunningServer, startServer } from "../server/server";
@@ -73,8 +76,14 @@ export async function serveUntilInterrupted(
     builder: Builder,
     background?: readonly string[],
 ): Promise<number> {
+    if (options.dev) requireCheckout("--dev");
     const courses = await ServedCourses.open(options.courses, text => console.error(text));
     const image = await openServedImage(builder);
+    await warnOfMissingPacks(async () =>
+        [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()].flatMap(
+            lessonsOf,
+        ),
+    );
     const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
     const development = options.dev ? await (await import("../server/develop")).develop() : undefined;
     const dist = development?.dist ?? (await ensurePage());

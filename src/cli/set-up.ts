@@ -4,11 +4,13 @@
  */
 import { devNull } from "node:os";
 import { delimiter, dirname } from "node:path";
+import { currentImage } from "../host/current-image";
 import { findProgram, installDebianPackages } from "../host/debian-packages";
 import { ensureGo } from "../image-builder/workshop/go-toolchain";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { ensurePage } from "../server/page";
 import { withBuilder, type Builder } from "./build/builder";
+import { fixedImage, isFixed, lacksPacks, missingPacks, requireBuildHost } from "./build/fixed-image";
 
 export interface Needs {
     image?: boolean;
@@ -27,6 +29,7 @@ export interface Needs {
 }
 
 export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
+    if (needs.image) requireBuildHost();
     const packages = new Set<string>();
     if (needs.browser && !findProgram("chromium")) packages.add("chromium");
     if (needs.skopeo && !findProgram("skopeo")) packages.add("skopeo");
@@ -42,4 +45,20 @@ export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
         }, shared);
     // the page takes the CPU time that the image's stages leave
     await Promise.all([needs.image && buildImage(), needs.page && ensurePage({ lowPriority: needs.image })]);
+}
+
+/** Builds those that the current image lacks. Rejects as `currentImage` does, and with "pack.missing". */
+export async function ensurePacks(packs: readonly string[]): Promise<void> {
+    const image = await currentImage();
+    const missing = missingPacks(image, packs);
+    if (missing.length === 0) return;
+    if (await isFixed(image)) throw await lacksPacks(image, missing);
+    await setUp({ image: true, packs });
+}
+
+/** As `setUp`, but an image that is fixed stays: it only has to have the packs. */
+export async function setUpUnlessFixed(needs: Needs): Promise<void> {
+    if (!(await fixedImage())) return setUp(needs);
+    await ensurePacks(needs.packs ?? []);
+    await setUp({ page: needs.page });
 }

@@ -3,7 +3,7 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Command } from "./command";
-import { setUp } from "./set-up";
+import { ensurePacks } from "./set-up";
 import { callerPath, writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
 import { formatProblems } from "../authoring/lint";
@@ -15,7 +15,7 @@ import { lessonsFolder } from "../authoring/read-lessons";
 import { locate } from "../authoring/course-folder";
 import { SolveWatch } from "../authoring/solve-watch";
 import { interrupted } from "../host/interrupted";
-import { currentImage } from "../host/current-image";
+import { requireCheckout } from "../host/project";
 import { roomForMachines } from "../host/room";
 import { chooseLessons, type ChosenLesson } from "../authoring/solve-choice";
 import { costsTable, keptSizes } from "../authoring/solve-costs";
@@ -124,6 +124,8 @@ function solveOptions(argv: string[]) {
         (others.due || others.quick || others.record || others.json || (others.output ?? others.pause) !== undefined)
     )
         throw usage("solve", "--watch goes with --runs, --jobs, --prose, --native and --verbose only");
+    if (others.record && courses.length === 0)
+        requireCheckout("Recording passes of Drydock's own course", "Name your course with --course FOLDER.");
     const runs = whole("runs", others.runs ?? (watches ? "1" : "2"), 20);
     const allAlternatives = others.due || others.record || (others.runs === undefined && !watches);
     const unreal = others.native ? "--native" : others.quick ? "--quick" : undefined;
@@ -151,7 +153,7 @@ async function solveAll(
     const { jobs, due, record, prose, pause, native, reloads, verbose } = options;
     const records = due || record ? await PassRecords.open() : undefined;
     const wanted = due ? records!.due(lessons, voice.say) : lessons;
-    await ensurePacks(wanted);
+    await ensurePacksOf(wanted);
     const quick = options.quick || (due && !record && !reloads && !native);
     if (quick && wanted.some(({ course }) => !isOwnCourse(course)))
         voice.say("Another course than Drydock's own runs in the VM, unless you pass --native: see --help.\n");
@@ -182,13 +184,8 @@ async function solveAll(
     }
 }
 
-async function ensurePacks(lessons: readonly ChosenLesson[]): Promise<void> {
-    if (lessons.length === 0) return;
-    const packs = [...new Set(lessons.flatMap(({ lesson }) => packsOfLesson(lesson)))];
-    const built = (await currentImage()).manifest.packs;
-    // an image without a list of packs is older than packs, and has everything
-    if (built !== undefined && packs.some(name => !built.some(pack => pack.name === name)))
-        await setUp({ image: true, packs });
+async function ensurePacksOf(lessons: readonly ChosenLesson[]): Promise<void> {
+    if (lessons.length > 0) await ensurePacks(lessons.flatMap(({ lesson }) => packsOfLesson(lesson)));
 }
 
 /**
@@ -239,7 +236,7 @@ async function watch(
         say,
         read: () => chooseLessons(courses, words),
         solve: async (chosen, signal) => {
-            await ensurePacks([chosen]);
+            await ensurePacksOf([chosen]);
             await followed(chosen.lesson.id, voice, jobs > 1 && lessons.length > 1, news =>
                 solveLesson(chosen.lesson, { runs, prose, native, reloads, verbose }, news, { signal }),
             );

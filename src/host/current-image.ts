@@ -32,7 +32,7 @@ export async function currentImage(): Promise<BuiltImage> {
         throw new DrydockError(
             "image.missing",
             "There is no VM image on this computer yet.",
-            "Build it: npm run drydock -- image build",
+            "Take it from a published site (npm run drydock -- image use FOLDER|URL), or build it on Linux (npm run drydock -- image build).",
             { cause: thrown },
         );
     }

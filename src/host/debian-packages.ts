@@ -22,9 +22,7 @@ export function installDebianPackages(packages: string[]): void {
         throw new DrydockError(
             "host.no-apt",
             `Missing packages: ${packages.join(", ")}.`,
-            process.platform === "linux"
-                ? "These are names of Debian packages. The VM image is built with apt, so build it on Debian or Ubuntu."
-                : "The VM image can only be built on Linux. Use Debian or Ubuntu on x86-64, in a virtual machine if need be.",
+            "These are names of Debian packages. The VM image is built with apt, so build it on Debian or Ubuntu, or take the image of a published site: npm run drydock -- image use FOLDER|URL",
         );
     const proxies = Object.keys(process.env).filter(name => /_proxy$/i.test(name));
     const preserve = proxies.length > 0 ? [`--preserve-env=${proxies.join(",")}`] : [];

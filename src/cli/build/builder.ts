@@ -10,6 +10,7 @@ import { root } from "../../host/project";
 import { isBuilt, type BuildRequest } from "../../image-builder/pipeline";
 import { imageHostPackages } from "../../image-builder/workshop/host-packages";
 import { createReporter, type Reporter } from "../../image-builder/workshop/reporter";
+import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { Worker } from "./worker";
 
@@ -77,5 +78,7 @@ export async function withBuilder<T>(
  * Whether packs can be added to the current image here. They cannot to one that was copied from elsewhere, or built
  * from other sources.
  */
-export const canAddPacks = async ({ manifest }: BuiltImage): Promise<boolean> =>
-    manifest.packs !== undefined && (await isBuilt({ packs: [], anyBase: true }).catch(() => false)); // no build tools
+export const canAddPacks = async (image: BuiltImage): Promise<boolean> =>
+    image.manifest.packs !== undefined &&
+    !(await isFixed(image)) &&
+    (await isBuilt({ packs: [], anyBase: true }).catch(() => false)); // no build tools
