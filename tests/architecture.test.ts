@@ -83,7 +83,21 @@ const allowed: Record<string, readonly string[]> = {
     ],
     licenses: ["image-builder", "host", "vm", "internet", "base"],
     site: ["licenses", "image-builder", "server", "host", "vm", "internet", "base"],
-    cli: ["licenses", "site", "authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
+    portable: ["host", "base"],
+    cli: [
+        "portable",
+        "licenses",
+        "site",
+        "authoring",
+        "image-builder",
+        "server",
+        "host",
+        "checks",
+        "lesson",
+        "vm",
+        "internet",
+        "base",
+    ],
 };
 
 /** The one folder that owns each outside package which shapes the code around it. */

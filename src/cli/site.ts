@@ -14,10 +14,12 @@ import { SiteFolder } from "../site/site-folder";
 import type { Amount, WrittenSite } from "../site/site-options";
 import { writeSite } from "../site/write-site";
 import type { Command } from "./command";
-import { setUp } from "./set-up";
+import { setUpUnlessFixed } from "./set-up";
 import { siteContent } from "./site-content";
+import { portableHelp, portableOptions, preparePortable } from "./site-portable";
 
 const help = `npm run drydock -- site OUT [--course FOLDER]… [--pack NAME]… [--prune DAYS] [--no-build] [--json]
+    [--portable [--systems LIST] [--runtime FILE]…]
 
 Writes Drydock into the folder OUT, which any static web server can serve, under any path and without special headers. The site has
 Drydock's own course, the courses that you name, and only the packs that their lessons need. What is missing is built first.
@@ -33,6 +35,7 @@ served meanwhile, and an interrupted run does no harm. Earlier files stay for op
   --no-build        use the current VM image as it is; fail if it lacks a pack
   --json            print {"folder", "id", "image", "packs", "courses", "total", "written", "earlier", "pruned", "leftAlone",
                     "incompleteBases"} on one line; the four amounts have "files" and "bytes"
+${portableHelp}
 
 OUT must be new, empty or a site. Files that you add to a site later are never replaced or deleted.`;
 
@@ -42,6 +45,7 @@ const options = {
     prune: { type: "string" },
     "no-build": { type: "boolean" },
     json: { type: "boolean" },
+    ...portableOptions,
 } as const;
 
 export const site: Command = {
@@ -54,11 +58,17 @@ export const site: Command = {
         if (positionals.length !== 1 || positionals[0] === "") throw usage("site", "name one folder for the site");
         if (prune !== undefined && !/^\d{1,5}$/.test(prune)) throw usage("site", "--prune takes a number of days");
         const out = callerPath(positionals[0]!);
-        refuseInside(out, [lessonsFolder, ...["dist", "src", "static"].map(one => join(root, one)), ...folders.map(locate)]);
+        refuseInside(out, [
+            lessonsFolder,
+            ...["dist", "src", "static"].map(one => join(root, one)),
+            ...folders.map(locate),
+        ]);
 
         const { ownLessons, ...content } = await siteContent(folders, pack, text => console.error(text));
         (await SiteFolder.open(out)).close(); // a folder that will not do is refused before the long build
-        if (!values["no-build"]) await setUp({ image: true, packs: content.packs, prebuilt: ownLessons, page: true });
+        const makePortable = await preparePortable(values);
+        if (!values["no-build"])
+            await setUpUnlessFixed({ image: true, packs: content.packs, prebuilt: ownLessons, page: true });
         const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
         const dist = await ensurePage();
         console.error(`Writing the site to ${out} ...`);
@@ -71,7 +81,8 @@ export const site: Command = {
             earlierImages: (await storedImages()).map(({ folder }) => folder),
             pruneAfterDays: prune === undefined ? undefined : Number(prune),
         });
-        console.log(values.json ? asJson(out, written) : describeSite(out, written).join("\n"));
+        const portable = await makePortable(out);
+        console.log(values.json ? asJson(out, written) : [...describeSite(out, written), ...portable].join("\n"));
         return 0;
     },
 };
@@ -105,7 +116,9 @@ function describeSite(out: string, written: WrittenSite): string[] {
             earlier.files === 0,
             `  earlier  ${amount(earlier)}, kept for open tabs and checkpoints. They stay public until --prune deletes them.`,
         ),
-        ...leftAlone.map(path => `${path} is not as Drydock wrote it, and was left alone. Delete it to get the current one.`),
+        ...leftAlone.map(
+            path => `${path} is not as Drydock wrote it, and was left alone. Delete it to get the current one.`,
+        ),
         ...incompleteBases.map(
             id =>
                 `Warning: this computer no longer has the earlier base ${id}. Large images of the new packs will not run in a VM that resumes on it; a fresh VM has them.`,

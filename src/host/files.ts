@@ -55,7 +55,8 @@ export async function locate(folder: string, pathname: string): Promise<string |
     try {
         const base = await realpath(folder);
         const path = await realpath(join(base, ...parts));
-        return path.startsWith(base + sep) && (await stat(path)).isFile() ? path : undefined;
+        // `join`, because the root of a drive ends in its separator already
+        return path.startsWith(join(base, sep)) && (await stat(path)).isFile() ? path : undefined;
     } catch {
         return undefined; // missing
     }

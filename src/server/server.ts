@@ -18,6 +18,7 @@ import {
 } from "./headers";
 import { answerPack, type ServedPacks } from "./pack-routes";
 import { previewTab } from "./preview-tab";
+import { isPublished, type ServedSite } from "./served-site";
 import { currentImageId, findVmFile, type ServedImages } from "./vm-files";
 
 /** Files by the id of what they belong to, and their path in it. */
@@ -36,6 +37,8 @@ export interface ServerOptions extends ServedImages {
     host?: string;
     /** Folder of the built page. */
     dist: string;
+    /** Set if `dist` is a written site. */
+    site?: ServedSite;
     /** Builds the packs that the image lacks. */
     packs?: ServedPacks;
     /** Courses beside the page's own, below /courses/<id>/. */
@@ -70,7 +73,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     const host = options.host ?? "localhost";
     const ports = { page: 0, preview: 0 };
     const page = guarded(
-        header => originsFor(header, ports),
+        header => {
+            const origins = originsFor(header, ports);
+            // the policy in a site's documents does not know this server's second origin
+            return origins && options.site ? { ...origins, previews: [] } : origins;
+        },
         (request, response, origins) => servePage(request, response, origins, options),
     );
     const preview = guarded(
@@ -177,6 +184,7 @@ async function servePage(
     if (refused(request, response)) return;
     if (path === "/config.json") return sendConfig(response, origins, options);
     if (options.notices && path === "/NOTICES.txt") return plain(response, 200, await options.notices(options.dist));
+    if (!(await isPublished(options.site, path))) return plain(response, 404, "There is no such page.");
     const [, id, rest] = /^\/courses\/([a-z0-9-]+)\/([\w./-]+)$/.exec(path) ?? [];
     if (path.startsWith("/courses/"))
         return sendCourseFile(response, rest, async name => options.courses?.file(id!, name));
@@ -237,6 +245,7 @@ function sendJson(response: ServerResponse, value: object): void {
 
 async function sendConfig(response: ServerResponse, origins: Origins, options: ServerOptions): Promise<void> {
     sendJson(response, {
+        ...(await options.site?.config()),
         previewOrigins: origins.previews,
         previewOrigin: origins.previews[0], // the first release's field
         version: options.version ?? "development",

@@ -24,7 +24,9 @@ export async function findVmFile(images: ServedImages, path: string): Promise<Vm
     const base = /^bases\/([\w-]+)\.json$/.exec(path)?.[1];
     const immutable = isContentAddressed(path);
     const find = async (folder: string): Promise<string | undefined> => {
-        if (base === undefined) return locate(folder, path);
+        // a written site has the manifests of its bases as files
+        const stored = await locate(folder, path);
+        if (stored !== undefined || base === undefined) return stored;
         return (await namesOfBase(folder)).includes(base) ? locate(folder, "image.json") : undefined;
     };
     let file = await find(await currentFolder(images));

@@ -1,0 +1,15 @@
+/** The command line of a portable folder, bundled into its portable/server.mjs. Start files: src/portable/start-files.ts. */
+import { fileURLToPath } from "node:url";
+import { printCommandAs } from "./command-name";
+import { dispatch } from "./dispatch";
+import { serveSite } from "./serve-site";
+
+const site = fileURLToPath(new URL("..", import.meta.url));
+
+printCommandAs("node portable/server.mjs");
+process.exitCode = await dispatch(
+    {
+        serve: async () => serveSite(site),
+    },
+    process.argv.slice(2),
+);
