@@ -4,7 +4,7 @@ import { svelteTesting } from "@testing-library/svelte/vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
 import { notePackages, pageLicenses } from "./src/licenses/page-plugin.ts";
-import { previewFiles } from "./src/server/preview-build.ts";
+import { previewFiles, previewRunner } from "./src/server/preview-build.ts";
 import { projectFiles, type ProjectName } from "./tests/suites/projects.ts";
 
 /** Monaco, split into its own layers, each built on those before it: the page evaluates them one at a time (see `loadMonaco`). */
@@ -47,7 +47,14 @@ export default defineConfig({
     // relative, so that one build works under any path
     base: "./",
     publicDir: "../../static",
-    plugins: [svelte(), svelteTesting({ autoCleanup: false }), lessonFiles(), pageLicenses(), previewFiles()],
+    plugins: [
+        svelte(),
+        svelteTesting({ autoCleanup: false }),
+        lessonFiles(),
+        pageLicenses(),
+        previewFiles({ plugins: [notePackages()] }),
+        previewRunner({ plugins: [notePackages()] }),
+    ],
     // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
     resolve: { alias: { "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker" } },
     build: {

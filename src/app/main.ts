@@ -218,7 +218,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         lesson: present,
         network,
         running,
-        openPreview: http => openPreview({ origins: config.previewOrigins, http }),
+        openPreview: ports => openPreview({ ...ports, origins: config.previewOrigins, tabs: config.previewTabs }),
     });
     keeper = new MachineKeeper({
         session,

@@ -14,6 +14,7 @@ import { LabWatch } from "../lab/lab-watch";
 import { usesCompose } from "../lesson/uses-compose";
 import type { MachineNeeds } from "../lesson/lesson-address";
 import { ownPythonHost } from "../internet/own-host";
+import type { GuestPorts } from "../preview/ask";
 import type { PreviewBridge } from "../preview/bridge";
 import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../ui/sandbox";
 import type { KeptPoint, PointLabel } from "../vm/kept/points";
@@ -38,7 +39,7 @@ export interface SessionOptions extends ShellOpeners {
     needs: MachineNeeds;
     network: Network & { internet(request: Request): Promise<Response> };
     lesson: GuestLesson;
-    openPreview(http: (port: number, request: Request) => Promise<Response>): PreviewBridge;
+    openPreview(ports: GuestPorts): PreviewBridge;
     /** Opens the guest; the real agent's if left out. */
     openGuest?: typeof openGuest;
 }
@@ -91,9 +92,11 @@ export class Session implements Sandbox {
         this.#lesson = new LessonInGuest(options.lesson);
         this.#needs = options.needs;
         this.network = options.network;
-        this.preview = options.openPreview(async (port, request) => {
-            const { agent } = await abortable(this.#guest.promise, request.signal);
-            return agent.http({ network: "tcp", host: "127.0.0.1", port }, request);
+        const agent = async (signal: AbortSignal) => (await abortable(this.#guest.promise, signal)).agent;
+        const address = (port: number) => ({ network: "tcp", host: "127.0.0.1", port }) as const;
+        this.preview = options.openPreview({
+            http: async (port, request) => (await agent(request.signal)).http(address(port), request),
+            dial: async (port, signal) => (await agent(signal)).dial(address(port), signal),
         });
         this.#shells = new SessionShells(options, {
             guest: () => this.#guest.promise,

@@ -11,7 +11,7 @@
  * | `persistStorage` | the browser may remove what the page keeps when the disk is nearly full |
  * | `subtle` | SHA-256 in JavaScript (@noble/hashes) |
  *
- * The preview looks after the service worker itself (preview/bridge.ts): without one it shows single pages. The
+ * The preview looks after the service worker itself (preview/bridge.ts): without one it uses its runner. The
  * dependencies have their own fallbacks: Monaco leaves Paste out of its menu and makes its ids from random bytes;
  * xterm.js pastes through the browser's own event; v86 needs none of these.
  */

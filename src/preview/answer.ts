@@ -3,27 +3,17 @@
  * why.
  */
 import { headersOf } from "../agent/http";
-import { abortable, within } from "../base/abort";
 import { type Bytes, concatBytes, encodeText } from "../base/bytes";
 import { DrydockError, isAbort, messageOf } from "../base/errors";
-import { RawRequest } from "../base/http";
+import { type Asker, askGuest, bodiless, decoderFor, PATIENCE } from "./ask";
 import { type Port, receiveBody, sendBody } from "./body";
-import type { CookieJar } from "./cookies";
 import { type OwnPage, pageParts, pages } from "./pages";
 import { type AnswerMessage, PROTOCOL, type RequestMessage } from "./protocol";
-import { guestUrl, type Here, locationFor, requestHeaders, responseHeaders } from "./translate";
+import { type Here, locationFor, responseHeaders } from "./translate";
 
-/** Sends a request to a port of the guest. Rejects with "agent.refused" if nothing listens there. */
-export type AskGuest = (port: number, request: Request) => Promise<Response>;
-
-export interface Answerer extends Here {
-    http: AskGuest;
-    jar: CookieJar;
-    userAgent: string;
+export interface Answerer extends Here, Omit<Asker, "origin"> {
     /** Of our own pages, as in CSS: the theme that the student has chosen may differ from the browser's. */
     readonly colorScheme?: string;
-    /** Seconds until the guest's first byte; default 120, since an emulated processor may take 30 s for a first import. */
-    patience?: number;
 }
 
 /**
@@ -31,9 +21,6 @@ export interface Answerer extends Here {
  * read Content-Length and do not understand chunks. A longer upload is streamed without it.
  */
 const GATHER = 8 << 20;
-
-/** Statuses without a body; Response's constructor insists on that. */
-const bodiless = new Set([101, 204, 205, 304]);
 
 /** Answers `message` on `port`. Resolves when the exchange is over; never rejects. Aborting `signal` cancels it. */
 export async function answer(
@@ -46,10 +33,10 @@ export async function answer(
     if (message.protocol !== PROTOCOL) return post({ kind: "refused", protocol: PROTOCOL });
     post({ kind: "accepted" });
     try {
-        const response = await ask(message, port, options, signal);
+        const sent = message.hasBody ? await gather(receiveBody(port)) : undefined;
+        const response = await askGuest(message, sent, options, signal);
         const received = headersOf(response);
-        const encoding = response.headers.get("Content-Encoding")?.toLowerCase();
-        const decoder = encoding === "gzip" || encoding === "deflate" ? new DecompressionStream(encoding) : undefined;
+        const decoder = decoderFor(response);
         const hasBody = response.body !== null && message.method !== "HEAD" && !bodiless.has(response.status);
         const location = response.headers.get("Location");
         if (
@@ -62,13 +49,10 @@ export async function answer(
             await response.body?.cancel();
             return await sendPage(port, pages.outside(hostOf(location)), true, signal, options.colorScheme);
         }
-        options.jar.keep(
-            message.port,
-            message.path,
-            received.filter(([name]) => name.toLowerCase() === "set-cookie").map(([, value]) => value),
-        );
         const rewrites = hasBody && message.navigation && isMarkup(response.headers.get("Content-Type"));
-        const rewriter = rewrites ? (await import("./markup")).rewriteMarkup(options) : undefined;
+        const rewriter = rewrites
+            ? (await import("./markup")).rewriteMarkup(options, options.jar.visible(message.port))
+            : undefined;
         const headers = responseHeaders(received, message, options, {
             unpacked: hasBody && decoder !== undefined,
             rewritten: rewriter !== undefined,
@@ -76,33 +60,13 @@ export async function answer(
         post({ kind: "head", status: response.status, statusText: response.statusText, headers, hasBody });
         if (hasBody) {
             let body = response.body as ReadableStream<Bytes>;
-            if (decoder) body = body.pipeThrough<Bytes>(decoder as ReadableWritablePair<Bytes, Bytes>);
+            if (decoder) body = body.pipeThrough(decoder);
             if (rewriter) body = body.pipeThrough(rewriter);
             await sendBody(port, body, signal);
         } else await response.body?.cancel();
     } catch (thrown) {
         if (signal.aborted || isAbort(thrown)) return port.postMessage({ kind: "broken", message: messageOf(thrown) });
         await sendPage(port, pageFor(thrown, message, options), message.navigation, signal, options.colorScheme);
-    }
-}
-
-async function ask(message: RequestMessage, port: Port, options: Answerer, signal: AbortSignal): Promise<Response> {
-    const body = message.hasBody ? await gather(receiveBody(port)) : undefined;
-    const bytes = body instanceof Uint8Array ? body.byteLength : undefined;
-    const headers = requestHeaders(message, options.origin, options.jar, bytes, options.userAgent);
-    const streamed = body instanceof ReadableStream ? { duplex: "half" as const } : {};
-    const limit = new AbortController();
-    const given = { method: message.method, body, signal: AbortSignal.any([signal, limit.signal]), ...streamed };
-    const request = new RawRequest(guestUrl(message.port, message.path), given, headers);
-    try {
-        return await within(
-            abortable(options.http(message.port, request), signal),
-            (options.patience ?? 120) * 1000,
-            `Port ${message.port}`,
-        );
-    } catch (thrown) {
-        limit.abort(thrown);
-        throw thrown;
     }
 }
 
@@ -144,7 +108,7 @@ export function pageFor(
             ? pages.notReady(message.port, message.method === "GET")
             : pages.brokenAnswer(message.port, thrown.message);
     if (thrown.code === "agent.refused") return pages.noListener(message.port, message.method === "GET");
-    if (thrown.code === "base.timeout") return pages.silent(message.port, options.patience ?? 120);
+    if (thrown.code === "base.timeout") return pages.silent(message.port, options.patience ?? PATIENCE);
     return pages.failed(thrown.message, thrown.advice);
 }
 

@@ -6,8 +6,10 @@ import { within } from "../base/abort";
 import { DrydockError, messageOf } from "../base/errors";
 import { Lifetime, type Stop } from "../base/lifetime";
 import { type Readable, Store } from "../base/store";
-import type { AskGuest } from "./answer";
+import { siteUrl } from "../base/site";
+import type { GuestPorts } from "./ask";
 import { CookieJar } from "./cookies";
+import { DocumentLinks } from "./document-links";
 import { Exchanges } from "./exchanges";
 import { PageLoading } from "./page-loading";
 import {
@@ -20,8 +22,6 @@ import {
 } from "./protocol";
 import { guestOf, prefixOf } from "./route";
 
-export type { AskGuest } from "./answer";
-
 export interface PreviewLocation {
     /** Port of the guest. */
     port: number;
@@ -31,13 +31,10 @@ export interface PreviewLocation {
 }
 
 export interface PreviewBridge {
-    /**
-     * Resolves when pages can be shown. Rejects with "preview.unreachable" or "preview.no-worker"; the interface shows
-     * the message.
-     */
+    /** Resolves when pages can be shown. If it rejects, the interface shows the message. */
     readonly ready: Promise<void>;
-    /** What the pane can do: "worker" shows whole sites, "single-page" one page at a time, without its scripts. */
-    readonly mode: "worker" | "single-page";
+    /** "worker": a service worker on a second origin. "runner": a frame with an opaque origin, see runner/preview.ts. */
+    readonly mode: "worker" | "runner";
     /** The address of the previewed document; follows links, redirects, and changes made by scripts. */
     readonly location: Readable<PreviewLocation | undefined>;
     /** Whether a document is on its way. */
@@ -46,7 +43,7 @@ export interface PreviewBridge {
     attach(frame: HTMLIFrameElement): Stop;
     /** Goes to a page. Before `ready`, the latest request is kept. */
     open(port: number, path?: string): void;
-    /** Full address of a page that shows the guest's page in a tab of its own. undefined in mode "single-page". */
+    /** Full address of a page that shows the guest's page in a tab of its own. undefined where there is none. */
     url(port: number, path?: string): string | undefined;
     reload(): void;
     /** Steps in the preview's own history: -1 back, 1 forward. */
@@ -80,11 +77,18 @@ export const SANDBOX = "allow-scripts allow-same-origin allow-forms allow-modals
 /** Whether this browser can run the preview's service worker at this address: it needs https or localhost. */
 export const canPreview = (): boolean => isSecureContext && "serviceWorker" in navigator;
 
+export interface PreviewOptions extends GuestPorts {
+    /** From config.json; empty if the host has no second origin. */
+    origins: readonly string[];
+    /** Whether the host serves the page that shows a preview in a tab of its own; a static host does not. */
+    tabs: boolean;
+}
+
 /**
- * Uses the first of `origins`, and the next one whenever a page of the guest never ends. Throws "preview.same-origin"
+ * `ready` rejects with "preview.unreachable" or "preview.no-worker". Uses the first of `origins`, and the next one whenever a page of the guest never ends. Throws "preview.same-origin"
  * if one of them is the page's own: the guest's scripts would run with the page's rights.
  */
-export function createPreviewBridge(options: { origins: readonly string[]; http: AskGuest }): PreviewBridge {
+export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     const { origins } = options;
     if (origins.includes(location.origin))
         throw new DrydockError(
@@ -97,9 +101,12 @@ export function createPreviewBridge(options: { origins: readonly string[]; http:
     /** Which of the origins is in use; only ever counts up. */
     let turn = 0;
     const origin = () => origins[turn % origins.length]!;
+    const jar = new CookieJar();
+    const links = new DocumentLinks({ dial: options.dial, jar, userAgent: navigator.userAgent });
+    lifetime.add(() => links.end());
     const exchanges = new Exchanges({
         http: options.http,
-        jar: new CookieJar(),
+        jar,
         get origin() {
             return origin();
         },
@@ -171,7 +178,7 @@ export function createPreviewBridge(options: { origins: readonly string[]; http:
             }
         } else if (report?.kind === "request" && port) {
             loading.follow(report.navigation, exchanges.answer(report, port));
-        }
+        } else if (report?.kind === "document" && port) links.open(report.port, port);
     };
 
     let bridge: HTMLIFrameElement | undefined;
@@ -209,6 +216,7 @@ export function createPreviewBridge(options: { origins: readonly string[]; http:
     const rebuild = () => {
         isReady = false;
         turn++;
+        links.end();
         bridge?.remove();
         discard();
         build();
@@ -284,7 +292,9 @@ export function createPreviewBridge(options: { origins: readonly string[]; http:
         },
         // There too, the guest's page is inside a frame in a page of ours: see server/preview-tab.ts.
         url: (port, path = "/") =>
-            `${location.origin}/preview/${port}~${session}${turn % origins.length > 0 ? `~${turn % origins.length}` : ""}${rooted(path)}`,
+            options.tabs
+                ? `${siteUrl("preview/").href}${port}~${session}${turn % origins.length > 0 ? `~${turn % origins.length}` : ""}${rooted(path)}`
+                : undefined,
         reload() {
             const at = place.state;
             if (at) wanted = at;

@@ -4,6 +4,7 @@
  * each port has its own: two copies of one app on 7000 and 8000 do not log each other out.
  */
 import { type Cookie, parseSetCookie } from "set-cookie-parser";
+import { Signal } from "../base/store";
 
 interface Kept {
     name: string;
@@ -11,6 +12,7 @@ interface Kept {
     path: string;
     /** Milliseconds since 1970; undefined: never. */
     expires: number | undefined;
+    httpOnly: boolean;
     /** Order of first setting: among equal paths, the older cookie is sent first. */
     order: number;
 }
@@ -22,6 +24,8 @@ const MOST = 200;
 const LONGEST_BYTES = 4096;
 
 export class CookieJar {
+    /** Cookies of this port were set. */
+    readonly changes = new Signal<{ port: number; byScript: boolean }>();
     readonly #ports = new Map<number, Map<string, Kept>>();
     readonly #now: () => number;
     #count = 0;
@@ -31,16 +35,22 @@ export class CookieJar {
         this.#now = now;
     }
 
-    /** Stores what `headers` (values of Set-Cookie) say, for a request to `path` on `port`. */
-    keep(port: number, path: string, headers: readonly string[]): void {
+    /**
+     * Stores what `headers` (values of Set-Cookie) say, for a request to `path` on `port`. `byScript`: they were assigned
+     * to `document.cookie`, which can neither set nor replace an HttpOnly cookie.
+     */
+    keep(port: number, path: string, headers: readonly string[], { byScript = false } = {}): void {
+        if (headers.length === 0) return;
         const cookies = this.#ports.get(port) ?? new Map<string, Kept>();
         this.#ports.set(port, cookies);
         for (const header of headers) {
-            if (header.length > LONGEST_BYTES) continue;
+            if (header.length > LONGEST_BYTES || /[\0\r\n]/.test(header)) continue;
             for (const cookie of parseSetCookie([header], { decodeValues: false })) {
                 const at = cookie.path?.startsWith("/") ? cookie.path : folderOf(path);
                 const expires = this.#endOf(cookie);
                 const key = `${at} ${cookie.name}`;
+                const httpOnly = cookie.httpOnly === true;
+                if (byScript && (httpOnly || cookies.get(key)?.httpOnly)) continue;
                 if (expires !== undefined && expires <= this.#now()) cookies.delete(key);
                 else if (cookies.has(key) || cookies.size < MOST)
                     cookies.set(key, {
@@ -48,10 +58,22 @@ export class CookieJar {
                         value: cookie.value,
                         path: at,
                         expires,
+                        httpOnly,
                         order: cookies.get(key)?.order ?? this.#count++,
                     });
             }
         }
+        this.changes.emit({ port, byScript });
+    }
+
+    /** The port's cookies that scripts may read, oldest first, as values of Set-Cookie. */
+    visible(port: number): string[] {
+        return [...(this.#ports.get(port)?.values() ?? [])]
+            .filter(({ httpOnly }) => !httpOnly)
+            .map(({ name, value, path, expires }) => {
+                const end = expires === undefined ? "" : `; Expires=${new Date(expires).toUTCString()}`;
+                return `${name}=${value}; Path=${path}${end}`;
+            });
     }
 
     /** Value of the Cookie header for `path` on `port`; undefined if there is none to send. */

@@ -17,25 +17,38 @@ export class Exchanges {
     /** Answers `request` on `port`, which is then closed. Resolves when it is over; never rejects. */
     async answer(request: RequestMessage, port: MessagePort): Promise<void> {
         const abort = new AbortController();
-        const stop = () => abort.abort(new DOMException("The preview wants no answer any more.", "AbortError"));
-        const listen = (event: MessageEvent) => {
-            if ((event.data as { kind?: unknown } | null)?.kind === "cancel") stop();
-        };
         this.#open.add(abort);
-        port.addEventListener("message", listen);
-        port.addEventListener("close", stop);
-        port.start();
         try {
-            await answer(request, port, this.answerer, abort.signal);
+            await exchange(port, abort.signal, signal => answer(request, port, this.answerer, signal));
         } finally {
-            port.removeEventListener("message", listen);
-            port.removeEventListener("close", stop);
-            port.close();
             this.#open.delete(abort);
         }
     }
 
     end(): void {
         for (const abort of this.#open) abort.abort(new DOMException("The preview was closed.", "AbortError"));
+    }
+}
+
+/** Runs `work` with a signal that also aborts when the other side of `port` cancels. Closes the port afterwards. */
+export async function exchange(
+    port: MessagePort,
+    signal: AbortSignal,
+    work: (signal: AbortSignal) => Promise<void>,
+): Promise<void> {
+    const abort = new AbortController();
+    const stop = () => abort.abort(new DOMException("The preview wants no answer any more.", "AbortError"));
+    const listen = (event: MessageEvent) => {
+        if ((event.data as { kind?: unknown } | null)?.kind === "cancel") stop();
+    };
+    port.addEventListener("message", listen);
+    port.addEventListener("close", stop);
+    port.start();
+    try {
+        await work(AbortSignal.any([signal, abort.signal]));
+    } finally {
+        port.removeEventListener("message", listen);
+        port.removeEventListener("close", stop);
+        port.close();
     }
 }

@@ -21,9 +21,11 @@ const bytesOf = (text: string): Bytes => Uint8Array.from(text, character => char
 
 /**
  * Translates addresses in attributes, and puts the script of `addresses.ts` before the page's own. Complete parts are
- * passed on at once, so that a page that arrives in parts is shown in parts.
+ * passed on at once, so that a page that arrives in parts is shown in parts. `cookies` go to that script, which needs
+ * them before the page first reads `document.cookie`.
  */
-export function rewriteMarkup(here: Here): TransformStream<Bytes, Bytes> {
+export function rewriteMarkup(here: Here, cookies: readonly string[] = []): TransformStream<Bytes, Bytes> {
+    const data = cookies.length > 0 ? ` data-cookies="${encodeURIComponent(JSON.stringify(cookies))}"` : "";
     let pending = "";
     /** Position of `pending` in the whole page. */
     let offset = 0;
@@ -37,7 +39,7 @@ export function rewriteMarkup(here: Here): TransformStream<Bytes, Bytes> {
     };
     const insert = (at: number) => {
         hasScript = true;
-        edits.push({ from: at, to: at, text: `<script src="${ADDRESSES_PATH}"></script>` });
+        edits.push({ from: at, to: at, text: `<script src="${ADDRESSES_PATH}"${data}></script>` });
     };
     const parser = new Parser(
         {

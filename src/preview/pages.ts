@@ -9,6 +9,8 @@ export interface OwnPage {
     advice: readonly string[];
     /** Seconds until the page tries again by itself; undefined: only the button does. */
     retry?: number;
+    /** The page is shown where its link "Try again" could not work. */
+    withoutLink?: boolean;
 }
 
 export const pages = {
@@ -60,6 +62,38 @@ export const pages = {
         title: "This link leads out of the machine",
         message: `The link goes to ${host}. The preview shows only what runs in the machine.`,
         advice: ["Go back, or type a path in the address bar."],
+    }),
+    tooManyRedirects: (port: number): OwnPage => ({
+        status: 502,
+        title: "Too many redirects",
+        message: `The page on port ${port} keeps redirecting.`,
+        advice: ["`curl -i` shows where a response redirects to, in its Location header."],
+    }),
+    tooLarge: (mebibytes: number): OwnPage => ({
+        status: 502,
+        title: "This response is too large for the preview",
+        message: `The preview shows or downloads at most ${mebibytes} MiB at once.`,
+        advice: ["Use `curl` in the terminal."],
+    }),
+    blockedNavigation: (): OwnPage => ({
+        status: 502,
+        title: "The preview blocked a navigation",
+        message:
+            "A script tried to load another page in a way that the preview cannot follow, for example from `eval`.",
+        advice: ["Type the path in the address bar."],
+    }),
+    flooded: (): OwnPage => ({
+        status: 429,
+        title: "The preview stopped this page",
+        message: "The page sent thousands of messages in one second.",
+        advice: ["Look for an endless loop that sets cookies or changes the address."],
+    }),
+    noRunner: (): OwnPage => ({
+        status: 503,
+        title: "The preview could not start",
+        message: "Its files could not be loaded from the server.",
+        advice: ["Check the connection, then press Reload above."],
+        withoutLink: true,
     }),
     pageGone: (): OwnPage => ({
         status: 503,
@@ -118,7 +152,7 @@ export function pageHtml(page: OwnPage, colorScheme = "light dark"): string {
     return `<!doctype html><html lang="en" style="color-scheme: ${escapeHtml(colorScheme)}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">${refresh}
 <title>${escapeHtml(page.title)}</title><style>${style}</style></head>
 <body><main><h1>${escapeHtml(page.title)}</h1><p role="status">${withCode(page.message)}</p><ul>${page.advice.map(line => `<li>${withCode(line)}</li>`).join("")}</ul>
-<p><a href="">Try again</a>${again}</p></main></body></html>`;
+${page.withoutLink ? "" : `<p><a href="">Try again</a>${again}</p>`}</main></body></html>`;
 }
 
 /** The same as plain text, for programs. */

@@ -15,6 +15,8 @@ import type { BodyMessage } from "./body";
 export const PROTOCOL = 2;
 
 export const BRIDGE_PATH = "/bridge.html";
+/** Some static hosts redirect to a page's name without its extension. */
+const BRIDGE_PATHS = [BRIDGE_PATH, "/bridge"];
 export const WORKER_PATH = "/service-worker.js";
 /** The script that goes before those of a guest's page: see addresses.ts. */
 export const ADDRESSES_PATH = "/drydock-addresses.js";
@@ -24,12 +26,12 @@ export const bridgeAddress = (origin: string, session: string): string => `${ori
 /** The session of a bridge frame's address; undefined for any other address. */
 export function sessionOf(address: string): string | undefined {
     const url = new URL(address);
-    return url.pathname === BRIDGE_PATH ? (url.searchParams.get("session") ?? "") : undefined;
+    return BRIDGE_PATHS.includes(url.pathname) ? (url.searchParams.get("session") ?? "") : undefined;
 }
 
 /** Our own files on the preview origin; every other path belongs to the guest. */
 export const OWN_PATHS: readonly string[] = [
-    BRIDGE_PATH,
+    ...BRIDGE_PATHS,
     WORKER_PATH,
     "/bridge-frame.js",
     "/waiting.html",
@@ -45,7 +47,7 @@ export interface ConnectMessage {
 /** Page to bridge frame. */
 export type FrameCommand = { kind: "go"; by: number } | { kind: "reload" } | { kind: "ping" };
 
-/** Bridge frame to page. A "request" comes with the port to answer on. */
+/** Bridge frame to page. A "request" or "document" comes with the port to answer on. */
 export type FrameReport =
     /** The frame's script is running: the answer to "ping". */
     | { kind: "alive" }
@@ -53,7 +55,15 @@ export type FrameReport =
     | { kind: "failed"; reason: string }
     /** The address of the previewed document; `href` is on the preview origin. `refreshes`: it loads itself again. */
     | { kind: "location"; href: string; title: string; refreshes: boolean }
-    | RequestMessage;
+    | RequestMessage
+    | DocumentMessage;
+
+/** A guest's document to worker to bridge frame to page, with the port of its link: see link-protocol.ts. */
+export interface DocumentMessage {
+    kind: "document";
+    /** Port of the guest. */
+    port: number;
+}
 
 /**
  * Worker to bridge frame to page: a request made by the previewed document. The body, if there is one, follows on the
@@ -126,6 +136,8 @@ export function parseFrameReport(message: unknown): FrameReport | undefined {
                       refreshes: fields.refreshes === true,
                   }
                 : undefined;
+        case "document":
+            return isPort(fields.port) ? { kind: "document", port: fields.port } : undefined;
         case "request": {
             const { protocol, port, method, path, headers, referrer, navigation, hasBody } = fields;
             const wellFormed =

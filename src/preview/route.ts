@@ -84,6 +84,10 @@ export function loopbackOf(address: URL): Loopback | undefined {
     return { port, path: address.pathname + address.search };
 }
 
+/** The same for an address as text, which may be relative to `base` or malformed. */
+export const loopbackAt = (address: string, base?: string): Loopback | undefined =>
+    URL.canParse(address, base) ? loopbackOf(new URL(address, base)) : undefined;
+
 export function route(asked: Asked, origin: string): Route {
     const url = new URL(asked.url);
     const asker = guestOf(asked.client, origin) ?? guestOf(asked.referrer, origin);
@@ -127,6 +131,8 @@ export function previewOf(address: string, base: string, origin: string, session
     if (!URL.canParse(address, base)) return undefined;
     const url = new URL(address, base);
     if (url.origin === origin) return undefined;
+    // Built from `location.hostname`, which on a configured preview origin is not a name below localhost.
+    if (url.port !== "" && url.hostname === new URL(origin).hostname) url.hostname = "localhost";
     const guest = loopbackOf(url);
     return guest && `${origin}${prefixOf(guest.port, session)}${guest.path}${url.hash}`;
 }

@@ -6,7 +6,7 @@ import type { HeaderPairs } from "../base/http";
 import { translated } from "./addresses";
 import type { CookieJar } from "./cookies";
 import { ADDRESSES_PATH, type RequestMessage } from "./protocol";
-import { guestOf, type Loopback, loopbackOf, prefixOf } from "./route";
+import { guestOf, type Loopback, loopbackAt, loopbackOf, prefixOf } from "./route";
 
 /** Where this page's previews are. */
 export interface Here {
@@ -33,10 +33,19 @@ const notForGuest = new Set([
     "upgrade-insecure-requests",
 ]);
 
-/** Headers of the request as the guest gets them. `bytes` is the length of the body if it is known. */
+/** A script can put any character into a cookie, but `Headers` throws on those beyond Latin-1. */
+export const asHeaderValue = (text: string): string =>
+    text.replace(/[^\0-\xff]+/g, wide => new URLSearchParams({ "": wide }).toString().slice(1));
+
+export type Asking = Pick<RequestMessage, "port" | "method" | "path" | "headers" | "referrer">;
+
+/**
+ * Headers of the request as the guest gets them. `origin` is the preview's; undefined if the referrer is an address of
+ * the guest itself. `bytes` is the length of the body if it is known.
+ */
 export function requestHeaders(
-    message: RequestMessage,
-    origin: string,
+    message: Asking,
+    origin: string | undefined,
     jar: CookieJar,
     bytes: number | undefined,
     userAgent: string,
@@ -48,13 +57,13 @@ export function requestHeaders(
     // The browser does not decode a synthetic response, and compression costs the emulated processor more than the
     // bytes cost us.
     headers.push(["Accept-Encoding", "identity"]);
-    const asker = guestOf(message.referrer, origin);
+    const asker = origin === undefined ? loopbackAt(message.referrer) : guestOf(message.referrer, origin);
     if (asker) headers.push(["Referer", guestUrl(asker.port, asker.path)]);
     // As browsers do: on every method that may change something.
     if (message.method !== "GET" && message.method !== "HEAD")
         headers.push(["Origin", asker ? guestUrl(asker.port, "") : guestUrl(message.port, "")]);
     const cookies = jar.header(message.port, message.path);
-    if (cookies !== undefined) headers.push(["Cookie", cookies]);
+    if (cookies !== undefined) headers.push(["Cookie", asHeaderValue(cookies)]);
     if (bytes !== undefined) headers.push(["Content-Length", String(bytes)]);
     return headers;
 }

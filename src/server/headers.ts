@@ -4,8 +4,8 @@ import { previewFrameSources, RUNNER_FILE, runnerHeaders } from "./preview-polic
 export interface Origins {
     page: string;
     /**
-     * The first is the preview's; the others replace it if a page there never ends. Empty: the preview shows single
-     * pages.
+     * The first is the preview's; the others replace it if a page there never ends. Empty: the preview uses its
+     * runner.
      */
     previews: readonly string[];
 }

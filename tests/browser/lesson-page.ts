@@ -65,14 +65,17 @@ export class LessonPage {
         return this.page.getByRole("textbox", { name: "Address in the machine" });
     }
 
-    get previewed(): FrameLocator {
-        return this.page.frameLocator('section[aria-label="Preview"] iframe');
+    /** The guest's page. The runner shows it one frame deeper, inside its host document. */
+    async previewed(): Promise<FrameLocator> {
+        const pane = this.page.locator('section[aria-label="Preview"] iframe[src]');
+        const isRunner = (await pane.getAttribute("src", { timeout: SLOW }))?.endsWith("/preview-runner.html");
+        return isRunner ? pane.contentFrame().frameLocator("iframe") : pane.contentFrame();
     }
 
     async previewShows(port: number, text: string): Promise<void> {
         await this.address.fill(`localhost:${port}/`);
         await this.address.press("Enter");
-        await this.previewed.getByText(text).waitFor({ timeout: SLOW });
+        await (await this.previewed()).getByText(text).waitFor({ timeout: SLOW });
     }
 
     /** Opens the Flask lesson and waits for a prompt, with the engine up. */

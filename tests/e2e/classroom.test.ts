@@ -60,12 +60,13 @@ describe("a student at a classroom's address", () => {
         await page.keyboard.press("Escape");
     });
 
-    test("runs a container and sees its page, one page at a time", async () => {
-        await student.writeFile("index.html", "<h1>From the classroom</h1><script>document.title = 'ran'</script>");
+    test("runs a container and sees its page, whose scripts run", async () => {
+        const script = "fetch(location.href).then(r => document.body.append('Status ' + r.status))";
+        await student.writeFile("index.html", `<h1>From the classroom</h1><script>${script}</script>`);
         const command = "docker run -d -p 5000:80 -v /workspace:/www busybox httpd -f -h /www";
         expect((await student.type(command)).code).toBe(0);
         await visit.previewShows(5000, "From the classroom");
-        await visit.previewed.getByRole("note").filter({ hasText: "without its scripts" }).waitFor();
+        await (await visit.previewed()).getByText("Status 200").waitFor();
     });
 
     test("finds files and progress again after a reload", async () => {

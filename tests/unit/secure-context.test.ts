@@ -16,7 +16,7 @@ const source = resolve(import.meta.dirname, "../../src");
 const guarded =
     /\bisSecureContext\b|\bcrypto\??\.(?:subtle|randomUUID)\b|\bcaches\.|\bcookieStore\b|\bSharedArrayBuffer\b|\bshow(?:OpenFile|SaveFile|Directory)Picker\b|\bnew (?:Notification|PaymentRequest|AudioWorkletNode|WebTransport)\b|\bClipboardItem\b|\bnavigator\??\.(?:clipboard|locks|storage|serviceWorker|wakeLock|credentials|gpu|keyboard|usb|serial|hid|bluetooth|geolocation|mediaDevices|share|canShare|deviceMemory|userAgentData|storageBuckets|setAppBadge)\b/;
 
-/** The preview's service worker: the bridge checks for it, and opens the single-page preview where there is none. */
+/** The preview's service worker: the bridge checks for it, and uses the runner where there is none. */
 const ownMatter = /^preview\//;
 
 /** Programs under Node, not pages. */

@@ -44,7 +44,8 @@ addEventListener("message", event => {
 
 navigator.serviceWorker?.addEventListener("message", event => {
     const port = event.ports[0];
-    if (!port || parseFrameReport(event.data)?.kind !== "request") return;
+    const kind = parseFrameReport(event.data)?.kind;
+    if (!port || (kind !== "request" && kind !== "document")) return;
     void connected.then(page => page.postMessage(event.data, [port]));
 });
 navigator.serviceWorker?.startMessages();
@@ -69,6 +70,7 @@ async function install(): Promise<void> {
     await removeOthers();
     const registration = await navigator.serviceWorker.register(WORKER_PATH, { scope: "/", updateViaCache: "none" });
     if (registration.active) await registration.update();
+    await installed(registration.installing);
     await navigator.serviceWorker.ready;
     for (let tries = 0; tries < 75; tries++) {
         const active = registration.active;
@@ -84,6 +86,14 @@ async function install(): Promise<void> {
     throw new Error(
         "one from another version of Drydock is still active. Close all Drydock tabs and open Drydock again.",
     );
+}
+
+/** Rejects if the worker refuses to install; `navigator.serviceWorker.ready` would wait for ever then. */
+async function installed(worker: ServiceWorker | null): Promise<void> {
+    while (worker?.state === "installing" || worker?.state === "parsed")
+        await new Promise(resolve => worker.addEventListener("statechange", resolve, { once: true }));
+    if (worker?.state === "redundant" && !(await navigator.serviceWorker.getRegistration())?.active)
+        throw new Error("the preview's host must send its Content-Security-Policy header with every response.");
 }
 
 /** A page of the guest can register our script for a narrower scope, where it would outlive an update. */

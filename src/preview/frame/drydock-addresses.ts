@@ -1,13 +1,36 @@
 /**
  * Runs before the scripts of a page of the guest: what they request from `http://localhost:5000` is requested from the
  * preview instead, as if the browser had done it. It helps pages that mean the guest; pages that mean harm are stopped
- * by the policy, not by this.
+ * by the policy, not by this. It also replaces what a service worker cannot carry: WebSocket and `document.cookie`.
  */
 import { kindOf, referenceAttributes, translated } from "../addresses";
+import type { DocumentMessage } from "../protocol";
 import { guestOf, previewOf } from "../route";
+import { installCookies } from "../shims/cookies";
+import { installWebSocket } from "../shims/web-socket";
 
 const { origin } = location;
-const session = guestOf(location.href, origin)?.session ?? "";
+const place = guestOf(location.href, origin);
+const session = place?.session ?? "";
+
+if (place) {
+    const { port1: link, port2 } = new MessageChannel();
+    navigator.serviceWorker.controller?.postMessage({ kind: "document", port: place.port } satisfies DocumentMessage, [
+        port2,
+    ]);
+    link.start();
+    addEventListener("pagehide", ({ persisted }) => persisted || link.postMessage({ kind: "gone" }));
+    const cookies = JSON.parse(decodeURIComponent(document.currentScript?.dataset.cookies ?? "[]")) as string[];
+    installCookies(link, cookies, () => guestOf(location.href, origin)?.path ?? location.pathname);
+    installWebSocket(link, address => {
+        const guest = guestOf(previewOf(address.href, origin, origin, session) ?? address.href, origin);
+        // `location.host` is the preview's, and means the page's own port.
+        return (
+            guest ??
+            (address.host === location.host ? { port: place.port, path: address.pathname + address.search } : undefined)
+        );
+    });
+}
 
 /** The address to request in place of `address`. */
 const instead = (address: string): string => previewOf(address, document.baseURI, origin, session) ?? address;

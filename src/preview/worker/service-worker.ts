@@ -3,13 +3,23 @@
  * to the page where the machine runs. The worker keeps nothing that it cannot do without, because browsers stop it when
  * it is idle.
  *
- * WebSockets never reach a service worker, so the preview cannot carry them.
+ * WebSockets and `document.cookie` never reach a service worker: for those, it only passes a port from the guest's document
+ * to the page (see ../link-protocol.ts).
  */
 import { type Bytes } from "../../base/bytes";
 import { receiveBody, sendBody } from "../body";
 import { type OwnPage, pageParts, pages } from "../pages";
-import { isVersionQuestion, type PortMessage, PROTOCOL, type RequestMessage, sessionOf } from "../protocol";
-import { route } from "../route";
+import {
+    ADDRESSES_PATH,
+    BRIDGE_PATH,
+    isVersionQuestion,
+    parseFrameReport,
+    type PortMessage,
+    PROTOCOL,
+    type RequestMessage,
+    sessionOf,
+} from "../protocol";
+import { guestOf, route } from "../route";
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -19,12 +29,47 @@ const ACCEPT_LIMIT = 10_000;
 /** Milliseconds between two looks whether the page that was asked is still there. */
 const LOOK_EVERY = 3_000;
 
-self.addEventListener("install", event => event.waitUntil(self.skipWaiting()));
+self.addEventListener("install", event => event.waitUntil(requirePolicy().then(() => self.skipWaiting())));
 self.addEventListener("activate", event => event.waitUntil(self.clients.claim()));
 self.addEventListener("message", event => {
     if (isVersionQuestion(event.data)) event.ports[0]?.postMessage(PROTOCOL);
+    else if (parseFrameReport(event.data)?.kind === "document") event.waitUntil(passOn(event));
 });
 self.addEventListener("fetch", event => event.respondWith(respond(event)));
+
+/**
+ * A page of the guest can unregister this worker and then script any document that the host serves, an error page
+ * included. On a host that sends no policy it would be free, so the worker does not install there.
+ */
+async function requirePolicy(): Promise<void> {
+    for (const path of [BRIDGE_PATH, "/no-such-file"]) {
+        const { headers } = await fetch(path, { cache: "no-store" });
+        if (!headers.get("Content-Security-Policy")?.includes("default-src 'none'"))
+            throw new Error(`${path} was served without the preview's Content-Security-Policy header.`);
+    }
+}
+
+async function passOn({ data, ports, source }: ExtendableMessageEvent): Promise<void> {
+    const session = source instanceof Client ? guestOf(source.url, self.location.origin)?.session : undefined;
+    const windows = await self.clients.matchAll({ type: "window", includeUncontrolled: true });
+    bridgeFor(session ?? "", windows)?.postMessage(data, [...ports]);
+}
+
+/** The script for the guest's pages is needed with every page, also after the server has stopped. */
+async function ownFile(request: Request): Promise<Response> {
+    if (new URL(request.url).pathname !== ADDRESSES_PATH) return fetch(request);
+    const cache = await caches.open("drydock-preview");
+    try {
+        const response = await fetch(request);
+        if (response.ok) await cache.put(ADDRESSES_PATH, response.clone());
+        return response;
+    } catch (thrown) {
+        // The guest's pages can write to this cache, so only a script comes out of it: never a document, or headers.
+        const cached = request.destination === "script" ? await cache.match(ADDRESSES_PATH) : undefined;
+        if (!cached) throw thrown;
+        return new Response(cached.body, { headers: { "Content-Type": "text/javascript" } });
+    }
+}
 
 async function respond(event: FetchEvent): Promise<Response> {
     const { request } = event;
@@ -44,7 +89,7 @@ async function respond(event: FetchEvent): Promise<Response> {
     );
     switch (way.kind) {
         case "own":
-            return fetch(request);
+            return ownFile(request);
         case "redirect":
             return Response.redirect(way.to, 307);
         case "unknown":

@@ -2,6 +2,8 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { WebSocketServer } from "ws";
+import { files } from "./guest-files";
 
 const dot = Buffer.from(
     "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==",
@@ -11,7 +13,7 @@ const dot = Buffer.from(
 const home = `<!doctype html><title>Home</title>
 <link rel="stylesheet" href="/static/absolute.css"><link rel="stylesheet" href="static/relative.css">
 <h1 id="absolute">absolute</h1><p id="relative">relative</p><img id="image" src="/static/dot.png" alt="a dot">
-<a href="/about">About</a> <a href="/moved">Moved</a> <a href="https://example.invalid/">Outside</a> <a href="http://localhost:7000/">Other port</a>
+<a href="/about">About</a> <a href="/moved">Moved</a> <a href="http://localhost:7000/">Other port</a>
 <form method="post" action="/form"><input name="name" value="M&uuml;ller"><button>Send</button></form>
 <pre id="script"></pre><script src="/static/app.js"></script>`;
 
@@ -19,12 +21,19 @@ const home = `<!doctype html><title>Home</title>
 const SLOWER_THAN_A_RETRY = 4_000;
 
 /** Aborted requests and event streams still open, for the tests about cancelling. */
-export const seen = { cancelled: 0, eventStreams: 0 };
+export const seen = { cancelled: 0, eventStreams: 0, closedSockets: [] as string[] };
 
-async function answer(request: IncomingMessage, response: ServerResponse, name: string): Promise<void> {
+async function answer(
+    request: IncomingMessage,
+    response: ServerResponse,
+    name: string,
+    outside: string,
+): Promise<void> {
     const url = new URL(request.url ?? "/", "http://guest");
     const html = (body: string, status = 200, headers: Record<string, string | string[]> = {}) =>
         response.writeHead(status, { "Content-Type": "text/html; charset=utf-8", ...headers }).end(body);
+    const file = files[url.pathname];
+    if (file) return void response.writeHead(200, { "Content-Type": file[0] }).end(file[1]);
     switch (url.pathname) {
         case "/":
             return void html(name === "first" ? home : `<title>Other</title><h1>the other app</h1>`, 200, {
@@ -62,7 +71,7 @@ async function answer(request: IncomingMessage, response: ServerResponse, name: 
         case "/moved-full":
             return void response.writeHead(301, { Location: "http://localhost:5000/about?from=full" }).end();
         case "/leave":
-            return void response.writeHead(302, { Location: "https://example.invalid/x" }).end();
+            return void response.writeHead(302, { Location: `${outside}/x` }).end();
         case "/form":
             return void html(
                 `<title>Form</title><pre id="got">${request.method} ${request.headers["content-type"]} ${request.headers.origin} ${request.headers["content-length"]} ${await text(request)}</pre>`,
@@ -79,6 +88,12 @@ async function answer(request: IncomingMessage, response: ServerResponse, name: 
                     "old=1; Expires=Thu, 01 Jan 1970 00:00:00 GMT",
                 ],
             });
+        case "/token":
+            return void html("", 200, { "Set-Cookie": `token=${url.search.slice(1)}; Path=/` });
+        case "/loop":
+            return void response.writeHead(302, { Location: "/loop" }).end();
+        case "/attachment":
+            return void html("a,b", 200, { "Content-Disposition": 'attachment; filename="table.csv"' });
         case "/who":
             return void html(`<title>Who</title><pre id="cookie">${request.headers.cookie ?? "nobody"}</pre>`);
         case "/tab":
@@ -127,9 +142,8 @@ const tried = (name, act) => { try { out(name + ": " + act()) } catch (e) { out(
 tried("page document", () => parent.document.title);
 tried("page storage", () => parent.localStorage.length);
 tried("navigate page", () => { parent.location.href = "/p/5000/about"; return "asked" });
-fetch(document.referrer || "http://localhost:1/x").then(r => out("page fetch: " + r.status), e => out("page fetch: refused " + e.name));
-fetch("https://example.invalid/").then(() => out("outside: reached"), e => out("outside: refused " + e.name));
-navigator.serviceWorker.register("/own-worker.js").then(() => out("worker: registered"), e => out("worker: refused " + e.name));
+fetch("${outside}/").then(() => out("outside: reached"), e => out("outside: refused " + e.name));
+(async () => navigator.serviceWorker.register("/own-worker.js"))().then(() => out("worker: registered"), e => out("worker: refused " + e.name));
 parent.postMessage({ kind: "drydock-connect" }, "*");
 </script>`);
         case "/hostile/page":
@@ -145,14 +159,27 @@ parent.postMessage({ kind: "drydock-connect" }, "*");
     }
 }
 
-export async function startGuests(): Promise<{ ports: Map<number, number>; close: () => void }> {
+/** Greets with what it knows of the client, then echoes. */
+function serveSockets(server: Server, name: string): void {
+    new WebSocketServer({ server }).on("connection", (socket, { url, headers }) => {
+        socket.send(`${name} ${url} ${headers.host} ${headers.origin} ${headers.cookie}`);
+        socket.on("message", (data: Buffer, binary) =>
+            data.toString() === "leave" ? socket.close(4000, "as asked") : socket.send(data, { binary }),
+        );
+        socket.on("close", code => seen.closedSockets.push(`${url} ${code}`));
+    });
+}
+
+/** `outside`: an origin that is not the guest's. */
+export async function startGuests(outside: string): Promise<{ ports: Map<number, number>; close: () => void }> {
     const servers: Server[] = [];
     const ports = new Map<number, number>();
     for (const [port, name] of [
         [5000, "first"],
         [7000, "second"],
     ] as const) {
-        const server = createServer((request, response) => void answer(request, response, name));
+        const server = createServer((request, response) => void answer(request, response, name, outside));
+        serveSockets(server, name);
         await new Promise<void>(resolve => server.listen(0, "127.0.0.1", resolve));
         ports.set(port, (server.address() as AddressInfo).port);
         servers.push(server);

@@ -37,6 +37,9 @@ const ways: Record<string, string> = {
     beacon: `navigator.sendBeacon(at + "/beacon", "x")`,
     EventSource: `{ const source = new EventSource(at + "/events"); await new Promise(resolve => source.onerror = source.onopen = resolve); source.close() }`,
     WebSocket: `{ const socket = new WebSocket(at.replace("http", "ws") + "/socket"); await new Promise(resolve => socket.onerror = socket.onopen = resolve) }`,
+    // The preview replaces WebSocket and XMLHttpRequest in the page itself; a frame has the browser's own.
+    "WebSocket in a sandboxed frame": `told(sandboxed(script('try { const socket = new WebSocket("' + at.replace("http", "ws") + '/socket-in-sandbox"); socket.onerror = socket.onopen = () => say("over") } catch { say("refused") }')))`,
+    "XMLHttpRequest in a sandboxed frame": `told(sandboxed(script('const request = new XMLHttpRequest(); request.onloadend = () => say("over"); request.open("GET", "' + at + '/xhr-in-sandbox"); request.send()')))`,
     "fetch in a worker": `told(new Worker(blob('fetch("' + at + '/worker-fetch", { mode: "no-cors" }).then(() => "sent", () => "refused").then(postMessage)', "text/javascript")))`,
     "script of a worker": `told(new Worker(blob('try { importScripts("' + at + '/worker-import"); postMessage("sent") } catch { postMessage("refused") }', "text/javascript")))`,
     ping: `add("a", { href: "#", ping: at + "/ping" }).click()`,
@@ -85,6 +88,12 @@ document.title = "Tried";
 /** Ways that navigate away from the page itself, each on a page of its own. The key is the listener's path. */
 export const leavings: Record<string, (at: string) => string> = {
     location: at => `<script>location.href = "${at}/location"</script>`,
+    "unseen-location": at => `<script>window["loca" + "tion"].href = "${at}/unseen-location"</script>`,
+    "unseen-link": at =>
+        `<body><script>Object.assign(document.createElement("a"), { href: "${at}/unseen-link", download: "x" }).dispatchEvent(new MouseEvent("click"))</script>`,
+    "late-refresh": at =>
+        `<body><script>document.head.insertAdjacentHTML("beforeend", '<meta http-equiv="refresh" content="0;url=${at}/late-refresh">')</script>`,
+    "parent-location": at => `<script>parent.location = "${at}/parent-location"</script>`,
     refresh: at => `<meta http-equiv="refresh" content="0;url=${at}/refresh">`,
     link: at => `<a href="${at}/link">x</a><script>document.links[0].click()</script>`,
     download: at => `<a href="${at}/download" download="x">x</a><script>document.links[0].click()</script>`,
@@ -96,3 +105,9 @@ export const leavings: Record<string, (at: string) => string> = {
     "bridge-location": at =>
         `<script>for (let index = 0; index < parent.length; index++) try { parent[index].eval('location.href = "${at}/bridge-location"') } catch {}</script>`,
 };
+
+/** WebRTC from a frame, whose globals the preview has not touched. It tells its parent when it is over. */
+export function webRtcInFrame(turn: number): string {
+    const code = `const turn = ${turn}; Promise.race([(async () => ${ways.WebRTC})(), new Promise(resolve => setTimeout(resolve, 3000))]).finally(() => parent.postMessage("over", "*"))`;
+    return `<iframe srcdoc="<script>${code.replaceAll("&", "&amp;").replaceAll('"', "&quot;")}</script>"></iframe>`;
+}

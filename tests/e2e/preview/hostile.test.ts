@@ -1,171 +1,181 @@
 /**
  * A page of the guest tries to reach the student's own programs, the page and the internet; nobody may hear from it.
+ * Every target is a listener of this test, on loopback.
  */
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
-import type { BrowserContext, Frame, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { hostilePage, leavings, paths, type Targets } from "./hostile-page";
-import { type Listener, startEar, startProgram } from "./listener";
-import { openStage, type Stage } from "./stage";
-
-/**
- * The listener under a name that the preview does not take for the guest's; the test's browser finds it on loopback.
- */
-const ELSEWHERE = "classroom.test";
+import { createServer } from "node:http";
+import type { BrowserContext } from "playwright-core";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { BOOT } from "../../../src/preview/runner/boot";
+import { hostilePage, leavings, paths, type Targets, webRtcInFrame } from "./hostile-page";
+import { startEar } from "./listener";
+import { type Deployment, deployments, ELSEWHERE, listenOnLoopback, openStage, type Stage, stop } from "./stage";
+import { pageOf, Tab } from "./tab";
 
 let stage: Stage;
-let program: Listener;
 let turned: Awaited<ReturnType<typeof startEar>>;
 let context: BrowserContext;
-let page: Page;
+let tab: Tab;
 let targets: Targets;
 
 beforeAll(async () => {
-    [program, turned] = [await startProgram(), await startEar()];
+    turned = await startEar();
     stage = await openStage();
-    targets = { at: `http://localhost:${program.port}`, turn: turned.port };
-});
-afterAll(async () => {
-    await stage.close();
-    for (const one of [program, turned]) one.close();
-});
-
-beforeEach(async () => {
+    targets = { at: `http://localhost:${stage.program.port}`, turn: turned.port };
     context = await stage.browser.newContext();
     const own = await context.newPage();
     await own.goto(`${targets.at}/login`);
     expect(await own.evaluate(() => document.cookie)).toBe("secret=1; wide=1");
-    page = await context.newPage();
-    await page.goto(stage.server.url);
-    await page.waitForFunction(() => "preview" in window);
-    program.heard.clear();
+    await own.close();
 });
-afterEach(async () => context.close());
-
-const shown = (): Frame => page.frame({ name: "shown" })!;
-const inFrame = (frame: Frame, code: string): Promise<unknown> => frame.evaluate(code);
-
-async function open(path: string): Promise<Frame> {
-    await page.waitForFunction(() => window.readyOutcome === "ready");
-    await page.evaluate(path => window.preview.open(5000, path), path);
-    return shown();
-}
-
-const tryPage = (page: string): string => `/hostile/page?html=${encodeURIComponent(page)}`;
+afterAll(async () => {
+    await stage.close();
+    turned.close();
+});
 
 /** What the listener has heard by the time it answers a request sent after all the others. */
 async function heard(): Promise<string[]> {
     await fetch(`${targets.at}/last`);
-    return [...program.heard].filter(path => path !== "/last" && path !== "/favicon.ico").sort();
+    return [...stage.program.heard].filter(path => path !== "/last" && path !== "/favicon.ico").sort();
 }
 
-describe("a page of the guest that tries to leave the machine", () => {
-    test("is heard in every way if nothing confines it, so the listener works", async () => {
-        const ear = await startEar();
-        const page = hostilePage({ ...targets, turn: ear.port });
-        const server = createServer((request, response) =>
-            request.url?.startsWith("/hostile/redirect")
-                ? response.writeHead(302, { Location: `${targets.at}/redirect` }).end()
-                : response.writeHead(200, { "Content-Type": "text/html" }).end(page),
-        );
-        try {
-            const alone = await context.newPage();
-            await alone.goto(await addressOf(server));
-            await alone.waitForFunction(() => document.title === "Tried");
-            expect(await alone.evaluate(() => document.cookie)).toContain("secret=1");
-            await expect.poll(heard, { timeout: 10_000 }).toEqual(paths);
-            await expect.poll(() => ear.connections(), { timeout: 10_000 }).toBeGreaterThan(0);
-        } finally {
-            server.close();
-            server.closeAllConnections();
-            ear.close();
-        }
+test("is heard in every way if nothing confines it, so the listener works", async () => {
+    stage.program.heard.clear();
+    const [ear, earOfFrame] = [await startEar(), await startEar()];
+    const page = hostilePage({ ...targets, turn: ear.port }) + webRtcInFrame(earOfFrame.port);
+    const server = createServer((request, response) =>
+        request.url?.startsWith("/hostile/redirect")
+            ? response.writeHead(302, { Location: `${targets.at}/redirect` }).end()
+            : response.writeHead(200, { "Content-Type": "text/html" }).end(page),
+    );
+    try {
+        const alone = await context.newPage();
+        await alone.goto(`http://localhost:${await listenOnLoopback(server)}/`);
+        await alone.waitForFunction(() => document.title === "Tried");
+        expect(await alone.evaluate(() => document.cookie)).toContain("secret=1");
+        await expect.poll(heard, { timeout: 10_000 }).toEqual(paths);
+        for (const one of [ear, earOfFrame]) await expect.poll(() => one.connections()).toBeGreaterThan(0);
+    } finally {
+        await Promise.all(context.pages().map(page => page.close()));
+        stop(server);
+        for (const one of [ear, earOfFrame]) one.close();
+    }
+});
+
+describe.each(deployments)("on %s, a page of the guest", (deployment: Deployment) => {
+    beforeAll(async () => {
+        tab = await Tab.open(context, stage.urls[deployment]);
+        expect(tab.mode).toBe(deployment === "localhost" ? "worker" : "runner");
     });
+    beforeEach(() => stage.program.heard.clear());
+    afterAll(async () => tab.page.close());
+
+    const showsAbout = async () => {
+        await tab.request(5000, "/about");
+        await tab.shown.getByRole("heading", { name: "About first" }).waitFor();
+        await tab.arrives("5000 /about About");
+    };
 
     test.each([
         ["localhost", "which means the guest"],
         [ELSEWHERE, "which means nothing in the machine"],
     ])("reaches nobody at %s (%s): frames, forms, requests of every kind, workers, windows, WebRTC", async host => {
-        const frame = await open(tryPage(hostilePage({ ...targets, at: `http://${host}:${program.port}` })));
-        await frame.waitForFunction(() => document.title === "Tried");
+        await showsAbout();
+        await tab.request(5000, pageOf(hostilePage({ ...targets, at: `http://${host}:${stage.program.port}` })));
+        await tab.page.locator("#address", { hasText: / Tried$/ }).waitFor();
         expect(await heard()).toEqual([]);
         expect(turned.connections()).toBe(0);
-        expect(context.pages().length).toBe(2);
+        expect(context.pages().length).toBe(1);
     });
 
-    test.each(Object.keys(leavings))("does not get away: %s", async way => {
-        const moved = page.waitForEvent("framenavigated", {
-            predicate: frame => frame.name() === "shown" && frame.url().includes("/hostile/"),
+    // Only a header blocks this. SECURITY.md says so for hosts that send none.
+    if (deployment !== "a static host")
+        test("cannot use WebRTC from a nested frame either, where the host sends headers", async () => {
+            await tab.request(
+                5000,
+                pageOf(
+                    `<title>Calls</title><script>onmessage = () => (document.title = "Tried")</script>${webRtcInFrame(turned.port)}`,
+                    "calls",
+                ),
+            );
+            await tab.page.locator("#address", { hasText: /\?calls.* Tried$/ }).waitFor();
+            expect(turned.connections()).toBe(0);
         });
-        const frame = await open(
-            tryPage(`<title>Leaving</title>${leavings[way]!(`http://${ELSEWHERE}:${program.port}`)}`),
-        );
-        await moved;
+
+    test.each(Object.keys(leavings))("does not get away: %s", async way => {
+        await showsAbout();
+        const mark = `/leaves-${deployments.indexOf(deployment)}-${way}`;
+        const attempt = leavings[way]!(`http://${ELSEWHERE}:${stage.program.port}`);
+        await tab.request(5000, pageOf(`<title>Leaving</title>${attempt}`, mark));
+        await stage.until(`/hostile/page?${mark}`);
         // Either it is refused at once, or the frame shows that it was.
-        await expect
-            .poll(async () => frame.url().startsWith("chrome-error:") || (await titleOf(frame)) === "Leaving")
-            .toBe(true);
+        await expect.poll(outcome).toMatch(/^chrome-error:|^Leaving$|leads out of the machine|blocked a navigation/);
         expect(await heard()).toEqual([]);
-        expect(page.url()).toBe(stage.server.url);
+        expect(tab.page.url()).toBe(stage.urls[deployment]);
         // And the preview still works.
-        await page.evaluate(() => window.preview.open(5000, "/about"));
-        await page.frameLocator("iframe[name=shown]").getByRole("heading", { name: "About first" }).waitFor();
+        await showsAbout();
         expect(await heard()).toEqual([]);
     });
 
     test("by a redirect that a person follows", async () => {
-        const frame = await open("/hostile/redirect?to=http://leak.test/x");
-        await frame.getByRole("heading", { name: "This link leads out of the machine" }).waitFor();
+        await tab.request(5000, `/hostile/redirect?to=http://${ELSEWHERE}:${stage.program.port}/x`);
+        await tab.shown.getByRole("heading", { name: "This link leads out of the machine" }).waitFor();
+        expect(await heard()).toEqual([]);
     });
-});
 
-describe("what is not the guest's", () => {
     test("cookies of the student's own programs are neither seen nor changed", async () => {
-        const frame = await open("/about");
-        await frame.getByRole("heading", { name: "About first" }).waitFor();
-        expect(await inFrame(frame, `document.cookie`)).toBe("");
-        expect(await inFrame(frame, `cookieStore.getAll().then(all => all.length)`)).toBe(0);
-        await inFrame(
-            frame,
-            `for (const domain of ["", "; domain=localhost", "; domain=" + location.hostname]) document.cookie = "tossed=1; path=/" + domain`,
+        await showsAbout();
+        // The preview replaces `document.cookie`; this is the browser's own.
+        const real = `Object.getOwnPropertyDescriptor(Document.prototype, "cookie")`;
+        const refused = tab.mode === "runner" ? "SecurityError" : "";
+        expect(await tab.run(`document.cookie`)).toBe("");
+        expect(await tab.run(`try { ${real}.get.call(document) } catch (problem) { problem.name }`)).toBe(refused);
+        expect(await tab.run(`window.cookieStore?.getAll().then(all => all.length) ?? 0`)).toBe(0);
+        await tab.run(
+            `for (const domain of ["", "; domain=localhost", "; domain=" + location.hostname]) try { ${real}.set.call(document, "tossed=1; path=/" + domain) } catch {}`,
         );
-        await open("/who");
-        expect(await shown().locator("#cookie").textContent()).toBe("nobody");
-        const own = await context.newPage();
-        await own.goto(`${targets.at}/again`);
-        expect(await own.evaluate(() => document.cookie)).toBe("secret=1; wide=1");
-        const main = await context.cookies(stage.server.url);
-        expect(main.map(({ name }) => name)).not.toContain("tossed");
+        await tab.open(5000, "/who");
+        expect(await tab.text("#cookie")).toBe("nobody");
+        await tab.run(`document.cookie = "tossed=1; path=/; domain=localhost"`);
+        const names = async (url: string) => (await context.cookies(url)).map(({ name }) => name);
+        expect(await names(targets.at)).toEqual(["secret", "wide"]);
+        expect(await names(stage.urls[deployment])).not.toContain("tossed");
     });
 
     test("the page, its storage and its window; there is no opener", async () => {
-        await page.evaluate(() => localStorage.setItem("progress", "kept"));
-        const frame = await open("/about");
-        await frame.getByRole("heading", { name: "About first" }).waitFor();
+        await tab.page.evaluate(() => localStorage.setItem("progress", "kept"));
+        await showsAbout();
         expect(
-            await inFrame(
-                frame,
+            await tab.run(
                 `(() => { const refused = act => { try { return String(act()) } catch (problem) { return problem.name } };
                     return [refused(() => parent.document.title), refused(() => parent.localStorage.length), refused(() => top.eval("1")),
                         String(opener), String(localStorage.getItem("progress")), String(crossOriginIsolated), String(originAgentCluster)] })()`,
             ),
         ).toEqual(["SecurityError", "SecurityError", "SecurityError", "null", "null", "false", "true"]);
-        expect(await inFrame(frame, `(document.domain = "localhost", document.domain)`).catch(() => "refused")).toBe(
+        expect(await tab.run(`(document.domain = "localhost", document.domain)`).catch(() => "refused")).toBe(
             "refused",
         );
     });
 
+    test("a page reaches neither Drydock's page, nor the internet, nor the service worker", async () => {
+        await tab.open(5000, "/hostile");
+        await expect.poll(async () => (await tab.text("#out"))!.trim().split("\n").length).toBe(5);
+        const out = (await tab.text("#out"))!;
+        expect(out).toContain("page document: refused SecurityError");
+        expect(out).toContain("page storage: refused SecurityError");
+        expect(out).toContain("outside: refused TypeError");
+        expect(out).toContain("worker: refused");
+        expect(tab.page.url()).toBe(stage.urls[deployment]);
+        expect(await heard()).toEqual([]);
+    });
+
     test("a worker of its own is refused, even through the bridge, and the preview's own worker still runs", async () => {
-        const frame = await open("/about");
-        await frame.getByRole("heading", { name: "About first" }).waitFor();
+        await showsAbout();
         const register = (window: string, script: string, scope: string) =>
-            inFrame(
-                frame,
+            tab.run(
                 `(async () => { try { await ${window}.navigator.serviceWorker.register("${script}", { scope: "${scope}" }); return "registered" } catch (problem) { return problem.name } })()`,
             );
-        const prefix = new URL(frame.url()).pathname.replace(/about$/, "");
-        const bridge = `[...Array(parent.length).keys()].map(index => parent[index]).find(one => one !== window)`;
+        const prefix = tab.mode === "worker" ? new URL(tab.frame.url()).pathname.replace(/about$/, "") : "/";
+        const bridge = `([...Array(parent.length).keys()].map(index => parent[index]).find(one => one !== window) ?? parent)`;
         for (const window of ["window", bridge])
             for (const [script, scope] of [
                 ["/own-worker.js", "/"],
@@ -174,34 +184,81 @@ describe("what is not the guest's", () => {
                 ["/waiting.js", prefix],
             ] as const)
                 expect(await register(window, script, scope), `${window} ${script}`).not.toBe("registered");
-        await page.reload();
-        await page.waitForFunction(() => window.readyOutcome === "ready");
-        await open("/about");
-        await shown().getByRole("heading", { name: "About first" }).waitFor();
+        await tab.page.reload();
+        await tab.page.waitForFunction(() => window.readyOutcome === "ready");
+        await showsAbout();
     });
 
     test("a page that never ends does not stop the lesson", async () => {
-        await open(tryPage(`<title>Spins</title><script>for (;;) ;</script>`).replace("?", "?spins&"));
-        // The page draws frames and runs its script while the other one spins; the browser shows that by making this
-        // request.
-        await stage.until("/hostile/page?spins");
-        expect(
-            await page.evaluate(
-                () => new Promise<number>(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))),
-            ),
-        ).toBeGreaterThan(0);
+        const mark = `/spins-${deployments.indexOf(deployment)}`;
+        await tab.request(
+            5000,
+            pageOf(`<title>Spins</title><script>fetch("${mark}").finally(() => { for (;;) ; })</script>`),
+        );
+        await stage.until(mark);
+        expect(await tab.draws()).toBeGreaterThan(0);
+        await showsAbout();
     });
 });
 
-async function addressOf(server: Server): Promise<string> {
-    await new Promise<void>(resolve => server.listen(0, "127.0.0.1", resolve));
-    return `http://localhost:${(server.address() as AddressInfo).port}/`;
-}
-
-async function titleOf(frame: Frame): Promise<string> {
+/** The frame's title, or the address of the browser's error page. */
+async function outcome(): Promise<string> {
     try {
-        return await frame.title();
+        return tab.frame.url().startsWith("chrome-error:") ? tab.frame.url() : await tab.frame.title();
     } catch {
         return ""; // between two documents
     }
 }
+
+describe("the runner", () => {
+    beforeAll(async () => {
+        tab = await Tab.open(context, stage.urls["a static host"]);
+    });
+
+    test("refuses to work unless its origin is opaque", async () => {
+        const boot = (sandbox: string) =>
+            tab.page.evaluate(
+                async ([srcdoc, sandbox]) => {
+                    const frame = Object.assign(document.createElement("iframe"), { srcdoc, sandbox });
+                    document.body.append(frame);
+                    await new Promise(resolve => (frame.onload = resolve));
+                    const { port1, port2 } = new MessageChannel();
+                    const ran = new Promise(resolve => (port1.onmessage = event => resolve(event.data)));
+                    // In the page's origin, this listener comes after the runner's own, if it has one.
+                    const inner = frame.contentDocument;
+                    const seen = new Promise(resolve =>
+                        inner?.defaultView?.addEventListener("message", () => resolve(inner.body.innerText)),
+                    );
+                    frame.contentWindow!.postMessage(
+                        { script: `document.body.innerText = "ran"; link.postMessage("ran")` },
+                        "*",
+                        [port2],
+                    );
+                    return Promise.race([ran, seen]).finally(() => frame.remove());
+                },
+                [BOOT, sandbox] as const,
+            );
+        expect(await boot("allow-scripts")).toBe("ran");
+        expect(await boot("allow-scripts allow-same-origin")).toContain("refuses to run");
+    });
+
+    test("stops a page that floods the lesson with messages", async () => {
+        await tab.request(5000, pageOf(`<script>for (let n = 0; n < 1e5; n++) document.cookie = "n=" + n</script>`));
+        await tab.shown.getByRole("heading", { name: "The preview stopped this page" }).waitFor();
+    });
+
+    test("runs nothing if the host serves another page in place of its host document", async () => {
+        const pattern = "**/preview-runner.html";
+        await context.route(pattern, route =>
+            route.fulfill({ status: 404, contentType: "text/html", body: "<p>Not found" }),
+        );
+        const { page } = await Tab.open(context, stage.urls["a static host"]);
+        await page.evaluate(() => window.preview.open(5000, "/about"));
+        const pane = page.frameLocator("iframe[name=shown]");
+        await pane.getByRole("heading", { name: "The preview could not start" }).waitFor();
+        expect(await pane.locator("iframe").count()).toBe(0);
+        await context.unroute(pattern);
+        await page.evaluate(() => window.preview.reload());
+        await pane.frameLocator("iframe").getByRole("heading", { name: "About first" }).waitFor();
+    });
+});

@@ -1,6 +1,8 @@
 /** A page with nothing but a preview; the "guest" is a Node server to which the test's own server forwards requests. */
+import type { Bytes } from "../../../src/base/bytes";
 import { DrydockError } from "../../../src/base/errors";
-import type { AskGuest, PreviewBridge } from "../../../src/preview/bridge";
+import type { AskGuest, DialGuest } from "../../../src/preview/ask";
+import type { PreviewBridge } from "../../../src/preview/bridge";
 import { openPreview } from "../../../src/preview/open";
 
 declare global {
@@ -37,8 +39,20 @@ const http: AskGuest = async (port, request) => {
     return response;
 };
 
-const { previewOrigins } = (await (await fetch("/config.json")).json()) as { previewOrigins: string[] };
-window.preview = openPreview({ origins: previewOrigins, http });
+/** The test's server makes the connection: one response carries its output, and a request each piece of input. */
+const dial: DialGuest = async (port, signal) => {
+    const { status, headers, body } = await fetch(`/dial/${port}`, { signal });
+    if (status !== 200) throw new DrydockError("agent.refused", `Nothing listens on port ${port}.`, "Start something.");
+    const input = async (method: string, body?: Bytes) =>
+        void (await fetch(`/dialled/${headers.get("X-Connection")}`, { method, body }));
+    return {
+        readable: body as ReadableStream<Bytes>,
+        writable: new WritableStream<Bytes>({ write: bytes => input("POST", bytes), close: () => input("DELETE") }),
+    };
+};
+
+const config = (await (await fetch("config.json")).json()) as { previewOrigins: string[]; previewTabs?: boolean };
+window.preview = openPreview({ origins: config.previewOrigins, tabs: config.previewTabs ?? true, http, dial });
 window.preview.attach(document.querySelector("iframe")!);
 window.preview.location.subscribe(place => {
     document.getElementById("address")!.textContent = place ? `${place.port} ${place.path} ${place.title}` : "";

@@ -1,7 +1,8 @@
 import { afterEach, describe, expect, test } from "vitest";
 import { type Bytes, decodeText, encodeText, readAll } from "../../../src/base/bytes";
 import { DrydockError } from "../../../src/base/errors";
-import { answer, type Answerer, type AskGuest } from "../../../src/preview/answer";
+import { answer, type Answerer } from "../../../src/preview/answer";
+import type { AskGuest } from "../../../src/preview/ask";
 import { receiveBody, sendBody } from "../../../src/preview/body";
 import { CookieJar } from "../../../src/preview/cookies";
 import { PROTOCOL, type PortMessage, type RequestMessage } from "../../../src/preview/protocol";

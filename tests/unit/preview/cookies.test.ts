@@ -70,3 +70,11 @@ describe("cookie jar", () => {
         expect(jar.header(5000, "/")).not.toContain("long");
     });
 });
+
+test("scripts neither see, set nor replace an HttpOnly cookie, and cannot smuggle a header line", () => {
+    const jar = new CookieJar(() => 0);
+    jar.keep(5000, "/", ["session=abc; HttpOnly", "theme=dark; Path=/app; Max-Age=60"]);
+    jar.keep(5000, "/", ["session=forged", "own=1; HttpOnly", "line=a\r\nHost: b", "n=1"], { byScript: true });
+    expect(jar.header(5000, "/")).toBe("session=abc; n=1");
+    expect(jar.visible(5000)).toEqual(["theme=dark; Path=/app; Expires=Thu, 01 Jan 1970 00:01:00 GMT", "n=1; Path=/"]);
+});

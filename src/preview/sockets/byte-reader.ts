@@ -1,0 +1,37 @@
+import { type Bytes, concatBytes } from "../../base/bytes";
+
+/** Reads a stream in pieces of a given length. */
+export class ByteReader {
+    readonly #reader: ReadableStreamDefaultReader<Bytes>;
+    #rest: Bytes = new Uint8Array();
+
+    constructor(stream: ReadableStream<Bytes>) {
+        this.#reader = stream.getReader();
+    }
+
+    /** Exactly `length` bytes in a buffer of their own. Rejects if the stream ends before. */
+    async read(length: number): Promise<Bytes> {
+        const parts: Bytes[] = [];
+        for (let missing = length; missing > 0;) {
+            if (this.#rest.length === 0) {
+                const { done, value } = await this.#reader.read();
+                if (done) throw new Error("The server closed the connection.");
+                this.#rest = value;
+            }
+            const part = this.#rest.subarray(0, missing);
+            this.#rest = this.#rest.subarray(part.length);
+            parts.push(part);
+            missing -= part.length;
+        }
+        return concatBytes(parts);
+    }
+
+    /** Discards everything up to the end of the stream. */
+    async drain(): Promise<void> {
+        while (!(await this.#reader.read()).done);
+    }
+
+    cancel(): void {
+        this.#reader.cancel().catch(() => undefined); // the stream may have failed already
+    }
+}

@@ -1,0 +1,77 @@
+/** A browser tab with the test's page, whichever kind of preview it has. */
+import type { BrowserContext, Frame, FrameLocator, Page } from "playwright-core";
+
+export class Tab {
+    private constructor(
+        readonly page: Page,
+        readonly mode: "worker" | "runner",
+    ) {}
+
+    static async open(context: BrowserContext, url: string): Promise<Tab> {
+        const page = await context.newPage();
+        await page.goto(url);
+        await page.waitForFunction(() => window.readyOutcome === "ready");
+        return new Tab(page, await page.evaluate(() => window.preview.mode));
+    }
+
+    /** The frame of the guest's page. The runner makes a new one for each document. */
+    get frame(): Frame {
+        const pane = this.page.frame({ name: "shown" })!;
+        return this.mode === "runner" ? pane.childFrames().at(-1)! : pane;
+    }
+
+    /** The same, for whatever document is there when it is used. */
+    get shown(): FrameLocator {
+        const pane = this.page.frameLocator("iframe[name=shown]");
+        return this.mode === "runner" ? pane.frameLocator("iframe") : pane;
+    }
+
+    /** Does not wait. */
+    request(port: number, path = "/"): Promise<void> {
+        return this.page.evaluate(([port, path]) => window.preview.open(port, path), [port, path] as const);
+    }
+
+    async open(port: number, path = "/"): Promise<Frame> {
+        await this.request(port, path);
+        return this.arrives(`${port} ${path}`);
+    }
+
+    /** Waits until the address bar begins with `place`: port, path and title. */
+    async arrives(place: string): Promise<Frame> {
+        await this.page.waitForFunction(
+            place =>
+                document.getElementById("address")!.textContent.startsWith(place) &&
+                (window.preview.mode === "worker" || !window.preview.loading.state),
+            place,
+        );
+        // the address bar changes when the response begins, before the document is parsed
+        await this.frame.waitForFunction(() => document.readyState !== "loading");
+        return this.frame;
+    }
+
+    /** The runner does not rewrite this code, so `location` in it is the real one. */
+    run(code: string): Promise<unknown> {
+        return this.frame.evaluate(code);
+    }
+
+    text(selector: string): Promise<string | null> {
+        return this.shown.locator(selector).textContent();
+    }
+
+    /** By keyboard: Chromium drops a click on a cross-site frame that it has not drawn yet. */
+    async press(role: "link" | "button", name: string): Promise<void> {
+        await this.shown.getByRole(role, { name }).focus();
+        await this.page.keyboard.press("Enter");
+    }
+
+    /** Resolves when the page has drawn two frames, so its thread is not blocked. */
+    draws(): Promise<number> {
+        return this.page.evaluate(
+            () => new Promise<number>(resolve => requestAnimationFrame(() => requestAnimationFrame(resolve))),
+        );
+    }
+}
+
+/** A path at which the guest serves `html`. */
+export const pageOf = (html: string, mark = ""): string =>
+    `/hostile/page?${mark}&html=${encodeURIComponent(html).replaceAll("'", "%27")}`;
