@@ -11,19 +11,23 @@ import { port } from "./port";
 import { Builder } from "./build/builder";
 import { warnOfMissingPacks } from "./build/fixed-image";
 import { openServedImage } from "./build/served-image";
+import type { Origins } from "../server/headers";
 import { ensurePage } from "../server/page";
 import { requireCheckout, root } from "../host/project";
 import { interrupted } from "../host/interrupted";
 import { usage } from "../host/usage";
+import { secondOriginFlags, secondOriginOf } from "../server/second-origin";
 import { type RunningServer, startServer } from "../server/server";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--dev] [--json]
+    [--page-origin URL --preview-origin URL… [--allow-same-site]]
 
 Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
 pack that it lacks is built when a lesson or a pull needs it.
 
-The preview has a port and a host name of its own, preview.localhost: what the guest serves
-must neither run with the page's rights nor see the cookies of other programs on localhost.
+What the guest serves must neither run with the page's rights nor see anybody's cookies. On localhost the preview therefore has a
+port and a host name of its own, preview.localhost. At any other address it runs in a sandboxed frame, with scripts, forms,
+cookies and WebSockets, but without workers, IndexedDB or a tab of its own. A second origin lifts those limits.
 
   --course FOLDER   serve the course in this folder (anywhere, laid out like lessons/) beside Drydock's own; may be repeated.
                     What its author changes is there when the page is loaded again
@@ -33,8 +37,14 @@ must neither run with the page's rights nor see the cookies of other programs on
   --dev             Vite's development server instead of the built page
   --json            print {"url", "previewUrl"} on one line
 
-On any address but localhost, and in browsers that do not find preview.localhost (Safari), the preview shows one page at a
-time without its scripts. On plain http from another computer, work is saved in the browser's smaller storage.`;
+A second origin, behind an https proxy that passes the Host header on:
+
+  --page-origin URL     where students open the page; the proxy forwards it to --port
+  --preview-origin URL  where their pages run; the proxy forwards it to --preview-port. It must be on another domain than the
+                        page. Up to four: the preview moves to the next one when a page loops for ever
+  --allow-same-site     accept a preview origin under the page's domain. Safe only if nothing under that domain uses cookies
+
+On plain http from another computer, work is saved in the browser's smaller storage.`;
 
 /** Throws "cli.usage". */
 export function serveOptions(argv: string[]) {
@@ -48,12 +58,14 @@ export function serveOptions(argv: string[]) {
                 host: { type: "string" },
                 dev: { type: "boolean" },
                 json: { type: "boolean" },
+                ...secondOriginFlags,
             },
         });
         return {
             courses: values.course ?? [],
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
+            secondOrigin: secondOriginOf(values),
             host: values.host,
             dev: values.dev ?? false,
             json: values.json ?? false,
@@ -91,13 +103,14 @@ export async function serveUntilInterrupted(
         ...image.options,
         port: options.port,
         previewPort: options.previewPort,
+        secondOrigin: options.secondOrigin,
         host: options.host,
         dist,
         courses,
         version,
         middleware: development?.middleware,
     });
-    announce(server, options.json, options.host);
+    announce(server, options.json, options.secondOrigin);
     if (background) void image.buildInBackground(background);
     await interrupted();
     await Promise.all([image.close(), server.close()]);
@@ -105,9 +118,10 @@ export async function serveUntilInterrupted(
     return 0;
 }
 
-function announce({ url, previewUrl }: RunningServer, json: boolean, host: string | undefined): void {
+function announce({ url, previewUrl }: RunningServer, json: boolean, second: Origins | undefined): void {
     if (json) return console.log(JSON.stringify({ url, previewUrl }));
     console.log(`\n  Drydock is at  ${url}\n  Press Ctrl-C to stop it. (The preview is at ${previewUrl}.)\n`);
-    if (host !== undefined && !["localhost", "127.0.0.1", "::1"].includes(host))
-        console.log("  On other computers the preview shows one page at a time. See serve --help.\n");
+    if (!second) return;
+    console.log(`  Have the proxy forward ${second.page} to port ${new URL(url).port || 80},`);
+    console.log(`  and ${second.previews.join(", ")} to port ${new URL(previewUrl).port || 80}.\n`);
 }

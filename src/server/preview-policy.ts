@@ -16,5 +16,22 @@ export const runnerHeaders: Readonly<Record<string, string>> = {
 };
 
 /** The page's `frame-src` directive: 'self' is for the runner's host document. */
-export const previewFrameSources = (previews: readonly string[]): string =>
-    ["frame-src 'self'", ...previews].join(" ");
+export const previewFrameSources = (previews: readonly string[]): string => ["frame-src 'self'", ...previews].join(" ");
+
+/** Origins that the host has configured: see second-origin.ts. */
+interface Configured {
+    page: string;
+    previews: readonly string[];
+}
+
+/** Ports are ignored: behind a proxy, the one in the Host header depends on the proxy. */
+const names = (hostHeader: string | undefined, origin: string): boolean =>
+    hostHeader?.toLowerCase().replace(/:\d{1,5}$/, "") === new URL(origin).hostname;
+
+/** `configured`, if the request is for its page. */
+export const configuredOrigins = (hostHeader: string | undefined, configured?: Configured): Configured | undefined =>
+    configured && names(hostHeader, configured.page) ? configured : undefined;
+
+/** Who may frame the preview's documents, if the request is for one of the configured preview origins. */
+export const configuredEmbedders = (hostHeader: string | undefined, configured?: Configured): string[] | undefined =>
+    configured?.previews.some(origin => names(hostHeader, origin)) ? [configured.page] : undefined;

@@ -17,6 +17,7 @@ import {
     tabPolicy,
 } from "./headers";
 import { answerPack, type ServedPacks } from "./pack-routes";
+import { configuredEmbedders, configuredOrigins } from "./preview-policy";
 import { previewTab } from "./preview-tab";
 import { isPublished, type ServedSite } from "./served-site";
 import { currentImageId, findVmFile, type ServedImages } from "./vm-files";
@@ -33,6 +34,8 @@ export interface ServerOptions extends ServedImages {
     port?: number;
     /** Default: the port after the page's. */
     previewPort?: number;
+    /** The page's and the preview's public origins, if a proxy forwards them to the two ports. */
+    secondOrigin?: Origins;
     /** Address to listen on, default "localhost" (this machine only). */
     host?: string;
     /** Folder of the built page. */
@@ -74,14 +77,14 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     const ports = { page: 0, preview: 0 };
     const page = guarded(
         header => {
-            const origins = originsFor(header, ports);
+            const origins = configuredOrigins(header, options.secondOrigin) ?? originsFor(header, ports);
             // the policy in a site's documents does not know this server's second origin
             return origins && options.site ? { ...origins, previews: [] } : origins;
         },
         (request, response, origins) => servePage(request, response, origins, options),
     );
     const preview = guarded(
-        header => embeddersFor(header, ports),
+        header => configuredEmbedders(header, options.secondOrigin) ?? embeddersFor(header, ports),
         (request, response, embedders) => servePreview(request, response, embedders, options),
     );
     const first = options.port ?? 5173;
