@@ -80,7 +80,9 @@ export class ServedCourses {
 
     /** All files of a course, by the paths that `file` takes. */
     async files(id: string): Promise<Map<string, string | Uint8Array>> {
-        const packed = await this.#courses.get(id)?.packed;
+        const course = this.#courses.get(id);
+        if (course) await this.#refresh(course);
+        const packed = await course?.packed;
         return new Map([...(packed?.files ?? [])].map(([path, content]) => [path.slice("lessons/".length), content]));
     }
 

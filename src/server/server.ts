@@ -20,6 +20,7 @@ import { answerPack, type ServedPacks } from "./pack-routes";
 import { configuredEmbedders, configuredOrigins } from "./preview-policy";
 import { previewTab } from "./preview-tab";
 import { isPublished, type ServedSite } from "./served-site";
+import { sendSiteList } from "./site-list";
 import { currentImageId, findVmFile, type ServedImages } from "./vm-files";
 
 /** Files by the id of what they belong to, and their path in it. */
@@ -27,6 +28,8 @@ export interface ServedFiles {
     readonly ids: readonly string[];
     /** undefined if there is no such file. */
     file(id: string, path: string): Promise<string | Uint8Array | undefined>;
+    /** All of them. Without it, they cannot be downloaded for offline use. */
+    files?(id: string): Promise<ReadonlyMap<string, string | Uint8Array>>;
 }
 
 export interface ServerOptions extends ServedImages {
@@ -188,6 +191,8 @@ async function servePage(
     if (path === "/config.json") return sendConfig(response, origins, options);
     if (options.notices && path === "/NOTICES.txt") return plain(response, 200, await options.notices(options.dist));
     if (!(await isPublished(options.site, path))) return plain(response, 404, "There is no such page.");
+    if (path === "/site.json" && !options.author && !(await locate(options.dist, path)))
+        return sendSiteList(request, response, options);
     const [, id, rest] = /^\/courses\/([a-z0-9-]+)\/([\w./-]+)$/.exec(path) ?? [];
     if (path.startsWith("/courses/"))
         return sendCourseFile(response, rest, async name => options.courses?.file(id!, name));
