@@ -5,6 +5,7 @@ import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
 import { notePackages, pageLicenses } from "./src/licenses/page-plugin.ts";
 import { previewFiles, previewRunner } from "./src/server/preview-build.ts";
+import { offlineWorker } from "./src/server/offline-build.ts";
 import { projectFiles, type ProjectName } from "./tests/suites/projects.ts";
 
 /** Monaco, split into its own layers, each built on those before it: the page evaluates them one at a time (see `loadMonaco`). */
@@ -54,6 +55,7 @@ export default defineConfig({
         pageLicenses(),
         previewFiles({ plugins: [notePackages()] }),
         previewRunner({ plugins: [notePackages()] }),
+        offlineWorker([notePackages()]),
     ],
     // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
     resolve: { alias: { "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker" } },

@@ -22,8 +22,10 @@ const allowed: Record<string, readonly string[]> = {
     laptop: ["base"],
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
     backup: ["engine", "workspace", "storage", "lesson", "base"],
+    offline: ["site", "vm", "lesson", "internet", "base"],
     preview: ["agent", "base"],
     ui: [
+        "offline",
         "backup",
         "preview",
         "laptop",
@@ -44,6 +46,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     app: [
         "ui",
+        "offline",
         "backup",
         "preview",
         "laptop",
@@ -110,6 +113,8 @@ const owners: Record<string, readonly string[]> = {
     hono: ["internet"],
     yaml: ["lesson", "checks"],
     zstddec: ["vm", "image-builder", "licenses"],
+    "workbox-precaching": ["offline"],
+    "workbox-routing": ["offline"],
     re2js: ["checks"],
 };
 

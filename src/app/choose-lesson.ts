@@ -10,8 +10,9 @@ export async function chooseLesson(
     target: HTMLElement,
     { list, search }: { list: CourseList; search: LessonSearch },
     settings: Settings,
+    context?: Map<unknown, unknown>,
 ): Promise<LessonAddress> {
-    const page = mount(Pages, { target, props: { list, search, settings } });
+    const page = mount(Pages, { target, context, props: { list, search, settings } });
     const chosen = await new Promise<LessonAddress>(resolve => {
         const look = () => {
             const address = parseAddress(location.hash);

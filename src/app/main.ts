@@ -19,6 +19,8 @@ import { openPreview } from "../preview/open";
 import App from "../ui/App.svelte";
 import { Notices } from "../ui/common/notices.svelte";
 import { Settings } from "../ui/common/settings.svelte";
+import { offlineContext } from "../ui/offline/context";
+import NotDownloaded from "../ui/offline/NotDownloaded.svelte";
 import { LessonSearch } from "../ui/search/lesson-search.svelte";
 import NotHere from "../ui/status/NotHere.svelte";
 import { Workbench } from "../ui/workbench.svelte";
@@ -38,6 +40,10 @@ import { Lessons, type FetchFile, type LoadedLesson } from "./lessons";
 import { createNetwork } from "./network";
 import { MachineKeeper } from "./machine-keeper";
 import { mark } from "./marks";
+import { explainBundle, explainLesson, NOT_DOWNLOADED } from "./offline/not-downloaded";
+import { PageOffline } from "./offline/page-offline";
+import { takeRestoreNote } from "./offline/pending-restore";
+import { warnAboutStorage } from "./offline/persistence";
 import { openLesson } from "./open-lesson";
 import { OpenedCourses } from "./opened-courses";
 import { PagePacks } from "./packs";
@@ -58,6 +64,9 @@ import { followTheme } from "./theme";
  * student turns to the editor, or after this long. Until it is there, files are shown as plain text.
  */
 const EDITOR_MILLISECONDS = 8_000;
+
+/** Downloads resume once the VM has started, or after this long. */
+const OFFLINE_MILLISECONDS = 60_000;
 
 /**
  * Storage for the images that students push; it survives a reload if the browser allows. `onRefusal` is called if it
@@ -105,6 +114,8 @@ export function open(opening: Opening): void {
     const target = document.getElementById("app")!;
     compose(opening, target).catch((thrown: unknown) => {
         console.error(thrown);
+        if (thrown instanceof DrydockError && thrown.code === NOT_DOWNLOADED)
+            return void mount(NotDownloaded, { target, props: { message: thrown.message, advice: thrown.advice } });
         const advice = thrown instanceof DrydockError ? ` ${thrown.advice}` : "";
         notHere(target, "Drydock could not start", messageOf(thrown) + advice);
     });
@@ -127,7 +138,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const { base, createMachine, openPoints, start, fetchFile } = opening;
     const configured = readConfig(opening.config);
     const opened = new OpenedCourses({ kept: keptCourses(), served: configured.then(one => one.courses), tell });
-    const lessons = new Lessons(studentSeed(kept), opened.fetchFrom(fetchFile));
+    const fetchLesson = opened.fetchFrom(path => explainLesson(fetchFile(path)));
+    const restored = takeRestoreNote()
+        ? await (await import("./offline/restore-backup")).restoreHeld(kept, fetchLesson)
+        : undefined;
+    const lessons = new Lessons(studentSeed(kept), fetchLesson);
     const tab = tabName(() => sessionStorage);
     const [config, storage, read] = await Promise.all([
         configured,
@@ -146,13 +161,30 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     if (storage.notice) tell(storage.notice);
     const courses = new Courses({ lessons, opened, progress: storage.progress, served: config.courses, own });
     const outside = { list: courses, search: new LessonSearch(courses) };
-    const chosen = opening.lesson === undefined ? await chooseLesson(target, outside, settings) : undefined;
+    let changes = undefined as LessonChanges | undefined;
+    const offline = new PageOffline({
+        development: import.meta.env.DEV || config.author,
+        lessons,
+        courses,
+        storage,
+        seed: studentSeed(kept),
+        notices,
+        openPoints,
+        save: async () => {
+            if (!changes) return;
+            await workbench.saveOrStay();
+            await Promise.all(changes.all.flatMap(({ engine, workspace }) => [engine.idle(), workspace.idle()]));
+        },
+    });
+    const context = offlineContext(offline.show);
+    if (opening.lesson === undefined) offline.start();
+    if (restored) offline.show(restored);
+    const chosen = opening.lesson === undefined ? await chooseLesson(target, outside, settings, context) : undefined;
     const loaded =
         read ?? (await firstLesson(lessons, { lesson: chosen?.lesson, content: undefined }, start.first, tell));
     const needs = needsOf(loaded.lesson);
     let { first } = opening;
     if (!suffices(opening.needs, needs)) first = stopped(first);
-    let changes = undefined as LessonChanges | undefined;
     let keeper = undefined as MachineKeeper | undefined;
     const tabs = new LessonTabs({
         tab,
@@ -184,7 +216,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const bundle = createHttpBundle(base);
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init));
     const network = createNetwork(
-        createInternet(bundle, {
+        createInternet(explainBundle(bundle), {
             buildPack: packs.build,
             hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
             standIns: standIns.on,
@@ -197,6 +229,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const open = async (lesson: LoadedLesson) => {
         const opened = await openLesson(lesson, storage, surroundings, tell);
         keeper?.follow(opened);
+        warnAboutStorage(opened.engine, { kept, notices, backUp: offline.show });
         // a site that cannot be reached is reported by whatever needs it first
         packs.forLesson(lesson.lesson).catch((thrown: unknown) => {
             if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) tell(thrown);
@@ -263,7 +296,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         },
     });
     await breath();
-    mount(App, { target, props: { workbench, packs: packs.awaited } });
+    mount(App, { target, context, props: { workbench, packs: packs.awaited } });
     mark("shown");
     await breath();
     workbench.start((chosen ?? opening).step, chosen !== undefined);
@@ -295,6 +328,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     void session
         .start(recalled(starting, present, memory, tell))
         .then(() => course.load().catch((thrown: unknown) => console.warn(thrown)));
+    void Promise.race([session.calm, delay(OFFLINE_MILLISECONDS)]).then(() => offline.start());
     await Promise.race([session.calm, workbench.code.wanted, delay(EDITOR_MILLISECONDS)]);
     await workbench.code.load();
     mark("editor");
@@ -307,7 +341,7 @@ async function requested(
 ): Promise<Pick<Opening, "lesson" | "content">> {
     const course = courseOf(lesson!);
     const here = course !== undefined && (await opened.ids()).includes(course);
-    return { lesson, content: here ? undefined : content };
+    return { lesson, content: here ? undefined : content && explainLesson(content) };
 }
 
 const stopped = (first: Promise<Starting | undefined>): Promise<undefined> =>

@@ -9,6 +9,8 @@ export function studentSeed(kept: KeptValues): string {
     });
     if (known) return known;
     const seed = toHex(crypto.getRandomValues(new Uint8Array(8)));
-    kept.write("drydock.student", seed);
+    setStudentSeed(kept, seed);
     return seed;
 }
+
+export const setStudentSeed = (kept: KeptValues, seed: string): void => kept.write("drydock.student", seed);

@@ -123,7 +123,10 @@ async function decompressed(file: Blob, limit: number): Promise<Bytes> {
     try {
         const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
         const isGzip = first === 0x1f && second === 0x8b;
-        return await readAll(isGzip ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream(), limit);
+        return await readAll(
+            isGzip ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream(),
+            limit,
+        );
     } catch (thrown) {
         throw thrown instanceof RangeError ? tooLarge(limit) : damaged(thrown);
     }

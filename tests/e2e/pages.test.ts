@@ -1,31 +1,16 @@
 /** The pages outside the lessons, and a lesson's page around its machine: they need no VM image, and get none. */
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import type { AxeResults } from "axe-core";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { checkKinds } from "../../src/checks/registry";
 import { packCourse } from "../../src/lesson/pack";
+import { violations } from "../browser/axe";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { generatedCourse } from "../unit/lesson/generated";
 import { servePage } from "./page-server";
 
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const long = packCourse(generatedCourse(50), checkKinds);
 
 const server = servePage("generated", long);
-
-/** Violations of the page as it is, as axe names them. */
-async function violations(page: Page): Promise<string[]> {
-    await page.evaluate(axe);
-    const found = await page.evaluate(async () => {
-        const { violations } = await (window as unknown as { axe: { run(): Promise<AxeResults> } }).axe.run();
-        return violations.map(({ id, impact, nodes }) => ({ id, impact, where: nodes.map(node => node.html) }));
-    });
-    return found
-        .filter(({ impact }) => impact === "serious" || impact === "critical")
-        .map(({ id, where }) => `${id}: ${where.join(" ")}`);
-}
 
 test("the editor is as large as its pane in the next lesson, too", async () => {
     const browser = await openBrowser();

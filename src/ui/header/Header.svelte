@@ -6,6 +6,7 @@
     import Sun from "@lucide/svelte/icons/sun";
     import { oneByOne } from "../common/one-by-one.svelte";
     import { getWorkbench } from "../context";
+    import OfflineButton from "../offline/OfflineButton.svelte";
     import CourseMenu from "./CourseMenu.svelte";
     import Mark from "./Mark.svelte";
     import ResetMenu from "./ResetMenu.svelte";
@@ -32,6 +33,7 @@
         {/if}
         {#if menus.made > 2}<ResetMenu />{/if}
         {#if !workbench.panes.narrow}
+            <OfflineButton />
             <button
                 class="icon-button"
                 aria-label="Preview and network"

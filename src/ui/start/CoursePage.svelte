@@ -3,6 +3,7 @@
     import { onMount } from "svelte";
     import { addressOfPage } from "../address";
     import { duration, plural } from "../common/format";
+    import OfflineButton from "../offline/OfflineButton.svelte";
     import type { CourseOnShow } from "./course-list";
     import GoOn from "./GoOn.svelte";
     import LessonRow from "./LessonRow.svelte";
@@ -30,6 +31,7 @@
         <ProgressBar done={finished} of={lessons.length} />
         <span>{finished} of {lessons.length} finished</span>
         <a href={addressOfPage("record", course.id)}><Award size={15} aria-hidden="true" />What you have passed</a>
+        <OfflineButton label="Download for offline use" />
     </div>
 </div>
 

@@ -6,6 +6,7 @@
     import { addressOfPage } from "../address";
     import type { Settings } from "../common/settings.svelte";
     import Mark from "../header/Mark.svelte";
+    import OfflineButton from "../offline/OfflineButton.svelte";
     import type { LessonSearch } from "../search/lesson-search.svelte";
     import SearchDialog from "../search/SearchDialog.svelte";
     import { searchKey } from "../search/search-key";
@@ -37,6 +38,7 @@
         <button class="button search" onclick={() => (search.shown = true)} aria-keyshortcuts="/">
             <Search size={14} aria-hidden="true" />Search <kbd aria-hidden="true">/</kbd>
         </button>
+        <OfflineButton />
         <button
             class="icon-button"
             aria-label={settings.dark ? "Use the light theme" : "Use the dark theme"}

@@ -1,0 +1,41 @@
+/** Says what is wrong when a page that runs from downloads needs something else and the server does not respond. */
+import { DrydockError, isAbort } from "../../base/errors";
+import { siteUrl } from "../../base/site";
+import type { Bundle } from "../../internet/internet";
+import { WORKER_FILE } from "../../offline/paths";
+
+export const NOT_DOWNLOADED = "offline.not-downloaded";
+
+/** The worker of a site above this one on the same origin controls this page too, until it has its own. */
+const hasWorker = (): boolean =>
+    "serviceWorker" in navigator && navigator.serviceWorker.controller?.scriptURL === siteUrl(WORKER_FILE).href;
+
+const notDownloaded = (what: string, advice: string, cause: unknown): DrydockError =>
+    new DrydockError(NOT_DOWNLOADED, `${what} is not downloaded, and the server does not respond.`, advice, { cause });
+
+/** For the response with a lesson's file. */
+export function explainLesson(response: Promise<Response>): Promise<Response> {
+    const explained = response.catch((thrown: unknown) => {
+        if (!hasWorker() || isAbort(thrown) || thrown instanceof DrydockError) throw thrown;
+        throw notDownloaded(
+            "This lesson",
+            "Connect to the network, or choose a lesson that you have downloaded.",
+            thrown,
+        );
+    });
+    explained.catch(() => undefined); // whoever reads it reports the error
+    return explained;
+}
+
+export const explainBundle = (bundle: Bundle): Bundle => ({
+    open: (path, signal) =>
+        bundle.open(path, signal).catch((thrown: unknown) => {
+            if (!hasWorker() || !(thrown instanceof DrydockError && thrown.code === "internet.unreachable"))
+                throw thrown;
+            throw notDownloaded(
+                path.startsWith("internet/hub/") ? "This image" : "This package",
+                "A download has only what its lesson uses. Connect to the network, then run the command again.",
+                thrown,
+            );
+        }),
+});

@@ -1,0 +1,70 @@
+/** The downloads, put together from the browser's parts. */
+import { DrydockError } from "../../base/errors";
+import { secureContext } from "../../base/secure-context";
+import { siteUrl, storageName } from "../../base/site";
+import { createHttpBundle } from "../../internet/http-bundle";
+import { indexesUsedBy } from "../../lesson/uses-packages";
+import { Downloads, type Tabs } from "../../offline/downloads";
+import { FileStore } from "../../offline/file-store";
+import { Records } from "../../offline/records";
+import { SiteFiles } from "../../offline/site-files";
+import type { Lessons } from "../../offline/sync";
+import { readNote } from "../last-machine";
+import { PagePacks } from "../packs";
+import type { OfflineOptions } from "./options";
+import { shell } from "./shell";
+
+const NAME = "drydock-downloads";
+
+export function openDownloads(options: Pick<OfflineOptions, "lessons" | "openPoints">): Downloads {
+    const site = siteUrl("");
+    const channel = new BroadcastChannel(storageName(NAME));
+    const downloads = new Downloads(
+        {
+            files: new SiteFiles(site, (url, init) => fetch(url, init)),
+            store: new FileStore(caches, site),
+            records: new Records(caches, site),
+            shell,
+            lessons: lessonsFor(options),
+            async freeBytes() {
+                const { quota, usage = 0 } = (await secureContext.storageEstimate?.()) ?? {};
+                return quota === undefined ? undefined : quota - usage;
+            },
+        },
+        { exclusively, announce: () => channel.postMessage("changed") },
+    );
+    channel.onmessage = () => void downloads.sync();
+    addEventListener("online", () => void downloads.sync());
+    return downloads;
+}
+
+const exclusively: Tabs["exclusively"] = async (work, onWait, signal) => {
+    const [locks, name] = [navigator.locks, storageName(NAME)];
+    if ((await locks.query()).held?.some(lock => lock.name === name)) onWait();
+    await locks.request(name, { signal }, work);
+};
+
+function lessonsFor({ lessons, openPoints }: Pick<OfflineOptions, "lessons" | "openPoints">): Lessons {
+    const packs = new PagePacks(createHttpBundle(siteUrl("vm/").href), (path, init) => fetch(siteUrl(path), init));
+    return {
+        async needs(id, { build }) {
+            const loaded = await lessons.load(id).catch((thrown: unknown) => {
+                if (!(thrown instanceof DrydockError && thrown.code === "lesson.missing")) throw thrown;
+            });
+            if (!loaded) return undefined;
+            if (build) await packs.forLesson(loaded.lesson);
+            return { images: loaded.lesson.requires.images, indexes: indexesUsedBy(loaded.lesson) };
+        },
+        async checkpoints(wanted) {
+            const points = await (await openPoints()).list();
+            // a lesson may resume from the checkpoint of the one before it, whose VM it took over
+            const notes = wanted.map(lesson => ({ lesson, from: readNote(lesson)?.from }));
+            return points.flatMap(({ id, lesson, image }) =>
+                [{ lesson }, ...notes.filter(({ from }) => from === id)].map(one => ({
+                    lesson: one.lesson,
+                    base: image,
+                })),
+            );
+        },
+    };
+}

@@ -1,0 +1,18 @@
+import type { Storage } from "../../storage/memory";
+import type { Notices } from "../../ui/common/notices.svelte";
+import type { CourseList } from "../../ui/start/course-list";
+import type { KeptPoints } from "../../vm/kept/points";
+import type { Lessons } from "../lessons";
+
+export interface OfflineOptions {
+    /** Vite's server or an author's preview, whose files change all the time. */
+    development: boolean;
+    lessons: Pick<Lessons, "load">;
+    courses: CourseList;
+    storage: Storage;
+    seed: string;
+    notices: Pick<Notices, "say" | "problem">;
+    openPoints(): Promise<KeptPoints>;
+    /** Saves what this page's lessons have not saved yet. Rejects with "editor.unsaved". */
+    save(): Promise<void>;
+}

@@ -1,0 +1,15 @@
+<script lang="ts">
+    import { START_ADDRESS } from "../address";
+    import InsteadOfLesson from "../status/InsteadOfLesson.svelte";
+
+    /** In place of a lesson that the page cannot get without its server. */
+    let { message, advice }: { message: string; advice: string } = $props();
+</script>
+
+<!-- nothing else of the page has started, so nothing else follows the address -->
+<svelte:window onhashchange={() => location.reload()} />
+
+<InsteadOfLesson title="Not available offline">
+    <p>{message} {advice}</p>
+    <p><a href={START_ADDRESS}>All courses</a></p>
+</InsteadOfLesson>

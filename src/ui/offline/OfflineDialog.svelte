@@ -1,0 +1,98 @@
+<script lang="ts">
+    import { Dialog } from "bits-ui";
+    import X from "@lucide/svelte/icons/x";
+    import { onMount, untrack } from "svelte";
+    import { DrydockError } from "../../base/errors";
+    import { Watched } from "../common/watched.svelte";
+    import BackupSection from "./BackupSection.svelte";
+    import DownloadList from "./DownloadList.svelte";
+    import DownloadStatus from "./DownloadStatus.svelte";
+    import type { OfflineTools, RestoreOutcome } from "./offline-tools";
+
+    interface Props {
+        tools: OfflineTools;
+        /** The lesson that is open. */
+        here: string | undefined;
+        restored: RestoreOutcome | undefined;
+        onclosed: () => void;
+    }
+    let { tools, here, restored, onclosed }: Props = $props();
+    const list = untrack(() => new Watched(tools.courses));
+    const install = untrack(() => new Watched(tools.install));
+    let open = $state(true);
+    let risk = $state<string>();
+
+    async function readRisk(ask: boolean): Promise<void> {
+        risk = await tools.storageRisk({ ask });
+    }
+    onMount(() => {
+        void tools.courses.load();
+        void readRisk(false);
+    });
+</script>
+
+<Dialog.Root
+    bind:open
+    onOpenChangeComplete={isOpen => {
+        if (!isOpen) onclosed();
+    }}
+>
+    <Dialog.Portal>
+        <Dialog.Overlay class="dialog-backdrop" />
+        <Dialog.Content class="dialog offline-dialog" preventScroll={false}>
+            <div class="dialog-head">
+                <Dialog.Title level={2} class="dialog-title">Offline use and backup</Dialog.Title>
+                <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
+            </div>
+            <div class="dialog-body">
+                <section aria-labelledby="backup-title">
+                    <h3 id="backup-title">Backup</h3>
+                    <BackupSection {tools} {risk} {restored} courses={list.state.courses} />
+                </section>
+                <section aria-labelledby="downloads-title">
+                    <h3 id="downloads-title">Download for offline use</h3>
+                    {#if tools.downloads instanceof DrydockError}
+                        <p>{tools.downloads.message} {tools.downloads.advice}</p>
+                    {:else}
+                        <p>
+                            A downloaded lesson works at this address without a network. The first download is large,
+                            because it has the VM's whole disk, which all lessons share.
+                        </p>
+                        {#if install.state}
+                            <p><button class="button" onclick={install.state}>Install Drydock as an app</button></p>
+                        {/if}
+                        <DownloadList
+                            downloads={tools.downloads}
+                            courses={list.state.courses}
+                            {here}
+                            onadd={() => void readRisk(true)}
+                        />
+                    {/if}
+                </section>
+            </div>
+            {#if !(tools.downloads instanceof DrydockError)}<DownloadStatus downloads={tools.downloads} />{/if}
+        </Dialog.Content>
+    </Dialog.Portal>
+</Dialog.Root>
+
+<style>
+    :global(.offline-dialog) {
+        width: min(680px, calc(100vw - 24px)) !important;
+    }
+    section {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+        gap: 8px;
+    }
+    section + section {
+        margin-top: 16px;
+        padding-top: 14px;
+        border-top: 1px solid var(--line);
+    }
+    h3 {
+        font-size: var(--text-prose);
+    }
+    p {
+        color: var(--ink-2);
+    }
+</style>
