@@ -1,16 +1,19 @@
 /** Lessons solved on the real engine with their solutions respelled: proves that the spellings really do the same. */
 import { expect, test } from "vitest";
+import { packsOfLesson } from "../../src/authoring/lesson-packs";
 import { chooseLessons } from "../../src/authoring/solve-choice";
 import { runSolution } from "../../src/authoring/solve-run";
 import { openTarget } from "../../src/authoring/solve-target";
 import { respell } from "../unit/checks/respell";
 import { nativeIfPossible } from "./machine";
 
-const { lessons } = await chooseLessons([], ["containers/works-on-my-machine", "images/instructions"]);
+const { lessons } = await chooseLessons([], ["containers/lifecycle", "images/instructions"]);
 
 const idOf = (name: string) => `$(docker inspect -f '{{.Id}}' ${name})`;
 
 test.each(lessons.map(({ lesson }) => [lesson.id, lesson] as const))("%s", { timeout: 900_000 }, async (id, lesson) => {
+    // a pack would need an @packs comment, or the test passes only where an earlier build has left it in the cache
+    expect(packsOfLesson(lesson)).toEqual([]);
     const steps = lesson.steps.map(step => ({
         ...step,
         wrong: [],
