@@ -17,9 +17,10 @@ import type { Command } from "./command";
 import { setUpUnlessFixed } from "./set-up";
 import { siteContent } from "./site-content";
 import { portableHelp, portableOptions, preparePortable } from "./site-portable";
+import { previewHelp, previewOptions, sitePreview } from "./site-preview";
 
 const help = `npm run drydock -- site OUT [--course FOLDER]… [--pack NAME]… [--prune DAYS] [--no-build] [--json]
-    [--portable [--systems LIST] [--runtime FILE]…]
+    [--portable [--systems LIST] [--runtime FILE]…] [--page-origin URL --preview-origin URL…]
 
 Writes Drydock into the folder OUT, which any static web server can serve, under any path and without special headers. The site has
 Drydock's own course, the courses that you name, and only the packs that their lessons need. What is missing is built first.
@@ -37,6 +38,8 @@ served meanwhile, and an interrupted run does no harm. Earlier files stay for op
                     "incompleteBases"} on one line; the four amounts have "files" and "bytes"
 ${portableHelp}
 
+${previewHelp}
+
 OUT must be new, empty or a site. Files that you add to a site later are never replaced or deleted.`;
 
 const options = {
@@ -46,6 +49,7 @@ const options = {
     "no-build": { type: "boolean" },
     json: { type: "boolean" },
     ...portableOptions,
+    ...previewOptions,
 } as const;
 
 export const site: Command = {
@@ -64,6 +68,7 @@ export const site: Command = {
             ...folders.map(locate),
         ]);
 
+        const preview = sitePreview(values, out);
         const { ownLessons, ...content } = await siteContent(folders, pack, text => console.error(text));
         (await SiteFolder.open(out)).close(); // a folder that will not do is refused before the long build
         const makePortable = await preparePortable(values);
@@ -72,17 +77,23 @@ export const site: Command = {
         const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
         const dist = await ensurePage();
         console.error(`Writing the site to ${out} ...`);
+        const previewLines = await preview.write(dist);
         const written = await writeSite({
             ...content,
             out,
             dist,
             version,
+            previewOrigins: preview.origins,
             image: await currentImage(),
             earlierImages: (await storedImages()).map(({ folder }) => folder),
             pruneAfterDays: prune === undefined ? undefined : Number(prune),
         });
         const portable = await makePortable(out);
-        console.log(values.json ? asJson(out, written) : [...describeSite(out, written), ...portable].join("\n"));
+        console.log(
+            values.json
+                ? asJson(out, written)
+                : [...describeSite(out, written), ...previewLines, ...portable].join("\n"),
+        );
         return 0;
     },
 };

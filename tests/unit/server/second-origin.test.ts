@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { sitePreview } from "../../../src/cli/site-preview";
 import { configuredEmbedders, configuredOrigins } from "../../../src/server/preview-policy";
 import { writePreviewSite } from "../../../src/server/preview-site";
 import { secondOriginOf } from "../../../src/server/second-origin";
@@ -69,4 +70,13 @@ test("the second origin's folder gets the preview's files and headers, and is ne
     await expect(writePreviewSite({ dist, out: dist, pageOrigin: "https://example.edu" })).rejects.toThrow(
         "is not empty",
     );
+});
+
+test("site keeps the second origin's folder apart from its own", () => {
+    const flags = { "page-origin": "https://example.edu", "preview-origin": ["https://example.net"] };
+    const site = join(tmpdir(), "site");
+    expect(sitePreview(flags, site).origins).toEqual(["https://example.net"]);
+    for (const out of [site, join(site, "preview"), tmpdir()])
+        expect(() => sitePreview({ ...flags, "preview-out": out }, site)).toThrow("apart from the site's");
+    expect(() => sitePreview({ "preview-out": "x" }, site)).toThrow("needs --preview-origin");
 });
