@@ -7,8 +7,9 @@ import { relaySocket, type SocketOptions } from "./sockets/relay";
 /** A document that crashes never says that it is gone; beyond this many links, the oldest is closed. */
 const MOST_LINKS = 64;
 
-/** Messages in one second. Only an endless loop sends more, and it would keep the lesson's thread busy. */
-const FLOOD = 5_000;
+/** Messages in a burst, and per second after that. Only an endless loop sends more, and it would keep the lesson's thread busy. */
+const BURST = 5_000;
+const PER_SECOND = 1_000;
 
 export interface DocumentLink {
     /** Aborts when the link is closed. */
@@ -62,10 +63,13 @@ export class DocumentLinks {
             port.close();
             this.#open.delete(abort);
         });
-        let second = { began: 0, messages: 0 };
+        let allowance = BURST;
+        let last = performance.now();
         port.onmessage = event => {
-            if (performance.now() - second.began > 1000) second = { began: performance.now(), messages: 0 };
-            if (++second.messages > FLOOD) {
+            const now = performance.now();
+            allowance = Math.min(BURST, allowance + ((now - last) * PER_SECOND) / 1000) - 1;
+            last = now;
+            if (allowance < 0) {
                 abort.abort();
                 return listener?.onFlood();
             }

@@ -85,7 +85,7 @@ export const pages = {
     flooded: (): OwnPage => ({
         status: 429,
         title: "The preview stopped this page",
-        message: "The page sent thousands of messages in one second.",
+        message: "The page sent thousands of messages without a pause.",
         advice: ["Look for an endless loop that sets cookies or changes the address."],
     }),
     noRunner: (): OwnPage => ({

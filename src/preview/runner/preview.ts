@@ -71,10 +71,10 @@ export function createRunnerPreview({ http, dial }: GuestPorts, script: string):
     const loadHost = () => {
         if (!pane) return;
         failed = false;
-        pane.removeAttribute("srcdoc");
         // With a sandbox attribute the request would bypass the site's service worker, and fail offline.
         pane.removeAttribute("sandbox");
         pane.src = siteUrl(HOST_DOCUMENT).href;
+        pane.removeAttribute("srcdoc");
     };
     const onLoad = () => {
         const loaded = pane?.contentDocument;

@@ -90,19 +90,26 @@ describe.each(deployments)("on %s, a page of the guest", (deployment: Deployment
     // Only a header blocks this. SECURITY.md says so for hosts that send none.
     if (deployment !== "a static host")
         test("cannot use WebRTC from a nested frame either, where the host sends headers", async () => {
-            await tab.request(
-                5000,
-                pageOf(
-                    `<title>Calls</title><script>onmessage = () => (document.title = "Tried")</script>${webRtcInFrame(turned.port)}`,
-                    "calls",
-                ),
+            // Chromium may refuse by ending the frame's process. Playwright gives up the whole tab then, so this is a
+            // tab of its own, whose page shows by its requests that it still runs.
+            const { page } = await Tab.open(context, stage.urls[deployment]);
+            await page.evaluate(() => void setInterval(() => void fetch("/guest/5000/lesson-runs"), 100));
+            const refused = Promise.any([
+                new Promise(resolve => page.once("crash", resolve)),
+                page.locator("#address", { hasText: / Tried$/ }).waitFor(),
+            ]);
+            const path = pageOf(
+                `<script>onmessage = () => (document.title = "Tried")</script>${webRtcInFrame(turned.port)}`,
             );
-            await tab.page.locator("#address", { hasText: /\?calls.* Tried$/ }).waitFor();
+            await page.evaluate(path => window.preview.open(5000, path), path);
+            await refused;
+            const before = stage.asked.length;
+            await expect.poll(() => stage.asked.length).toBeGreaterThan(before + 3);
             expect(turned.connections()).toBe(0);
+            await page.close();
         });
 
     test.each(Object.keys(leavings))("does not get away: %s", async way => {
-        await showsAbout();
         const mark = `/leaves-${deployments.indexOf(deployment)}-${way}`;
         const attempt = leavings[way]!(`http://${ELSEWHERE}:${stage.program.port}`);
         await tab.request(5000, pageOf(`<title>Leaving</title>${attempt}`, mark));
@@ -243,7 +250,7 @@ describe("the runner", () => {
     });
 
     test("stops a page that floods the lesson with messages", async () => {
-        await tab.request(5000, pageOf(`<script>for (let n = 0; n < 1e5; n++) document.cookie = "n=" + n</script>`));
+        await tab.request(5000, pageOf(`<script>for (let n = 0; ; n++) document.cookie = "n=" + n</script>`));
         await tab.shown.getByRole("heading", { name: "The preview stopped this page" }).waitFor();
     });
 

@@ -39,6 +39,8 @@ export interface Stage {
     middleware: (request: IncomingMessage, response: ServerResponse) => void;
     /** Writes the preview's files, unchanged or changed. */
     install(change?: (code: string) => string): void;
+    /** Paths that the guests have been asked for. */
+    asked: readonly string[];
     /** Resolves when a guest has been asked for a path that begins like this. */
     until(path: string): Promise<void>;
     close(): Promise<void>;
@@ -112,6 +114,7 @@ export async function openStage(options: { flags?: string[] } = {}): Promise<Sta
         },
         middleware,
         install,
+        asked,
         until,
         close: async () => {
             await browser.close();
