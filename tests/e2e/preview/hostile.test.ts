@@ -4,7 +4,7 @@
  */
 import { createServer } from "node:http";
 import type { BrowserContext } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { BOOT } from "../../../src/preview/runner/boot";
 import { hostilePage, leavings, paths, type Targets, webRtcInFrame } from "./hostile-page";
 import { startEar } from "./listener";
@@ -90,10 +90,12 @@ describe.each(deployments)("on %s, a page of the guest", (deployment: Deployment
     // Only a header blocks this. SECURITY.md says so for hosts that send none.
     if (deployment !== "a static host")
         test("cannot use WebRTC from a nested frame either, where the host sends headers", async () => {
-            // Chromium may refuse by ending the frame's process. Playwright gives up the whole tab then, so this is a
-            // tab of its own, whose page shows by its requests that it still runs.
-            const { page } = await Tab.open(context, stage.urls[deployment]);
-            await page.evaluate(() => void setInterval(() => void fetch("/guest/5000/lesson-runs"), 100));
+            // Chromium may refuse by ending the frame's process. Playwright then gives up every tab with a frame in it,
+            // so this one has a context of its own, and its page shows by its requests that it still runs.
+            const own = await stage.browser.newContext();
+            onTestFinished(() => own.close());
+            const { page } = await Tab.open(own, stage.urls[deployment]);
+            await page.evaluate(() => void setInterval(() => void fetch("/guest/1/lesson-runs"), 100));
             const refused = Promise.any([
                 new Promise(resolve => page.once("crash", resolve)),
                 page.locator("#address", { hasText: / Tried$/ }).waitFor(),
@@ -106,7 +108,6 @@ describe.each(deployments)("on %s, a page of the guest", (deployment: Deployment
             const before = stage.asked.length;
             await expect.poll(() => stage.asked.length).toBeGreaterThan(before + 3);
             expect(turned.connections()).toBe(0);
-            await page.close();
         });
 
     test.each(Object.keys(leavings))("does not get away: %s", async way => {
