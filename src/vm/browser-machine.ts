@@ -1,7 +1,9 @@
+import { startWorker } from "../base/workers";
 import type { Machine, MachineOptions } from "./machine";
 import type { FromWorker } from "./protocol";
 import { RemoteMachine, type WorkerLink } from "./remote-machine";
 import { endOf, type Alive } from "./thread-life";
+import machineScript from "./worker/browser.ts?worker&url";
 
 /** A machine in a worker of its own. The thread is started by `start`. */
 export function createBrowserMachine(options: MachineOptions): Machine {
@@ -9,10 +11,7 @@ export function createBrowserMachine(options: MachineOptions): Machine {
 }
 
 function openWorker(): WorkerLink {
-    const worker = new Worker(new URL("./worker/browser.ts", import.meta.url), {
-        type: "module",
-        name: "drydock-machine",
-    });
+    const worker = startWorker(machineScript, "drydock-machine");
     return {
         post: (message, moved = []) => worker.postMessage(message, moved),
         listen: (onMessage, onDeath) => {

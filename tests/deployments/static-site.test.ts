@@ -47,6 +47,8 @@ test("parts 1 to 4 fit in 500 MB and 10,000 files of at most 24 MiB, which site.
     expect(Math.max(...sizes)).toBeLessThanOrEqual(LARGEST_FILE);
     const listed = Object.keys(parseSiteFile(readFileSync(join(out, "site.json"), "utf8")).files);
     expect([...files.keys()].sort()).toEqual([...listed, "site.json"].sort());
+    const notices = readFileSync(join(out, "NOTICES.txt"), "utf8");
+    expect([notices.includes("Pack etcd"), notices.includes("Pack postgres")]).toEqual([true, false]);
 });
 
 test("a second run writes nothing", async () => {

@@ -12,7 +12,9 @@ import { writeSite } from "../../src/site/write-site";
 /** With only the core, unless `options` say otherwise. */
 export async function writeTestSite(out: string, options: Partial<SiteOptions> = {}): Promise<WrittenSite> {
     const dist = options.dist ?? (await ensurePage());
-    return writeSite({ out, dist, image: await currentImage(), packs: [], version: "test", ...options });
+    // the real notices take seconds to generate
+    const extra = new Map([["NOTICES.txt", "A site for tests.\n"]]);
+    return writeSite({ out, dist, image: await currentImage(), packs: [], version: "test", extra, ...options });
 }
 
 export interface Served {

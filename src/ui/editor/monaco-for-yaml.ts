@@ -1,7 +1,8 @@
 /** Monaco as monaco-yaml expects it, and without what does not suit this page. */
 import type * as Monaco from "monaco-editor/editor/editor.api";
 import type { configureMonacoYaml } from "monaco-yaml";
-import YamlWorker from "monaco-yaml/yaml.worker?worker";
+import yamlScript from "monaco-yaml/yaml.worker?worker&url";
+import { startWorker } from "../../base/workers";
 import { isTagged } from "./compose/tags";
 
 type MonacoForYaml = Parameters<typeof configureMonacoYaml>[0];
@@ -17,7 +18,7 @@ export function monacoForYaml(monaco: typeof Monaco): MonacoForYaml {
              * first message wakes the worker's script, the second is its configuration.
              */
             createWebWorker({ createData }: { createData?: unknown }) {
-                const worker = new YamlWorker({ name: "yaml" });
+                const worker = startWorker(yamlScript, "yaml");
                 worker.postMessage("wake");
                 worker.postMessage(createData);
                 return editor.createWebWorker({ worker });

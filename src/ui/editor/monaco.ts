@@ -3,14 +3,15 @@
  * the lessons, the Dockerfile language service, and our two themes. Loaded after the first paint.
  */
 import * as monaco from "monaco-editor/editor/editor.api";
-import EditorWorker from "monaco-editor/editor/editor.worker?worker";
+import editorScript from "monaco-editor/editor/editor.worker?worker&url";
+import { startWorker } from "../../base/workers";
 import "./monaco-features";
 import "./monaco-extras";
 import { serveDockerfiles } from "./dockerfile-language";
 import { serveJson } from "./json-language";
 import { serveNginx } from "./nginx-language";
 
-self.MonacoEnvironment = { getWorker: () => new EditorWorker({ name: "editor" }) };
+self.MonacoEnvironment = { getWorker: () => startWorker(editorScript, "editor") };
 
 const shared = {
     light: {

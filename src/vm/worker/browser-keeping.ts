@@ -1,10 +1,12 @@
 import type { Bytes } from "../../base/bytes";
+import { startWorker } from "../../base/workers";
 import { noPointStorage } from "../errors";
 import { openPoints } from "../kept/browser-points";
 import type { Written } from "../kept/point-store";
 import { fromWireError } from "../wire-error";
 import type { PointKeeping } from "./machine-points";
 import type { ToWrite, WriteResult } from "./point-writer";
+import writerScript from "./point-writer.ts?worker&url";
 
 /** Points in the browser's storage. */
 export const browserKeeping: PointKeeping = {
@@ -15,10 +17,7 @@ export const browserKeeping: PointKeeping = {
 
 function inWriter(work: ToWrite, moved: readonly Bytes[]): Promise<Written | undefined> {
     return new Promise((resolve, reject) => {
-        const writer = new Worker(new URL("./point-writer.ts", import.meta.url), {
-            type: "module",
-            name: "drydock-point-writer",
-        });
+        const writer = startWorker(writerScript, "drydock-point-writer");
         const end = (settle: () => void) => {
             writer.terminate();
             settle();
