@@ -17,6 +17,12 @@ import { filesBelow } from "../files-below";
 import type { Content } from "../site-options";
 import { rangesOf, unusedChunks } from "./left-out-layers";
 
+/**
+ * Chunks of the prefetch list that a site keeps: those of a first `docker run`, 4 MB. The other 60 MB are for builds and
+ * pulls; the warm-up fetches what a build really reads, also while the student is reading.
+ */
+const PREFETCHED = 48;
+
 type Base = Pick<ImageManifest, "emulator" | "disk" | "snapshot">;
 
 /**
@@ -50,7 +56,8 @@ export async function baseFiles(
     files.set("files/package.json", '{ "type": "module" }\n');
 
     const disk = await openDisk(folder, manifest);
-    const pinned = new Set(manifest.disk.prefetch);
+    const prefetch = manifest.disk.prefetch.slice(0, PREFETCHED);
+    const pinned = new Set(prefetch);
     for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
         copy(`prepared/${path}`);
         for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);
@@ -69,7 +76,7 @@ export async function baseFiles(
         files,
         base: {
             emulator: { ...emulator, module, wasm: await withGzip(emulator.wasm) },
-            disk: { ...manifest.disk, leftOut },
+            disk: { ...manifest.disk, prefetch, leftOut },
             snapshot: { ...snapshot, code },
         },
     };

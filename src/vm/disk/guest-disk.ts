@@ -6,6 +6,8 @@ import { Overlay, SECTOR_BYTES } from "./overlay";
 
 /** Chunks to read ahead when the guest reads sequentially. */
 const READ_AHEAD = 2;
+/** Neighbouring chunks after which it counts as doing so. Two are no sign: a page fault near a chunk's end reads both. */
+const IN_A_ROW = 3;
 
 type Done = (bytes: Uint8Array) => void;
 
@@ -21,6 +23,8 @@ export class GuestDisk implements V86Disk {
     #reads = 0;
     #idle: (() => void)[] = [];
     #lastChunk = Number.NaN;
+    /** How many neighbouring chunks have been read, up to the last one. */
+    #inARow = 0;
     #leftOut: LeftOut | undefined;
     /** Left-out chunks that the site turned out not to have. */
     #absent = new Set<number>();
@@ -160,15 +164,16 @@ export class GuestDisk implements V86Disk {
     }
 
     /**
-     * After reads from two neighbouring chunks, the guest is taken to be reading a file, and the next chunks are
+     * After reads from several neighbouring chunks, the guest is taken to be reading a file, and the next chunks are
      * fetched before it asks.
      */
     #noteRead(start: number, length: number): void {
         const { chunkBytes, length: count } = this.#chunks.table;
         const chunk = Math.floor((start + length - 1) / chunkBytes);
-        const inARow = chunk === this.#lastChunk + 1;
+        if (chunk === this.#lastChunk) return;
+        this.#inARow = chunk === this.#lastChunk + 1 ? this.#inARow + 1 : 1;
         this.#lastChunk = chunk;
-        if (!inARow) return;
+        if (this.#inARow < IN_A_ROW) return;
         for (let next = chunk + 1; next <= Math.min(chunk + READ_AHEAD, count - 1); next++) {
             if (this.#chunks.has(next) || this.#leftOut?.has(next)) continue;
             // the read that needs the chunk will report what is wrong with it

@@ -143,7 +143,9 @@ describe("guest disk", () => {
     test("reads ahead of a guest that reads in a row", async () => {
         const image = fakeImage(10);
         const { read, store } = open(image);
+        await read(CHUNK_BYTES, 512);
         await read(2 * CHUNK_BYTES, 512);
+        expect(store.has(3)).toBe(false);
         await read(3 * CHUNK_BYTES, 512);
         await vi.waitFor(() => expect(store.peek(5)).toBeDefined());
         expect(image.requests.find(({ path }) => path === image.pathOf(4))?.priority).toBe("low");
