@@ -23,7 +23,10 @@ const content = v.object({
 });
 const pointerSchema = v.pipe(
     v.object({ format: v.literal(FORMAT), ...content.entries, parts: v.array(content) }),
-    v.check(({ bytes, parts }) => parts.reduce((sum, part) => sum + part.bytes, 0) === bytes, "its parts do not add up"),
+    v.check(
+        ({ bytes, parts }) => parts.reduce((sum, part) => sum + part.bytes, 0) === bytes,
+        "its parts do not add up",
+    ),
 );
 
 /** Size and SHA-256 of the whole file, and of each part in order. */

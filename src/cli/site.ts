@@ -10,9 +10,8 @@ import { root } from "../host/project";
 import { storedImages } from "../host/stored-images";
 import { usage } from "../host/usage";
 import { ensurePage } from "../server/page";
-import { SiteFolder } from "../site/site-folder";
 import type { Amount, WrittenSite } from "../site/site-options";
-import { writeSite } from "../site/write-site";
+import { checkSiteFolder, writeSite } from "../site/write-site";
 import type { Command } from "./command";
 import { setUpUnlessFixed } from "./set-up";
 import { siteContent } from "./site-content";
@@ -70,7 +69,7 @@ export const site: Command = {
 
         const preview = sitePreview(values, out);
         const { ownLessons, ...content } = await siteContent(folders, pack, text => console.error(text));
-        (await SiteFolder.open(out)).close(); // a folder that will not do is refused before the long build
+        await checkSiteFolder(out);
         const makePortable = await preparePortable(values);
         if (!values["no-build"])
             await setUpUnlessFixed({ image: true, packs: content.packs, prebuilt: ownLessons, page: true });

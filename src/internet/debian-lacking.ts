@@ -21,7 +21,11 @@ interface Package {
 const MOST_ASKED = 40;
 
 /** `asked`: "foo", or "curl=7.68*" where apt has not found that version. A line for each that is not there. */
-export function lackingWords(asked: readonly string[], packages: readonly Package[], leftOut: readonly string[] = []): string[] {
+export function lackingWords(
+    asked: readonly string[],
+    packages: readonly Package[],
+    leftOut: readonly string[] = [],
+): string[] {
     const versions = new Map(packages.map(({ name, version }) => [name, version]));
     return [...new Set(asked)].slice(0, MOST_ASKED).flatMap(one => {
         const [name = "", version] = one.split("=", 2);

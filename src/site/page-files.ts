@@ -21,7 +21,8 @@ export async function pageFiles(
     image: string,
 ): Promise<{ files: Map<string, Content>; optional: string[] }> {
     const files = new Map<string, Content>([...(await filesBelow(dist))].filter(([path]) => !NOT_PUBLISHED.test(path)));
-    for (const [id, packed] of courses) for (const [path, content] of packed) files.set(`courses/${id}/${path}`, content);
+    for (const [id, packed] of courses)
+        for (const [path, content] of packed) files.set(`courses/${id}/${path}`, content);
     for (const [path, content] of files) {
         if (!/^(lessons|courses)\//.test(path)) continue;
         if (!COURSE_FILE.test(path)) files.delete(path);

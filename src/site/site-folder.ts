@@ -35,7 +35,9 @@ export class SiteFolder {
         await mkdir(path, { recursive: true });
         const close = await lock(path);
         try {
-            const [listed, journal] = await Promise.all([SITE_FILE, JOURNAL].map(name => readIfThere(join(path, name))));
+            const [listed, journal] = await Promise.all(
+                [SITE_FILE, JOURNAL].map(name => readIfThere(join(path, name))),
+            );
             if (!listed && !journal) {
                 const foreign = (await readdir(path)).filter(name => !name.startsWith(".") && !HARMLESS.has(name));
                 if (foreign.length > 0) throw foreignFiles(path, foreign);
@@ -84,7 +86,8 @@ export class SiteFolder {
     async remove(path: string): Promise<void> {
         await rm(join(this.path, path), { force: true });
         try {
-            for (let folder = dirname(path); folder !== "."; folder = dirname(folder)) await rmdir(join(this.path, folder));
+            for (let folder = dirname(path); folder !== "."; folder = dirname(folder))
+                await rmdir(join(this.path, folder));
         } catch {
             // the folder has other files
         }
@@ -130,6 +133,7 @@ async function lock(folder: string): Promise<() => void> {
     if (prefix === undefined) return () => undefined;
     const { dev, ino } = await stat(folder, { bigint: true });
     const held = await takeLock(`${prefix}drydock-site-${dev}-${ino}`);
-    if (!held) throw new DrydockError("site.busy", `Another command is writing ${folder}.`, "Wait until it has finished.");
+    if (!held)
+        throw new DrydockError("site.busy", `Another command is writing ${folder}.`, "Wait until it has finished.");
     return () => void held.close();
 }

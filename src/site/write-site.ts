@@ -16,16 +16,22 @@ const NOTICES = "NOTICES.txt";
  * Rejects with "site.foreign-files", "site.busy", "site.newer", "site.damaged", "site.pack-missing", "site.bad-file" or
  * "site.file-error". Whenever it stops, the folder still serves its earlier version, and the next call continues.
  */
-export async function writeSite(options: SiteOptions): Promise<WrittenSite> {
+export const writeSite = (options: SiteOptions): Promise<WrittenSite> =>
+    inFolder(options.out, folder => write(folder, options));
+
+/** Rejects as `writeSite` would because of its folder, so that a command can say so before a long build. */
+export const checkSiteFolder = (out: string): Promise<void> => inFolder(out, async () => undefined);
+
+async function inFolder<T>(out: string, work: (folder: SiteFolder) => Promise<T>): Promise<T> {
     let folder: SiteFolder | undefined;
     try {
-        folder = await SiteFolder.open(options.out);
-        return await write(folder, options);
+        folder = await SiteFolder.open(out);
+        return await work(folder);
     } catch (thrown) {
         if ((thrown as NodeJS.ErrnoException).syscall === undefined) throw thrown;
         throw new DrydockError(
             "site.file-error",
-            `The site could not be written to ${options.out}: ${messageOf(thrown)}.`,
+            `The site could not be written to ${out}: ${messageOf(thrown)}.`,
             "Check that it is a folder that you may write to and that it has room. Then run the command again.",
         );
     } finally {
@@ -38,13 +44,18 @@ async function write(folder: SiteFolder, options: SiteOptions): Promise<WrittenS
     const image = await imageFiles(options);
     const page = await pageFiles(options, image.id);
     if (!options.extra?.has(NOTICES))
-        page.files.set(NOTICES, await licenseNotices({ image: options.image.folder, page: options.dist, packs: image.packs }));
+        page.files.set(
+            NOTICES,
+            await licenseNotices({ image: options.image.folder, page: options.dist, packs: image.packs }),
+        );
     const earlier = await forEarlierBases(folder, image, options);
     const written = await updateSite(
         folder,
         {
             about: { version, image: image.id, packs: image.packs, courses: [...(options.courses?.keys() ?? [])] },
-            files: await planFiles(new Map([...page.files, ...inVm(image.files), ...(options.extra ?? [])]), { signal }),
+            files: await planFiles(new Map([...page.files, ...inVm(image.files), ...(options.extra ?? [])]), {
+                signal,
+            }),
             forEarlier: await planFiles(new Map(inVm(earlier.files)), { signal }),
             optional: page.optional,
         },

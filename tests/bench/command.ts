@@ -53,7 +53,7 @@ Measures, in one run on this machine:
 
   --scenes NAMES   instead of all this, in Chromium: the Flask image, pulls of large images, compose, five labstore nodes, a
                    reload of a kept machine, the lab; "all" for all
-  --download       instead of all this: the bytes that a first visit to the Flask lesson takes from `python3 -m http.server`
+  --download       instead of all this: the bytes that a first visit to the Flask lesson takes from a plain static server
   --json FILE      write all results there`,
 
     async run(argv) {

@@ -132,7 +132,9 @@ async function passesSoon(lesson: LessonPage, title: string): Promise<void> {
             .catch(() => undefined);
         return undefined;
     };
-    await until(passed, { every: 2_000, timeout: SLOW / 5, what: `The step "${title}"` }).catch(async (cause: unknown) => {
-        throw new Error(`"${title}" does not pass:\n${await step.innerText()}`, { cause });
-    });
+    await until(passed, { every: 2_000, timeout: SLOW / 5, what: `The step "${title}"` }).catch(
+        async (cause: unknown) => {
+            throw new Error(`"${title}" does not pass:\n${await step.innerText()}`, { cause });
+        },
+    );
 }

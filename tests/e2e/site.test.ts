@@ -56,7 +56,13 @@ test("the page and its workers reach no other origin, except the worker for goin
     expect(await machine.evaluate(tries, `${outside.url}machine`)).toMatch(/^TypeError/);
     await page.evaluate(
         ([script, url]) =>
-            new Worker(script!, { type: "module" }).postMessage({ kind: "ask", id: 1, url, method: "GET", headers: [] }),
+            new Worker(script!, { type: "module" }).postMessage({
+                kind: "ask",
+                id: 1,
+                url,
+                method: "GET",
+                headers: [],
+            }),
         [assets.find(path => path.includes("/online-worker")), `${outside.url}online`],
     );
     await expect.poll(() => outside.served.map(({ path }) => path)).toEqual(["/online"]);

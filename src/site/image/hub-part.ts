@@ -33,7 +33,11 @@ const configSchema = v.object({ rootfs: v.object({ diff_ids: v.array(v.string())
 export async function hubPart(folder: string, packs: ReadonlySet<string>): Promise<HubPart> {
     const whole = parseCatalogue(await readFile(join(folder, "internet/hub/catalogue.json"), "utf8"));
     const read = (digest: string) => readFile(join(folder, blobPath(digest))) as Promise<Bytes>;
-    const part: HubPart = { catalogue: { ...whole, repositories: [], blobs: {} }, layers: new Set(), others: new Map() };
+    const part: HubPart = {
+        catalogue: { ...whole, repositories: [], blobs: {} },
+        layers: new Set(),
+        others: new Map(),
+    };
 
     async function add(digest: string, mediaType: string, manifests: Record<string, string>): Promise<void> {
         manifests[digest] = mediaType;

@@ -91,6 +91,9 @@ async function lacking(folder: string, packs: ReadonlySet<string>, { others }: H
             summary,
             index,
             leftOut: true,
-            repositories: [...(unbuilt.find(one => one.name === name)?.repositories ?? []), ...(others.get(name) ?? [])],
+            repositories: [
+                ...(unbuilt.find(one => one.name === name)?.repositories ?? []),
+                ...(others.get(name) ?? []),
+            ],
         }));
 }

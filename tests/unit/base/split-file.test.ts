@@ -18,7 +18,8 @@ const trickle = (bytes: Uint8Array): ReadableStream<Bytes> =>
 
 async function store(text: string, largest: number) {
     const files = new Map<string, Uint8Array>();
-    for (const [path, file] of await planFiles(new Map([[PATH, text]]), { largest })) files.set(path, await file.read());
+    for (const [path, file] of await planFiles(new Map([[PATH, text]]), { largest }))
+        files.set(path, await file.read());
     const opened: string[] = [];
     const open = async (path: string) => (opened.push(path), trickle(files.get(path)!));
     const parts = [...files.keys()].filter(path => path !== PATH);
@@ -67,7 +68,10 @@ describe("a file of a site", () => {
     test("reaches the VM joined and checked, as a snapshot does", async () => {
         const { files, parts } = await store(TEXT, 10);
         const site = "http://site.test/";
-        const loader = new ImageLoader(`${site}vm/`, async url => new Response(trickle(files.get(url.slice(site.length))!)));
+        const loader = new ImageLoader(
+            `${site}vm/`,
+            async url => new Response(trickle(files.get(url.slice(site.length))!)),
+        );
         const file = { path: "files/large", ...measure(encodeText(TEXT)) };
         expect(decodeText(await loader.file(file))).toBe(TEXT);
         files.set(parts[0]!, new Uint8Array(files.get(parts[0]!)!.byteLength));
@@ -75,6 +79,8 @@ describe("a file of a site", () => {
     });
 
     test.each(["lessons/a.png", "../outside", "a\\b"])("%s is refused", async path => {
-        await expect(planFiles(new Map([[path, TEXT]]), { largest: 10 })).rejects.toMatchObject({ code: "site.bad-file" });
+        await expect(planFiles(new Map([[path, TEXT]]), { largest: 10 })).rejects.toMatchObject({
+            code: "site.bad-file",
+        });
     });
 });

@@ -31,7 +31,9 @@ describe("packages that debian.lab lacks", () => {
     });
 
     test("one that a site was written without", () => {
-        expect(lackingWords(["git"], packages, ["git"])).toEqual([expect.stringMatching(/^git is not on .* --pack apt$/)]);
+        expect(lackingWords(["git"], packages, ["git"])).toEqual([
+            expect.stringMatching(/^git is not on .* --pack apt$/),
+        ]);
     });
 
     test("a version", () => {

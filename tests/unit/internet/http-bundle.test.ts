@@ -19,7 +19,8 @@ beforeAll(async () => {
         if (request.url === "/vm/packed")
             return void response.writeHead(200, { "Content-Encoding": "gzip" }).end(gzipSync("hello hello hello"));
         if (request.url === "/vm/chunked") return void response.writeHead(200).end("no length");
-        if (request.url === "/vm/a/split") return void response.end(pointerTo({ bytes: 10, sha256, parts: [part, part] }));
+        if (request.url === "/vm/a/split")
+            return void response.end(pointerTo({ bytes: 10, sha256, parts: [part, part] }));
         if (request.url === `/vm/a/part-${sha256}`) return void response.end("twice");
         if (request.url === "/vm/silent") return; // never answers
         response.writeHead(request.url === "/vm/broken" ? 500 : 404).end();
@@ -61,6 +62,9 @@ test("a server that is away, and a request that is given up", async () => {
 
 test("the guest gets a range across the parts of a split file, from a host that ignores Range", async () => {
     const request = new Request("http://python.lab/file", { headers: { Range: "bytes=3-6" } });
-    const response = await sendBundleFile(request, createHttpBundle(base), "a/split", { etag: "a", type: "text/plain" });
+    const response = await sendBundleFile(request, createHttpBundle(base), "a/split", {
+        etag: "a",
+        type: "text/plain",
+    });
     expect([response.headers.get("Content-Range"), await response.text()]).toEqual(["bytes 3-6/10", "cetw"]);
 });

@@ -17,7 +17,10 @@ const CHUNK = 64 << 10;
 const [STORE, RECORDS] = ["var/lib/docker/overlay2", "var/lib/docker/image/overlay2/layerdb/sha256"];
 const files = new Map<string, Buffer>([
     // mke2fs leaves holes for zeros; this many need an extent tree
-    ["usr/bin/dockerd", Buffer.concat(Array.from({ length: 9 }, () => [randomBytes(20_000), Buffer.alloc(20_000)]).flat())],
+    [
+        "usr/bin/dockerd",
+        Buffer.concat(Array.from({ length: 9 }, () => [randomBytes(20_000), Buffer.alloc(20_000)]).flat()),
+    ],
 ]);
 for (const layer of ["python", "gcc"]) {
     files.set(`${RECORDS}/chain-${layer}/diff`, Buffer.from(`sha256:${layer}`));

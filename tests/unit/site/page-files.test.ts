@@ -21,13 +21,17 @@ beforeAll(async () => {
         "laptop.html": source("src/app/laptop.html"),
         "preview-runner.html": source("static/preview-runner.html"),
         "lessons/a/b.svg": SCRIPTED,
-        ...Object.fromEntries([WORKER, `${WORKER}.map`, `${WORKER}.br`, ".built-from", "preview/a.js"].map(one => [one, ""])),
+        ...Object.fromEntries(
+            [WORKER, `${WORKER}.map`, `${WORKER}.br`, ".built-from", "preview/a.js"].map(one => [one, ""]),
+        ),
     };
     for (const [path, text] of Object.entries(built)) {
         mkdirSync(dirname(join(dist, path)), { recursive: true });
         writeFileSync(join(dist, path), text);
     }
-    const courses = new Map([["mine", new Map(Object.entries({ "index.json": "{}", "a.SVG": SCRIPTED, "a.html": "" }))]]);
+    const courses = new Map([
+        ["mine", new Map(Object.entries({ "index.json": "{}", "a.SVG": SCRIPTED, "a.html": "" }))],
+    ]);
     for (const [path, content] of (await pageFiles({ dist, courses, version: "1" }, "image")).files)
         site.set(path, Buffer.from(await bytesOf(content)).toString());
 });
@@ -44,13 +48,16 @@ describe("the page of a site", () => {
         expect(JSON.parse(site.get("config.json")!)).toMatchObject({ courses: ["mine"], previewOrigins: [] });
     });
 
-    test.each(["index.html", "laptop.html", "preview-runner.html"])("%s has one policy, before all that it loads", path => {
-        const [before, ...after] = site.get(path)!.split('http-equiv="Content-Security-Policy"');
-        expect(after).toHaveLength(1);
-        expect(before).not.toMatch(/<(script|link|style)/);
-        expect(after[0]).toMatch(/^\s+content="default-src /);
-        expect(after[0]).not.toContain("frame-ancestors");
-    });
+    test.each(["index.html", "laptop.html", "preview-runner.html"])(
+        "%s has one policy, before all that it loads",
+        path => {
+            const [before, ...after] = site.get(path)!.split('http-equiv="Content-Security-Policy"');
+            expect(after).toHaveLength(1);
+            expect(before).not.toMatch(/<(script|link|style)/);
+            expect(after[0]).toMatch(/^\s+content="default-src /);
+            expect(after[0]).not.toContain("frame-ancestors");
+        },
+    );
 
     test("_headers and .htaccess have what Drydock's own server sends", async () => {
         // at an address without a second origin
@@ -80,10 +87,14 @@ describe("the page of a site", () => {
 });
 
 describe("a picture's wrapper", () => {
-    const rootOf = (svg: string): string | undefined => /^<svg xmlns="[^"]+"(.*?)><image /.exec(inertSvg(encodeText(svg)))?.[1];
+    const rootOf = (svg: string): string | undefined =>
+        /^<svg xmlns="[^"]+"(.*?)><image /.exec(inertSvg(encodeText(svg)))?.[1];
 
     test.each([
-        ['<svg width="10cm" stroke-width="3" height=\'5\' viewBox="0,0\n 10 5">', ' width="10cm" height="5" viewBox="0,0 10 5"'],
+        [
+            '<svg width="10cm" stroke-width="3" height=\'5\' viewBox="0,0\n 10 5">',
+            ' width="10cm" height="5" viewBox="0,0 10 5"',
+        ],
         ['<?xml version="1.0"?><!-- <svg width="1"> --><svg id=">" width="2">', ' width="2"'],
         ["<svg width='1\" onload=\"alert(1)' viewBox='0 0 1 1\"/><script>'>", ""],
         ["no picture", ""],

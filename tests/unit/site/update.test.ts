@@ -78,7 +78,11 @@ describe("an update", () => {
     test("switches after all copying: the image before the page, site.json last", async () => {
         await update(FIRST);
         const order: string[] = [];
-        await update(SECOND, {}, beforeEachRename(path => order.push(path)));
+        await update(
+            SECOND,
+            {},
+            beforeEachRename(path => order.push(path)),
+        );
         expect(order.slice(-4)).toEqual(["vm/bases/two.json", "vm/image.json", "index.html", "site.json"]);
     });
 

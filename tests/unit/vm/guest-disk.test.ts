@@ -163,7 +163,11 @@ describe("a chunk that a site leaves out", () => {
         const bytes = await new Promise<Uint8Array>((resolve, reject) =>
             new GuestDisk(store, reject, leftOut).get(CHUNK_BYTES, 512, resolve),
         );
-        return { text: Buffer.from(bytes).toString(), real: image.content.subarray(CHUNK_BYTES, CHUNK_BYTES + 512), store };
+        return {
+            text: Buffer.from(bytes).toString(),
+            real: image.content.subarray(CHUNK_BYTES, CHUNK_BYTES + 512),
+            store,
+        };
     }
 
     test("is read like any other if the site has it after all", async () => {
