@@ -9,6 +9,7 @@
  * (base/browser-lock.ts); pushes wait for each other in one tab only |
  * | `privateFiles` | pushed layers go to IndexedDB; a visit unpacks the snapshot instead of reading it back |
  * | `persistStorage` | the browser may remove what the page keeps when the disk is nearly full |
+ * | `serviceWorker`, `cacheStorage` | no offline use; the dialog says why |
  * | `subtle` | SHA-256 in JavaScript (@noble/hashes) |
  *
  * The preview looks after the service worker itself (preview/bridge.ts): without one it uses its runner. The
@@ -20,12 +21,15 @@ interface Offered {
     navigator?: {
         clipboard?: { writeText(text: string): Promise<void>; readText?(): Promise<string> };
         locks?: LockManager;
+        serviceWorker?: ServiceWorkerContainer;
         storage?: {
             getDirectory?(): Promise<FileSystemDirectoryHandle>;
             estimate(): Promise<StorageEstimate>;
             persist?(): Promise<boolean>;
+            persisted?(): Promise<boolean>;
         };
     };
+    caches?: CacheStorage;
     crypto?: { subtle?: SubtleCrypto };
 }
 
@@ -59,6 +63,17 @@ export const secureContext = {
     get persistStorage() {
         const storage = offered.navigator?.storage;
         return storage?.persist && (() => storage.persist!());
+    },
+    /** Whether it has agreed to that; unlike `persistStorage`, this never prompts the student. */
+    get storagePersisted() {
+        const storage = offered.navigator?.storage;
+        return storage?.persisted && (() => storage.persisted!());
+    },
+    get serviceWorker() {
+        return offered.navigator?.serviceWorker;
+    },
+    get cacheStorage() {
+        return offered.caches;
     },
     get subtle() {
         return offered.crypto?.subtle;

@@ -25,7 +25,7 @@ export class FileStore {
 
     /** `site`: its address, ending in "/". */
     constructor(
-        private readonly caches: CacheStorage,
+        private readonly storage: CacheStorage,
         private readonly site: URL,
     ) {}
 
@@ -35,7 +35,7 @@ export class FileStore {
     }
 
     get(key: string): Promise<Response | undefined> {
-        return this.caches.match(key, { cacheName: this.#name(shardOf(key)) });
+        return this.storage.match(key, { cacheName: this.#name(shardOf(key)) });
     }
 
     /** `sent`: the server's headers, of which the security policies must hold offline too. */
@@ -66,7 +66,7 @@ export class FileStore {
         this.#opened.clear();
         const { pathname } = this.site;
         for (const name of [...SHARDS.map(shard => this.#name(shard)), shellCache(pathname), recordsCache(pathname)])
-            await this.caches.delete(name);
+            await this.storage.delete(name);
     }
 
     #name(shard: string): string {
@@ -74,7 +74,7 @@ export class FileStore {
     }
 
     #open(shard: string): Promise<Cache> {
-        const cache = this.#opened.get(shard) ?? this.caches.open(this.#name(shard));
+        const cache = this.#opened.get(shard) ?? this.storage.open(this.#name(shard));
         this.#opened.set(shard, cache);
         return cache;
     }

@@ -28,13 +28,13 @@ const envelope = v.object({ format: v.number(), value: v.unknown() });
 
 export class Records {
     constructor(
-        private readonly caches: CacheStorage,
+        private readonly storage: CacheStorage,
         private readonly site: URL,
     ) {}
 
     /** undefined if there is none, or a damaged one: the next download writes it again. Rejects with "offline.newer". */
     async read<N extends Name>(name: N): Promise<Value<N> | undefined> {
-        const response = await this.caches.match(this.#key(name), { cacheName: recordsCache(this.site.pathname) });
+        const response = await this.storage.match(this.#key(name), { cacheName: recordsCache(this.site.pathname) });
         if (!response) return undefined;
         const stored = v.safeParse(envelope, await response.json().catch(() => undefined));
         if (stored.success && stored.output.format > FORMAT)
@@ -51,7 +51,7 @@ export class Records {
 
     /** Atomic. undefined removes the record. */
     async write<N extends Name>(name: N, value: Value<N> | undefined): Promise<void> {
-        const cache = await this.caches.open(recordsCache(this.site.pathname));
+        const cache = await this.storage.open(recordsCache(this.site.pathname));
         if (value === undefined) await cache.delete(this.#key(name));
         else await cache.put(this.#key(name), new Response(JSON.stringify({ format: FORMAT, value })));
     }

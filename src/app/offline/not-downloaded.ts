@@ -1,5 +1,6 @@
 /** Says what is wrong when a page that runs from downloads needs something else and the server does not respond. */
 import { DrydockError, isAbort } from "../../base/errors";
+import { secureContext } from "../../base/secure-context";
 import { siteUrl } from "../../base/site";
 import type { Bundle } from "../../internet/internet";
 import { WORKER_FILE } from "../../offline/paths";
@@ -7,8 +8,7 @@ import { WORKER_FILE } from "../../offline/paths";
 export const NOT_DOWNLOADED = "offline.not-downloaded";
 
 /** The worker of a site above this one on the same origin controls this page too, until it has its own. */
-const hasWorker = (): boolean =>
-    "serviceWorker" in navigator && navigator.serviceWorker.controller?.scriptURL === siteUrl(WORKER_FILE).href;
+const hasWorker = (): boolean => secureContext.serviceWorker?.controller?.scriptURL === siteUrl(WORKER_FILE).href;
 
 const notDownloaded = (what: string, advice: string, cause: unknown): DrydockError =>
     new DrydockError(NOT_DOWNLOADED, `${what} is not downloaded, and the server does not respond.`, advice, { cause });

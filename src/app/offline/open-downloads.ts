@@ -1,4 +1,4 @@
-/** The downloads, put together from the browser's parts. */
+/** The downloads, put together from the browser's parts. The caller has checked that it has them. */
 import { DrydockError } from "../../base/errors";
 import { secureContext } from "../../base/secure-context";
 import { siteUrl, storageName } from "../../base/site";
@@ -18,12 +18,13 @@ const NAME = "drydock-downloads";
 
 export function openDownloads(options: Pick<OfflineOptions, "lessons" | "openPoints">): Downloads {
     const site = siteUrl("");
+    const storage = secureContext.cacheStorage!;
     const channel = new BroadcastChannel(storageName(NAME));
     const downloads = new Downloads(
         {
             files: new SiteFiles(site, (url, init) => fetch(url, init)),
-            store: new FileStore(caches, site),
-            records: new Records(caches, site),
+            store: new FileStore(storage, site),
+            records: new Records(storage, site),
             shell,
             lessons: lessonsFor(options),
             async freeBytes() {
@@ -39,7 +40,7 @@ export function openDownloads(options: Pick<OfflineOptions, "lessons" | "openPoi
 }
 
 const exclusively: Tabs["exclusively"] = async (work, onWait, signal) => {
-    const [locks, name] = [navigator.locks, storageName(NAME)];
+    const [locks, name] = [secureContext.locks!, storageName(NAME)];
     if ((await locks.query()).held?.some(lock => lock.name === name)) onWait();
     await locks.request(name, { signal }, work);
 };

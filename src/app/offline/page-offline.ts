@@ -36,7 +36,8 @@ export class PageOffline {
             });
         });
         const follow = async (isApp: boolean): Promise<void> => {
-            if (isApp || (await caches.has(recordsCache(sitePath())))) await (await this.#load()).follow(isApp);
+            if (isApp || (await secureContext.cacheStorage!.has(recordsCache(sitePath()))))
+                await (await this.#load()).follow(isApp);
         };
         const warn = (thrown: unknown): void => console.warn("The downloads are not kept up to date.", thrown);
         addEventListener("appinstalled", () => void follow(true).catch(warn));
@@ -65,7 +66,8 @@ export class PageOffline {
     }
 }
 
-const canBeOffline = (): boolean => "serviceWorker" in navigator && "caches" in globalThis && !!secureContext.locks;
+const canBeOffline = (): boolean =>
+    Boolean(secureContext.serviceWorker && secureContext.cacheStorage && secureContext.locks);
 
 const inDevelopment = new DrydockError(
     "offline.development",

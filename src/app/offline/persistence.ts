@@ -16,7 +16,7 @@ const isWebKit = (): boolean => navigator.vendor === "Apple Computer, Inc.";
  */
 export async function storageRisk({ ask }: { ask: boolean }): Promise<string | undefined> {
     try {
-        if (await (ask ? secureContext.persistStorage?.() : navigator.storage?.persisted?.())) return undefined;
+        if (await (ask ? secureContext.persistStorage?.() : secureContext.storagePersisted?.())) return undefined;
     } catch (thrown) {
         console.warn("The browser does not say whether it keeps this site's data.", thrown);
     }

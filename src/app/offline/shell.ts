@@ -1,6 +1,7 @@
-/** The page's side of the service worker. */
+/** The page's side of the service worker, where the browser offers one. */
 import { abortable, within } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
+import { secureContext } from "../../base/secure-context";
 import { siteUrl } from "../../base/site";
 import { WORKER_FILE } from "../../offline/paths";
 import type { Shell } from "../../offline/sync";
@@ -10,7 +11,7 @@ import type { ShellReply, ShellRequest } from "../../offline/worker/messages";
 const PATIENCE = 300_000;
 
 async function ownRegistration(): Promise<ServiceWorkerRegistration | undefined> {
-    const found = await navigator.serviceWorker.getRegistration(siteUrl(""));
+    const found = await secureContext.serviceWorker!.getRegistration(siteUrl(""));
     const worker = found?.installing ?? found?.waiting ?? found?.active;
     return worker?.scriptURL === siteUrl(WORKER_FILE).href ? found : undefined;
 }
@@ -48,7 +49,7 @@ export const shell: Shell = {
         if ((await ask(await ownRegistration(), request)) === "done") return;
         let cause: unknown;
         try {
-            const registration = await navigator.serviceWorker.register(siteUrl(WORKER_FILE));
+            const registration = await secureContext.serviceWorker!.register(siteUrl(WORKER_FILE));
             if (!registration.installing) await registration.update();
             await within(settled(registration), PATIENCE, "The service worker");
             if ((await ask(registration, request)) === "done") return;

@@ -5,6 +5,7 @@
  */
 import { PrecacheController, PrecacheRoute } from "workbox-precaching";
 import { registerRoute } from "workbox-routing";
+import { secureContext } from "../../base/secure-context";
 import { shellCache } from "../cache-names";
 import { FileStore } from "../file-store";
 import { DOWNLOAD_HEADER, isAsset, isDownloadable, PAGE_FILE, pathOf } from "../paths";
@@ -17,13 +18,15 @@ declare const self: ServiceWorkerGlobalScope;
 declare const SHELL: { url: string; integrity: string; revision: null }[];
 
 const site = new URL("./", self.location.href);
+const storage = secureContext.cacheStorage!; // a service worker runs nowhere else
 const cacheName = shellCache(site.pathname);
 const precache = new PrecacheController({ cacheName });
 precache.strategy.matchOptions = { ignoreVary: true };
 precache.addToCacheList(SHELL);
-const responder = new Responder(new FileStore(caches, site), new Records(caches, site), request => fetch(request));
+const responder = new Responder(new FileStore(storage, site), new Records(storage, site), request => fetch(request));
 
-const cachedScript = (url: string): Promise<Response | undefined> => caches.match(url, { cacheName, ignoreVary: true });
+const cachedScript = (url: string): Promise<Response | undefined> =>
+    storage.match(url, { cacheName, ignoreVary: true });
 
 /** Requests that no route matches do not pass through this worker. */
 const matching =
@@ -63,7 +66,7 @@ self.addEventListener("message", event => {
 
 /** A browser may revive an unregistered worker without installing it again, and its cache is gone by then. */
 async function complete(event: ExtendableEvent): Promise<ShellReply> {
-    const cached = new Set((await (await caches.open(cacheName)).keys()).map(({ url }) => url));
+    const cached = new Set((await (await storage.open(cacheName)).keys()).map(({ url }) => url));
     for (const url of precache.getCachedURLs().filter(one => !cached.has(one))) {
         const params = { cacheKey: url, integrity: precache.getIntegrityForCacheKey(url) };
         await Promise.all(precache.strategy.handleAll({ event, request: new Request(url), params }));

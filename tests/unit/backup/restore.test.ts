@@ -104,6 +104,13 @@ describe("restoring a backup", () => {
         });
     });
 
+    test("keeps the origin of a pass", async () => {
+        const passed = { write: { at: 10, attempts: 1, origin: OLD_SEED } };
+        const here = await browser({ build: 20 });
+        await restore(await browser({}, {}, { passed }), here);
+        expect((await progressIn(here)).passed).toMatchObject(passed);
+    });
+
     test("keeps the versions of a lesson apart", async () => {
         const here = await browser({ build: 20 }, {}, { version: 2 });
         await restore(await browser({ write: 10 }), here);
