@@ -13,6 +13,7 @@ import { lastPoint } from "./last-machine";
 import { keptCourseIds, wantsStartPage } from "./several";
 import { startMachine } from "./starting";
 import { lessonMayBeFree } from "./tab";
+import { missingFeatures } from "./browser-features";
 
 /** The site's image. */
 const base = siteUrl("vm/").href;
@@ -53,11 +54,13 @@ function request(lesson: string | undefined): Promise<Response> | undefined {
     return content;
 }
 
-const main = import("./main");
+const missing = missingFeatures();
+const main = missing.length === 0 ? import("./main") : undefined;
 void lessonToOpen().then(async lesson => {
     if (isFramed()) return offerOwnTab();
     // what a lesson of another course needs is in its own file; most need the usual machine
     const needs = (lesson !== undefined && start.machines[lesson]) || {};
+    if (!main) return (await import("./reader")).read({ missing, own: start.first !== undefined, config, fetchFile });
     const first = begin(lesson, needs);
     const content = request(lesson);
     (await main).open({

@@ -128,12 +128,6 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const kept = new KeptValues(() => siteStorage(), tell);
     const settings = new Settings(kept);
     followTheme(settings);
-    if (typeof WebAssembly === "undefined")
-        return notHere(
-            target,
-            "This browser cannot run Drydock",
-            "Use a current Chrome, Edge, Firefox or Safari, and check that WebAssembly is not turned off: Drydock needs it to run a whole computer in the page.",
-        );
     await breath(); // lets the evaluation of this script finish
     const { base, createMachine, openPoints, start, fetchFile } = opening;
     const configured = readConfig(opening.config);

@@ -40,6 +40,15 @@ export function parseLink(address: string): LessonLink | undefined {
         const [, image] = /^layers\/([a-z0-9][\w./:@-]*)$/.exec(rest) ?? [];
         return image === undefined ? undefined : { kind: "inspector", view: "layers", image };
     }
-    if (scheme === "http" || scheme === "https") return URL.canParse(address) ? { kind: "web", address } : undefined;
+    if (scheme === "http" || scheme === "https") return isAddress(address) ? { kind: "web", address } : undefined;
     return undefined;
+}
+
+/** Not `URL.canParse`: browsers that lack it can still read lessons. */
+function isAddress(address: string): boolean {
+    try {
+        return new URL(address).href !== "";
+    } catch {
+        return false;
+    }
 }

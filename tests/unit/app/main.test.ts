@@ -153,22 +153,6 @@ describe("the page", { timeout: 60_000 }, () => {
         await lessonIsShown();
         await says("The browser does not let this page store anything.");
     });
-
-    test("without WebAssembly it says what is missing", async () => {
-        const { machine } = remoteMachine();
-        vi.stubGlobal("WebAssembly", undefined);
-        document.body.innerHTML = '<div id="app"></div>';
-        const { open } = await import("../../../src/app/main");
-        open({
-            base: "http://image.test/vm/",
-            createMachine: () => machine,
-            openPoints: async () => new FakePoints(),
-            first: Promise.resolve({ machine, started: Promise.resolve() }),
-            config: configured(),
-            ...ofLessons,
-        });
-        await screen.findByText("This browser cannot run Drydock");
-    });
 });
 
 const ownIndex = (): unknown => JSON.parse(course.files.get("lessons/index.json") as string);
