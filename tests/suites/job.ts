@@ -28,6 +28,8 @@ export interface JobNeeds {
     go?: boolean;
     skopeo?: boolean;
     shellcheck?: boolean;
+    /** Further Debian packages. */
+    debian?: readonly string[] | undefined;
 }
 
 export interface Job extends Queued {

@@ -1,4 +1,5 @@
 /** What the chosen jobs need: Debian packages first, then the image and the page as a job in the queue. */
+import { spawnSync } from "node:child_process";
 import { setUp, type Needs } from "../../../src/cli/set-up";
 import { findProgram, installDebianPackages } from "../../../src/host/debian-packages";
 import type { Job, JobNeeds } from "../job";
@@ -8,9 +9,14 @@ export const SETUP = "setup";
 
 const needed = (jobs: readonly Job[], need: keyof JobNeeds): boolean => jobs.some(({ needs }) => needs?.[need]);
 
+const isMissing = (name: string): boolean =>
+    spawnSync("dpkg-query", ["--show", "--showformat=${db:Status-Status}", name], { encoding: "utf8" }).stdout !==
+    "installed";
+
 /** Before the queue starts, because apt-get cannot run twice at the same time. */
 export async function installTools(jobs: readonly Job[]): Promise<void> {
     if (needed(jobs, "shellcheck") && !findProgram("shellcheck")) installDebianPackages(["shellcheck"]);
+    installDebianPackages([...new Set(jobs.flatMap(({ needs }) => needs?.debian ?? []))].filter(isMissing));
     await setUp({ agent: needed(jobs, "go"), skopeo: needed(jobs, "skopeo"), browser: needed(jobs, "page") });
 }
 

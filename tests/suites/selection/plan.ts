@@ -119,12 +119,12 @@ function testJobs(tests: readonly TestEntry[]): Job[] {
     });
     const guestJobs = tests
         .filter(({ project }) => project !== "unit")
-        .map(({ path, project, uses, tests: tested, alone, pass }): Job => ({
+        .map(({ path, project, uses, tests: tested, alone, debian, pass }): Job => ({
             suite: project,
             name: path,
             seconds: SECONDS.guestFile,
             alone,
-            needs: { packs: [...uses, ...tested], page: inBrowser(project), skopeo: true },
+            needs: { packs: [...uses, ...tested], page: inBrowser(project), skopeo: true, debian },
             run: context => runVitest(project, [path], context),
             record: pass?.record,
         }));

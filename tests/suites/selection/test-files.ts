@@ -14,6 +14,8 @@ export interface TestFile {
     tests: string[];
     /** `@alone` */
     alone: boolean;
+    /** `@debian`: packages that it needs installed. */
+    debian?: string[];
 }
 
 /** Throws "test.bad-comment". */
@@ -30,13 +32,16 @@ function projectOf(path: string): ProjectName | undefined {
     return names.find(name => matches(projectFiles[name].include) && !matches(projectFiles[name].exclude));
 }
 
-function directivesOf(path: string, source: string): Pick<TestFile, "uses" | "tests" | "alone"> {
+type Directives = Omit<TestFile, "path" | "project">;
+
+function directivesOf(path: string, source: string): Directives {
     const bad = (what: string, advice: string): DrydockError =>
         new DrydockError("test.bad-comment", `${path}: ${what}.`, advice);
-    const found = { uses: [] as string[], tests: [] as string[], alone: false };
+    const found: Directives = { uses: [], tests: [], alone: false };
     for (const [, name, rest] of source.matchAll(/^\/\/ *@([\w-]+)(.*)$/gm)) {
         const words = rest!.match(/[^\s,]+/g) ?? [];
         if (name === "alone") found.alone = true;
+        else if (name === "debian") found.debian = [...(found.debian ?? []), ...words];
         else if (name === "packs" || name === "tests-packs") {
             const unknown = words.find(word => !allPacks.some(pack => pack.name === word));
             if (unknown !== undefined || words.length === 0)

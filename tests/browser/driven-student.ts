@@ -1,0 +1,139 @@
+/** The interface as a student uses it, in a browser behind a `Driver`. */
+import { until } from "../../src/base/abort";
+import type { Driver } from "./driver";
+
+/** Milliseconds after which the page counts as hung. Generous, because the machines that run this are slow. */
+const PATIENCE = 300_000;
+
+const OPEN_STEP = "section.step.current";
+
+export class DrivenStudent {
+    constructor(readonly driver: Driver) {}
+
+    /** Polls until `probe` has a result. A failure shows what the page says. */
+    async waitFor<T>(what: string, probe: () => Promise<T | undefined | null | false>): Promise<T> {
+        try {
+            return await until(async () => (await probe()) || undefined, { every: 300, timeout: PATIENCE, what });
+        } catch (cause) {
+            const page = await this.driver.evaluate(() => document.body.innerText);
+            const frames = await this.driver.frameTexts();
+            throw new Error(`Waited in vain for ${what}. The page says:\n${[page, ...frames].join("\n--\n")}`, {
+                cause,
+            });
+        }
+    }
+
+    /** Waits for a prompt with the engine up. */
+    async ready(): Promise<void> {
+        await this.waitFor("a prompt", () =>
+            this.driver.evaluate(() =>
+                ["engine", "prompt"].every(moment => performance.getEntriesByName(`drydock:${moment}`).length > 0),
+            ),
+        );
+    }
+
+    /** Clicks the first enabled element that matches, has this text and is not covered, once there is one. */
+    async click(selector: string, text = ""): Promise<void> {
+        const middle = (wanted: string, containing: string) => {
+            for (const element of document.querySelectorAll(`:is(${wanted}):not(:disabled)`)) {
+                if (!element.textContent?.includes(containing)) continue;
+                element.scrollIntoView({ block: "nearest", behavior: "instant" });
+                const { left, top, width, height } = element.getBoundingClientRect();
+                const [x, y] = [left + width / 2, top + height / 2];
+                if (element.contains(document.elementFromPoint(x, y))) return { x, y };
+            }
+            return null;
+        };
+        let last: string | undefined;
+        const { x, y } = await this.waitFor(`${selector} ${text}`, async () => {
+            const point = await this.driver.evaluate(middle, selector, text);
+            // twice in the same place: a step that opens moves what is below it
+            const isStill = JSON.stringify(point) === last;
+            last = JSON.stringify(point);
+            return isStill && point;
+        });
+        await this.driver.click(x, y);
+    }
+
+    async sees(selector: string, text: string): Promise<void> {
+        await this.waitFor(`"${text}" in ${selector}`, () => this.#has(selector, text));
+    }
+
+    terminalShows(text: string): Promise<void> {
+        return this.sees(".xterm-rows", text);
+    }
+
+    /** Types a command that must exit with status 0. */
+    async run(command: string): Promise<void> {
+        const exited = () =>
+            this.driver.evaluate(() =>
+                performance
+                    .getEntriesByName("drydock:command")
+                    .map(entry => (entry as PerformanceMark).detail as { command: string; code: number }),
+            );
+        const before = (await exited()).length;
+        await this.click(".xterm-screen");
+        await this.driver.type(command);
+        await this.driver.press("Enter");
+        const { code } = await this.waitFor(command, async () =>
+            (await exited()).slice(before).find(one => one.command === command),
+        );
+        if (code === 0) return;
+        const shown = await this.driver.evaluate(() => document.querySelector<HTMLElement>(".xterm-rows")?.innerText);
+        throw new Error(`${command} exited with ${code}:\n${shown}`);
+    }
+
+    async openStep(title: string): Promise<void> {
+        await this.waitFor(`the step "${title}"`, async () => {
+            if (await this.#has(`${OPEN_STEP} h2`, title)) return true;
+            await this.click("section.step h2 button", title);
+            return false;
+        });
+    }
+
+    /** Waits until the step has passed, by itself or after Check. */
+    async passes(id: string): Promise<void> {
+        await this.waitFor(`the step ${id} to pass`, async () => {
+            if (await this.#has(`#step-${id} h2`, "(passed)")) return true;
+            // not with the mouse: the button may go at any moment
+            await this.driver.evaluate(
+                step => document.querySelector<HTMLElement>(`#step-${step} .actions button`)?.click(),
+                id,
+            );
+            return false;
+        });
+    }
+
+    /** A checkpoint is listed when it is saved. */
+    async hasCheckpoint(name: string): Promise<void> {
+        await this.waitFor(`the checkpoint "${name}"`, async () => {
+            await this.click('button[aria-label="Reset"]');
+            await this.click('[role="menuitem"]', "Restore a checkpoint");
+            await this.sees('[role="dialog"]', "");
+            const isListed = await this.#has('[role="dialog"] li', name);
+            await this.click('[role="dialog"] button[aria-label="Close"]');
+            return isListed;
+        });
+    }
+
+    async previewShows(address: string, text: string): Promise<void> {
+        await this.click('[aria-label="Address in the machine"]');
+        await this.driver.control("a");
+        await this.driver.type(address);
+        await this.driver.press("Enter");
+        await this.waitFor(`"${text}" in the preview of ${address}`, async () =>
+            (await this.driver.frameTexts()).some(shown => shown.includes(text)),
+        );
+    }
+
+    #has(selector: string, text: string): Promise<boolean> {
+        return this.driver.evaluate(
+            (wanted, containing) =>
+                [...document.querySelectorAll(wanted)].some(one =>
+                    one.textContent?.replaceAll("\u00a0", " ").includes(containing),
+                ),
+            selector,
+            text,
+        );
+    }
+}
