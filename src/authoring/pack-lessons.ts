@@ -4,7 +4,6 @@ import { packCourse } from "../lesson/pack";
 import type { CourseStart } from "../lesson/lesson-address";
 import { formatProblems } from "./lint";
 import { preparedName } from "./prepared/name";
-import { describePublication } from "./publication";
 import { readLessons } from "./read-lessons";
 
 export interface PackedFolder {
@@ -13,13 +12,10 @@ export interface PackedFolder {
     files: Map<string, string | Uint8Array>;
     /** The course's mistakes as a person reads them; "" if there are none. */
     mistakes: string;
-    /** What was left out, and whether students can read the solutions. */
-    published: string;
 }
 
 /** `folder`: a course; the project's own if left out. */
 export async function packLessons(folder?: string): Promise<PackedFolder> {
-    const { start, files, problems, publication } = packCourse(await readLessons(folder), checkKinds, preparedName);
-    const published = describePublication(folder ?? "lessons", publication);
-    return { start, files, mistakes: formatProblems(problems), published };
+    const { start, files, problems } = packCourse(await readLessons(folder), checkKinds, preparedName);
+    return { start, files, mistakes: formatProblems(problems) };
 }

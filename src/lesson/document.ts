@@ -77,7 +77,7 @@ export function parseDocument(text: string): LessonDocument {
         for (const child of token.children ?? []) {
             const tag = child.type === "text" && !tagged ? htmlTag.exec(child.content)?.[0] : undefined;
             // an escaped tag is meant as text
-            if (tag !== undefined && token.content.replaceAll("\\<", "").includes(tag)) {
+            if (tag !== undefined && token.content.replace(/\\<|`[^`]*`/g, "").includes(tag)) {
                 document.tags.push({ tag, line: inlineLine });
                 tagged = true;
             }

@@ -51,15 +51,18 @@ const readJson = <T>(file: string): T => JSON.parse(readFileSync(file, "utf8")) 
 let locked: Record<string, { version?: string; integrity?: string }> | undefined;
 
 function describe(folder: string): PagePackage {
-    const { name, version: full, license } = readJson<Omit<PagePackage, "license"> & { license?: unknown }>(
-        join(folder, "package.json"),
-    );
+    const {
+        name,
+        version: full,
+        license,
+    } = readJson<Omit<PagePackage, "license"> & { license?: unknown }>(join(folder, "package.json"));
     const version = full.replace(/\+.*/, ""); // npm drops build metadata
     const lock = join(root, "package-lock.json");
     locked ??= existsSync(lock) ? readJson<{ packages: NonNullable<typeof locked> }>(lock).packages : {};
     const [, entry] =
-        Object.entries(locked).find(([path, one]) => path.endsWith(`node_modules/${name}`) && one.version === version) ??
-        [];
+        Object.entries(locked).find(
+            ([path, one]) => path.endsWith(`node_modules/${name}`) && one.version === version,
+        ) ?? [];
     return {
         name,
         version,

@@ -39,7 +39,12 @@ export function publishLesson(
     const source = textOf(files.get("lesson.md"));
     const headerText = parseDocument(source).header!.text;
     const vars = v.parse(headerSchema, new YamlFile("lesson.md", headerText).value).vars;
-    const body = uncommented(source.split(/\r?\n/).slice(headerText.split("\n").length + 2).join("\n")).text;
+    const body = uncommented(
+        source
+            .split(/\r?\n/)
+            .slice(headerText.split("\n").length + 2)
+            .join("\n"),
+    ).text;
     const header = YamlTemplate.read(headerText);
     const checks = YamlTemplate.read(textOf(files.get("checks.yaml")));
     if (withhold && !(header && checks)) return undefined;
@@ -54,8 +59,8 @@ export function publishLesson(
 
     const published = new Map<string, FileContent>();
     for (const [path, content] of base) if (!LITTER.test(path)) published.set(`start/${path}`, content);
-    for (const [path, content] of files)
-        if (isUsed(path) && !(withhold && path.startsWith("solution/"))) published.set(path, content);
+    const isWithheld = (path: string): boolean => withhold && path.startsWith("solution/");
+    for (const [path, content] of files) if (isUsed(path) && !isWithheld(path)) published.set(path, content);
     if (withhold) removeSolving(checks!);
     published.set("checks.yaml", checks?.toString() ?? files.get("checks.yaml")!);
     if (withhold) {
@@ -66,7 +71,9 @@ export function publishLesson(
     published.set("lesson.md", `---\n${(header?.toString() ?? headerText).replace(/\n$/, "")}\n---\n${body}`);
 
     const known = ["lesson.md", "checks.yaml", "solve.sh", "hidden.yaml"];
-    const unused = [...files.keys()].filter(path => !known.includes(path) && !isUsed(path) && !path.endsWith("/.keep"));
+    const unused = [...files.keys()].filter(
+        path => !known.includes(path) && !isUsed(path) && !isWithheld(path) && !path.endsWith("/.keep"),
+    );
     return { files: published, unused };
 }
 

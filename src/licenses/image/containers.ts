@@ -56,11 +56,17 @@ export class ContainerReader {
         const fromPins = (component: Component): Component =>
             sameBuild
                 ? component
-                : { kind: "other", name: component.name, version: "unknown", why: "the image was built with other pins" };
+                : {
+                      kind: "other",
+                      name: component.name,
+                      version: "unknown",
+                      why: "the image was built with other pins",
+                  };
         const compiled = Object.entries(folder === "busybox" ? busybox : {}).map(([name, version]) =>
             fromPins({ kind: "debian", name, version, sources: [{ name, version }] }),
         );
-        const npm = folder === "node" ? [fromPins({ kind: "npm", license: "Artistic-2.0", ...this.pins.npmProgram })] : [];
+        const npm =
+            folder === "node" ? [fromPins({ kind: "npm", license: "Artistic-2.0", ...this.pins.npmProgram })] : [];
         const unrecorded = Object.entries(pinned)
             .filter(([name]) => !installed.some(one => one.name === name))
             .map(([name, version]) => fromPins({ kind: "debian", name, version, sources: [] }));
@@ -71,7 +77,9 @@ export class ContainerReader {
                 remark: "It has files of some of these, or was compiled with them. Their versions are the build's pins.",
                 components: unrecorded,
             },
-            ...[...files].flatMap(([path, content]) => (path === STATUS ? [] : ownProgram(`${title}: /${path}`, content))),
+            ...[...files].flatMap(([path, content]) =>
+                path === STATUS ? [] : ownProgram(`${title}: /${path}`, content),
+            ),
         ].filter(section => section.components.length > 0);
     }
 

@@ -42,16 +42,16 @@ async function debian(folder: string): Promise<Section> {
 }
 
 async function node(folder: string): Promise<Section> {
-    const components = [...(await readNodeIndex(createFileBundle(folder))).values()].flat().map(
-        ({ manifest: { name, version, license }, file, integrity }): Component => ({
+    const components = [...(await readNodeIndex(createFileBundle(folder))).values()]
+        .flat()
+        .map(({ manifest: { name, version, license }, file, integrity }): Component => ({
             kind: "npm",
             name,
             version,
             license: typeof license === "string" ? license : undefined,
             integrity,
             path: NODE_FOLDER + file,
-        }),
-    );
+        }));
     return { title: "Packages for npm", remark: "Unchanged.", components };
 }
 

@@ -18,7 +18,8 @@ async function* decompressed(stored: Uint8Array): AsyncGenerator<Uint8Array> {
     await decoder.init();
     let pieces = 0;
     function* input(): Generator<Uint8Array> {
-        while (pieces * PIECE_BYTES < stored.length) yield stored.subarray(pieces * PIECE_BYTES, ++pieces * PIECE_BYTES);
+        while (pieces * PIECE_BYTES < stored.length)
+            yield stored.subarray(pieces * PIECE_BYTES, ++pieces * PIECE_BYTES);
     }
     let yielded = 0;
     for (const piece of decoder.decodeStreaming(input())) {
@@ -36,7 +37,7 @@ export async function filesInTar(pieces: AsyncIterable<Uint8Array>, wanted: Want
     let next: { into: Buffer | undefined; length: number } = { into: header, length: BLOCK };
     let done = 0;
     for await (const piece of pieces)
-        for (let at = 0; at < piece.length; ) {
+        for (let at = 0; at < piece.length;) {
             const count = Math.min(next.length - done, piece.length - at);
             if (next.into && done < next.into.length)
                 next.into.set(piece.subarray(at, at + Math.min(count, next.into.length - done)), done);

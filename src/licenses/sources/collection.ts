@@ -37,7 +37,11 @@ export async function openCollection(out: string): Promise<void> {
 }
 
 /** `out`: as `openCollection` left it. `tell` gets a line for each source that is fetched. */
-export async function collect(out: string, sources: readonly Source[], tell: (line: string) => void): Promise<Collected> {
+export async function collect(
+    out: string,
+    sources: readonly Source[],
+    tell: (line: string) => void,
+): Promise<Collected> {
     const lines = (await readFile(join(out, SUMS), "utf8")).split("\n");
     let sums = lines.filter(line => line !== "");
     const collected: Collected = { fetched: [], present: [], missing: [] };
@@ -93,4 +97,6 @@ export async function hashFile(path: string, algorithm: "sha256" | "sha512"): Pr
 }
 
 const noSpace = (out: string, cause: unknown): DrydockError =>
-    new DrydockError("sources.no-space", `There is no space left in ${out}.`, "Free some, then run this again.", { cause });
+    new DrydockError("sources.no-space", `There is no space left in ${out}.`, "Free some, then run this again.", {
+        cause,
+    });

@@ -45,7 +45,8 @@ test("a step, a link and a block in a comment are not part of the lesson", () =>
 });
 
 test("problems keep their lines, and other HTML gets a note", () => {
-    const text = "<!-- a\nb -->\nc <!-- d\ne --> f\n\nPress <kbd>Enter</kbd>.\n\n[g](#gone) <name> `<br>` \\<br>\n\nWelcome.";
+    const text =
+        "<!-- a\nb -->\nc <!-- d\ne --> f\n\nPress <kbd>Enter</kbd>.\n\n[g](#gone) <name> `<br>` \\<br>\n\nWelcome.";
     const { problems } = parseCourse(broken("lesson.md", "Welcome.", text), kinds);
     expect(problems.map(({ line, code, note }) => [line, code, note])).toEqual([
         [17, "lesson.html", true],

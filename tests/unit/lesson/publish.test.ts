@@ -125,7 +125,9 @@ describe("withheld solutions", () => {
     });
 
     test("a typo in course.yaml does not publish them", () => {
-        expect(everything(pack({ ...secret, "course.yaml": `${ABOUT}withholdSolution: true\n` }))).not.toContain("SECRET");
+        expect(everything(pack({ ...secret, "course.yaml": `${ABOUT}withholdSolution: true\n` }))).not.toContain(
+            "SECRET",
+        );
     });
 
     test("a lesson from which they cannot be taken is left out, with a problem", () => {
@@ -144,14 +146,21 @@ describe("withheld solutions", () => {
             "course.yaml": WITHHOLDING,
             [`${SMALL}/solve.sh`]: `${solveSh}#: save replaced.py\n`,
             [`${SMALL}/solution/replaced.py`]: "SECRET",
-            "02-images/02-next/lesson.md": withHeader("start: { from: images/small }").replace("id: images/small", "id: images/next"),
+            "02-images/02-next/lesson.md": withHeader("start: { from: images/small }").replace(
+                "id: images/small",
+                "id: images/next",
+            ),
             "02-images/02-next/checks.yaml": checksYaml,
             "02-images/02-next/solve.sh": solveSh,
             "02-images/02-next/start/replaced.py": "own",
         });
         expect(everything(packed)).not.toContain("SECRET");
         for (const from of [packed, packCourse(packed.publication.files, kinds)])
-            expect(Object.keys(lessonOf(from, "images/next").start).sort()).toEqual(["Dockerfile", "app.py", "replaced.py"]);
+            expect(Object.keys(lessonOf(from, "images/next").start).sort()).toEqual([
+                "Dockerfile",
+                "app.py",
+                "replaced.py",
+            ]);
         expect(describePublication("mine", packed.publication)).toContain(
             "images/next starts from a withheld solution, so it publishes app.py.",
         );
