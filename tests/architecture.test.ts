@@ -23,10 +23,12 @@ const allowed: Record<string, readonly string[]> = {
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
     backup: ["engine", "workspace", "storage", "lesson", "base"],
     offline: ["site", "vm", "lesson", "internet", "base"],
+    class: ["engine", "workspace", "storage", "lesson", "base"],
     preview: ["agent", "base"],
     ui: [
         "offline",
         "backup",
+        "class",
         "preview",
         "laptop",
         "engine",
@@ -45,6 +47,7 @@ const allowed: Record<string, readonly string[]> = {
         "base",
     ],
     app: [
+        "class",
         "ui",
         "offline",
         "backup",

@@ -1,0 +1,60 @@
+/** The board's live feed: one JSON message per line, a snapshot first and then changes. */
+import * as v from "valibot";
+import { studentId, time } from "./fields";
+import { boardLessonSchema, boardStudentSchema, reportSchema, resultSchema, settingsSchema } from "./model";
+
+export const boardSchema = v.object({
+    settings: settingsSchema,
+    lessons: v.array(boardLessonSchema),
+    students: v.array(boardStudentSchema),
+    results: v.array(resultSchema),
+    reports: v.array(reportSchema),
+});
+export type Board = v.InferOutput<typeof boardSchema>;
+
+/** Each change carries the whole new value, so applying it twice does no harm. */
+export const feedMessageSchema = v.variant("kind", [
+    /** Replaces everything. It opens every connection, and may come again. `now` is the server's clock. */
+    v.object({ kind: v.literal("snapshot"), board: boardSchema, now: time }),
+    v.object({ kind: v.literal("settings"), settings: settingsSchema }),
+    v.object({ kind: v.literal("student"), student: boardStudentSchema }),
+    v.object({ kind: v.literal("result"), result: resultSchema }),
+    v.object({ kind: v.literal("report"), report: reportSchema }),
+    /** With their results and reports. */
+    v.object({ kind: v.literal("deleted"), student: studentId }),
+    v.object({ kind: v.literal("alive"), now: time }),
+]);
+export type FeedMessage = v.InferOutput<typeof feedMessageSchema>;
+
+function upsert<T>(list: readonly T[], value: T, isSame: (one: T) => boolean): T[] {
+    const at = list.findIndex(isSame);
+    return at < 0 ? [...list, value] : list.with(at, value);
+}
+
+/** Returns a new board that shares the unchanged parts. */
+export function applyMessage(board: Board, message: FeedMessage): Board {
+    switch (message.kind) {
+        case "snapshot":
+            return message.board;
+        case "settings":
+            return { ...board, settings: message.settings };
+        case "student":
+            return { ...board, students: upsert(board.students, message.student, one => one.id === message.student.id) };
+        case "result": {
+            const { student, lesson } = message.result;
+            const results = upsert(board.results, message.result, one => one.student === student && one.lesson === lesson);
+            return { ...board, results };
+        }
+        case "report":
+            return { ...board, reports: upsert(board.reports, message.report, one => one.id === message.report.id) };
+        case "deleted":
+            return {
+                ...board,
+                students: board.students.filter(one => one.id !== message.student),
+                results: board.results.filter(one => one.student !== message.student),
+                reports: board.reports.filter(one => one.student !== message.student),
+            };
+        case "alive":
+            return board;
+    }
+}

@@ -1,0 +1,61 @@
+/** The limits of a class server. The server enforces them, and the pages stay within them. */
+
+export const LIMITS = {
+    students: 1_000,
+    /** Browsers signed in as one student. A further one signs out the one that signed in first. */
+    devices: 10,
+    /** Lessons with saved work, per student. */
+    lessons: 300,
+
+    /** Characters. */
+    name: 100,
+    /** Characters in a raised hand's message, a report or an override's note. */
+    note: 1_000,
+
+    /** Body of a `save` request, in bytes: the largest workspace file in base64, with room for the rest. */
+    saveBytes: 2 << 20,
+    /** Body of any other request, in bytes. */
+    requestBytes: 64 << 10,
+    /** A lesson's progress as JSON, in bytes. */
+    progressBytes: 128 << 10,
+    /** Files in one `save` or `files` request. */
+    filesPerRequest: 100,
+    /** Transcript entries in one `save` request. */
+    entriesPerRequest: 200,
+
+    /** A student's files in all lessons. */
+    fileBytes: 50 << 20,
+    files: 10_000,
+    /** Per student and lesson, as in the browser. The oldest entries are dropped. */
+    transcriptEntries: 2_000,
+    /** Per student and lesson, as JSON. */
+    transcriptBytes: 1 << 20,
+    /** Characters of any one text in a transcript entry; the rest is cut off. */
+    transcriptText: 4_000,
+    /** Unresolved reports per student. */
+    reports: 20,
+
+    /** Per student: a sustained rate, and a burst that lets a page catch up. */
+    requestsPerSecond: 10,
+    requestBurst: 200,
+    /** Requests of one student in flight at once. */
+    concurrentRequests: 6,
+    /** Join codes and personal codes checked per second, over all clients. Further ones wait their turn. */
+    codesPerSecond: 500,
+    /** A request's body must arrive within this time. */
+    bodySeconds: 30,
+    /** Open board feeds. A further one closes the oldest. */
+    feeds: 16,
+} as const;
+
+/** How often a joined page sends `presence`, besides whenever its step changes. */
+export const PRESENCE_SECONDS = 10;
+
+/** Browsers run a hidden tab's timers once a minute, so a student counts as offline only after longer than that. */
+export const OFFLINE_SECONDS = 90;
+
+/** The feed sends `alive` this often. After three missed ones, the board should reconnect. */
+export const ALIVE_SECONDS = 5;
+
+/** Pressed Checks that failed, from which a step that has not passed counts as stuck. */
+export const STUCK_AFTER = 3;

@@ -1,0 +1,182 @@
+/** What the server tells the pages about a class. Times are by the server's clock unless a comment says otherwise. */
+import * as v from "valibot";
+import { count, lessonId, shortId, studentId, time } from "./fields";
+import { STUCK_AFTER } from "./limits";
+import { checkResultsSchema } from "./work";
+
+/** Increased when a page of an older release could no longer use the server. */
+export const PROTOCOL = 1;
+
+/** Public. */
+export const aboutSchema = v.object({
+    protocol: v.number(),
+    /** Random, and the same for the life of the data folder: another id at the same address is another class. */
+    id: v.string(),
+    title: v.string(),
+    /** Who may join: anyone with a name, only those on the roster, or nobody. Resuming always works. */
+    joining: v.picklist(["name", "roster", "closed"]),
+});
+export type About = v.InferOutput<typeof aboutSchema>;
+
+export const assignmentSchema = v.object({ lesson: lessonId, due: v.nullable(time) });
+export type Assignment = v.InferOutput<typeof assignmentSchema>;
+
+/** The instructor's decision on a step. It replaces the student's result in every score, until it is removed. */
+export const overrideSchema = v.object({
+    passed: v.boolean(),
+    /** null: the step's points less the cost of help if `passed`, otherwise 0. */
+    points: v.nullable(v.number()),
+    /** The student sees it. */
+    note: v.string(),
+    at: time,
+});
+export type Override = v.InferOutput<typeof overrideSchema>;
+
+/** What a student's page shows of the class. */
+export const studentViewSchema = v.object({
+    about: aboutSchema,
+    student: studentId,
+    name: v.string(),
+    /** Replaces the browser's own seed while the student is signed in. */
+    seed: v.string(),
+    assignments: v.array(assignmentSchema),
+    overrides: v.array(v.object({ lesson: lessonId, step: shortId, ...overrideSchema.entries })),
+    /** Place in the queue of raised hands, from 1; null if the hand is down. */
+    hand: v.nullable(count),
+    now: time,
+});
+export type StudentView = v.InferOutput<typeof studentViewSchema>;
+
+export const rosterChoiceSchema = v.object({
+    entry: v.string(),
+    name: v.string(),
+    /** Only where two entries have the same name: the end of an identifier that tells them apart. */
+    detail: v.exactOptional(v.string()),
+});
+export type RosterChoice = v.InferOutput<typeof rosterChoiceSchema>;
+
+/** From the instructor's copy, in the course's order. */
+export const boardLessonSchema = v.object({
+    id: lessonId,
+    title: v.string(),
+    course: v.string(),
+    part: v.string(),
+    version: count,
+    challenge: v.boolean(),
+    steps: v.array(v.object({ id: shortId, title: v.string(), points: v.number() })),
+});
+export type BoardLesson = v.InferOutput<typeof boardLessonSchema>;
+
+/** A question that is asked before the command that settles it. Without choices, the student types the answer. */
+export const predictionSchema = v.object({ step: shortId, id: shortId, ask: v.string(), choices: v.array(v.string()) });
+export type Prediction = v.InferOutput<typeof predictionSchema>;
+
+export const presenceSchema = v.object({
+    /** A page of the student was heard from within `OFFLINE_SECONDS`. */
+    online: v.boolean(),
+    /** null: on no lesson's page. It stays when the student goes offline. */
+    place: v.nullable(v.object({ lesson: lessonId, step: shortId, since: time })),
+});
+export type Presence = v.InferOutput<typeof presenceSchema>;
+
+/** The queue is in the order of `at`. */
+export const handSchema = v.object({
+    at: time,
+    lesson: v.nullable(lessonId),
+    step: v.nullable(shortId),
+    message: v.string(),
+});
+export type Hand = v.InferOutput<typeof handSchema>;
+
+export const boardStudentSchema = v.object({
+    id: studentId,
+    /** Not unique. */
+    name: v.string(),
+    /** The roster entry that the student claimed. */
+    entry: v.nullable(v.string()),
+    joinedAt: time,
+    presence: presenceSchema,
+    hand: v.nullable(handSchema),
+});
+export type BoardStudent = v.InferOutput<typeof boardStudentSchema>;
+
+/** The first failing check of a pressed Check. Group a class's failures by step and `code`. */
+export const failureSchema = v.object({
+    code: v.string(),
+    describes: v.string(),
+    message: v.string(),
+    /** By the student's clock. */
+    at: time,
+});
+export type Failure = v.InferOutput<typeof failureSchema>;
+
+/**
+ * "reported-on-time": the pass arrived after the due date, but the student's clock puts it before. That is what work
+ * looks like that was done while the server was away; a student can also forge it.
+ */
+export const latenessSchema = v.picklist(["on-time", "reported-on-time", "late"]);
+export type Lateness = v.InferOutput<typeof latenessSchema>;
+
+export const stepResultSchema = v.object({
+    /** The first pass that the server received; a reset does not remove it. `at` is by the student's clock. */
+    pass: v.exactOptional(v.object({ at: time, receivedAt: time, lateness: latenessSchema })),
+    /** After the cost of help and the override. */
+    earned: v.number(),
+    help: v.object({ hints: count, solutionsShown: count, solutionsApplied: count, wrongGuesses: count }),
+    /** Counted by the server from the transcript, which records only pressed Checks. Wrong predictions do not count. */
+    failedChecks: count,
+    lastFailure: v.exactOptional(failureSchema),
+    override: v.exactOptional(overrideSchema),
+});
+export type StepResult = v.InferOutput<typeof stepResultSchema>;
+
+/** One student in one of the board's lessons, in the instructor's version of it. */
+export const resultSchema = v.object({
+    student: studentId,
+    lesson: lessonId,
+    earned: v.number(),
+    possible: v.number(),
+    /** The worst of its passes. */
+    lateness: latenessSchema,
+    /** By step id. Steps in which nothing has happened are left out. */
+    steps: v.record(v.string(), stepResultSchema),
+    /** The student's first answers, by question id. */
+    predictions: v.record(v.string(), v.string()),
+});
+export type Result = v.InferOutput<typeof resultSchema>;
+
+/** "This check is wrong?" */
+export const reportSchema = v.object({
+    id: v.string(),
+    student: studentId,
+    lesson: lessonId,
+    step: shortId,
+    message: v.string(),
+    results: checkResultsSchema,
+    at: time,
+    resolved: v.boolean(),
+});
+export type Report = v.InferOutput<typeof reportSchema>;
+
+export const settingsSchema = v.object({
+    about: aboutSchema,
+    /** Formatted. */
+    joinCode: v.string(),
+    /** Where students reach the server, the likeliest first. Each ends in a slash. */
+    addresses: v.array(v.string()),
+    assignments: v.array(assignmentSchema),
+    /** All entries, claimed or not; empty without a roster. */
+    roster: v.array(rosterChoiceSchema),
+    /** Why the server cannot save at present, such as a full disk. */
+    problem: v.nullable(v.string()),
+});
+export type Settings = v.InferOutput<typeof settingsSchema>;
+
+export const hasPassed = (step: StepResult | undefined): boolean => step?.override?.passed ?? step?.pass !== undefined;
+
+/** `isHere`: the student is online and at this step. */
+export function stepStatus(step: StepResult | undefined, isHere: boolean): "passed" | "stuck" | "working" | "open" {
+    if (hasPassed(step)) return "passed";
+    if (step && step.failedChecks >= STUCK_AFTER) return "stuck";
+    return isHere ? "working" : "open";
+}

@@ -1,0 +1,247 @@
+/**
+ * The routes below /class/. A class server's config.json has `"class": true`.
+ *
+ * `GET /class/about` is public. Every route in the table is a POST with a JSON body, the class's id in `CLASS_HEADER`,
+ * and, unless it is open to anyone, `Authorization: Bearer` with a student's token or the instructor's secret. There
+ * are no cookies. A write is on disk before its response is sent, and a student's requests are all idempotent: after
+ * an error that `isTemporary`, send the same request again.
+ *
+ * A browser opens six connections to a host, shared by all its tabs and the VM's disk. So students hold none open:
+ * they send one request at a time and learn of changes from `presence`. A board holds one, for its feed.
+ */
+import * as v from "valibot";
+import {
+    code,
+    lessonId,
+    note,
+    nothing,
+    personName,
+    revision,
+    shortId,
+    studentId,
+    time,
+    token,
+} from "./fields";
+import { LIMITS } from "./limits";
+import { predictionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
+import {
+    checkResultsSchema,
+    entrySchema,
+    fileChangeSchema,
+    fileOutcomeSchema,
+    lessonWorkSchema,
+    loadedFilesSchema,
+    progressSchema,
+    savedProgressSchema,
+    wantedPaths,
+} from "./work";
+
+/** Below the site. */
+export const CLASS_PATH = "class/";
+export const CLASS_HEADER = "drydock-class";
+
+export type Access = "anyone" | "student" | "instructor";
+
+const route = <A extends Access, In extends v.GenericSchema, Out extends v.GenericSchema | "stream">(
+    access: A,
+    request: In,
+    response: Out,
+) => ({ access, request, response });
+
+const personalCode = v.object({ personalCode: v.string() });
+
+export const routes = {
+    /** Verifies the join code, and lists the roster entries that nobody has claimed. */
+    roster: route("anyone", v.object({ joinCode: code }), v.object({ entries: v.array(rosterChoiceSchema) })),
+
+    /**
+     * Creates a student. The page makes `token` with `randomToken` and stores it first: a repeated request then returns
+     * the same student and personal code. The server keeps only hashes of both, so it cannot show the code again.
+     * The student keeps the browser's `seed` unless a classmate has it.
+     */
+    join: route(
+        "anyone",
+        v.object({
+            joinCode: code,
+            token,
+            seed: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/))),
+            as: v.union([v.object({ entry: shortId }), v.object({ name: personName })]),
+        }),
+        v.object({ view: studentViewSchema, ...personalCode.entries }),
+    ),
+
+    /** Signs a browser in with a new `token`. The student's other browsers stay signed in. */
+    resume: route("anyone", v.object({ personalCode: code, token }), v.object({ view: studentViewSchema })),
+
+    /** Forgets this browser's token. The student's work stays on the server. */
+    "sign-out": route("student", nothing, nothing),
+
+    /**
+     * Sent every `PRESENCE_SECONDS` and when the step changes. `seconds` is the time on the step so far. A hidden
+     * page does not replace the place of a visible one.
+     */
+    presence: route(
+        "student",
+        v.object({
+            place: v.nullable(
+                v.object({
+                    lesson: lessonId,
+                    step: shortId,
+                    seconds: v.pipe(v.number(), v.minValue(0), v.maxValue(1e8)),
+                }),
+            ),
+            visible: v.boolean(),
+        }),
+        v.object({ view: studentViewSchema }),
+    ),
+
+    /** Progress in all lessons, and the ids of the lessons with any saved work. */
+    overview: route(
+        "student",
+        nothing,
+        v.object({ progress: v.array(savedProgressSchema), lessons: v.array(lessonId) }),
+    ),
+
+    load: route("student", v.object({ lesson: lessonId }), lessonWorkSchema),
+
+    files: route("student", v.object({ lesson: lessonId, paths: wantedPaths }), loadedFilesSchema),
+
+    /**
+     * Saves any part of a lesson's work in one transaction; at most `LIMITS.saveBytes`.
+     *
+     * Progress whose `base` is the server's revision replaces it, so a reset reaches other computers (send
+     * `noProgress` for a cleared lesson). With any other base the two are merged. The response has the outcome, which
+     * the page adopts, with its revision as the next base. Grades come from a separate record that only grows.
+     *
+     * A transcript entry that the server has already is ignored. Failed Checks reach the board by these entries.
+     */
+    save: route(
+        "student",
+        v.object({
+            lesson: lessonId,
+            progress: v.optional(v.object({ progress: progressSchema, base: v.nullable(revision) })),
+            files: v.optional(v.pipe(v.array(fileChangeSchema), v.maxLength(LIMITS.filesPerRequest)), []),
+            transcript: v.optional(v.pipe(v.array(entrySchema), v.maxLength(LIMITS.entriesPerRequest)), []),
+        }),
+        v.object({
+            /** null if the request had none. */
+            progress: v.nullable(savedProgressSchema),
+            /** In the request's order. */
+            files: v.array(fileOutcomeSchema),
+        }),
+    ),
+
+    /** Raises the hand, or lowers it with null. Raising it again changes the message and keeps the place in the queue. */
+    hand: route(
+        "student",
+        v.object({
+            hand: v.nullable(v.object({ lesson: v.nullable(lessonId), step: v.nullable(shortId), message: note })),
+        }),
+        v.object({ view: studentViewSchema }),
+    ),
+
+    /** "This check is wrong?", with the results that the student saw. The page makes `id` with `randomToken`. */
+    report: route(
+        "student",
+        v.object({ id: token, lesson: lessonId, step: shortId, message: note, results: checkResultsSchema }),
+        nothing,
+    ),
+
+    /** Lines of `FeedMessage`, until either side closes. The effects of the routes below arrive here. */
+    "board/feed": route("instructor", nothing, "stream"),
+
+    "board/predictions": route(
+        "instructor",
+        v.object({ lesson: lessonId }),
+        v.object({ predictions: v.array(predictionSchema) }),
+    ),
+
+    "board/load": route("instructor", v.object({ student: studentId, lesson: lessonId }), lessonWorkSchema),
+
+    "board/files": route(
+        "instructor",
+        v.object({ student: studentId, lesson: lessonId, paths: wantedPaths }),
+        loadedFilesSchema,
+    ),
+
+    /** null removes the override. `points` is at most the step's. */
+    "board/override": route(
+        "instructor",
+        v.object({
+            student: studentId,
+            lesson: lessonId,
+            step: shortId,
+            override: v.nullable(
+                v.object({
+                    passed: v.boolean(),
+                    points: v.optional(v.nullable(v.pipe(v.number(), v.minValue(0))), null),
+                    note: v.pipe(note, v.nonEmpty("must say why")),
+                }),
+            ),
+        }),
+        nothing,
+    ),
+
+    /** Assigns a lesson, or changes its due date. */
+    "board/assign": route("instructor", v.object({ lesson: lessonId, due: v.nullable(time) }), nothing),
+
+    "board/unassign": route("instructor", v.object({ lesson: lessonId }), nothing),
+
+    "board/lower-hand": route("instructor", v.object({ student: studentId }), nothing),
+
+    "board/resolve-report": route("instructor", v.object({ report: shortId, resolved: v.boolean() }), nothing),
+
+    /** Makes a new personal code, and signs the student out everywhere. Their work stays. */
+    "board/reset-code": route("instructor", v.object({ student: studentId }), personalCode),
+
+    "board/rename": route("instructor", v.object({ student: studentId, name: personName }), nothing),
+
+    /** Erases the student and their work from the database file. Their roster entry can be claimed again. */
+    "board/delete-student": route("instructor", v.object({ student: studentId }), nothing),
+
+    /** Opens or closes the class to new students. `newCode` also replaces the join code. */
+    "board/joining": route(
+        "instructor",
+        v.object({ open: v.boolean(), newCode: v.optional(v.boolean(), false) }),
+        nothing,
+    ),
+
+    /**
+     * A download. "csv": a row per student and a column per lesson. "roster": the LMS export that was given as the
+     * roster, filled in. `lessons` defaults to the assigned ones, or without any to those that someone has begun.
+     * `late` says which passes earn nothing: none, the "late" ones, or the "reported-on-time" ones too.
+     */
+    "board/gradebook": route(
+        "instructor",
+        v.object({
+            format: v.optional(v.picklist(["csv", "roster"]), "csv"),
+            lessons: v.optional(v.pipe(v.array(lessonId), v.maxLength(LIMITS.lessons))),
+            late: v.optional(v.picklist(["count", "drop-late", "drop-received-late"]), "count"),
+        }),
+        "stream",
+    ),
+
+    /** A download: a zip of hand-in files for `drydock grades --verify`, of one student or of all. */
+    "board/hand-ins": route(
+        "instructor",
+        v.object({
+            student: v.optional(studentId),
+            lessons: v.optional(v.pipe(v.array(lessonId), v.maxLength(LIMITS.lessons))),
+        }),
+        "stream",
+    ),
+};
+
+type Routes = typeof routes;
+export type RouteName = keyof Routes;
+export type StreamRoute = { [R in RouteName]: Routes[R]["response"] extends "stream" ? R : never }[RouteName];
+export type JsonRoute = Exclude<RouteName, StreamRoute>;
+export type RouteFor<A extends Access> = { [R in RouteName]: Routes[R]["access"] extends A ? R : never }[RouteName];
+
+/** As a page sends it. */
+export type RequestOf<R extends RouteName> = v.InferInput<Routes[R]["request"]>;
+/** As the server's handler gets it. */
+export type ParsedRequest<R extends RouteName> = v.InferOutput<Routes[R]["request"]>;
+export type ResponseOf<R extends RouteName> = Routes[R]["response"] extends infer S extends v.GenericSchema
+    ? v.InferOutput<S>
+    : never;
