@@ -14,10 +14,16 @@ export const LIMITS = {
 
     /** Body of a `save` request, in bytes: the largest workspace file in base64, with room for the rest. */
     saveBytes: 2 << 20,
+    /** Body of a request that needs no sign-in, in bytes. */
+    joinBytes: 2 << 10,
     /** Body of any other request, in bytes. */
     requestBytes: 64 << 10,
+    /** All bodies larger than `requestBytes` that are being received or saved, in bytes. */
+    bufferedBytes: 48 << 20,
     /** A lesson's progress as JSON, in bytes. */
     progressBytes: 128 << 10,
+    /** A student's progress in all lessons. */
+    allProgressBytes: 4 << 20,
     /** Files in one `save` or `files` request. */
     filesPerRequest: 100,
     /** Transcript entries in one `save` request. */
@@ -30,6 +36,8 @@ export const LIMITS = {
     transcriptEntries: 2_000,
     /** Per student and lesson, as JSON. */
     transcriptBytes: 1 << 20,
+    /** A student's transcripts in all lessons. */
+    allTranscriptBytes: 20 << 20,
     /** Characters of any one text in a transcript entry; the rest is cut off. */
     transcriptText: 4_000,
     /** Unresolved reports per student. */
@@ -38,6 +46,8 @@ export const LIMITS = {
     /** Per student: a sustained rate, and a burst that lets a page catch up. */
     requestsPerSecond: 10,
     requestBurst: 200,
+    /** A large body counts as one more request for each this many bytes. */
+    bytesPerRequest: 128 << 10,
     /** Requests of one student in flight at once. */
     concurrentRequests: 6,
     /** Join codes and personal codes checked per second, over all clients. Further ones wait their turn. */

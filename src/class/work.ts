@@ -1,7 +1,6 @@
 /** A student's work in a lesson as it is sent: progress, workspace files and transcript. */
 import * as v from "valibot";
 import type { TranscriptEntry } from "../engine/transcript";
-import { scoringSchema } from "../lesson/course-schema";
 import type { StoredProgress } from "../storage/stores";
 import { FILE_LIMIT } from "../workspace/workspace";
 import { count, lessonId, revision, shortId, time } from "./fields";
@@ -12,8 +11,15 @@ const byId = <T extends v.GenericSchema>(value: T) => v.record(shortId, value);
 const versionEntries = {
     version: count,
     points: v.exactOptional(byId(count)),
-    scoring: v.exactOptional(scoringSchema),
-    passed: byId(v.object({ at: time, attempts: count, workedAt: v.exactOptional(v.number()) })),
+    scoring: v.exactOptional(v.object({ hint: count, solution: count, wrongGuess: count })),
+    passed: byId(
+        v.object({
+            at: time,
+            attempts: count,
+            workedAt: v.exactOptional(v.number()),
+            origin: v.exactOptional(shortId),
+        }),
+    ),
     hintsShown: byId(count),
     solutionShown: byId(v.boolean()),
     answers: byId(v.string()),
