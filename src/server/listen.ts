@@ -1,6 +1,13 @@
 /** Sockets to listen on. */
 import { createServer, type RequestListener, type Server } from "node:http";
+import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo } from "node:net";
+
+/** In PEM format. */
+export interface Certificate {
+    cert: Buffer;
+    key: Buffer;
+}
 
 export interface Listening {
     port: number;
@@ -14,13 +21,18 @@ export interface Listening {
 const addressesOf = (host: string): string[] => (host === "localhost" ? ["127.0.0.1", "::1"] : [host]);
 
 /** `port` 0: any free port. */
-export async function listen(handler: RequestListener, port: number, host: string): Promise<Listening> {
+export async function listen(
+    handler: RequestListener,
+    port: number,
+    host: string,
+    tls?: Certificate,
+): Promise<Listening> {
     const servers: Server[] = [];
     const stop = async () => {
         await Promise.all(servers.map(close));
     };
     for (const [index, address] of addressesOf(host).entries()) {
-        const server = createServer(handler);
+        const server = tls ? createSecureServer(tls, handler) : createServer(handler);
         try {
             port = await open(server, port, address);
             servers.push(server);

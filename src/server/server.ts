@@ -3,7 +3,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from "node:http
 import { join } from "node:path";
 import { DrydockError, messageOf } from "../base/errors";
 import { locate, sendFile } from "../host/files";
-import { listen, type Listening } from "./listen";
+import { listen, type Certificate, type Listening } from "./listen";
 import {
     bridgePolicy,
     commonHeaders,
@@ -56,6 +56,12 @@ export interface ServerOptions extends ServedImages {
     lessons?: (path: string) => Promise<string | Uint8Array | undefined>;
     /** Answers everything below /author/, for an author's preview. */
     author?: (request: IncomingMessage, response: ServerResponse) => Promise<void>;
+    /** Further handlers by path prefix, such as "/class/". They get every method. */
+    routes?: Record<string, (request: IncomingMessage, response: ServerResponse) => Promise<void>>;
+    /** Further fields of config.json. */
+    config?: Record<string, unknown>;
+    /** Serves the page over https. The preview then has no origin of its own, which the certificate would not cover. */
+    tls?: Certificate;
     /** Serves the page instead of `dist` (Vite's development server). */
     middleware?: (request: IncomingMessage, response: ServerResponse) => void;
 }
@@ -81,8 +87,8 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
     const page = guarded(
         header => {
             const origins = configuredOrigins(header, options.secondOrigin) ?? originsFor(header, ports);
-            // the policy in a site's documents does not know this server's second origin
-            return origins && options.site ? { ...origins, previews: [] } : origins;
+            // a site's documents have a policy that does not know the second origin, and an https page cannot frame plain http
+            return origins && (options.site || options.tls) ? { ...origins, previews: [] } : origins;
         },
         (request, response, origins) => servePage(request, response, origins, options),
     );
@@ -95,7 +101,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
         const wanted = first === 0 ? 0 : first + attempt * 2;
         const open: Listening[] = [];
         try {
-            open.push(await listen(page, wanted, host));
+            open.push(await listen(page, wanted, host, options.tls));
             ports.page = open[0]!.port;
             open.push(await listen(preview, options.previewPort ?? (wanted === 0 ? 0 : ports.page + 1), host));
             ports.preview = open[1]!.port;
@@ -121,7 +127,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
         }
         const name = host === "0.0.0.0" || host === "::" ? "localhost" : host.includes(":") ? `[${host}]` : host;
         return {
-            url: `http://${name}:${ports.page}/`,
+            url: `${options.tls ? "https" : "http"}://${name}:${ports.page}/`,
             previewUrl: `${previewOrigins(ports.preview)[0]}/`,
             close: async () => {
                 await Promise.all(open.map(one => one.close()));
@@ -180,6 +186,8 @@ async function servePage(
             .writeHead(200, { "Content-Type": "text/html; charset=utf-8", "Cache-Control": "no-store" })
             .end(tab);
     }
+    for (const [prefix, handler] of Object.entries(options.routes ?? {}))
+        if (path.startsWith(prefix)) return handler(request, response);
     if (options.author && path.startsWith("/author/")) return options.author(request, response);
     if (path.startsWith("/packs/")) {
         const answer = await answerPack(request, path.slice("/packs/".length), options.packs);
@@ -260,6 +268,7 @@ async function sendConfig(response: ServerResponse, origins: Origins, options: S
         image: await currentImageId(options),
         courses: options.courses?.ids ?? [],
         ...(options.author && { author: true }),
+        ...options.config,
     });
 }
 
