@@ -18,8 +18,11 @@ export interface VersionProgress {
     points?: Record<string, number>;
     /** What help cost, in percent of a step's points; left out if it was free. */
     scoring?: { hint: number; solution: number; wrongGuess: number };
-    /** `workedAt`: the step's work was in the VM by then, which may be well before it passed. */
-    passed: Record<string, { at: number; attempts: number; workedAt?: number }>;
+    /**
+     * `workedAt`: the step's work was in the VM by then, which may be well before it passed. `origin`: the seed of the
+     * browser in which it passed; see hand-in/origin.ts.
+     */
+    passed: Record<string, { at: number; attempts: number; workedAt?: number; origin?: string }>;
     /** What is open in the page. A reset closes it; `help` is what counts. */
     hintsShown: Record<string, number>;
     solutionShown: Record<string, boolean>;
