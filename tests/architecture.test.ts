@@ -23,7 +23,7 @@ const allowed: Record<string, readonly string[]> = {
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
     backup: ["engine", "workspace", "storage", "lesson", "base"],
     offline: ["site", "vm", "lesson", "internet", "base"],
-    class: ["engine", "workspace", "storage", "lesson", "base"],
+    class: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
     preview: ["agent", "base"],
     "hand-in": ["engine", "workspace", "storage", "docker", "agent", "lesson", "base"],
     grades: ["hand-in", "engine", "storage", "lesson", "base"],

@@ -8,6 +8,7 @@ import { refusalSchema } from "./refusals";
 import {
     CLASS_HEADER,
     CLASS_PATH,
+    NOTES_HEADER,
     routes,
     type JsonRoute,
     type RequestOf,
@@ -94,15 +95,18 @@ export class ClassClient {
         });
     }
 
+    /** `notes`: sentences to show beside the file, such as who did not match the roster. */
     download<R extends Exclude<StreamRoute, "board/feed">>(
         route: R,
         request: RequestOf<R>,
         signal?: AbortSignal,
-    ): Promise<{ name: string; content: Blob }> {
+    ): Promise<{ name: string; content: Blob; notes: string[] }> {
         return guarded(10 * TIMEOUT_MS, signal, async signal => {
             const response = await this.#post(route, request, signal);
             const name = /filename="([^"]+)"/.exec(response.headers.get("content-disposition") ?? "")?.[1];
-            return { name: name ?? "download", content: await response.blob() };
+            const notes: unknown = JSON.parse(decodeURIComponent(response.headers.get(NOTES_HEADER) ?? "[]"));
+            const content = await response.blob();
+            return { name: name ?? "download", content, notes: v.parse(v.array(v.string()), notes) };
         });
     }
 

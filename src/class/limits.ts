@@ -12,7 +12,7 @@ export const LIMITS = {
     /** Characters in a raised hand's message, a report or an override's note. */
     note: 1_000,
 
-    /** Body of a `save` request, in bytes: the largest workspace file in base64, with room for the rest. */
+    /** Body of a `save` or `recording` request, in bytes: the largest workspace file in base64, with room for the rest. */
     saveBytes: 2 << 20,
     /** Body of a request that needs no sign-in, in bytes. */
     joinBytes: 2 << 10,
@@ -40,6 +40,8 @@ export const LIMITS = {
     allTranscriptBytes: 20 << 20,
     /** Characters of any one text in a transcript entry; the rest is cut off. */
     transcriptText: 4_000,
+    /** A student's recordings of challenges. */
+    recordingBytes: 20 << 20,
     /** Unresolved reports per student. */
     reports: 20,
 

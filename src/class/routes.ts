@@ -10,6 +10,7 @@
  * they send one request at a time and learn of changes from `presence`. A board holds one, for its feed.
  */
 import * as v from "valibot";
+import { recordingSchema } from "../hand-in/recording";
 import {
     code,
     lessonId,
@@ -39,6 +40,9 @@ import {
 /** Below the site. */
 export const CLASS_PATH = "class/";
 export const CLASS_HEADER = "drydock-class";
+
+/** What the instructor should know about a download: a JSON array of sentences, percent-encoded. */
+export const NOTES_HEADER = "drydock-notes";
 
 export type Access = "anyone" | "student" | "instructor";
 
@@ -130,6 +134,12 @@ export const routes = {
             files: v.array(fileOutcomeSchema),
         }),
     ),
+
+    /**
+     * Saves the recording of a challenge in one VM, without which `drydock grades --verify` cannot regrade it. Sent,
+     * through `fitRecording`, when a step has passed. It replaces the shorter recording that it continues.
+     */
+    recording: route("student", v.object({ lesson: lessonId, recording: recordingSchema }), nothing),
 
     /** Raises the hand, or lowers it with null. Raising it again changes the message and keeps the place in the queue. */
     hand: route(
