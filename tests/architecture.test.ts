@@ -75,6 +75,7 @@ const allowed: Record<string, readonly string[]> = {
     host: ["guest", "docker", "agent", "vm", "internet", "base"],
     "image-builder": ["host", "guest", "docker", "agent", "vm", "internet", "base"],
     server: ["host", "base"],
+    "class-server": ["server", "host", "grades", "class", "hand-in", "engine", "checks", "workspace", "storage", "lesson", "base"],
     authoring: [
         "image-builder",
         "host",
@@ -108,6 +109,7 @@ const allowed: Record<string, readonly string[]> = {
         "internet",
         "base",
     ],
+    cli: ["class-server", "class", "authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
 };
 
 /** The one folder that owns each outside package which shapes the code around it. */
@@ -123,6 +125,7 @@ const owners: Record<string, readonly string[]> = {
     "workbox-precaching": ["offline"],
     "workbox-routing": ["offline"],
     re2js: ["checks"],
+    "node-sqlite3-wasm": ["class-server"],
 };
 
 function* files(folder: string): Generator<string> {

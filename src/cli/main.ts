@@ -29,6 +29,7 @@ const commands: Commands = {
     page: async () => (await import("./page")).page,
     serve: async () => (await import("./serve")).serve,
     site: async () => (await import("./site")).site,
+    class: async () => (await import("./class")).classCommand,
 };
 
 // an installed package has no tests/, and comes with its page

@@ -25,6 +25,12 @@ const limits = {
     runWithLab: { name: "docker run with the lab open / closed, instructions", unit: "x", limit: 1.1 },
     shownInLab: { name: "a new container in the lab, after the command's end", unit: "ms", limit: 500 },
     longestTask: { name: "longest main-thread task", unit: "ms", limit: 200 },
+    classVisits: { name: "class: 60 first visits at once", unit: "s", limit: 60 },
+    classVisitErrors: { name: "class: failed requests of those visits", unit: "", limit: 0 },
+    classMemory: { name: "class: the server's peak memory in those visits", unit: "MB", limit: 300 },
+    classResult: { name: "class: a result to the board, 300 students, 95th percentile", unit: "ms", limit: 1_000 },
+    classResultErrors: { name: "class: failed requests and missing results of those students", unit: "", limit: 0 },
+    classLost: { name: "class: acknowledged saves lost in 100 kills", unit: "", limit: 0 },
 } as const;
 
 export interface Bar {

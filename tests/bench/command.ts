@@ -15,6 +15,7 @@ import { startServer } from "../../src/server/server";
 import { setUp } from "../../src/cli/set-up";
 import { takeLongTasks, openBench } from "./browser";
 import { measureDownload } from "./download";
+import { measureClass } from "./class/measure-class";
 import { measureAll, median, succeed, type Measurement } from "./measure";
 import { findQemu, startQemu } from "./qemu";
 import { bar, type Bar } from "./bars";
@@ -43,6 +44,7 @@ export const bench: Command = {
     help: `npm run drydock -- bench [--no-browser] [--no-node] [--no-qemu] [--json FILE]
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
 npm run drydock -- bench --download
+npm run drydock -- bench --class visits,results,kills
 
 Measures, in one run on this machine:
   Chromium   navigation to prompt and to an answered \`docker ps\`, first visit and with a warm HTTP cache; bytes; \`docker run\`
@@ -54,6 +56,8 @@ Measures, in one run on this machine:
   --scenes NAMES   instead of all this, in Chromium: the Flask image, pulls of large images, compose, five labstore nodes, a
                    reload of a kept machine, the lab; "all" for all
   --download       instead of all this: the bytes that a first visit to the Flask lesson takes from a plain static server
+  --class NAMES    instead, the class server: 60 replays of a recorded first visit, the time from a result to the board with
+                   300 students, 100 kills during writes; "all" for all. It only prints its figures
   --json FILE      write all results there`,
 
     async run(argv) {
@@ -65,9 +69,16 @@ Measures, in one run on this machine:
                 "no-qemu": { type: "boolean" },
                 scenes: { type: "string" },
                 download: { type: "boolean" },
+                class: { type: "string" },
                 json: { type: "string" },
             },
         });
+        if (values.class !== undefined) {
+            if (Object.keys(values).length > 1) throw usage("bench", "--class takes no other option");
+            const measured = await measureClass(values.class);
+            console.log(`\n${bars(measured)}\n`);
+            return measured.every(bar => bar.value <= bar.limit) ? 0 : 1;
+        }
         const names = sceneNames(values.scenes);
         const isWhole = values.scenes === undefined && !values.download;
         const withQemu = !values["no-qemu"] && isWhole;

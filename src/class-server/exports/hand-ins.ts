@@ -1,0 +1,69 @@
+/** Students' work as a zip of hand-in files, a folder for each student, which `drydock grades` reads. */
+import type { ServerResponse } from "node:http";
+import { Zip, ZipPassThrough } from "fflate";
+import { noProgress } from "../../engine/progress";
+import { HAND_IN_ENDING, writeHandIn, type HandedLesson } from "../../hand-in/hand-in";
+import { begunLessons } from "../board/results";
+import type { CatalogLesson } from "../catalog";
+import type { Classroom } from "../classroom";
+import type { ClassDatabase } from "../data/database";
+import { listFiles, readFile } from "../data/files";
+import { loadRecord } from "../data/progress";
+import { loadRecordings } from "../data/recordings";
+import { allStudents } from "../data/students";
+import { loadTranscript } from "../data/transcripts";
+import { beginDownload, writePieces } from "../http/respond";
+
+interface Selection {
+    student: number | undefined;
+    lessons: CatalogLesson[] | undefined;
+}
+
+/** Safe as one part of a path on every system. */
+const fileName = (text: string): string =>
+    text
+        .replace(/[^\p{L}\p{N}]+/gu, "-")
+        .slice(0, 60)
+        .toWellFormed()
+        .replace(/^-|-$/g, "");
+
+function handedLesson(db: ClassDatabase, student: number, lesson: CatalogLesson): HandedLesson {
+    const key = { student, lesson: lesson.id };
+    return {
+        id: lesson.id,
+        progress: loadRecord(db, key)?.record ?? noProgress(lesson),
+        transcript: loadTranscript(db, key),
+        files: new Map(listFiles(db, key).map(({ path }) => [path, readFile(db, key, path)!.content])),
+        recordings: loadRecordings(db, key),
+    };
+}
+
+async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Uint8Array> {
+    const { db, catalog, roster } = room;
+    const ready: Uint8Array[] = [];
+    const zip = new Zip((error, chunk) => {
+        if (error) throw error;
+        ready.push(chunk);
+    });
+    for (const { id, name, entry, seed } of allStudents(db)) {
+        if (selection.student !== undefined && selection.student !== id) continue;
+        const student = { name, id: roster?.students.get(entry ?? "")?.ids[0] ?? "" };
+        for (const lesson of begunLessons(db, catalog, id)) {
+            if (selection.lessons && !selection.lessons.some(one => one.id === lesson.id)) continue;
+            // One lesson in each file, so that none is too large and only one workspace is in memory.
+            const bytes = await writeHandIn({ student, seed, at: room.now(), lessons: [handedLesson(db, id, lesson)] });
+            const file = new ZipPassThrough(`${fileName(name)}-${id}/${fileName(lesson.id)}${HAND_IN_ENDING}`);
+            zip.add(file);
+            file.push(bytes, true);
+            yield* ready.splice(0);
+        }
+    }
+    zip.end();
+    yield* ready;
+}
+
+export async function sendHandIns(room: Classroom, response: ServerResponse, selection: Selection): Promise<void> {
+    beginDownload(response, "hand-ins.zip", "application/zip");
+    await writePieces(response, zipped(room, selection));
+    response.end();
+}

@@ -1,0 +1,68 @@
+/** A student's routes. None of them names a student: it is always the token's. */
+import { loadFiles, saveFiles } from "./data/files";
+import { lowerHand, raiseHand } from "./data/hands";
+import { allProgress, ensureWork, lessonsOf, saveProgress } from "./data/progress";
+import { saveRecording } from "./data/recordings";
+import { addReport } from "./data/reports";
+import { signOut } from "./data/students";
+import { addEntries } from "./data/transcripts";
+import type { Handlers } from "./handlers";
+import { refusal } from "./refusal";
+import { hashOf } from "./secrets";
+
+export const studentHandlers: Handlers<"student"> = {
+    async "sign-out"(_, { room, token, write }) {
+        await write(() => signOut(room.db, token));
+        return {};
+    },
+
+    presence(request, { room, student, token }) {
+        if (room.presences.report(student.id, hashOf(token), request, room.now())) room.publishStudent(student.id);
+        return { view: room.view(student) };
+    },
+
+    overview: (_, { room: { db }, student: { id } }) => ({ progress: allProgress(db, id), lessons: lessonsOf(db, id) }),
+
+    load: ({ lesson }, { room, student }) => room.work({ student: student.id, lesson }),
+
+    files: ({ lesson, paths }, { room, student }) => loadFiles(room.db, { student: student.id, lesson }, paths),
+
+    async save({ lesson, progress, files, transcript }, { room, student, token, write }) {
+        if (progress && progress.progress.lesson !== lesson)
+            throw refusal("class.bad-request", "The progress belongs to another lesson.", "Reload the page.");
+        const { db } = room;
+        const key = { student: student.id, lesson };
+        const saved = await write(() => {
+            ensureWork(db, key);
+            addEntries(db, key, transcript);
+            return {
+                progress: progress ? saveProgress(db, key, progress, { device: hashOf(token), now: room.now() }) : null,
+                files: saveFiles(db, key, files),
+            };
+        });
+        room.publishResult(key);
+        return saved;
+    },
+
+    async recording({ lesson, recording }, { room, student, write }) {
+        const key = { student: student.id, lesson };
+        await write(() => {
+            ensureWork(room.db, key);
+            saveRecording(room.db, key, recording);
+        });
+        return {};
+    },
+
+    async hand({ hand }, { room, student, write }) {
+        const { db } = room;
+        await write(() => (hand ? raiseHand(db, student.id, { ...hand, at: room.now() }) : lowerHand(db, student.id)));
+        room.publishStudent(student.id);
+        return { view: room.view(student) };
+    },
+
+    async report(report, { room, student, write }) {
+        await write(() => addReport(room.db, { ...report, student: student.id, at: room.now() }));
+        room.publishReport(report.id);
+        return {};
+    },
+};
