@@ -1,4 +1,4 @@
-/** Students' work as a zip of hand-in files, a folder for each student, which `drydock grades` reads. */
+/** Students' work as a zip of hand-in files that `drydock grades` reads. */
 import type { ServerResponse } from "node:http";
 import { Zip, ZipPassThrough } from "fflate";
 import { noProgress } from "../../engine/progress";
@@ -52,7 +52,8 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             if (selection.lessons && !selection.lessons.some(one => one.id === lesson.id)) continue;
             // One lesson in each file, so that none is too large and only one workspace is in memory.
             const bytes = await writeHandIn({ student, seed, at: room.now(), lessons: [handedLesson(db, id, lesson)] });
-            const file = new ZipPassThrough(`${fileName(name)}-${id}/${fileName(lesson.id)}${HAND_IN_ENDING}`);
+            // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
+            const file = new ZipPassThrough(`${fileName(name)}-${id}-${fileName(lesson.id)}${HAND_IN_ENDING}`);
             zip.add(file);
             file.push(bytes, true);
             yield* ready.splice(0);

@@ -89,7 +89,7 @@ describe("the hand-ins of a class", () => {
         });
         await pass(await join(room, "Bo"), PORTS, { port: 1 });
         const all = await handIns(room);
-        expect([...all.keys()]).toEqual(["Ada-B-1/basics-repair.drydock-hand-in", "Bo-2/basics-ports.drydock-hand-in"]);
+        expect([...all.keys()]).toEqual(["Ada-B-1-basics-repair.drydock-hand-in", "Bo-2-basics-ports.drydock-hand-in"]);
         const [handIn] = all.values();
         expect(handIn).toMatchObject({
             student: { name: "../Ada B." },
