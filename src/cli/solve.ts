@@ -7,6 +7,7 @@ import { ensurePacks } from "./set-up";
 import { callerPath, writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
 import { formatProblems } from "../authoring/lint";
+import { chooseWithHidden } from "../authoring/hidden-checks";
 import { packsOfLesson } from "../authoring/lesson-packs";
 import { runsForAlternatives } from "../authoring/passes/due";
 import { PassRecords, proofOf } from "../authoring/passes/records";
@@ -37,7 +38,7 @@ terminal; then its checks must pass. If the VM stops responding because this com
 lesson runs at least twice, each time in a fresh VM; the later runs type the alternatives that a step accepts, and take the other
 variants of its vars. A challenge runs once more with another student's solution, which must not complete it. Name a lesson by its id
 (images/flask) or its folder; without names it solves all. It first builds the packs that the lessons need and the image lacks. At the
-end it prints how long each step took, and the slowest commands.
+end it prints how long each step took, and the slowest commands. The checks and wrong answers in a hidden.yaml count as the step's own.
 
 Exits with status 0 if every lesson passes, and with 1 if one is broken or if called with wrong arguments.
 
@@ -75,7 +76,7 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
         const report = createReporter(process.stderr); // standard output is reserved for the results
         const say = (text: string) => report.note(text.replace(/\n$/, ""));
         if (options.watch) return watch(courses, words, options, { report, say });
-        const { lessons, unreadable, problems } = await chooseLessons(courses, words);
+        const { lessons, unreadable, problems } = await chooseWithHidden(courses, words);
         if (unreadable.length > 0) {
             say(`${formatProblems(problems)}\n\nA lesson with mistakes cannot be solved.\n`);
             return 1;
@@ -234,7 +235,7 @@ async function watch(
         jobs,
         prose,
         say,
-        read: () => chooseLessons(courses, words),
+        read: () => chooseWithHidden(courses, words),
         solve: async (chosen, signal) => {
             await ensurePacksOf([chosen]);
             await followed(chosen.lesson.id, voice, jobs > 1 && lessons.length > 1, news =>

@@ -103,6 +103,8 @@ export interface Step {
     accepts?: OtherWay[];
     /** What `solve --prose` verifies; left out if there is nothing. */
     observe?: Observation[];
+    /** From hidden.yaml, which students never get; left out if it has nothing for this step. */
+    hidden?: { expect: Expectation[]; wrong: WrongAnswer[] };
 }
 
 /** A claim about what a command prints; observations/schema.ts describes the fields. */

@@ -5,6 +5,7 @@ import { checkChallenge } from "./challenge";
 import { parseDocument, type LessonDocument } from "./document";
 import { treeOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
+import { addHidden, HIDDEN_FILE } from "./hidden";
 import { imageUses, type ImageUse } from "./image-uses";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
@@ -171,6 +172,9 @@ export function parseLesson(
                 note: true,
             });
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
+    const hidden = text(HIDDEN_FILE);
+    if (hidden !== undefined)
+        problems.push(...addHidden(new YamlFile(at(HIDDEN_FILE), hidden), steps, { header, stepIds, kinds, solution }));
     checkHeldBefore(steps, checks);
     if (header && headerYaml) problems.push(...checkChallenge(header, steps, { header: headerYaml, checks, document }));
     const circle = findCircle(new Map(steps.map(step => [step.id, step.needs])));

@@ -1,0 +1,52 @@
+import { rmSync } from "node:fs";
+import { expect, onTestFinished, test } from "vitest";
+import { chooseWithHidden } from "../../../src/authoring/hidden-checks";
+import { checkKinds } from "../../../src/checks/registry";
+import { parseCourse } from "../../../src/lesson/parse";
+import { FOLDER, folderWith, tinyCourse } from "../grades/tiny-course";
+
+const HIDDEN = `${FOLDER}/hidden.yaml`;
+
+function parsed(changes: Record<string, string | undefined> = {}) {
+    const files = Object.entries({ ...tinyCourse, ...changes }).flatMap(([path, text]) =>
+        text === undefined ? [] : [[`lessons/${path}`, text] as const],
+    );
+    const { course, problems } = parseCourse(new Map(files), checkKinds);
+    return { lesson: course.parts[0]!.lessons[0]!, problems };
+}
+
+test("hidden checks get the student's values, and change nothing else in the lesson", () => {
+    const { lesson, problems } = parsed();
+    expect(problems.filter(({ note }) => !note)).toEqual([]);
+    expect(JSON.stringify(lesson.steps[1]!.hidden!.expect)).toMatch(/Hello \d{4}/);
+    delete lesson.steps[1]!.hidden;
+    expect(lesson).toStrictEqual(parsed({ [HIDDEN]: undefined }).lesson);
+});
+
+test.each([
+    ["gret:\n  expect: [script: { name: a, run: b }]", "lesson.unknown-step"],
+    ["greet:\n  expect: [scrip: { name: a, run: b }]", "lesson.unknown-check"],
+    ["greet:\n  points: 3\n  expect: [script: { name: a, run: b }]", "lesson.unknown-field"],
+    ["- greet", "lesson.bad-value"],
+])("%j is a mistake", (text, code) => {
+    const found = parsed({ [HIDDEN]: text }).problems.filter(({ note }) => !note);
+    expect(found).toMatchObject([{ file: `lessons/${HIDDEN}`, code }]);
+});
+
+test("outside a challenge the file is only a note, whatever it holds", () => {
+    const lesson = tinyCourse[`${FOLDER}/lesson.md`]!.replace("challenge: true\n", "");
+    const { problems } = parsed({ [`${FOLDER}/lesson.md`]: lesson, [HIDDEN]: "a: [" });
+    expect(problems.filter(({ file }) => file.endsWith(HIDDEN))).toMatchObject([{ note: true }]);
+});
+
+test("solve runs them with the step's own, and refuses a file with a mistake", async () => {
+    const [good, bad] = [
+        folderWith(tinyCourse),
+        folderWith({ ...tinyCourse, [HIDDEN]: "greet: { expect: [scrip: {}] }" }),
+    ];
+    onTestFinished(() => [good, bad].forEach(folder => rmSync(folder, { recursive: true })));
+    const { lessons, unreadable } = await chooseWithHidden([good], []);
+    expect(unreadable).toEqual([]);
+    expect(lessons[0]!.lesson.steps[1]).toMatchObject({ expect: { length: 2 }, wrong: [{ name: "a fixed greeting" }] });
+    expect((await chooseWithHidden([bad], [])).unreadable).toEqual(["desk/challenge"]);
+});
