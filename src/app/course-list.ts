@@ -6,6 +6,7 @@ import { scoreOf } from "../engine/scoring/score";
 import type { CourseIndex } from "../lesson/packed";
 import type { SearchText } from "../lesson/search-texts";
 import type { ProgressStore, StoredProgress } from "../storage/stores";
+import type { HandIns } from "../ui/hand-in/hand-ins";
 import type { CourseList, CourseListState, CourseOnShow, Trouble } from "../ui/start/course-list";
 import { progressIn } from "./finished";
 import { lastLesson } from "./last-lesson";
@@ -20,11 +21,16 @@ export interface CourseListOptions {
     served: readonly string[];
     /** Whether the page's own course has a lesson. */
     own: boolean;
+    handIns?: HandIns;
 }
 
 export class Courses extends Store<CourseListState> implements CourseList {
     constructor(private readonly options: CourseListOptions) {
         super({ loading: true, courses: [], last: undefined, troubles: [], told: "" });
+    }
+
+    get handIns(): HandIns | undefined {
+        return this.options.handIns;
     }
 
     load(): Promise<void> {

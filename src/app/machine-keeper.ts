@@ -16,7 +16,7 @@ import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../vm/kep
 import { KeepTimes } from "./keep-times";
 import { readNote, writeNote } from "./last-machine";
 import type { LessonInHand } from "./open-lesson";
-import { readPageMemory, writePageMemory } from "./page-memory";
+import { readPageMemory, writePageMemory, type PageMemory } from "./page-memory";
 import type { Session } from "./session";
 import { reportSetAside, setAside } from "./set-aside";
 import type { GoneBases } from "./site-image";
@@ -31,6 +31,8 @@ export interface MachineKeeperOptions {
     terminals(): readonly TerminalMemory[];
     /** The point that the page's first machine started from. */
     from: KeptPoint | undefined;
+    /** Adds to what the page saves with each checkpoint. */
+    amend?: (memory: PageMemory) => PageMemory;
     goneBases: GoneBases;
     /** Saves what is in the editor, then loads the page anew, at this step. */
     load(lesson: string, step?: string): Promise<void>;
@@ -280,7 +282,7 @@ export class MachineKeeper implements KeptMachines {
         label: Pick<PointLabel, "reason" | "name"> & { step?: string },
         onTaken: () => boolean,
     ): Promise<void> {
-        const { session, present, terminals } = this.#options;
+        const { session, present, terminals, amend = memory => memory } = this.#options;
         const { engine, workspace } = present();
         const { lesson, current } = engine.state;
         const hasWork = this.#times.unkept;
@@ -296,13 +298,8 @@ export class MachineKeeper implements KeptMachines {
             await this.#note(lesson.id);
             const { at } = await session.keep({ step: current, ...label, lesson: lesson.id }, life => {
                 if (!onTaken()) throw new DOMException("Commands have begun since.", "AbortError");
-                return writePageMemory({
-                    ...life,
-                    at: Date.now(),
-                    engine: engine.memory,
-                    files: workspace.contents(),
-                    terminals: terminals(),
-                });
+                const now = { at: Date.now(), engine: engine.memory, files: workspace.contents() };
+                return writePageMemory(amend({ ...life, ...now, terminals: terminals() }));
             });
             done(true);
             this.#told = undefined;

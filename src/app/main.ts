@@ -31,6 +31,7 @@ import { chooseLesson } from "./choose-lesson";
 import { readConfig } from "./config";
 import { Courses } from "./course-list";
 import { createCourseMenu } from "./course-menu";
+import { PageHandIns } from "./hand-in";
 import { handOver } from "./hand-over";
 import { LessonChanges, needsOf, suffices } from "./lesson-changes";
 import { LessonTabs, startAnew } from "./lesson-tabs";
@@ -153,7 +154,8 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             "The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why.",
         );
     if (storage.notice) tell(storage.notice);
-    const courses = new Courses({ lessons, opened, progress: storage.progress, served: config.courses, own });
+    const handIns = new PageHandIns(studentSeed(kept), storage, lessons);
+    const courses = new Courses({ lessons, opened, progress: storage.progress, served: config.courses, own, handIns });
     const outside = { list: courses, search: new LessonSearch(courses) };
     let changes = undefined as LessonChanges | undefined;
     const offline = new PageOffline({
@@ -221,7 +223,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const running = new RunningCommands();
     const surroundings = { missedImages: network.missedImages, running: () => running.list() };
     const open = async (lesson: LoadedLesson) => {
-        const opened = await openLesson(lesson, storage, surroundings, tell);
+        const opened = handIns.recorder.follow(await openLesson(lesson, handIns.stores, surroundings, tell));
         keeper?.follow(opened);
         warnAboutStorage(opened.engine, { kept, notices, backUp: offline.show });
         // a site that cannot be reached is reported by whatever needs it first
@@ -246,6 +248,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         network,
         running,
         openPreview: ports => openPreview({ ...ports, origins: config.previewOrigins, tabs: config.previewTabs }),
+        ...handIns.shells,
     });
     keeper = new MachineKeeper({
         session,
@@ -253,6 +256,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         present: () => changes?.present ?? present,
         terminals: () => workbench.terminals.memory,
         from: point,
+        amend: handIns.forCheckpoint,
         goneBases: goneBases(base),
         load: async (lesson, step) => {
             await workbench.saveOrStay();
@@ -319,6 +323,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     keeper.start();
     storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper: keeper!, tell }));
     const starting = begun ?? startMachine(machineFor(needs, point && { point: point.id }), point);
+    handIns.follow({ lessons: changes, saveFiles: () => workbench.saveOrStay(), session }, starting, memory);
     void session
         .start(recalled(starting, present, memory, tell))
         .then(() => course.load().catch((thrown: unknown) => console.warn(thrown)));

@@ -23,6 +23,8 @@ export interface PageMemory {
     /** By path; undefined if they are too many to be kept twice. */
     files: ReadonlyMap<string, Uint8Array> | undefined;
     terminals: readonly TerminalMemory[];
+    /** Of the challenges in this VM; the recorder reads and writes it. */
+    recordings?: unknown;
 }
 
 /** The machine stands still while this text is written: a larger workspace is kept only by the machine itself. Bytes. */
@@ -69,6 +71,7 @@ const schema = v.object({
     commands: v.array(command),
     files: v.optional(v.record(v.string(), file)),
     terminals: v.array(v.object({ number, active: v.boolean(), screen: v.string(), shell: v.optional(shell) })),
+    recordings: v.optional(v.unknown()),
 });
 
 export function writePageMemory({ engine, files, ...rest }: PageMemory): string {
@@ -129,7 +132,7 @@ function parse(text: string): PageMemory | Unreadable {
     if (v.is(newer, value)) return "newer";
     const read = v.safeParse(schema, value);
     if (!read.success) return "damaged";
-    const { key, since, gaps, at, progress, commands, files, terminals } = read.output;
+    const { key, since, gaps, at, progress, commands, files, terminals, recordings } = read.output;
     return {
         key,
         since,
@@ -138,6 +141,7 @@ function parse(text: string): PageMemory | Unreadable {
         engine: { progress: progress as unknown as EngineMemory["progress"], commands },
         files: files && new Map(Object.entries(files).map(([path, content]) => [path, bytesOf(readBack(content))])),
         terminals,
+        ...(recordings !== undefined && { recordings }),
     };
 }
 

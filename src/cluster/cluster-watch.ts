@@ -3,7 +3,7 @@ import { delay } from "../base/abort";
 import { asDrydockError, isAbort } from "../base/errors";
 import { Lifetime, type Stop } from "../base/lifetime";
 import { Rereading } from "../base/rereading";
-import type { Feed, Signal } from "../base/store";
+import { Signal, type Feed } from "../base/store";
 import { WhileWatched } from "../base/while-watched";
 import type { Docker, DockerEvent } from "../docker/docker";
 import type { FaultChange, Faults } from "../faults/faults";
@@ -47,6 +47,8 @@ const nothing: ClusterState = {
 
 /** One for all machines of a session. It follows the machine while somebody subscribes. */
 export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> implements Cluster {
+    /** The commands behind a change that has been made. */
+    readonly ran = new Signal<readonly string[]>();
     #faults: Faults | undefined;
     /** Containers or their networks may have changed since they were read. */
     #changed = true;
@@ -80,9 +82,11 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
     }
 
     async make(change: FaultChange): Promise<void> {
-        const changes = this.commands(change).some(command => command.startsWith("docker "));
+        const commands = this.commands(change);
+        const changes = commands.some(command => command.startsWith("docker "));
         try {
             await this.#faults?.make(change);
+            this.ran.emit(commands);
         } finally {
             this.#changed ||= changes; // the engine's own news may come a little later
             await this.#rereading?.now();

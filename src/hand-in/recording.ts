@@ -20,7 +20,7 @@ const typed = v.pipe(v.string(), v.maxLength(1 << 20));
 /** A word that names an object by an id or a generated name, both of which differ in another VM. */
 const referenceSchema = v.object({
     word: v.pipe(v.string(), v.regex(/^\w{1,64}$/)),
-    /** Identifies the object by what is the same in every VM; see docker-objects.ts. */
+    /** Identifies the object by what is the same in every VM; see references.ts. */
     object: v.string(),
 });
 
@@ -52,7 +52,7 @@ const eventSchema = v.variant("kind", [
     v.object({ kind: v.literal("setup"), at, step: v.string(), keepFiles: v.boolean(), seed }),
     /** The student pressed Check. */
     v.object({ kind: v.literal("check"), at, step: v.string(), seed }),
-    /** `at` is that of the pass in the progress record. */
+    /** Its checks passed, for the first time or again. */
     v.object({ kind: v.literal("passed"), at, step: v.string(), seed }),
 ]);
 
@@ -69,3 +69,6 @@ export const recordingSchema = v.object({
 export type Recording = v.InferOutput<typeof recordingSchema>;
 export type RecordedEvent = Recording["events"][number];
 export type Reference = v.InferOutput<typeof referenceSchema>;
+
+export const passesIn = ({ events }: Recording): Extract<RecordedEvent, { kind: "passed" }>[] =>
+    events.filter(event => event.kind === "passed");

@@ -1,9 +1,12 @@
 <script lang="ts">
     import { DropdownMenu } from "bits-ui";
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
+    import Download from "@lucide/svelte/icons/download";
     import FileText from "@lucide/svelte/icons/file-text";
     import Printer from "@lucide/svelte/icons/printer";
     import { getWorkbench } from "../context";
+    import { HandInView, lessonSubject } from "../hand-in/hand-in-view.svelte";
+    import HandInDialog from "../hand-in/HandInDialog.svelte";
     import { markOf } from "../lesson/lesson-view.svelte";
     import StepMark from "../lesson/StepMark.svelte";
 
@@ -11,6 +14,8 @@
     const workbench = getWorkbench();
     const view = $derived(workbench.lesson);
     const steps = $derived(view.lesson.steps);
+    const handIns = workbench.startPage?.list.handIns;
+    const handIn = handIns && new HandInView(handIns);
     /** The menu gives the focus back to its button, unless it has led to a step. */
     let led = false;
 </script>
@@ -68,12 +73,25 @@
             >
                 <FileText size={18} /><span>Transcript<small>Commands, answers and checks, to pass on</small></span>
             </DropdownMenu.Item>
+            {#if handIn}
+                <DropdownMenu.Item
+                    class="menu-item"
+                    onSelect={() => {
+                        led = true;
+                        void handIn.open(lessonSubject(view.lesson));
+                    }}
+                >
+                    <Download size={18} /><span>Hand in<small>Save your work as a file for your instructor</small></span
+                    >
+                </DropdownMenu.Item>
+            {/if}
             <DropdownMenu.Item class="menu-item" onSelect={() => setTimeout(() => print())}>
                 <Printer size={18} /><span>Print the lesson<small>Its text and figures</small></span>
             </DropdownMenu.Item>
         </DropdownMenu.Content>
     </DropdownMenu.Portal>
 </DropdownMenu.Root>
+{#if handIn}<HandInDialog view={handIn} />{/if}
 
 <style>
     :global(.steps-trigger) {

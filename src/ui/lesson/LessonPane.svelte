@@ -5,6 +5,8 @@
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { plural } from "../common/format";
     import { helpWords, pointsWords } from "../common/score-words";
+    import { lessonSubject } from "../hand-in/hand-in-view.svelte";
+    import HandInButton from "../hand-in/HandInButton.svelte";
     import { FirstFailure } from "./first-failure";
     import LessonTurns from "./LessonTurns.svelte";
     import Prose from "./Prose.svelte";
@@ -109,6 +111,9 @@
                 {#if workbench.startPage}<button class="button" onclick={() => workbench.startPage?.open("course")}
                         >The whole course</button
                     >{/if}
+            {/if}
+            {#if workbench.startPage?.list.handIns}
+                <HandInButton handIns={workbench.startPage.list.handIns} subject={lessonSubject(lesson)} />
             {/if}
         </footer>
     {/if}

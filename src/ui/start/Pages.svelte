@@ -38,7 +38,7 @@
     {#key address}
         {#if !wanted}<StartPage {list} onchange={() => search.forget()} />
         {:else if course && wanted.page === "course"}<CoursePage {course} last={watched.state.last} />
-        {:else if course}<RecordPage {course} />
+        {:else if course}<RecordPage {course} handIns={list.handIns} />
         {:else if watched.state.loading}<p class="note" role="status">Loading the course…</p>
         {:else}
             <h1>This course is not here</h1>

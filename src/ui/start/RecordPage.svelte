@@ -5,12 +5,14 @@
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { plural } from "../common/format";
     import { helpWords } from "../common/score-words";
+    import type { HandIns } from "../hand-in/hand-ins";
+    import HandInButton from "../hand-in/HandInButton.svelte";
     import Mark from "../header/Mark.svelte";
     import type { CourseOnShow } from "./course-list";
     import { recordOf } from "./record";
 
     /** What the student has passed in a course, on a sheet that can be printed. */
-    let { course }: { course: CourseOnShow } = $props();
+    let { course, handIns }: { course: CourseOnShow; handIns?: HandIns | undefined } = $props();
     const record = $derived(recordOf(course));
     const hasEarlierPoints = $derived(!course.practice && record.earlier.some(({ result }) => result.totals));
     const day = new Intl.DateTimeFormat(undefined, { dateStyle: "long" });
@@ -27,8 +29,14 @@
         <input type="text" autocomplete="name" bind:value={name} aria-describedby="name-note" />
     </label>
     <button class="button primary" onclick={() => print()}><Printer size={15} aria-hidden="true" />Print</button>
+    {#if handIns && record.parts.length > 0}
+        {@const lessons = record.parts.flatMap(part => part.lessons.map(({ lesson }) => lesson.id))}
+        <HandInButton {handIns} {name} subject={{ title: course.title, id: course.id ?? "course", lessons }} />
+    {/if}
     <a href={addressOfPage("course", course.id)}>Back to the course</a>
-    <p id="name-note">The name goes on the sheet and nowhere else. It is gone when you leave this page.</p>
+    <p id="name-note">
+        The name goes on the sheet or into your hand-in, and nowhere else. It is gone when you leave this page.
+    </p>
 </div>
 
 <article class="sheet" aria-labelledby="record-title">
@@ -140,7 +148,7 @@
         color: var(--ink);
         font-size: var(--text-m);
     }
-    .tools .button {
+    .tools :global(.button) {
         min-height: 30px;
     }
     .tools a {

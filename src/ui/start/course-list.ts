@@ -3,6 +3,7 @@ import type { Readable } from "../../base/store";
 import type { EarlierResult } from "../../engine/earlier-results";
 import type { StepScore } from "../../engine/scoring/score";
 import type { SearchText } from "../../lesson/search-texts";
+import type { HandIns } from "../hand-in/hand-ins";
 
 export interface StepOnShow extends StepScore {
     id: string;
@@ -69,6 +70,7 @@ export interface CourseListState {
 }
 
 export interface CourseList extends Readable<CourseListState> {
+    readonly handIns?: HandIns | undefined;
     /** Loads all courses and how far the student is; never rejects. Call it when the page is shown. */
     load(): Promise<void>;
     /** Opens a packed course and keeps it. Never rejects; `troubles` says what is wrong with the file. */

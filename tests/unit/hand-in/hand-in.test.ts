@@ -42,7 +42,11 @@ describe("a hand-in", () => {
         ["with a path outside the workspace", "damaged", () => edited("bin/tool", "../tool")],
         ["nested deeply", "damaged", () => edited('"passed":{}', `"passed":${"[".repeat(1e5)}${"]".repeat(1e5)}`)],
         ["of a later version", "newer", () => edited('"version":1', '"version":2')],
-        ["that expands too far", "too-large", async () => gzipSync(Buffer.alloc(HAND_IN_UNPACKED_LIMIT + 1), { level: 1 })],
+        [
+            "that expands too far",
+            "too-large",
+            async () => gzipSync(Buffer.alloc(HAND_IN_UNPACKED_LIMIT + 1), { level: 1 }),
+        ],
         ["that is another file", "other-file", async () => encodeText("%PDF-1.7")],
     ])("%s is refused", async (_, code, bytes) => {
         await expect(readHandIn(new Uint8Array(await bytes()))).rejects.toMatchObject({ code: `hand-in.${code}` });

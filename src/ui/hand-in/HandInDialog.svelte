@@ -1,0 +1,135 @@
+<script lang="ts">
+    import { Dialog } from "bits-ui";
+    import X from "@lucide/svelte/icons/x";
+    import { NAME_LIMIT } from "../../hand-in/hand-in";
+    import { plural } from "../common/format";
+    import type { HandInView } from "./hand-in-view.svelte";
+
+    let { view }: { view: HandInView } = $props();
+    let nameField = $state<HTMLInputElement>();
+    const uid = $props.id();
+    const count = $derived(view.subject?.lessons.length ?? 0);
+
+    function submit(event: SubmitEvent): void {
+        event.preventDefault();
+        void view.save();
+    }
+</script>
+
+<Dialog.Root
+    open={view.subject !== undefined}
+    onOpenChange={open => {
+        if (!open) view.close();
+    }}
+>
+    <Dialog.Portal>
+        <Dialog.Overlay class="dialog-backdrop" />
+        <Dialog.Content
+            class="dialog"
+            preventScroll={false}
+            onOpenAutoFocus={event => {
+                event.preventDefault();
+                nameField?.focus();
+            }}
+        >
+            <div class="dialog-head">
+                <Dialog.Title level={2} class="dialog-title">Hand in “{view.subject?.title}”</Dialog.Title>
+                <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
+            </div>
+            <form id={uid} class="dialog-body" onsubmit={submit}>
+                <Dialog.Description>
+                    Save one file and give it to your instructor; nothing is sent from here. It holds your results{count >
+                    1
+                        ? ` in ${plural(count, "lesson")}`
+                        : ""}, the help that you used, your workspace and your commands. For a challenge, it also holds
+                    each file as you saved it and what you typed into programs, passwords included.
+                </Dialog.Description>
+                <label>
+                    Full name
+                    <input
+                        type="text"
+                        autocomplete="name"
+                        required
+                        pattern=".*\S.*"
+                        maxlength={NAME_LIMIT}
+                        bind:this={nameField}
+                        bind:value={() => view.name, name => (view.name = name)}
+                    />
+                </label>
+                <label>
+                    Student ID or email address (optional)
+                    <input
+                        type="text"
+                        autocomplete="off"
+                        autocapitalize="off"
+                        spellcheck="false"
+                        maxlength={NAME_LIMIT}
+                        bind:value={() => view.id, id => (view.id = id)}
+                    />
+                </label>
+                {#if view.unrecorded.length > 0}
+                    <div class="note warning" role="alert">
+                        This browser has no recording of how you passed these steps, so your instructor may be unable to
+                        verify them. Hand in from the computer where you passed them, or solve them here and press Check
+                        again.
+                        <ul>
+                            {#each view.unrecorded as step, index (index)}<li>{step}</li>{/each}
+                        </ul>
+                    </div>
+                {/if}
+                <div role="status">
+                    {#if view.status.kind === "saved"}
+                        <p class="note">
+                            Saved <b>{view.status.file}</b> to your downloads. Submit it as it is. If you do more work, hand
+                            in again.
+                        </p>
+                    {:else if view.status.kind === "failed"}
+                        <p class="note failure">{view.status.message} {view.status.advice}</p>
+                    {/if}
+                </div>
+            </form>
+            <div class="dialog-foot">
+                <Dialog.Close class="button">{view.status.kind === "saved" ? "Done" : "Cancel"}</Dialog.Close>
+                <button class="button primary" form={uid}>Save the file</button>
+            </div>
+        </Dialog.Content>
+    </Dialog.Portal>
+</Dialog.Root>
+
+<style>
+    label {
+        display: grid;
+        gap: 3px;
+        margin-top: 12px;
+        color: var(--ink-2);
+        font-size: var(--text-s);
+    }
+    input {
+        width: 100%;
+        height: 32px;
+        padding: 0 9px;
+        border: 1px solid var(--line-strong);
+        border-radius: var(--radius);
+        background: var(--paper);
+        color: var(--ink);
+        font-size: var(--text-m);
+    }
+    .note {
+        margin-top: 14px;
+        color: var(--ink);
+        overflow-wrap: anywhere;
+    }
+    .warning,
+    .failure {
+        padding: 8px 10px;
+        border-radius: var(--radius);
+        background: var(--warn-soft);
+    }
+    .failure {
+        background: var(--fail-soft);
+    }
+    ul {
+        margin: 4px 0 0;
+        padding-left: 20px;
+    }
+</style>
