@@ -25,6 +25,7 @@ const commands: Commands = {
     solve: async () => (await import("./solve")).solve,
     preview: async () => (await import("./preview")).preview,
     "try-check": async () => (await import("./try-check")).tryCheck,
+    grades: async () => (await import("./grades")).grades,
     bench: () => fromTests("bench/command.ts", "bench"),
     page: async () => (await import("./page")).page,
     serve: async () => (await import("./serve")).serve,

@@ -60,7 +60,9 @@ export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[
             const computed = possibleRow?.findIndex(cell => /^\(read only\)$/i.test(cell.trim())) ?? -1;
             at = computed < 0 ? header.length : computed;
             for (const row of table) row.splice(at, 0, "");
-            header[at] = asText(filled.has(column.title) ? `${column.title} ${column.aliases?.[0] ?? at}` : column.title);
+            header[at] = asText(
+                filled.has(column.title) ? `${column.title} ${column.aliases?.[0] ?? at}` : column.title,
+            );
             if (possibleRow) possibleRow[at] = written(column.possible);
             notes.push(`Added the column "${header[at]}", out of ${column.possible}.`);
         }

@@ -34,8 +34,7 @@ export function matcher({ students }: Pick<Roster, "students">): (person: Person
         const equal = names.get(nameKey(name));
         const typed = words(name).sort().join(" ");
         // "Müller" is not "Muller", but "Muller" may be either
-        if (equal && typed !== nameKey(name))
-            return narrow(equal, one => words(one.name).sort().join(" ") === typed);
+        if (equal && typed !== nameKey(name)) return narrow(equal, one => words(one.name).sort().join(" ") === typed);
         if (equal) return equal;
         // a middle name that one side leaves out
         const parts = foldWords(name);
@@ -54,7 +53,9 @@ export function matcher({ students }: Pick<Roster, "students">): (person: Person
         if (named.length > 0) return no(`The ID belongs to ${list(identified)}, but the name to ${list(named)}.`);
         // one wrong digit can make a classmate's number
         const plausible = identified.filter(one => !/^\d+$/.test(idKey(id ?? "")) || resembles(one, name));
-        return plausible.length > 0 ? only(plausible) : no(`The ID belongs to ${list(identified)}, but the name differs.`);
+        return plausible.length > 0
+            ? only(plausible)
+            : no(`The ID belongs to ${list(identified)}, but the name differs.`);
     };
 
     return person => {

@@ -121,7 +121,9 @@ function layoutByContent(rows: readonly string[][]): Pick<Roster, "header" | "ro
     const first = rows.findIndex(filled.filter(isWide).length > filled.length / 2 ? isWide : row => row.some(isFilled));
     if (first < 0) return { header: undefined, first: 0, roles: [] };
     const roles = rolesByContent(rows.slice(first).filter(row => row.some(isFilled)));
-    const ids = roles.flatMap((role, column) => (role === "email" || role === "id" ? [rows[first]![column] ?? ""] : []));
+    const ids = roles.flatMap((role, column) =>
+        role === "email" || role === "id" ? [rows[first]![column] ?? ""] : [],
+    );
     const isHeader = ids.length > 0 && ids.every(cell => isFilled(cell) && !/[\d@]/.test(cell));
     return isHeader ? { header: first, first: first + 1, roles } : { header: undefined, first, roles };
 }

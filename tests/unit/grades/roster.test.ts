@@ -127,7 +127,11 @@ describe("filling in a gradebook", () => {
     test.each(["utf-8", "utf-16le", "utf-16be", "windows-1252"] as const)("keeps the shape of a file in %s", name => {
         const encoding = { name, bom: name !== "windows-1252" };
         const text = `sep=;\nAutumn\n\n${MOODLE.replaceAll(",", ";").replaceAll('"', "")}`.replaceAll("\n", "\r\n");
-        expect(filled(encode(text, encoding), [7.5])).toEqual({ text: text.replace(";-;", ";7,5;"), encoding, notes: [] });
+        expect(filled(encode(text, encoding), [7.5])).toEqual({
+            text: text.replace(";-;", ";7,5;"),
+            encoding,
+            notes: [],
+        });
     });
 
     test("gives a list without a header one", () => {

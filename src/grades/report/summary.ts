@@ -1,0 +1,37 @@
+import { totalOf, type GradedStudent, type Grades } from "../grades";
+import { pointsOf } from "../marks";
+import { describe } from "../roster/match";
+import { possibleTotal, problemsOf } from "./tables";
+
+/** For a terminal: the totals, then everything that needs the instructor's attention. */
+export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): string[] {
+    const { students, damaged, ignored, missing } = grades;
+    const section = (title: string, lines: readonly string[]) =>
+        lines.length === 0 ? [] : ["", `${title} (${lines.length}):`, ...lines.map(line => `  ${line}`)];
+    const named = ({ name, id }: GradedStudent) => (id ? `${name} (${id})` : name);
+    const sentences = (of: (student: GradedStudent) => readonly string[]) =>
+        students.flatMap(student => of(student).map(sentence => `${named(student)}: ${sentence}`));
+    const total = (student: GradedStudent) => {
+        const labels = new Set([...student.marks.values()].map(mark => pointsOf(mark).label));
+        const points = totalOf(student);
+        return points === undefined ? "no mark" : `${points} of ${possibleTotal(grades)}, ${[...labels].join("; ")}`;
+    };
+    return [
+        ...section(
+            "Students",
+            sentences(student => [total(student)]),
+        ),
+        ...section(
+            "Files that could not be read",
+            damaged.map(({ path, why }) => `${path}: ${why}`),
+        ),
+        ...section("Other files, which were ignored", ignored),
+        ...section("To review", sentences(problemsOf)),
+        ...section(
+            "Possible copies",
+            sentences(({ flags }) => flags),
+        ),
+        ...section("On the roster, without a hand-in", missing.map(describe)),
+        ...section("Changes to the gradebook", gradebookNotes),
+    ];
+}

@@ -1,0 +1,55 @@
+/** The files in a zip, one at a time. Nothing is extracted to disk, so their names cannot do harm. */
+import { isUtf8 } from "node:buffer";
+import { buffer } from "node:stream/consumers";
+import type { Readable } from "node:stream";
+import { promisify } from "node:util";
+import yauzl, { type Entry, type Options, type ZipFile } from "yauzl";
+
+export interface ZipEntry {
+    /** With "/" between its parts. */
+    name: string;
+    /** Bytes; `read` rejects as soon as there are more. */
+    size: number;
+    read: () => Promise<Buffer>;
+}
+
+const OPTIONS: Options = { lazyEntries: true, decodeStrings: false, autoClose: false, validateEntrySizes: true };
+
+/** Bytes 0x80 to 0xa5 of the DOS code pages, in which Windows writes names. The rest differ from country to country. */
+const DOS = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ";
+
+/** macOS writes UTF-8 without saying so. */
+const nameOf = (raw: Buffer): string =>
+    (isUtf8(raw)
+        ? raw.toString("utf8")
+        : Array.from(raw, byte => (byte < 0x80 ? String.fromCharCode(byte) : (DOS[byte - 0x80] ?? "_"))).join("")
+    ).replaceAll("\\", "/");
+
+/** `source`: a path, or the zip itself. Throws yauzl's errors if the zip's directory is damaged. */
+export async function* zipEntries(source: string | Buffer): AsyncGenerator<ZipEntry> {
+    const zip = await (typeof source === "string"
+        ? promisify<string, Options, ZipFile>(yauzl.open)(source, OPTIONS)
+        : promisify<Buffer, Options, ZipFile>(yauzl.fromBuffer)(source, OPTIONS));
+    const open = promisify<Entry, Readable>(zip.openReadStream.bind(zip));
+    let waiting: { resolve(entry?: Entry): void; reject(error: unknown): void } | undefined;
+    zip.on("entry", (entry: Entry) => waiting?.resolve(entry));
+    zip.on("end", () => waiting?.resolve());
+    zip.on("error", error => waiting?.reject(error));
+    try {
+        for (;;) {
+            const entry = await new Promise<Entry | undefined>((resolve, reject) => {
+                waiting = { resolve, reject };
+                zip.readEntry();
+            });
+            if (!entry) return;
+            const name = nameOf(entry.fileName as unknown as Buffer);
+            const read = async () => {
+                if (entry.isEncrypted()) throw new Error("it is protected by a password");
+                return buffer(await open(entry));
+            };
+            if (!name.endsWith("/")) yield { name, size: entry.uncompressedSize, read };
+        }
+    } finally {
+        zip.close();
+    }
+}

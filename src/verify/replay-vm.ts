@@ -1,0 +1,33 @@
+import type { Shell } from "../agent/shell";
+import type { ExpectationResult } from "../checks/check";
+import type { Observed } from "../engine/engine";
+import type { RunningCommands } from "../engine/running-commands";
+import type { SceneFailure } from "../engine/scene";
+import type { DockerLists } from "../hand-in/references";
+import type { Step } from "../lesson/lesson";
+import type { Scene } from "../lesson/scene";
+import type { Workspace } from "../workspace/workspace";
+
+export type ReplayShell = Pick<
+    Shell,
+    "output" | "state" | "events" | "exit" | "write" | "resize" | "close" | "printed"
+>;
+
+/** A fresh VM with a lesson's start files. */
+export interface ReplayVm {
+    /** Aborts with the reason when the VM is lost or a limit is reached. */
+    readonly signal: AbortSignal;
+    readonly workspace: Pick<Workspace, "write" | "create" | "rename" | "remove" | "idle">;
+    readonly docker: DockerLists;
+    /** For the checks to see. */
+    readonly running: RunningCommands;
+    /** It started from the lesson's prebuilt checkpoint, so the lesson's own setup is done. */
+    readonly prepared: boolean;
+    openShell(size: { columns: number; rows: number }): Promise<ReplayShell>;
+    setUp(scene: Scene, keepFiles: boolean): Promise<SceneFailure | undefined>;
+    check(step: Step, observed: Observed, readsOnly: boolean): Promise<ExpectationResult[]>;
+    /** Whether the guest computes. Takes a second. */
+    isBusy(): Promise<boolean>;
+    sleep(milliseconds: number): Promise<void>;
+    close(): Promise<void>;
+}
