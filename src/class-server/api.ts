@@ -97,10 +97,18 @@ export class ClassApi {
         return (await this.#codes.turn(request.socket)) ? call(name, body, { room: this.room }) : undefined;
     }
 
-    async #asStudent(name: RouteName, token: string, request: IncomingMessage, response: ServerResponse): Promise<unknown> {
+    async #asStudent(
+        name: RouteName,
+        token: string,
+        request: IncomingMessage,
+        response: ServerResponse,
+    ): Promise<unknown> {
         const { room } = this;
         const { id } = this.#studentOf(token);
-        const size = bodySize(request, name === "save" || name === "recording" ? LIMITS.saveBytes : LIMITS.requestBytes);
+        const size = bodySize(
+            request,
+            name === "save" || name === "recording" ? LIMITS.saveBytes : LIMITS.requestBytes,
+        );
         const release = this.#allowances.admit(id, size, room.now());
         // A client that does not read its response would hold it in memory.
         const timer = setTimeout(() => request.socket.destroy(), 2 * LIMITS.bodySeconds * 1_000).unref();
@@ -125,7 +133,12 @@ export class ClassApi {
         return call(name, body, { room, student, token, write });
     }
 
-    async #asInstructor(name: RouteName, secret: string, request: IncomingMessage, response: ServerResponse): Promise<unknown> {
+    async #asInstructor(
+        name: RouteName,
+        secret: string,
+        request: IncomingMessage,
+        response: ServerResponse,
+    ): Promise<unknown> {
         const { room } = this;
         if (!isInstructorSecret(room.db, secret))
             throw refusal(

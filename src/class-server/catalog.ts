@@ -74,9 +74,12 @@ export class Catalog {
 
     async predictions(id: string): Promise<Prediction[]> {
         const text = await this.published.read(lessonPath(id));
-        const lesson = text === undefined ? undefined : unpackLesson(readPacked(JSON.parse(text)), checkKinds, EXAMPLE_SEED);
+        const lesson =
+            text === undefined ? undefined : unpackLesson(readPacked(JSON.parse(text)), checkKinds, EXAMPLE_SEED);
         return (lesson?.steps ?? []).flatMap(step =>
-            step.questions.filter(one => one.prediction).map(({ id, ask, choices }) => ({ step: step.id, id, ask, choices })),
+            step.questions
+                .filter(one => one.prediction)
+                .map(({ id, ask, choices }) => ({ step: step.id, id, ask, choices })),
         );
     }
 }

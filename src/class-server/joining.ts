@@ -20,14 +20,19 @@ function verifyJoinCode({ db }: Classroom, typed: string): void {
         throw refusal("class.wrong-code", "That is not this class's join code.", "Check it, or ask your instructor.");
 }
 
-function identify({ roster }: Classroom, as: { entry: string } | { name: string }): { name: string; entry: string | null } {
+function identify(
+    { roster }: Classroom,
+    as: { entry: string } | { name: string },
+): { name: string; entry: string | null } {
     if (!roster && "name" in as) return { name: as.name, entry: null };
     const choice = "entry" in as ? roster?.choices.find(({ entry }) => entry === as.entry) : undefined;
     if (choice) return choice;
     throw refusal(
         "class.bad-request",
         roster ? "Only students on the roster can join this class." : "This class has no roster.",
-        roster ? "Choose your name from the list, or ask your instructor to add it." : "Reload the page, and enter your name.",
+        roster
+            ? "Choose your name from the list, or ask your instructor to add it."
+            : "Reload the page, and enter your name.",
     );
 }
 
@@ -45,7 +50,8 @@ export const joiningHandlers: Handlers<"anyone"> = {
             const repeated = studentByCode(db, code);
             if (repeated && studentByToken(db, token)?.id === repeated.id) return repeated;
             // a token that was signed out must not lead to the personal code
-            if (repeated) throw refusal("class.signed-out", "This browser has joined before.", "Enter your personal code.");
+            if (repeated)
+                throw refusal("class.signed-out", "This browser has joined before.", "Enter your personal code.");
             verifyJoinCode(room, joinCode);
             const student = addStudent(db, { ...identify(room, as), seed, code }, room.now());
             signIn(db, student.id, token);

@@ -78,7 +78,8 @@ export function replaceRoster(db: ClassDatabase, file: RosterFile | null): strin
             });
         const taken = new Set(entries.values());
         for (const { id, entry } of wanted)
-            if (entry && !taken.has(entry) && wanted.filter(one => one.entry === entry).length === 1) entries.set(id, entry);
+            if (entry && !taken.has(entry) && wanted.filter(one => one.entry === entry).length === 1)
+                entries.set(id, entry);
     }
     setEntries(db, entries);
     return roster ? students.filter(({ id }) => !entries.has(id)).map(({ name }) => name) : [];

@@ -52,7 +52,9 @@ export interface RunningClass {
 }
 
 const realPath = (path: string): string =>
-    existsSync(path) || dirname(path) === path ? realpathSync.native(path) : join(realPath(dirname(path)), basename(path));
+    existsSync(path) || dirname(path) === path
+        ? realpathSync.native(path)
+        : join(realPath(dirname(path)), basename(path));
 
 function refuseServed({ data, server: { dist, image } }: ClassOptions): void {
     const inside = (folder: unknown) =>
@@ -97,7 +99,10 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         const server = await startServer({
             ...options.server,
             host,
-            routes: { ...options.server.routes, [`/${CLASS_PATH}`]: (request, response) => api.handle(request, response) },
+            routes: {
+                ...options.server.routes,
+                [`/${CLASS_PATH}`]: (request, response) => api.handle(request, response),
+            },
             config: { ...options.server.config, class: true },
         });
         url = server.url;

@@ -39,10 +39,17 @@ export function applyMessage(board: Board, message: FeedMessage): Board {
         case "settings":
             return { ...board, settings: message.settings };
         case "student":
-            return { ...board, students: upsert(board.students, message.student, one => one.id === message.student.id) };
+            return {
+                ...board,
+                students: upsert(board.students, message.student, one => one.id === message.student.id),
+            };
         case "result": {
             const { student, lesson } = message.result;
-            const results = upsert(board.results, message.result, one => one.student === student && one.lesson === lesson);
+            const results = upsert(
+                board.results,
+                message.result,
+                one => one.student === student && one.lesson === lesson,
+            );
             return { ...board, results };
         }
         case "report":

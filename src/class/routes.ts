@@ -11,18 +11,7 @@
  */
 import * as v from "valibot";
 import { recordingSchema } from "../hand-in/recording";
-import {
-    code,
-    lessonId,
-    note,
-    nothing,
-    personName,
-    revision,
-    shortId,
-    studentId,
-    time,
-    token,
-} from "./fields";
+import { code, lessonId, note, nothing, personName, revision, shortId, studentId, time, token } from "./fields";
 import { LIMITS } from "./limits";
 import { predictionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
 import {

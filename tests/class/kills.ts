@@ -81,9 +81,12 @@ export async function killWhileWriting(site: string, data: string, kills: number
             let left = randomInt(5, 120);
             let writing!: Promise<unknown[]>;
             const enough = new Promise<void>(resolve => {
-                writing = Promise.all(writers.map(one => writeUntilKilled(server, one, () => --left <= 0 && resolve())));
+                writing = Promise.all(
+                    writers.map(one => writeUntilKilled(server, one, () => --left <= 0 && resolve())),
+                );
             });
-            if (await Promise.race([enough, writing])) throw new Error(`the server exited by itself: ${server.errors()}`);
+            if (await Promise.race([enough, writing]))
+                throw new Error(`the server exited by itself: ${server.errors()}`);
             await delay(randomInt(25)); // or the kill would always come just after a commit
             await server.stop("SIGKILL");
             await writing;

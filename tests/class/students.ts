@@ -52,7 +52,13 @@ export const progressIn = (
     ...more,
 });
 
-export const typed = (command: string, at: number): TranscriptEntry => ({ kind: "command", at, terminal: 1, command, code: 0 });
+export const typed = (command: string, at: number): TranscriptEntry => ({
+    kind: "command",
+    at,
+    terminal: 1,
+    command,
+    code: 0,
+});
 
 export const failedCheck = (step: string, at: number, code = "container.missing"): TranscriptEntry => ({
     kind: "check",

@@ -31,13 +31,23 @@ export class Presences {
             return false;
         }
         const old = before?.place;
-        const next = place && { lesson: place.lesson, step: place.step, since: Math.max(0, Math.round(now - place.seconds * 1_000)) };
+        const next = place && {
+            lesson: place.lesson,
+            step: place.step,
+            since: Math.max(0, Math.round(now - place.seconds * 1_000)),
+        };
         const isSame =
             old && next
                 ? old.lesson === next.lesson && old.step === next.step && Math.abs(old.since - next.since) < JITTER
                 : !old && !next;
         const visibleAt = visible ? now : 0;
-        this.#seen.set(student, { online: true, place: isSame ? (old ?? null) : next, heardAt: now, device, visibleAt });
+        this.#seen.set(student, {
+            online: true,
+            place: isSame ? (old ?? null) : next,
+            heardAt: now,
+            device,
+            visibleAt,
+        });
         return !isSame || !before?.online;
     }
 

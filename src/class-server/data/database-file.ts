@@ -14,8 +14,7 @@ import { writeError } from "./write-error";
 
 export const DATABASE_NAME = "class.sqlite";
 
-const pragma = (database: Database, text: string): unknown =>
-    Object.values(database.get(`PRAGMA ${text}`) ?? {})[0];
+const pragma = (database: Database, text: string): unknown => Object.values(database.get(`PRAGMA ${text}`) ?? {})[0];
 
 function connect(path: string): Database {
     rmSync(`${path}.lock`, { recursive: true, force: true }); // left by a killed server

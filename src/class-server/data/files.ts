@@ -57,15 +57,20 @@ export function saveFiles(db: ClassDatabase, { student, lesson }: WorkKey, chang
         const files = (content ? 1 : 0) - (before ? 1 : 0);
         const bytes = (content?.byteLength ?? 0) - (before?.size ?? 0);
         if (inAll.files + files > LIMITS.files || inAll.bytes + bytes > LIMITS.fileBytes)
-            return refused(`The class server saves at most ${LIMITS.fileBytes >> 20} MB and ${LIMITS.files} files for you.`);
+            return refused(
+                `The class server saves at most ${LIMITS.fileBytes >> 20} MB and ${LIMITS.files} files for you.`,
+            );
         if (inLesson.files + files > COUNT_LIMIT || inLesson.bytes + bytes > TOTAL_LIMIT)
-            return refused(`The class server saves at most ${TOTAL_LIMIT >> 20} MB and ${COUNT_LIMIT} files per lesson.`);
+            return refused(
+                `The class server saves at most ${TOTAL_LIMIT >> 20} MB and ${COUNT_LIMIT} files per lesson.`,
+            );
         for (const usage of [inAll, inLesson]) {
             usage.files += files;
             usage.bytes += bytes;
         }
         const row = [student, lesson, path];
-        if (content) db.run("INSERT OR REPLACE INTO files VALUES (?, ?, ?, ?, ?, ?)", ...row, revision, content.length, content);
+        if (content)
+            db.run("INSERT OR REPLACE INTO files VALUES (?, ?, ?, ?, ?, ?)", ...row, revision, content.length, content);
         else db.run(`DELETE ${ONE}`, ...row);
         return { status: "saved", path, revision };
     });

@@ -32,14 +32,25 @@ export function saveRecording(db: ClassDatabase, { student, lesson }: WorkKey, r
         }
     }
     const text = JSON.stringify(recording);
-    db.run("INSERT INTO recordings VALUES (?, ?, ?, ?, ?, ?)", student, lesson, length, hash, Buffer.byteLength(text), text);
+    db.run(
+        "INSERT INTO recordings VALUES (?, ?, ?, ?, ?, ?)",
+        student,
+        lesson,
+        length,
+        hash,
+        Buffer.byteLength(text),
+        text,
+    );
     db.run(
         `DELETE FROM recordings WHERE rowid IN (SELECT rowid ${OF_WORK} ORDER BY rowid DESC LIMIT -1 OFFSET ?)`,
         student,
         lesson,
         RECORDING_LIMIT,
     );
-    const { bytes } = db.get<{ bytes: number }>("SELECT total(size) AS bytes FROM recordings WHERE student = ?", student)!;
+    const { bytes } = db.get<{ bytes: number }>(
+        "SELECT total(size) AS bytes FROM recordings WHERE student = ?",
+        student,
+    )!;
     if (bytes > LIMITS.recordingBytes)
         throw refusal(
             "class.quota",

@@ -37,7 +37,11 @@ export function addStudent(
     now: number,
 ): Student {
     if (db.get<{ count: number }>("SELECT count(*) AS count FROM students")!.count >= LIMITS.students)
-        throw refusal("class.quota", `This class is full: it has ${LIMITS.students} students.`, "Tell your instructor.");
+        throw refusal(
+            "class.quota",
+            `This class is full: it has ${LIMITS.students} students.`,
+            "Tell your instructor.",
+        );
     if (db.get("SELECT 1 FROM students WHERE entry = ?", entry))
         throw refusal(
             "class.entry-taken",

@@ -28,7 +28,10 @@ export const loadTranscript = (db: ClassDatabase, { student, lesson }: WorkKey):
         .map(row => JSON.parse(row.entry) as TranscriptEntry);
 
 /** By step id. */
-export function failuresOf(db: ClassDatabase, { student, lesson }: WorkKey): Map<string, { count: number; last: Failure }> {
+export function failuresOf(
+    db: ClassDatabase,
+    { student, lesson }: WorkKey,
+): Map<string, { count: number; last: Failure }> {
     // beside max(), SQLite takes `entry` from the row that has the maximum
     const rows = db.all<{ step: string; count: number; entry: string }>(
         `SELECT failed_step AS step, count(*) AS count, max(at), entry FROM transcript

@@ -45,7 +45,9 @@ const pointsOf = (result: Result, late: Options["late"]): number =>
 
 function defaultLessons({ db, catalog }: Classroom, students: readonly Student[]): CatalogLesson[] {
     const assigned = assignments(db).flatMap(({ lesson }) => catalog.lesson(lesson) ?? []);
-    const wanted = new Set(assigned.length > 0 ? assigned : students.flatMap(({ id }) => begunLessons(db, catalog, id)));
+    const wanted = new Set(
+        assigned.length > 0 ? assigned : students.flatMap(({ id }) => begunLessons(db, catalog, id)),
+    );
     return catalog.lessons.filter(lesson => wanted.has(lesson));
 }
 
@@ -93,7 +95,9 @@ function filledRoster(
     }));
     const claimed = new Set(listed.map(entryOf));
     const unmatched = [
-        ...rows.filter(row => !entryOf(row)).map(({ student }) => `${student.name} is not on the roster, and is left out.`),
+        ...rows
+            .filter(row => !entryOf(row))
+            .map(({ student }) => `${student.name} is not on the roster, and is left out.`),
         ...roster.list.students.filter(one => !claimed.has(one)).map(({ name }) => `${name} has not joined.`),
     ];
     try {
@@ -115,7 +119,11 @@ function encodeNotes(notes: readonly string[]): string {
 export async function sendGradebook(room: Classroom, response: ServerResponse, options: Options): Promise<void> {
     const { db, roster } = room;
     if (options.format === "roster" && !roster)
-        throw refusal("class.bad-request", "This class has no roster to fill in.", "Start the class with --roster FILE.");
+        throw refusal(
+            "class.bad-request",
+            "This class has no roster to fill in.",
+            "Start the class with --roster FILE.",
+        );
     const students = allStudents(db).sort((one, other) => one.name.localeCompare(other.name));
     const lessons = options.lessons ?? defaultLessons(room, students);
     const rows: Row[] = [];

@@ -27,7 +27,11 @@ export class Allowances {
         // Results are small, and get through however many files are being uploaded.
         const reserved = bytes > LIMITS.requestBytes ? bytes : 0;
         if (this.#buffered + reserved > LIMITS.bufferedBytes)
-            throw refusal("class.busy", "The class server is busy with other uploads.", "Your browser tries again shortly.");
+            throw refusal(
+                "class.busy",
+                "The class server is busy with other uploads.",
+                "Your browser tries again shortly.",
+            );
         one.tokens -= cost;
         one.inFlight++;
         this.#buffered += reserved;

@@ -53,5 +53,7 @@ export async function readBody<S extends v.GenericSchema>(
     const issue = first.issues?.find(one => one.message.startsWith("must ")) ?? first;
     const field = (v.getDotPath(issue) ?? "request").slice(0, 100);
     const problem = issue.message.slice(0, 200);
-    throw badRequest(problem.startsWith("must ") ? `The ${field.split(".").at(-1)} ${problem}.` : `${field}: ${problem}`);
+    throw badRequest(
+        problem.startsWith("must ") ? `The ${field.split(".").at(-1)} ${problem}.` : `${field}: ${problem}`,
+    );
 }

@@ -43,7 +43,11 @@ export const parts: Record<string, (folder: string) => Promise<Bar[]>> = {
             const errors = await replayVisit(server, visit, CLIENTS);
             const seconds = (performance.now() - began) / 1_000;
             errors.slice(0, 5).forEach(say);
-            return [bar("classVisits", seconds), bar("classVisitErrors", errors.length), bar("classMemory", peakMegabytes(server))];
+            return [
+                bar("classVisits", seconds),
+                bar("classVisitErrors", errors.length),
+                bar("classMemory", peakMegabytes(server)),
+            ];
         });
     },
 
@@ -52,7 +56,9 @@ export const parts: Record<string, (folder: string) => Promise<Bar[]>> = {
             const { delays, errors } = await simulateClass(server, STUDENTS, SECONDS);
             const percentile = (share: number) => delays[Math.ceil(delays.length * share) - 1] ?? Infinity;
             const [median, worst] = [percentile(0.5).toFixed(0), percentile(1).toFixed(0)];
-            say(`results  ${delays.length} passes, median ${median} ms, worst ${worst} ms; ${peakMegabytes(server).toFixed(0)} MB`);
+            say(
+                `results  ${delays.length} passes, median ${median} ms, worst ${worst} ms; ${peakMegabytes(server).toFixed(0)} MB`,
+            );
             errors.slice(0, 5).forEach(say);
             return [bar("classResult", percentile(0.95)), bar("classResultErrors", errors.length)];
         });

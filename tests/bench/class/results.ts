@@ -5,7 +5,16 @@ import { messageOf } from "../../../src/base/errors";
 import { PRESENCE_SECONDS } from "../../../src/class/limits";
 import type { BoardLesson } from "../../../src/class/model";
 import type { RequestOf } from "../../../src/class/routes";
-import { base64, failedCheck, join, progressIn, typed, watchBoard, type ClassAccess, type Joined } from "../../class/students";
+import {
+    base64,
+    failedCheck,
+    join,
+    progressIn,
+    typed,
+    watchBoard,
+    type ClassAccess,
+    type Joined,
+} from "../../class/students";
 
 export interface ResultFigures {
     /** Milliseconds, ascending. */

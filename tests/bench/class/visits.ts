@@ -31,7 +31,10 @@ export async function recordVisit(url: string): Promise<Fetched[]> {
         const forward = request(url, { path, method, headers }, response => {
             let bytes = 0;
             response.on("data", (chunk: Buffer) => (bytes += chunk.length));
-            response.on("end", () => method === "GET" && visit.push({ path, headers, status: response.statusCode!, bytes }));
+            response.on(
+                "end",
+                () => method === "GET" && visit.push({ path, headers, status: response.statusCode!, bytes }),
+            );
             response.pipe(outgoing.writeHead(response.statusCode!, response.headers));
         });
         pipeline(incoming, forward).catch(() => outgoing.destroy());

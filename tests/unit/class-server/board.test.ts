@@ -17,7 +17,10 @@ describe("the board", () => {
     test("follows every change, and agrees with a new snapshot", async () => {
         const room = await openClass();
         const watched = await watchBoard(room);
-        expect(watched.board.lessons.map(one => [one.id, one.challenge])).toEqual([[PORTS, false], [REPAIR, true]]);
+        expect(watched.board.lessons.map(one => [one.id, one.challenge])).toEqual([
+            [PORTS, false],
+            [REPAIR, true],
+        ]);
         const [ada, bo] = [await join(room, "Ada"), await join(room, "Bo")];
         await ada.client.call("presence", { place: { lesson, step: "stop", seconds: 30 }, visible: true });
         for (const one of [ada, bo]) {
@@ -33,7 +36,13 @@ describe("the board", () => {
         const board = await room.snapshot();
         expect(board).toMatchObject({
             settings: { assignments: [{ lesson, due: START - 1 }] },
-            students: [{ name: "Ada B", hand: { message: "Help" }, presence: { online: true, place: { since: START - 30_000 } } }],
+            students: [
+                {
+                    name: "Ada B",
+                    hand: { message: "Help" },
+                    presence: { online: true, place: { since: START - 30_000 } },
+                },
+            ],
             results: [{ student: 1, earned: 2, lateness: "late", predictions: { listed: "Yes" } }],
             reports: [{ student: 1, resolved: true }],
         });
@@ -44,7 +53,11 @@ describe("the board", () => {
         const room = await openClass();
         const ada = await join(room, "Ada");
         const step = async () => (await room.snapshot()).results[0]!.steps.stop;
-        const transcript = [failedCheck("stop", 1), failedCheck("stop", 2, "answer.mispredicted"), failedCheck("stop", 9)];
+        const transcript = [
+            failedCheck("stop", 1),
+            failedCheck("stop", 2, "answer.mispredicted"),
+            failedCheck("stop", 9),
+        ];
         await ada.client.call("save", { lesson, transcript });
         expect(stepStatus(await step(), true)).toBe("working");
         await ada.client.call("save", { lesson, transcript: [failedCheck("stop", 5)] });
@@ -84,10 +97,13 @@ describe("the board", () => {
         expect(await earned()).toBe(1.5);
         await override("port", null);
         expect(await earned()).toBe(2);
-        const seen = async ({ client }: Joined) => (await client.call("presence", { place: null, visible: true })).view.overrides;
+        const seen = async ({ client }: Joined) =>
+            (await client.call("presence", { place: null, visible: true })).view.overrides;
         expect([await seen(ada), await seen(bo)]).toMatchObject([[{ step: "stop", note: "Copied" }], []]);
         for (const bad of [{ points: 3, note: "Too many" }, { note: " " }])
-            await expect(override("port", { passed: true, ...bad })).rejects.toMatchObject({ code: "class.bad-request" });
+            await expect(override("port", { passed: true, ...bad })).rejects.toMatchObject({
+                code: "class.bad-request",
+            });
         await expect(override("nothing", null)).rejects.toMatchObject({ code: "class.not-found" });
     });
 
@@ -116,14 +132,20 @@ describe("the board", () => {
     test("shows a student's transcript and files, and a lesson's predictions", async () => {
         const room = await openClass();
         const file = { path: "Dockerfile", content: base64("FROM nginx") };
-        await (await join(room, "Ada")).client.call("save", { lesson, transcript: [typed("ls", 1)], files: [{ ...file, base: null }] });
+        await (
+            await join(room, "Ada")
+        ).client.call("save", { lesson, transcript: [typed("ls", 1)], files: [{ ...file, base: null }] });
         expect(await room.instructor.call("board/load", { student: 1, lesson })).toMatchObject({
             transcript: [{ command: "ls" }],
             files: [{ path: "Dockerfile", size: 10 }],
         });
-        expect((await room.instructor.call("board/files", { student: 1, lesson, paths: [file.path] })).files).toMatchObject([file]);
+        expect(
+            (await room.instructor.call("board/files", { student: 1, lesson, paths: [file.path] })).files,
+        ).toMatchObject([file]);
         const { predictions } = await room.instructor.call("board/predictions", { lesson });
-        expect(predictions).toMatchObject([{ step: "stop", id: "listed", choices: expect.arrayContaining(["Yes", "No"]) }]);
+        expect(predictions).toMatchObject([
+            { step: "stop", id: "listed", choices: expect.arrayContaining(["Yes", "No"]) },
+        ]);
     });
 
     test("scores against a course as it is now, and gives no points for practice", async () => {

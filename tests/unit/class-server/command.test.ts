@@ -34,8 +34,15 @@ describe("the class command", () => {
     });
 
     test("prefers the room's network to virtual ones", () => {
-        const one = (address: string, internal = false) => [{ address, internal, family: "IPv4" } as NetworkInterfaceInfo];
-        const interfaces = { lo: one("127.0.0.1", true), docker0: one("172.17.0.1"), eth0: one("169.254.3.4"), wlan0: one("10.0.0.5") };
+        const one = (address: string, internal = false) => [
+            { address, internal, family: "IPv4" } as NetworkInterfaceInfo,
+        ];
+        const interfaces = {
+            lo: one("127.0.0.1", true),
+            docker0: one("172.17.0.1"),
+            eth0: one("169.254.3.4"),
+            wlan0: one("10.0.0.5"),
+        };
         expect(networkHosts(interfaces)).toEqual(["10.0.0.5", "169.254.3.4", "172.17.0.1"]);
     });
 
@@ -53,8 +60,11 @@ describe("the class command", () => {
             [{ address: ["lab:5173"] }, "cli.usage"],
             [{ title: " " }, "cli.usage"],
         ];
-        for (const [values, code] of bad) expect(() => classSettings(values)).toThrow(expect.objectContaining({ code }));
-        expect(classSettings({ cert, key: join(folder, "key.pem"), address: ["https://Lab.example.edu"] })).toMatchObject({
+        for (const [values, code] of bad)
+            expect(() => classSettings(values)).toThrow(expect.objectContaining({ code }));
+        expect(
+            classSettings({ cert, key: join(folder, "key.pem"), address: ["https://Lab.example.edu"] }),
+        ).toMatchObject({
             addresses: ["https://lab.example.edu/"],
             listen: { tls: { cert: expect.any(Buffer) } },
         });

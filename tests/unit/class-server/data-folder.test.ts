@@ -44,7 +44,8 @@ describe("the data folder", () => {
     test("has no trace of a deleted student, and all of the others", async () => {
         const room = await openClass();
         const [gone, stays] = [await join(room, "ERASED"), await join(room, "STAYING")];
-        for (let round = 1; round <= 15; round++) await Promise.all([work(gone, "ERASED", round), work(stays, "STAYING", round)]);
+        for (let round = 1; round <= 15; round++)
+            await Promise.all([work(gone, "ERASED", round), work(stays, "STAYING", round)]);
         const override = { passed: true, note: "ERASED" };
         await room.instructor.call("board/override", { student: 1, lesson, step: "port", override });
         const before = await stays.client.call("load", { lesson });
@@ -82,7 +83,9 @@ describe("the data folder", () => {
         const marker = "running-on-elsewhere";
         for (const folder of [live, dead]) writeFileSync(joinPath(folder, marker), "");
         const timer = setInterval(() => utimesSync(joinPath(live, marker), new Date(), new Date()), 100);
-        const outcomes = await Promise.allSettled([live, dead].map(async data => (await ClassDatabase.open(data)).close()));
+        const outcomes = await Promise.allSettled(
+            [live, dead].map(async data => (await ClassDatabase.open(data)).close()),
+        );
         clearInterval(timer);
         expect(outcomes).toMatchObject([{ reason: { code: "class.in-use" } }, { status: "fulfilled" }]);
         expect([readdirSync(live), readdirSync(dead)]).toEqual([[marker], ["class.sqlite"]]);
@@ -124,7 +127,10 @@ describe("the data folder", () => {
         const filler = `/proc/${server.pid}/root${disk}/filler`;
         expect(() => writeFileSync(filler, Buffer.alloc(4 << 20))).toThrow("ENOSPC");
         for (const _ of ["first", "repeated"])
-            await expect(pass("stop")).rejects.toMatchObject({ code: "class.disk-full", message: expect.stringContaining("disk is full") });
+            await expect(pass("stop")).rejects.toMatchObject({
+                code: "class.disk-full",
+                message: expect.stringContaining("disk is full"),
+            });
         await expect.poll(() => watched.board.settings.problem).toContain("disk is full");
         await expect.poll(server.errors).toContain("disk is full");
         expect(Object.keys((await client.call("load", { lesson })).progress!.progress.passed)).toEqual(["port"]);

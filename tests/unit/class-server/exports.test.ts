@@ -19,7 +19,9 @@ async function gradebook(room: TestClass, request: RequestOf<"board/gradebook"> 
 async function handIns(room: TestClass, request: RequestOf<"board/hand-ins"> = {}) {
     const { content } = await room.instructor.download("board/hand-ins", request);
     const files = Object.entries(unzipSync(new Uint8Array(await content.arrayBuffer())));
-    return new Map(await Promise.all(files.map(async ([name, bytes]) => [name, await readHandIn(bytes.slice())] as const)));
+    return new Map(
+        await Promise.all(files.map(async ([name, bytes]) => [name, await readHandIn(bytes.slice())] as const)),
+    );
 }
 
 describe("the gradebook of a class", () => {
@@ -41,7 +43,8 @@ describe("the gradebook of a class", () => {
         const ada = await join(room, "Ada");
         await pass(ada, PORTS, { port: START - 20, stop: START });
         await pass(ada, REPAIR, { shop: 1 });
-        const row = async (late: RequestOf<"board/gradebook">["late"]) => (await gradebook(room, { late })).rows[1]!.slice(3);
+        const row = async (late: RequestOf<"board/gradebook">["late"]) =>
+            (await gradebook(room, { late })).rows[1]!.slice(3);
         expect(await row("count")).toEqual(["3", "3", "Ports", "", "", "self-reported"]);
         expect([(await row("drop-late"))[0], (await row("drop-received-late"))[0]]).toEqual(["2", "0"]);
         const override = { passed: true, note: "Extension" };
@@ -63,7 +66,10 @@ describe("the gradebook of a class", () => {
         await pass(await join(room, { entry: entries[0]!.entry }), PORTS, { port: 1 });
         const { name, rows, notes } = await gradebook(room, { format: "roster" });
         expect([name, ...rows.map(row => row[5])]).toEqual(["canvas-filled.csv", "Ports (71)", "6", "4", ""]);
-        expect(notes.slice(0, 2)).toEqual(["Visitor is not on the roster, and is left out.", "Sam Lee has not joined."]);
+        expect(notes.slice(0, 2)).toEqual([
+            "Visitor is not on the roster, and is left out.",
+            "Sam Lee has not joined.",
+        ]);
         const own = (await gradebook(room)).rows.at(-1)!;
         expect([own[0], own.at(-1)]).toEqual(["Sam Lee", "not joined"]);
     });
@@ -97,17 +103,22 @@ describe("the hand-ins of a class", () => {
             lessons: [{ id: REPAIR, progress: { passed: { shop: { origin } } }, transcript: [typed("ls", 1)] }],
         });
         expect(Buffer.from(handIn!.lessons[0]!.files.get("a/b.txt")!).toString()).toBe("text");
-        expect([(await handIns(room, { student: 2 })).size, (await handIns(room, { lessons: [] })).size]).toEqual([1, 0]);
+        expect([(await handIns(room, { student: 2 })).size, (await handIns(room, { lessons: [] })).size]).toEqual([
+            1, 0,
+        ]);
     });
 
     test("hold the longest recording of each VM, and only the newest ones", async () => {
         const room = await openClass();
         const { client, view } = await join(room, "Ada");
-        const send = (...times: number[]) => client.call("recording", { lesson: REPAIR, recording: recording(view.seed, ...times) });
+        const send = (...times: number[]) =>
+            client.call("recording", { lesson: REPAIR, recording: recording(view.seed, ...times) });
         const saved = async () => [...(await handIns(room)).values()][0]!.lessons[0]!.recordings;
         for (const times of [[1], [1, 2], [1, 2], [1], [1, 3]]) await send(...times);
         expect(await saved()).toEqual([recording(view.seed, 1, 2), recording(view.seed, 1, 3)]);
         for (let at = 10; at < 10 + RECORDING_LIMIT; at++) await send(at);
-        expect((await saved()).map(one => one.events[0]!.at)).toEqual(Array.from({ length: RECORDING_LIMIT }, (_, index) => 10 + index));
+        expect((await saved()).map(one => one.events[0]!.at)).toEqual(
+            Array.from({ length: RECORDING_LIMIT }, (_, index) => 10 + index),
+        );
     });
 });

@@ -16,7 +16,9 @@ describe("joining a class", () => {
         expect(await fetchAbout(room.url)).toEqual({ protocol: 1, id: room.id, title: "Graded", joining: "name" });
         const { view } = await join({ ...room, joinCode: room.joinCode.toLowerCase().replace("-", " ") }, " Ada ");
         expect(view.name).toBe("Ada");
-        await expect(join({ ...room, joinCode: "AAAAA-AAAAA" }, "Eve")).rejects.toMatchObject({ code: "class.wrong-code" });
+        await expect(join({ ...room, joinCode: "AAAAA-AAAAA" }, "Eve")).rejects.toMatchObject({
+            code: "class.wrong-code",
+        });
         await expect(join(room, " ")).rejects.toMatchObject({ message: "The name must contain a letter or a digit." });
     });
 
@@ -40,7 +42,10 @@ describe("joining a class", () => {
     test("a personal code resumes after a restart, until the instructor resets it", async () => {
         const before = await openClass();
         const ada = await join(before, "Ada");
-        await ada.client.call("save", { lesson: PORTS, progress: { progress: progressIn(PORTS, { port: 1 }), base: null } });
+        await ada.client.call("save", {
+            lesson: PORTS,
+            progress: { progress: progressIn(PORTS, { port: 1 }), base: null },
+        });
         const room = await before.restart();
         expect([room.id, room.joinCode]).toEqual([before.id, before.joinCode]);
         const elsewhere = await resume(room, ada.personalCode);
@@ -49,7 +54,9 @@ describe("joining a class", () => {
         const { personalCode } = await room.instructor.call("board/reset-code", { student: ada.view.student });
         await expect(resume(room, ada.personalCode)).rejects.toMatchObject({ code: "class.wrong-code" });
         for (const { token } of [ada, elsewhere])
-            await expect(clientOf(room, token).call("overview", {})).rejects.toMatchObject({ code: "class.signed-out" });
+            await expect(clientOf(room, token).call("overview", {})).rejects.toMatchObject({
+                code: "class.signed-out",
+            });
         const { progress } = await (await resume(room, personalCode)).client.call("overview", {});
         expect(progress).toMatchObject([{ progress: { passed: { port: { at: 1 } } } }]);
     });
@@ -94,7 +101,9 @@ describe("a roster", () => {
         const room = await openClass({ roster: file });
         const { entry } = (await choices(room))[0]!;
         const outcomes = await Promise.allSettled([join(room, { entry }), join(room, { entry })]);
-        expect(outcomes.filter(one => one.status === "rejected")).toMatchObject([{ reason: { code: "class.entry-taken" } }]);
+        expect(outcomes.filter(one => one.status === "rejected")).toMatchObject([
+            { reason: { code: "class.entry-taken" } },
+        ]);
         expect(await choices(room)).toHaveLength(2);
         await expect(join(room, "Eve")).rejects.toMatchObject({ code: "class.bad-request" });
         await room.instructor.call("board/delete-student", { student: 1 });
@@ -109,7 +118,9 @@ describe("a roster", () => {
         expect(room.told.join()).toContain("Visitor");
         await join(room, { entry: (await choices(room)).find(one => one.detail === "ID ends in 517")!.entry });
         room = await room.restart({
-            roster: roster("Email,ID,Name\nx@example.edu,2517,Sam Lee\ny@example.edu,2417,Sam Lee\nz@example.edu,1001,Ada Byron\n"),
+            roster: roster(
+                "Email,ID,Name\nx@example.edu,2517,Sam Lee\ny@example.edu,2417,Sam Lee\nz@example.edu,1001,Ada Byron\n",
+            ),
         });
         room = await room.restart();
         expect(await choices(room)).toMatchObject([{ detail: "ID ends in 417" }]);

@@ -16,7 +16,8 @@ import { base64, clientOf, join, progressIn, resume, typed } from "../../class/s
 import { openClass, post, temporaryFolder } from "./test-class";
 
 const lesson = PORTS;
-const named = (access: string) => Object.entries(routes).flatMap(([name, route]) => (route.access === access ? [name] : []));
+const named = (access: string) =>
+    Object.entries(routes).flatMap(([name, route]) => (route.access === access ? [name] : []));
 
 describe("authorization", () => {
     test("only the three routes that take a code are open, and only the instructor has the board's", () => {
@@ -27,7 +28,15 @@ describe("authorization", () => {
     test("every other route refuses everyone but its own role", async () => {
         const [room, other] = [await openClass(), await openClass()];
         const [ada, stranger] = [await join(room, "Ada"), await join(other, "Eve")];
-        const wrong = [undefined, randomToken(), room.id, room.joinCode, ada.personalCode, stranger.token, other.secret];
+        const wrong = [
+            undefined,
+            randomToken(),
+            room.id,
+            room.joinCode,
+            ada.personalCode,
+            stranger.token,
+            other.secret,
+        ];
         for (const [access, own, opposite] of [
             ["instructor", room.secret, ada.token],
             ["student", ada.token, room.secret],
@@ -57,7 +66,11 @@ describe("authorization", () => {
         expect((await eve.client.call("files", { ...asAda, paths: ["a"] })).files).toEqual([]);
         expect((await eve.client.call("overview", {})).progress).toEqual([]);
         const base = (files[0] as { revision: string }).revision;
-        await eve.client.call("save", { ...asAda, files: [{ path: "a", content: null, base }], transcript: [typed("x", 2)] });
+        await eve.client.call("save", {
+            ...asAda,
+            files: [{ path: "a", content: null, base }],
+            transcript: [typed("x", 2)],
+        });
         await eve.client.call("report", { ...report, ...asAda, message: "Eve's" });
         expect(await ada.client.call("load", { lesson })).toEqual(before);
         expect((await room.snapshot()).reports).toMatchObject([{ message: "Ada's" }]);
@@ -82,7 +95,9 @@ describe("authorization", () => {
         const second = await first.restart();
         expect((await post(second, "board/feed", { credential: first.secret })).status).toBe(200);
         const third = await second.restart({ revokeLinks: true });
-        const statuses = [first, second, third].map(async ({ secret }) => (await post(third, "board/feed", { credential: secret })).status);
+        const statuses = [first, second, third].map(
+            async ({ secret }) => (await post(third, "board/feed", { credential: secret })).status,
+        );
         expect(await Promise.all(statuses)).toEqual([401, 401, 200]);
     });
 
@@ -114,8 +129,14 @@ describe("other sites' pages", () => {
     test("cannot use any route, by a form, a script or a preflight", async () => {
         const room = await openClass();
         for (const route of Object.keys(routes))
-            for (const headers of [{ origin: "http://other.test" }, { origin: "null" }, { "sec-fetch-site": "same-site" }])
-                expect(await post(room, route, { headers, credential: room.secret })).toMatchObject({ code: "class.foreign" });
+            for (const headers of [
+                { origin: "http://other.test" },
+                { origin: "null" },
+                { "sec-fetch-site": "same-site" },
+            ])
+                expect(await post(room, route, { headers, credential: room.secret })).toMatchObject({
+                    code: "class.foreign",
+                });
         const body = JSON.stringify({ joinCode: room.joinCode });
         expect((await post(room, "roster", { body, headers: { origin: new URL(room.url).origin } })).status).toBe(200);
         expect((await post(room, "roster", { body, headers: { [CLASS_HEADER]: undefined } })).status).toBe(409);
@@ -129,7 +150,14 @@ describe("other sites' pages", () => {
         const status = async (host: string) => (await post(room, "about", { method: "GET", headers: { host } })).status;
         for (const host of ["rebound.example.com", "rebound.example.com.", "10.0.0.1.example.com", "local.example.com"])
             expect(await status(host), host).toBe(403);
-        for (const host of ["lab.example.edu:5173", "192.168.1.7:5173", "[fe80::1]", "laptop.local", "laptop", "localhost"])
+        for (const host of [
+            "lab.example.edu:5173",
+            "192.168.1.7:5173",
+            "[fe80::1]",
+            "laptop.local",
+            "laptop",
+            "localhost",
+        ])
             expect(await status(host), host).toBe(200);
     });
 });
@@ -170,7 +198,9 @@ describe("guessing codes", () => {
     test("wrong codes from the room's one address lock nobody out", async () => {
         const room = await openClass();
         const ada = await join(room, "Ada");
-        const wrong = Array.from({ length: 200 }, () => resume(room, "AAAA-AAAA-AAAA").catch((error: unknown) => error));
+        const wrong = Array.from({ length: 200 }, () =>
+            resume(room, "AAAA-AAAA-AAAA").catch((error: unknown) => error),
+        );
         expect((await join(room, "Bo")).view.name).toBe("Bo");
         for (const refusal of await Promise.all(wrong)) expect(refusal).toMatchObject({ code: "class.wrong-code" });
         expect((await resume(room, ada.personalCode)).view.name).toBe("Ada");
@@ -204,7 +234,10 @@ describe("limits", () => {
         const room = await openClass();
         const { token } = await join(room, "Ada");
         const deep = `{"lesson":${"[".repeat(500_000)}${"]".repeat(500_000)}}`;
-        const misplaced = JSON.stringify({ lesson, progress: { progress: progressIn("other/lesson", {}), base: null } });
+        const misplaced = JSON.stringify({
+            lesson,
+            progress: { progress: progressIn("other/lesson", {}), base: null },
+        });
         for (const body of ["", "{", "null", '{"lesson":"../x"}', deep, misplaced])
             expect((await post(room, "save", { credential: token, body })).code).toBe("class.bad-request");
         expect((await post(room, "constructor")).status).toBe(404);

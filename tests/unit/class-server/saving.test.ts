@@ -18,7 +18,8 @@ const save = async ({ client }: Joined, progress: StoredProgress, base: string |
     (await client.call("save", { lesson: progress.lesson, progress: { progress, base } })).progress!;
 
 const put = async ({ client }: Joined, path: string, text: string | null, base: string | null = null, into = lesson) =>
-    (await client.call("save", { lesson: into, files: [{ path, content: text === null ? null : base64(text), base }] })).files[0]!;
+    (await client.call("save", { lesson: into, files: [{ path, content: text === null ? null : base64(text), base }] }))
+        .files[0]!;
 
 const revisionIn = (outcome: object): string => (outcome as { revision: string }).revision;
 
@@ -69,7 +70,11 @@ describe("saving progress", () => {
 
     test("points come from the instructor's copy of the lesson", async () => {
         const { room, lab } = await twoComputers();
-        const forged = { points: { port: 1000 }, scoring: { hint: 0, solution: 0, wrongGuess: 0 }, hintsShown: { port: 1 } };
+        const forged = {
+            points: { port: 1000 },
+            scoring: { hint: 0, solution: 0, wrongGuess: 0 },
+            hintsShown: { port: 1 },
+        };
         await save(lab, progressIn(lesson, { port: 5, invented: 5 }, forged));
         await save(lab, progressIn(lesson, { stop: 5 }, { version: 7 }));
         await save(lab, progressIn("@imported/some/lesson", { port: 5 }));
@@ -82,11 +87,19 @@ describe("saving progress", () => {
         const { lab, home } = await twoComputers();
         const huge = progressIn(lesson, {}, { answers: { port: "x".repeat(LIMITS.progressBytes) } });
         const [refused, saved] = await Promise.allSettled([
-            lab.client.call("save", { lesson, progress: { progress: huge, base: null }, transcript: [typed("lost", 1)] }),
+            lab.client.call("save", {
+                lesson,
+                progress: { progress: huge, base: null },
+                transcript: [typed("lost", 1)],
+            }),
             home.client.call("save", { lesson, transcript: [typed("kept", 2)] }),
         ]);
         expect([refused, saved]).toMatchObject([{ reason: { code: "class.quota" } }, { status: "fulfilled" }]);
-        expect(await lab.client.call("load", { lesson })).toEqual({ progress: null, files: [], transcript: [typed("kept", 2)] });
+        expect(await lab.client.call("load", { lesson })).toEqual({
+            progress: null,
+            files: [],
+            transcript: [typed("kept", 2)],
+        });
     });
 
     test("a student has a limited number of lessons", async () => {
@@ -106,14 +119,20 @@ describe("saving files", () => {
         const first = await home.client.call("files", { lesson, paths: ["missing", ...Object.keys(contents)] });
         expect(first.remaining).toEqual(["zero"]);
         const second = await home.client.call("files", { lesson, paths: first.remaining });
-        expect(Object.fromEntries([...first.files, ...second.files].map(one => [one.path, one.content]))).toEqual(contents);
+        expect(Object.fromEntries([...first.files, ...second.files].map(one => [one.path, one.content]))).toEqual(
+            contents,
+        );
     });
 
     test("a stale computer neither overwrites nor deletes, and an edit wins over a deletion", async () => {
         const { lab, home } = await twoComputers();
         const old = revisionIn(await put(lab, "app.py", "one"));
         const revision = revisionIn(await put(lab, "app.py", "two", old));
-        for (const [text, base] of [["stale", old], [null, old], ["new", null]] as const)
+        for (const [text, base] of [
+            ["stale", old],
+            [null, old],
+            ["new", null],
+        ] as const)
             expect(await put(home, "app.py", text, base)).toEqual({ status: "conflict", path: "app.py", revision });
         expect(await put(lab, "app.py", null, revision)).toMatchObject({ status: "saved", revision: null });
         expect(await put(home, "app.py", "edited", old)).toMatchObject({ status: "saved" });
@@ -122,7 +141,11 @@ describe("saving files", () => {
     test("refuses a bad name or content, and saves the rest", async () => {
         const { lab } = await twoComputers();
         const bad = ["../x", "/x", "a\\b", "a\0b", "\ud800", ""].map(path => ({ path, content: "", base: null }));
-        const files = [...bad, { path: "b", content: "not base64!", base: null }, { path: "c", content: "", base: null }];
+        const files = [
+            ...bad,
+            { path: "b", content: "not base64!", base: null },
+            { path: "c", content: "", base: null },
+        ];
         const outcomes = (await lab.client.call("save", { lesson, files })).files.map(one => one.status);
         expect(outcomes).toEqual([...Array<string>(7).fill("refused"), "saved"]);
     });
@@ -145,7 +168,8 @@ describe("saving a transcript", () => {
         const { lab, home } = await twoComputers();
         const { entriesPerRequest: size, transcriptEntries: most } = LIMITS;
         const batch = (from: number) => Array.from({ length: size }, (_, index) => typed("ls", from + index));
-        for (let from = most; from >= 0; from -= size) await lab.client.call("save", { lesson, transcript: batch(from) });
+        for (let from = most; from >= 0; from -= size)
+            await lab.client.call("save", { lesson, transcript: batch(from) });
         await home.client.call("save", { lesson, transcript: batch(0) });
         const { transcript } = await home.client.call("load", { lesson });
         expect(transcript.map(entry => entry.at)).toEqual(Array.from({ length: most }, (_, index) => size + index));
@@ -153,7 +177,8 @@ describe("saving a transcript", () => {
 
     test("cuts long texts, and drops old entries beyond its size", async () => {
         const { lab } = await twoComputers();
-        const long = (from: number) => Array.from({ length: 200 }, (_, index) => typed("x".repeat(5_000), from + index));
+        const long = (from: number) =>
+            Array.from({ length: 200 }, (_, index) => typed("x".repeat(5_000), from + index));
         for (const from of [0, 200]) await lab.client.call("save", { lesson, transcript: long(from) });
         const { transcript } = await lab.client.call("load", { lesson });
         expect(transcript.at(-1)).toEqual(typed("x".repeat(LIMITS.transcriptText), 399));
