@@ -142,7 +142,6 @@ const allowed: Record<string, readonly string[]> = {
         "internet",
         "base",
     ],
-    cli: ["class-server", "class", "authoring", "image-builder", "server", "host", "checks", "lesson", "vm", "internet", "base"],
 };
 
 /** The one folder that owns each outside package which shapes the code around it. */
