@@ -2,7 +2,7 @@
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { DrydockError } from "../../src/base/errors";
-import { smallClass, spawnClass, type ClassProcess } from "./class-process";
+import { spawnClass, type ClassProcess } from "./class-process";
 import { base64, clientOf, join, progressIn, typed } from "./students";
 
 export interface KillFigures {
@@ -69,8 +69,8 @@ async function countLost(server: ClassProcess, writer: Writer, saves: readonly n
 }
 
 /** The server verifies its database at each start, and would refuse a damaged one. */
-export async function killWhileWriting(site: string, data: string, kills: number): Promise<KillFigures> {
-    let server = await spawnClass(smallClass(site), data);
+export async function killWhileWriting(command: string[], data: string, kills: number): Promise<KillFigures> {
+    let server = await spawnClass(command, data);
     try {
         const writers: Writer[] = [];
         for (let index = 0; index < WRITERS; index++)
@@ -90,7 +90,7 @@ export async function killWhileWriting(site: string, data: string, kills: number
             await delay(randomInt(25)); // or the kill would always come just after a commit
             await server.stop("SIGKILL");
             await writing;
-            server = await spawnClass(smallClass(site), data);
+            server = await spawnClass(command, data);
             for (const [index, writer] of writers.entries())
                 lost += await countLost(server, writer, writer.acknowledged.slice(kill === kills ? 0 : checked[index]));
         }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setUp } from "../../../src/cli/set-up";
 import { usage } from "../../../src/host/usage";
-import { realClass, spawnClass, type ClassProcess } from "../../class/class-process";
+import { realClass, smallClass, spawnClass, type ClassProcess } from "../../class/class-process";
 import { killWhileWriting } from "../../class/kills";
 import { writeSmallSite } from "../../class/small-site";
 import { bar, type Bar } from "../bars";
@@ -66,7 +66,7 @@ export const parts: Record<string, (folder: string) => Promise<Bar[]>> = {
 
     async kills(folder) {
         const site = writeSmallSite(join(folder, "site"));
-        const { acknowledged, lost } = await killWhileWriting(site, join(folder, "data"), KILLS);
+        const { acknowledged, lost } = await killWhileWriting(smallClass(site), join(folder, "data"), KILLS);
         say(`kills    ${acknowledged} saves were acknowledged`);
         return [bar("classLost", lost)];
     },

@@ -107,7 +107,7 @@ describe("the data folder", () => {
     });
 
     test("loses no acknowledged result when the server is killed during writes", async () => {
-        const figures = await killWhileWriting(writeSmallSite(temporaryFolder()), temporaryFolder(), 3);
+        const figures = await killWhileWriting(smallClass(writeSmallSite(temporaryFolder())), temporaryFolder(), 3);
         expect(figures.acknowledged).toBeGreaterThanOrEqual(15);
         expect(figures.lost).toBe(0);
     }, 180_000);
