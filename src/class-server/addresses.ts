@@ -1,25 +1,6 @@
 /** The addresses under which other computers may reach this one. */
 import { X509Certificate } from "node:crypto";
-import { networkInterfaces, type NetworkInterfaceInfo } from "node:os";
-
-/** Interfaces of container engines, hypervisors and VPNs, which a room's network does not reach. */
-const VIRTUAL =
-    /^(docker|br-|veth|virbr|vmnet|vboxnet|bridge|cni|lx[cd]|podman|u?tun|tap|wg|tailscale|zt)|vmware|virtualbox/i;
-
-/** IPv4 only, which people can type. The likeliest comes first. */
-export function networkHosts(interfaces: NodeJS.Dict<NetworkInterfaceInfo[]> = networkInterfaces()): string[] {
-    return Object.entries(interfaces)
-        .flatMap(([name, addresses = []]) =>
-            addresses
-                .filter(({ family, internal }) => family === "IPv4" && !internal)
-                .map(({ address }) => ({
-                    address,
-                    rank: VIRTUAL.test(name) ? 2 : address.startsWith("169.254.") ? 1 : 0,
-                })),
-        )
-        .sort((one, other) => one.rank - other.rank)
-        .map(({ address }) => address);
-}
+import { networkHosts } from "../host/network-hosts";
 
 /** The names and IPv4 addresses that a certificate is for, without wildcards. */
 export function certificateHosts(certificate: Uint8Array): string[] {

@@ -56,7 +56,8 @@ const realPath = (path: string): string =>
         ? realpathSync.native(path)
         : join(realPath(dirname(path)), basename(path));
 
-function refuseServed({ data, server: { dist, image } }: ClassOptions): void {
+function refuseServed({ data, server: { dist, image, site } }: ClassOptions): void {
+    if (site) return; // only the files that it lists are served
     const inside = (folder: unknown) =>
         typeof folder === "string" && (realPath(resolve(data)) + sep).startsWith(realPath(resolve(folder)) + sep);
     if (inside(dist) || inside(image))

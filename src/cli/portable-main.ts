@@ -1,5 +1,6 @@
 /** The command line of a portable folder, bundled into its portable/server.mjs. Start files: src/portable/start-files.ts. */
 import { fileURLToPath } from "node:url";
+import { classInSite } from "./class-command/in-site";
 import { printCommandAs } from "./command-name";
 import { dispatch } from "./dispatch";
 import { serveSite } from "./serve-site";
@@ -10,6 +11,7 @@ printCommandAs("node portable/server.mjs");
 process.exitCode = await dispatch(
     {
         serve: async () => serveSite(site),
+        class: async () => classInSite(site),
     },
     process.argv.slice(2),
 );

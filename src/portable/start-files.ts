@@ -5,6 +5,7 @@ import { join } from "node:path";
 /** How a start file's name begins, and the command in src/cli/portable-main.ts that it runs. */
 const launchers: Record<string, string> = {
     start: "serve",
+    class: "class",
 };
 
 const template = (name: string): Promise<string> => readFile(join(import.meta.dirname, "start", name), "utf8");

@@ -4,7 +4,10 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { secretIn } from "../../src/class/codes";
+import { PORTABLE_MAIN } from "../../src/cli/site-portable";
 import { root } from "../../src/host/project";
+import { writePortable } from "../../src/portable/write-portable";
+import { writeSmallSite } from "./small-site";
 import type { ClassAccess } from "./students";
 
 export interface ClassProcess extends ClassAccess {
@@ -15,10 +18,13 @@ export interface ClassProcess extends ClassAccess {
     stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
-const script = (path: string): string[] => [process.execPath, "--import", "tsx", join(root, path)];
+export const realClass = (): string[] => [process.execPath, "--import", "tsx", join(root, "src/cli/main.ts"), "class"];
 
-export const smallClass = (site: string): string[] => [...script("tests/class/small-class.ts"), site];
-export const realClass = (): string[] => [...script("src/cli/main.ts"), "class"];
+/** Makes `folder` a portable folder of the small site, which needs no VM image and starts quickly. Returns the command. */
+export async function smallClass(folder: string): Promise<string[]> {
+    await writePortable(writeSmallSite(folder), PORTABLE_MAIN, new Map());
+    return [process.execPath, join(folder, "portable/server.mjs"), "class"];
+}
 
 /** Rejects with what it printed if it exits before it is ready. */
 export async function spawnClass([program, ...rest]: string[], data: string): Promise<ClassProcess> {

@@ -13,5 +13,17 @@ export function writeSmallSite(folder: string): string {
         mkdirSync(dirname(join(folder, path)), { recursive: true });
         writeFileSync(join(folder, path), content);
     }
+    const site = {
+        format: 1,
+        id: "small",
+        version: "0",
+        image: "none",
+        packs: [],
+        courses: [],
+        files: {},
+        earlier: {},
+    };
+    writeFileSync(join(folder, "site.json"), JSON.stringify(site));
+    writeFileSync(join(folder, "config.json"), "{}");
     return folder;
 }

@@ -6,7 +6,6 @@ import { setUp } from "../../../src/cli/set-up";
 import { usage } from "../../../src/host/usage";
 import { realClass, smallClass, spawnClass, type ClassProcess } from "../../class/class-process";
 import { killWhileWriting } from "../../class/kills";
-import { writeSmallSite } from "../../class/small-site";
 import { bar, type Bar } from "../bars";
 import { simulateClass } from "./results";
 import { recordVisit, replayVisit } from "./visits";
@@ -65,8 +64,8 @@ export const parts: Record<string, (folder: string) => Promise<Bar[]>> = {
     },
 
     async kills(folder) {
-        const site = writeSmallSite(join(folder, "site"));
-        const { acknowledged, lost } = await killWhileWriting(smallClass(site), join(folder, "data"), KILLS);
+        const command = await smallClass(join(folder, "site"));
+        const { acknowledged, lost } = await killWhileWriting(command, join(folder, "data"), KILLS);
         say(`kills    ${acknowledged} saves were acknowledged`);
         return [bar("classLost", lost)];
     },

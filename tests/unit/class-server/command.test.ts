@@ -3,7 +3,7 @@ import type { NetworkInterfaceInfo } from "node:os";
 import { join } from "node:path";
 import { renderUnicodeCompact } from "uqr";
 import { describe, expect, test } from "vitest";
-import { networkHosts } from "../../../src/class-server/addresses";
+import { networkHosts } from "../../../src/host/network-hosts";
 import { announcement, instructorLink } from "../../../src/cli/class-command/announcement";
 import { classSettings, type ClassValues } from "../../../src/cli/class-command/options";
 import { makeCertificate } from "../../browser/certificate";

@@ -5,7 +5,7 @@ import { ClassDatabase } from "../../../src/class-server/data/database";
 import { deleteStudent } from "../../../src/class-server/data/students";
 import { smallClass, spawnClass } from "../../class/class-process";
 import { killWhileWriting } from "../../class/kills";
-import { PORTS, writeSmallSite } from "../../class/small-site";
+import { PORTS } from "../../class/small-site";
 import { base64, join, progressIn, resume, typed, watchBoard, type Joined } from "../../class/students";
 import { openClass, temporaryFolder } from "./test-class";
 
@@ -73,7 +73,7 @@ describe("the data folder", () => {
 
     test("is refused to a second server, which leaves the first unharmed", async () => {
         const room = await openClass();
-        await expect(spawnClass(smallClass(room.site), room.data)).rejects.toThrow("[class.in-use]");
+        await expect(spawnClass(await smallClass(room.site), room.data)).rejects.toThrow("[class.in-use]");
         await join(room, "Ada");
         expect((await (await room.restart()).snapshot()).students).toHaveLength(1);
     });
@@ -107,7 +107,7 @@ describe("the data folder", () => {
     });
 
     test("loses no acknowledged result when the server is killed during writes", async () => {
-        const figures = await killWhileWriting(smallClass(writeSmallSite(temporaryFolder())), temporaryFolder(), 3);
+        const figures = await killWhileWriting(await smallClass(temporaryFolder()), temporaryFolder(), 3);
         expect(figures.acknowledged).toBeGreaterThanOrEqual(15);
         expect(figures.lost).toBe(0);
     }, 180_000);
@@ -116,7 +116,7 @@ describe("the data folder", () => {
         const disk = temporaryFolder();
         const mount = 'mount -t tmpfs -o size=3m tmpfs "$0" && exec "$@"';
         const inSmallDisk = ["unshare", "--map-root-user", "--mount", "sh", "-c", mount, disk];
-        const server = await spawnClass([...inSmallDisk, ...smallClass(writeSmallSite(temporaryFolder()))], disk);
+        const server = await spawnClass([...inSmallDisk, ...(await smallClass(temporaryFolder()))], disk);
         onTestFinished(async () => void (await server.stop()));
         const watched = await watchBoard(server);
         const { client } = await join(server, "Ada");
