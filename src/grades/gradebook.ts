@@ -37,7 +37,7 @@ export function writeCsv(rows: readonly (readonly (string | number | undefined)[
     });
 }
 
-/** Throws "gradebook.no-column" or "gradebook.equal-columns". */
+/** Throws "gradebook.no-column", "gradebook.equal-columns" or "gradebook.bad-maximum". */
 export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[]): FilledGradebook {
     const { students, pointsRow, roles } = roster;
     const rows = roster.sheet.rows.map(row => row.map((cell, column) => harmless(cell, roles[column])));
@@ -107,16 +107,24 @@ function decimalMark({ sheet: { rows, delimiter }, roles }: Roster): string {
 }
 
 /** "1,000.00" and "1.000,00" are both a thousand: the last mark is the decimal one, unless three digits follow it. */
-const numberIn = (cell: string): number =>
-    Number.parseFloat(cell.replace(/[\s'’]|(?<=[1-9]\d*)[.,](?=\d{3}(?!\d))/g, "").replace(",", "."));
+function numberIn(cell: string): number {
+    const digits = cell.normalize("NFKC").replace(/[\s%'’]|(?<=[1-9]\d{0,2})[.,](?=\d{3}(?![\dEe]))/g, "");
+    return digits === "" ? Number.NaN : Number(digits.replace(",", "."));
+}
 
 /** The points that the export's column is out of, if the export says so. */
 function maximumOf(roster: Roster, header: string[], at: number, row: string[]): number | undefined {
     if (/\(percentage\)$/i.test(header[at]!.trim())) return 100;
     const isGrade = roster.kind === "moodle-worksheet" && key(header[at]!) === "grade";
     const place = isGrade ? header.findIndex(cell => key(cell) === "maximum grade") : at;
-    const most = isGrade || roster.pointsRow !== undefined ? numberIn(row[place] ?? "") : 0;
-    return most > 0 ? most : undefined;
+    const cell = isGrade || roster.pointsRow !== undefined ? (row[place] ?? "").trim() : "";
+    const most = cell === "" ? 0 : numberIn(cell);
+    if (Number.isFinite(most)) return most > 0 ? most : undefined;
+    throw new DrydockError(
+        "gradebook.bad-maximum",
+        `The roster says that "${header[at]}" is out of "${cell}", which is not a number.`,
+        "Choose a column that takes points, or export the roster again.",
+    );
 }
 
 const key = (title: string): string => foldWords(title).join(" ");
@@ -124,7 +132,7 @@ const key = (title: string): string => foldWords(title).join(" ");
 /** Canvas writes "Lab 3 (1234)", Moodle "Assignment: Lab 3 (Real)". */
 function titlesIn(heading: string): string[] {
     if (/\((letter|feedback)\)\s*$/i.test(heading)) return [];
-    const bare = heading.replace(/\([^()]*\)\s*$/, "");
+    const bare = heading.normalize("NFKC").replace(/\([^()]*\)\s*$/, "");
     return [bare, bare.replace(/^[^:]*:/, "")].map(key);
 }
 

@@ -23,11 +23,12 @@ export const foldWords = (text: string): string[] =>
 /** Equal for "Jane Doe", "DOE, Jane" and "Doe Jane". */
 export const nameKey = (name: string): string => foldWords(name).sort().join(" ");
 
-/** Equal for ids that differ in case, or in the leading zeros that a spreadsheet drops. */
+/** Equal for ids that differ in case, or in the zeros that a spreadsheet drops or adds. */
 export const idKey = (id: string): string =>
     tidy(id)
         .normalize("NFKC")
         .toLowerCase()
+        .replace(/^(\d+)\.0+$/, "$1")
         .replace(/^0+(?=\d+$)/, "");
 
 /** One line without control characters or changes of direction, for a terminal, a page or a cell. */

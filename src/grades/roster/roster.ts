@@ -45,7 +45,7 @@ export function readRoster(bytes: Uint8Array): Roster {
     for (const [at, row] of rows.entries()) {
         if (at < first || (header !== undefined && row.join() === rows[header]!.join())) continue;
         const student = studentIn(row, roles, kind === "canvas" ? headings.indexOf("id") : undefined);
-        if (!student || /^#/.test(student.name)) continue;
+        if (!student || /^#|^(total|sum|average|overall average)\W*$/i.test(student.name)) continue;
         if (kind === "canvas" && nameKey(student.name) === "student test") continue;
         if (nameKey(student.name) === "points possible") {
             pointsRow = at;

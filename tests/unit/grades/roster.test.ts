@@ -52,6 +52,7 @@ describe("reading a roster", () => {
         ["Windows-1252", Buffer.from(MOODLE.replace("Š", "\x8a").replace("’", "\x92"), "latin1")],
         ["title rows", encodeText(`Students\nDocker, autumn term\n\n${semicolons}`)],
         ["empty rows", encodeText(MOODLE.replaceAll("\n", "\n,,,,\n\n"))],
+        ["a row of totals", encodeText(`${MOODLE}Total,,247,,,0,\n`)],
         ["headings in capitals", encodeText(MOODLE.replace(/^.*/, header => header.toUpperCase()))],
         ["decomposed accents", encodeText(MOODLE.normalize("NFD"))],
         ["old Mac line ends", encodeText(MOODLE.replaceAll("\n", "\r"))],
@@ -141,6 +142,17 @@ describe("filling in a gradebook", () => {
     test("refuses a named column that is missing, and two that fit", () => {
         expect(() => filled(encodeText(CANVAS), [], { title: "Lab 2", mustExist: true })).toThrow(/no column "Lab 2"/);
         expect(() => filled(encodeText("Name,Lab 1 (1),Lab 1 (2)\nA B,,\n"), [])).toThrow(/several columns/);
+    });
+
+    test("reads the maximum however it is written, and refuses one that is no number", () => {
+        const outOf = (most: string) => filled(encodeText(CANVAS.replace("20.00", most)), [1]).notes[0];
+        expect(["2.000E+01", '"20,00"', "２０", '"1,000.00"'].map(most => /to (\d+)/.exec(outOf(most)!)![1])).toEqual([
+            "20",
+            "20",
+            "20",
+            "1000",
+        ]);
+        expect(() => outOf("#REF!")).toThrow(/not a number/);
     });
 
     test("names stay text", () => {
