@@ -21,7 +21,7 @@ const allowed: Record<string, readonly string[]> = {
     checks: ["faults", "docker", "agent", "base"],
     laptop: ["base"],
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
-    backup: ["engine", "workspace", "storage", "lesson", "base"],
+    backup: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
     offline: ["site", "vm", "lesson", "internet", "base"],
     class: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
     preview: ["agent", "base"],

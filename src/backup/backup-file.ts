@@ -2,6 +2,7 @@
 import * as v from "valibot";
 import { encodeText, fromBase64, readAll, type Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
+import { recordingSchema, type Recording } from "../hand-in/recording";
 import { written } from "../lesson/written-content";
 import { isPath } from "../workspace/kept-files";
 
@@ -22,6 +23,8 @@ export interface LessonBackup {
     progress?: unknown;
     /** The workspace; undefined if it was never saved. */
     files?: Files;
+    /** Of a challenge: without them, its passes cannot be verified. */
+    recordings?: readonly Recording[];
 }
 
 export interface Backup {
@@ -46,6 +49,7 @@ const fileSchema = v.object({
 const lessonSchema = v.object({
     id: v.pipe(v.string(), v.check(isLessonId, "not a lesson's id")),
     progress: v.optional(v.unknown()),
+    recordings: v.optional(v.array(recordingSchema)),
     files: v.optional(
         v.pipe(
             v.array(fileSchema),
@@ -69,9 +73,10 @@ const backupSchema = v.object({
 
 /** Rejects with "backup.too-large". */
 export async function writeBackup({ createdAt, seed, lessons }: Backup): Promise<Blob> {
-    const listed = lessons.map(({ id, progress, files }) => ({
+    const listed = lessons.map(({ id, progress, files, recordings }) => ({
         id,
         progress,
+        recordings,
         files: files && [...files].map(([path, content]) => ({ path, content: written(content) })),
     }));
     const json = new Blob([JSON.stringify({ format: FORMAT, version: VERSION, createdAt, seed, lessons: listed })]);
@@ -105,9 +110,10 @@ export async function readBackup(file: Blob, limit = BACKUP_LIMIT): Promise<Back
     }
 }
 
-const lessonOf = ({ id, progress, files }: v.InferOutput<typeof lessonSchema>): LessonBackup => ({
+const lessonOf = ({ id, progress, files, recordings }: v.InferOutput<typeof lessonSchema>): LessonBackup => ({
     id,
     progress,
+    ...(recordings && { recordings }),
     files:
         files &&
         new Map(

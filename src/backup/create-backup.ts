@@ -1,3 +1,4 @@
+import { SavedRecordings } from "../hand-in/recorder/saved-recordings";
 import type { Storage } from "../storage/memory";
 import { isPath } from "../workspace/kept-files";
 import { isLessonId, type Backup, type Files, type LessonBackup } from "./backup-file";
@@ -16,5 +17,6 @@ export async function lessonBackup(
     const stored = await workspace.load(id);
     const files: Files | undefined =
         stored && new Map([...stored].flatMap(([path, bytes]) => (bytes && isPath(path) ? [[path, bytes]] : [])));
-    return { id, progress: await progress.load(id), files };
+    const recordings = await new SavedRecordings(workspace).load(id);
+    return { id, progress: await progress.load(id), files, ...(recordings.length > 0 && { recordings }) };
 }

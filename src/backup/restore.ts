@@ -1,5 +1,6 @@
 /** Merges a backup into what the browser holds. It only adds, so a restore that was cut off can be repeated. */
 import { asDrydockError, DrydockError } from "../base/errors";
+import { SavedRecordings } from "../hand-in/recorder/saved-recordings";
 import type { Storage } from "../storage/memory";
 import { isLessonId, type Backup, type Files, type LessonBackup } from "./backup-file";
 import { lessonBackup } from "./create-backup";
@@ -69,7 +70,7 @@ const passedIn = (lessons: readonly LessonBackup[]): number =>
 
 /** Fills in `restored` as it goes, so that a failure reports what was written before it. */
 async function restoreLesson(
-    { id, progress, files }: LessonBackup,
+    { id, progress, files, recordings }: LessonBackup,
     backupSeed: string,
     { storage, seed, startFiles }: RestoreOptions,
     restored: RestoredLesson,
@@ -96,6 +97,7 @@ async function restoreLesson(
             restored.files++;
         }
     }
+    if (recordings) await new SavedRecordings(storage.workspace).add(id, recordings);
     const merged = incoming.versions.length > 0 && mergeProgress(id, here.versions, incoming.versions);
     if (merged) {
         if (here.unreadable) await storage.progress.setAside(id);

@@ -1,11 +1,15 @@
 import { describe, expect, test } from "vitest";
 import type { ShellEvent, ShellState } from "../../../src/agent/shell";
+import { readBackup, writeBackup } from "../../../src/backup/backup-file";
+import { createBackup } from "../../../src/backup/create-backup";
+import { restoreBackup } from "../../../src/backup/restore";
 import { encodeText } from "../../../src/base/bytes";
 import { Signal, Store } from "../../../src/base/store";
 import { checkKinds } from "../../../src/checks/registry";
 import type { ContainerSummary } from "../../../src/docker/docker";
 import { createEngine } from "../../../src/engine/lesson-engine";
 import { LessonScenes } from "../../../src/engine/lesson-scenes";
+import { recordingOrigins } from "../../../src/hand-in/origin";
 import { TEXT_LIMIT } from "../../../src/hand-in/recorder/append";
 import { Recorder, type Checkpoint } from "../../../src/hand-in/recorder/recorder";
 import { SavedRecordings } from "../../../src/hand-in/recorder/saved-recordings";
@@ -39,7 +43,7 @@ async function page(checkpoint?: Checkpoint, storage = createMemoryStorage(), se
     const recorder = new Recorder(seedOf(seed), saved, () => lesson.id);
     const engine = await createEngine({
         lesson,
-        progress: storage.progress,
+        progress: recordingOrigins(storage.progress, seedOf(seed)),
         check: async (_step, _observed, { readsOnly }) => [
             { kind: "script", describes: "", result: { status: readsOnly ? "waiting" : "pass", message: "" } },
         ],
@@ -142,6 +146,19 @@ describe("the recorder", () => {
             events: expect.arrayContaining([expect.objectContaining({ text: "again" })]) as unknown,
         });
         expect(continued!.events.at(-1)).toMatchObject({ seed: seedOf(2) });
+    });
+
+    test("a backup brings a pass to another browser with its recording and its origin", async () => {
+        const first = await page();
+        await first.run("work");
+        await first.engine.check("tidy");
+        await Promise.all([first.engine.idle(), first.recordings()]);
+        const file = await writeBackup(await createBackup(first.storage, seedOf(1)));
+        const storage = createMemoryStorage();
+        await restoreBackup(await readBackup(file), { storage, seed: seedOf(2) });
+        const other = await page(undefined, storage, 2);
+        expect(await other.told()).toEqual([["work", "tidy"]]);
+        expect(other.engine.memory.progress.passed.tidy!.origin).toBe(seedOf(1));
     });
 
     test("a full recording says so, and still takes passes", async () => {
