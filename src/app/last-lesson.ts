@@ -1,5 +1,5 @@
 /** The lesson that was open last in this browser. Small, because the first script asks for it. */
-import { siteStorage } from "../base/site";
+import { profileStorage } from "../base/profile";
 import { PLAYGROUND } from "../lesson/lesson-address";
 import { localKey } from "../storage/local-format";
 
@@ -8,7 +8,7 @@ const KEY = "drydock.last";
 /** Its id within the page. */
 export function lastLesson(): string | undefined {
     try {
-        return siteStorage().getItem(localKey(siteStorage(), KEY)) ?? undefined;
+        return profileStorage().getItem(localKey(profileStorage(), KEY)) ?? undefined;
     } catch {
         return undefined; // where a site's data is blocked, nothing is kept
     }
@@ -18,7 +18,7 @@ export function lastLesson(): string | undefined {
 export function noteLastLesson(id: string): void {
     if (id === PLAYGROUND) return;
     try {
-        siteStorage().setItem(localKey(siteStorage(), KEY), id);
+        profileStorage().setItem(localKey(profileStorage(), KEY), id);
     } catch (thrown) {
         console.warn("The browser does not keep which lesson was open last.", thrown);
     }

@@ -2,7 +2,7 @@
  * Which kept machine a lesson goes on in. Small, because the first script asks. What is noted does not depend on the
  * clock, nor on being written in time: a point that is kept after the note counts more than what the note says.
  */
-import { siteStorage } from "../base/site";
+import { profileStorage } from "../base/profile";
 import type { KeptPoint, KeptPoints } from "../vm/kept/points";
 
 const KEY = "drydock.machine:";
@@ -22,10 +22,10 @@ export interface MachineNote {
 /** A note that is damaged or newer is copied aside, and the lesson resumes from its newest checkpoint. */
 export function readNote(lesson: string): MachineNote | undefined {
     try {
-        const text = siteStorage().getItem(KEY + lesson);
+        const text = profileStorage().getItem(KEY + lesson);
         if (text === null) return undefined;
         const note = parseNote(text);
-        if (!note) siteStorage().setItem(`${KEY}${lesson}.set-aside`, text);
+        if (!note) profileStorage().setItem(`${KEY}${lesson}.set-aside`, text);
         return note ?? { before: [] };
     } catch (thrown) {
         console.warn("The browser does not tell which machine the lesson was in.", thrown);
@@ -44,8 +44,8 @@ function parseNote(text: string): MachineNote | undefined {
 
 /** undefined removes it. Throws where the browser keeps nothing. */
 export function writeNote(lesson: string, note: MachineNote | undefined): void {
-    if (note) siteStorage().setItem(KEY + lesson, JSON.stringify({ version: VERSION, ...note }));
-    else siteStorage().removeItem(KEY + lesson);
+    if (note) profileStorage().setItem(KEY + lesson, JSON.stringify({ version: VERSION, ...note }));
+    else profileStorage().removeItem(KEY + lesson);
 }
 
 /** The point from which the lesson's machine goes on; `open` is called only if something was kept. Never rejects. */

@@ -1,5 +1,5 @@
 /** Whether the page begins with the list of courses or with a lesson. Small, because the first script asks it. */
-import { siteStorage } from "../base/site";
+import { profileStorage } from "../base/profile";
 import { localKey } from "../storage/local-format";
 import { parsePageAddress } from "../ui/address";
 import { lastLesson } from "./last-lesson";
@@ -9,7 +9,7 @@ const KEPT = "drydock.courses";
 /** Ids of the courses that this browser keeps, as far as can be told at once. */
 export function keptCourseIds(): string[] {
     try {
-        const ids: unknown = JSON.parse(siteStorage().getItem(localKey(siteStorage(), KEPT)) ?? "[]");
+        const ids: unknown = JSON.parse(profileStorage().getItem(localKey(profileStorage(), KEPT)) ?? "[]");
         return Array.isArray(ids) ? ids.filter(id => typeof id === "string") : [];
     } catch (thrown) {
         console.warn("The browser does not tell which courses it keeps.", thrown);
@@ -19,9 +19,9 @@ export function keptCourseIds(): string[] {
 
 export function noteKeptCourses(ids: readonly string[]): void {
     try {
-        const key = localKey(siteStorage(), KEPT);
-        if (ids.length === 0) siteStorage().removeItem(key);
-        else siteStorage().setItem(key, JSON.stringify(ids));
+        const key = localKey(profileStorage(), KEPT);
+        if (ids.length === 0) profileStorage().removeItem(key);
+        else profileStorage().setItem(key, JSON.stringify(ids));
     } catch (thrown) {
         console.warn("The start page will not open by itself.", thrown);
     }

@@ -1,7 +1,7 @@
 /** Storage in the browser's database. When the browser refuses something, it becomes a named error. */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from "idb";
 import { DrydockError, messageOf } from "../base/errors";
-import { storageName } from "../base/site";
+import { profileName } from "../base/profile";
 import { asideKey, type StoredProgress } from "./stores";
 import type { Storage } from "./memory";
 
@@ -34,10 +34,11 @@ export async function openIndexedDb(
     name = "drydock",
     tab?: string,
     onClosed: () => void = () => undefined,
+    profile?: string,
 ): Promise<Storage> {
     let database: Promise<IDBPDatabase<Schema>> | undefined;
     const open = (): Promise<IDBPDatabase<Schema>> => {
-        const opened = openDB<Schema>(storageName(name), 2, {
+        const opened = openDB<Schema>(profileName(name, profile), 2, {
             upgrade(created, before) {
                 if (before < 1) {
                     created.createObjectStore("progress", { keyPath: "lesson" });

@@ -10,6 +10,11 @@ export interface KeptTranscripts {
     add(lesson: string, entry: unknown, isReadable: (entry: unknown) => boolean): Promise<void>;
 }
 
+export interface TranscriptImport {
+    /** Entries from elsewhere, in one transaction. The next `add` makes room. */
+    addAll(lesson: string, entries: readonly unknown[]): Promise<void>;
+}
+
 /** For each lesson; older ones are dropped. A loop in a terminal must not fill the browser's storage. */
 const ENTRIES_KEPT = 2_000;
 
@@ -17,17 +22,23 @@ interface Schema extends DBSchema {
     entries: { key: number; value: { lesson: string; entry: unknown }; indexes: { lesson: string } };
 }
 
-export function keptTranscripts(name = "drydock-transcripts"): KeptTranscripts {
+export function keptTranscripts(name = "drydock-transcripts", profile?: string): KeptTranscripts & TranscriptImport {
     const use = briefDatabase<Schema>(
         name,
         1,
         created => void created.createObjectStore("entries", { autoIncrement: true }).createIndex("lesson", "lesson"),
+        profile,
     );
     return {
         load: lesson =>
             use(async database =>
                 (await database.getAllFromIndex("entries", "lesson", lesson)).map(({ entry }) => entry),
             ),
+        addAll: (lesson, entries) =>
+            use(async database => {
+                const { store, done } = database.transaction("entries", "readwrite");
+                await Promise.all([...entries.map(entry => store.add({ lesson, entry })), done]);
+            }),
         add: (lesson, entry, isReadable) =>
             use(async database => {
                 await database.add("entries", { lesson, entry });

@@ -15,12 +15,12 @@ export interface OpenedStorage extends Storage {
     readonly closed: Signal<void>;
 }
 
-/** Never rejects. `tab`: as for `openIndexedDb`. */
-export async function openStorage(name = "drydock", tab?: string): Promise<OpenedStorage> {
+/** Never rejects. `tab`: as for `openIndexedDb`. `profile`: the page's own if left out. */
+export async function openStorage(name = "drydock", tab?: string, profile?: string): Promise<OpenedStorage> {
     const closed = new Signal<void>();
     const open = (database: string) =>
         within(
-            openIndexedDb(database, tab, () => closed.emit()),
+            openIndexedDb(database, tab, () => closed.emit(), profile),
             OPEN_TIMEOUT_MILLISECONDS,
             "The browser's storage",
         );

@@ -1,3 +1,4 @@
+import { workerName } from "../base/profile";
 import { startWorker } from "../base/workers";
 import type { Machine, MachineOptions } from "./machine";
 import type { FromWorker } from "./protocol";
@@ -11,7 +12,7 @@ export function createBrowserMachine(options: MachineOptions): Machine {
 }
 
 function openWorker(): WorkerLink {
-    const worker = startWorker(machineScript, "drydock-machine");
+    const worker = startWorker(machineScript, workerName("drydock-machine"));
     return {
         post: (message, moved = []) => worker.postMessage(message, moved),
         listen: (onMessage, onDeath) => {

@@ -1,7 +1,7 @@
 import { openDB, type DBSchema, type IDBPDatabase } from "idb";
 import { DrydockError } from "../../base/errors";
 import type { Bytes } from "../../base/bytes";
-import { storageName } from "../../base/site";
+import { profileName } from "../../base/profile";
 import { tables, type Change, type Records, type Rows, type Table } from "./records";
 import { damagedRow, parseRow } from "./stored-rows";
 
@@ -25,7 +25,7 @@ const stores = [...tables, "pieces", "files"] as const;
  */
 export async function openHubDatabase(name = "drydock-hub"): Promise<HubDatabase> {
     try {
-        const database = await openDB<HubSchema>(storageName(name), 1, {
+        const database = await openDB<HubSchema>(profileName(name), 1, {
             upgrade(created) {
                 for (const store of stores) created.createObjectStore(store);
             },

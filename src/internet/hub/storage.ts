@@ -1,5 +1,6 @@
 import { DrydockError } from "../../base/errors";
 import { oneAtATime } from "../../base/exclusively";
+import { profileName } from "../../base/profile";
 import { secureContext } from "../../base/secure-context";
 import { storageName } from "../../base/site";
 import { StoredBlobs, type BlobStore } from "./blob-store";
@@ -59,7 +60,7 @@ async function chooseFiles(database: HubDatabase): Promise<ByteFiles> {
         return new DatabaseFiles(database);
     try {
         const root = await privateFiles();
-        return new OpfsFiles(await root.getDirectoryHandle(storageName("drydock-hub"), { create: true }));
+        return new OpfsFiles(await root.getDirectoryHandle(profileName("drydock-hub"), { create: true }));
     } catch (thrown) {
         // in Firefox's private windows the function exists but refuses the call
         console.warn("There is no private file system, so pushed images go to IndexedDB.", thrown);

@@ -4,15 +4,15 @@ import { briefDatabase } from "../../base/brief-database";
 import { browserLock } from "../../base/browser-lock";
 import type { Bytes } from "../../base/bytes";
 import type { Exclusively } from "../../base/exclusively";
+import { profileName } from "../../base/profile";
 import { secureContext } from "../../base/secure-context";
-import { storageName } from "../../base/site";
 import type { PointFiles } from "./point-files";
 
 /**
  * Records and state files carry their own versions. A record must name every file that it needs, so that earlier code
  * leaves those alone; a format that cannot do so needs another folder and database.
  */
-const FOLDER = storageName("points-1");
+const FOLDER = profileName("points-1");
 const DATABASE = "drydock-points-1";
 const LOCK = "drydock-points";
 

@@ -1,4 +1,5 @@
 import type { Bytes } from "../../base/bytes";
+import { workerName } from "../../base/profile";
 import { startWorker } from "../../base/workers";
 import { noPointStorage } from "../errors";
 import { openPoints } from "../kept/browser-points";
@@ -17,7 +18,7 @@ export const browserKeeping: PointKeeping = {
 
 function inWriter(work: ToWrite, moved: readonly Bytes[]): Promise<Written | undefined> {
     return new Promise((resolve, reject) => {
-        const writer = startWorker(writerScript, "drydock-point-writer");
+        const writer = startWorker(writerScript, workerName("drydock-point-writer"));
         const end = (settle: () => void) => {
             writer.terminate();
             settle();
