@@ -8,6 +8,8 @@ const configSchema = v.object({
     courses: v.optional(v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+$/))), []),
     /** The page is an author's preview, and /author/ answers. */
     author: v.optional(v.boolean(), false),
+    /** The server runs a class, and /class/ responds. */
+    class: v.optional(v.boolean()),
 });
 
 /**

@@ -6,6 +6,7 @@ import { mount } from "svelte";
 import { delay } from "../base/abort";
 import { breath } from "../base/breath";
 import { DrydockError, messageOf } from "../base/errors";
+import { profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
 import { createHttpBundle } from "../internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
@@ -126,8 +127,8 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     // first of all: anything created below may report a problem at once
     const notices = new Notices();
     const tell = ({ message, advice }: DrydockError): void => notices.problem(message, advice);
-    const kept = new KeptValues(() => siteStorage(), tell);
-    const settings = new Settings(kept);
+    const kept = new KeptValues(() => profileStorage(), tell);
+    const settings = new Settings(new KeptValues(() => siteStorage(), tell));
     followTheme(settings);
     await breath(); // lets the evaluation of this script finish
     const { base, createMachine, openPoints, start, fetchFile } = opening;
@@ -155,7 +156,12 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         );
     if (storage.notice) tell(storage.notice);
     const handIns = new PageHandIns(studentSeed(kept), storage, lessons);
-    const courses = new Courses({ lessons, opened, progress: storage.progress, served: config.courses, own, handIns });
+    const inClass = config.class
+        ? await (await import("./class/open-class")).openClass({ storage, handIns, notices })
+        : undefined;
+    const classroom = inClass?.classroom;
+    const progress = classroom?.progress ?? storage.progress;
+    const courses = new Courses({ lessons, opened, progress, served: config.courses, own, handIns });
     const outside = { list: courses, search: new LessonSearch(courses) };
     let changes = undefined as LessonChanges | undefined;
     const offline = new PageOffline({
@@ -172,7 +178,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             await Promise.all(changes.all.flatMap(({ engine, workspace }) => [engine.idle(), workspace.idle()]));
         },
     });
-    const context = offlineContext(offline.show);
+    const context = new Map([...offlineContext(offline.show), ...(inClass?.mount(courses) ?? [])]);
     if (opening.lesson === undefined) offline.start();
     if (restored) offline.show(restored);
     const chosen = opening.lesson === undefined ? await chooseLesson(target, outside, settings, context) : undefined;
@@ -191,6 +197,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             if (lesson === changes?.present) await keeper?.idle();
         },
         onLost: id => {
+            classroom?.release(id);
             if (changes?.forget(id)) return;
             keeper?.leave();
             startAnew();
@@ -223,9 +230,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const running = new RunningCommands();
     const surroundings = { missedImages: network.missedImages, running: () => running.list() };
     const open = async (lesson: LoadedLesson) => {
+        await classroom?.beforeOpen(lesson.lesson);
         const opened = handIns.recorder.follow(await openLesson(lesson, handIns.stores, surroundings, tell));
         keeper?.follow(opened);
         warnAboutStorage(opened.engine, { kept, notices, backUp: offline.show });
+        classroom?.follow(opened);
         // a site that cannot be reached is reported by whatever needs it first
         packs.forLesson(lesson.lesson).catch((thrown: unknown) => {
             if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) tell(thrown);
@@ -267,7 +276,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             notices.problem(message, advice, { label: "Checkpoints", run: () => void workbench.kept?.open() }),
     });
     keeper.follow(present);
-    const course = createCourseMenu(lessons, storage.progress, presentId);
+    const course = createCourseMenu(lessons, progress, presentId);
     const author = config.author
         ? new (await import("./author")).Author({
               present: () => changes?.present ?? present,
@@ -317,10 +326,12 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const follow = async (following: LessonChanges): Promise<void> => {
         await following.follow();
         noteLastLesson(following.present.engine.state.lesson.id);
+        classroom?.show(workbench.startShown ? undefined : presentId());
     };
     addEventListener("hashchange", () => changes && void follow(changes));
     author?.follow(new EventSource("/author/events"));
     keeper.start();
+    inClass?.attach({ workbench, lessons: changes, keeper });
     storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper: keeper!, tell }));
     const starting = begun ?? startMachine(machineFor(needs, point && { point: point.id }), point);
     handIns.follow({ lessons: changes, saveFiles: () => workbench.saveOrStay(), session }, starting, memory);

@@ -20,6 +20,8 @@
 
     /** In the capture phase, because Monaco and the terminal stop the propagation of keys. */
     function onKey(event: KeyboardEvent) {
+        // what a shortcut opens would be behind the browser's modal dialog
+        if (event.target instanceof Element && event.target.closest("dialog")) return;
         const plain = !event.ctrlKey && !event.metaKey && !event.altKey;
         const numbered = paneNames[Number(/^Digit(\d)$/.exec(event.code)?.[1]) - 1];
         const larger = sizeStep(event);

@@ -2,13 +2,19 @@
     import { Dialog } from "bits-ui";
     import X from "@lucide/svelte/icons/x";
     import { NAME_LIMIT } from "../../hand-in/hand-in";
+    import { getClassSlots } from "../class/slots";
     import { plural } from "../common/format";
     import type { HandInView } from "./hand-in-view.svelte";
 
     let { view }: { view: HandInView } = $props();
+    const inClass = getClassSlots();
     let nameField = $state<HTMLInputElement>();
     const uid = $props.id();
     const count = $derived(view.subject?.lessons.length ?? 0);
+
+    $effect(() => {
+        if (view.subject && inClass?.name !== undefined) view.name = inClass.name;
+    });
 
     function submit(event: SubmitEvent): void {
         event.preventDefault();
@@ -49,6 +55,7 @@
                     <input
                         type="text"
                         autocomplete="name"
+                        readonly={inClass?.name !== undefined}
                         required
                         pattern=".*\S.*"
                         maxlength={NAME_LIMIT}

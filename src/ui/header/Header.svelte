@@ -4,6 +4,7 @@
     import PanelRight from "@lucide/svelte/icons/panel-right";
     import Search from "@lucide/svelte/icons/search";
     import Sun from "@lucide/svelte/icons/sun";
+    import { getClassSlots } from "../class/slots";
     import { oneByOne } from "../common/one-by-one.svelte";
     import { getWorkbench } from "../context";
     import OfflineButton from "../offline/OfflineButton.svelte";
@@ -13,6 +14,7 @@
     import StepsMenu from "./StepsMenu.svelte";
 
     const workbench = getWorkbench();
+    const inClass = getClassSlots();
     const { settings, startPage } = workbench;
     const menus = oneByOne(3);
 </script>
@@ -23,6 +25,7 @@
     <span class="space"></span>
     {#if menus.made > 1 && !workbench.playground}<StepsMenu />{/if}
     <div class="tools">
+        {#if inClass}<inClass.Tools />{/if}
         {#if startPage && !workbench.panes.narrow}
             <button
                 class="icon-button"

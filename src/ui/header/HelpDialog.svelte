@@ -1,10 +1,12 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import X from "@lucide/svelte/icons/x";
+    import { getClassSlots } from "../class/slots";
     import { getWorkbench } from "../context";
     import { shortcuts } from "./shortcuts";
 
     const workbench = getWorkbench();
+    const inClass = getClassSlots();
 </script>
 
 <Dialog.Root bind:open={workbench.helpShown}>
@@ -18,9 +20,9 @@
             <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
             <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
                 <Dialog.Description>
-                    A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. Nothing leaves
-                    the page unless you switch on the internet. Your files and progress are saved in this browser.
-                    Containers and images are saved in checkpoints.
+                    A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. {#if inClass?.name === undefined}Nothing
+                        leaves the page unless you switch on the internet.{:else}Your work is sent to the class server.{/if}
+                    Your files and progress are saved in this browser. Containers and images are saved in checkpoints.
                 </Dialog.Description>
                 <p class="more">
                     Container images and packages come from mirrors inside the page, so they work without a network. The

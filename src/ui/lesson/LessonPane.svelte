@@ -2,6 +2,7 @@
     import { onMount, untrack } from "svelte";
     import { getWorkbench } from "../context";
     import { LESSON_SCENE } from "../../engine/lesson-scenes";
+    import { getClassSlots } from "../class/slots";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { plural } from "../common/format";
     import { helpWords, pointsWords } from "../common/score-words";
@@ -14,6 +15,7 @@
     import StepSection from "./StepSection.svelte";
 
     const workbench = getWorkbench();
+    const inClass = getClassSlots();
     let scrolled = false;
     onMount(() => () => {
         if (scrolled) workbench.returnToStep();
@@ -64,6 +66,7 @@
             {#if lesson.challenge}<ChallengeTag />{/if}
             {facts.join(" · ")}
         </p>
+        {#if inClass}<inClass.Notes lesson={lesson.id} />{/if}
         {#if lesson.challenge}
             <p class="rules">
                 {view.passed} of {plural(lesson.steps.length, "goal")} met. Each goal counts by itself, and no solution is

@@ -2,6 +2,7 @@
     import { tick } from "svelte";
     import type { Step } from "../../lesson/lesson";
     import { placeQuestions } from "../../lesson/placed-questions";
+    import { getClassSlots } from "../class/slots";
     import { plural } from "../common/format";
     import { helpWords, pointsWords, priceWords } from "../common/score-words";
     import { getWorkbench } from "../context";
@@ -17,6 +18,7 @@
 
     let { step, number }: { step: Step; number: number } = $props();
     const workbench = getWorkbench();
+    const inClass = getClassSlots();
     const view = workbench.lesson;
     const state = $derived(view.step(step.id));
     const mark = $derived(markOf(state));
@@ -77,6 +79,7 @@
                 >{/if}
         </button>
     </h2>
+    {#if inClass}<inClass.Notes lesson={view.lesson.id} step={step.id} />{/if}
     {#if current}
         <div class="body" id="step-{step.id}-body">
             {#if state.kind === "locked"}
@@ -153,7 +156,10 @@
                         {results}
                         outdated={checking}
                         onprediction={showPrediction}
-                        ondoubt={result => workbench.transcript.open({ step: step.id, result })}
+                        ondoubt={result =>
+                            inClass?.name === undefined
+                                ? workbench.transcript.open({ step: step.id, result })
+                                : inClass.report({ lesson: view.lesson.id, step: step.id, result })}
                     />
                 {/if}
             </div>

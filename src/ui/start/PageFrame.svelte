@@ -4,6 +4,7 @@
     import Sun from "@lucide/svelte/icons/sun";
     import type { Snippet } from "svelte";
     import { addressOfPage } from "../address";
+    import { getClassSlots } from "../class/slots";
     import type { Settings } from "../common/settings.svelte";
     import Mark from "../header/Mark.svelte";
     import OfflineButton from "../offline/OfflineButton.svelte";
@@ -19,6 +20,7 @@
         inCourse,
         children,
     }: { search: LessonSearch; settings: Settings; inCourse: CourseOnShow | undefined; children: Snippet } = $props();
+    const inClass = getClassSlots();
 </script>
 
 <svelte:window
@@ -35,6 +37,7 @@
             <a class="course" href={addressOfPage("course", inCourse.id)} lang={inCourse.language}>{inCourse.title}</a>
         {/if}
         <span class="space"></span>
+        {#if inClass}<inClass.Tools />{/if}
         <button class="button search" onclick={() => (search.shown = true)} aria-keyshortcuts="/">
             <Search size={14} aria-hidden="true" />Search <kbd aria-hidden="true">/</kbd>
         </button>

@@ -1,6 +1,7 @@
 <script lang="ts">
     import FolderOpen from "@lucide/svelte/icons/folder-open";
     import { onMount, untrack } from "svelte";
+    import { getClassSlots } from "../class/slots";
     import { Watched } from "../common/watched.svelte";
     import CourseCard from "./CourseCard.svelte";
     import type { CourseList } from "./course-list";
@@ -10,6 +11,7 @@
 
     /** Lists the courses, and leads back to where the student was. `onchange`: a course was opened or removed. */
     let { list, onchange }: { list: CourseList; onchange: () => void } = $props();
+    const inClass = getClassSlots();
     const watched = untrack(() => new Watched(list));
     const { courses, troubles, loading, told, last } = $derived(watched.state);
     const present = $derived(courses.find(course => lessonsOf(course).some(lesson => lesson.id === last)));
@@ -41,6 +43,7 @@
 
 <div class="start">
     <h1 tabindex="-1" bind:this={heading}>Courses</h1>
+    {#if inClass}<inClass.Card />{/if}
     {#each troubles as { message, advice } (message)}
         <p class="trouble" role="alert">{message} {advice}</p>
     {/each}

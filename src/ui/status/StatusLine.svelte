@@ -4,11 +4,13 @@
     import Replace from "@lucide/svelte/icons/replace";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import { standInWords } from "../../base/missing-image";
+    import { getClassSlots } from "../class/slots";
     import { ago, elapsed, memory, percent } from "../common/format";
     import { getWorkbench } from "../context";
     import { bootSentence, stallWords } from "./boot-words";
 
     const workbench = getWorkbench();
+    const inClass = getClassSlots();
     const machine = $derived(workbench.machine.state);
     const usage = $derived(workbench.machine.usage);
     const saved = $derived(workbench.saved);
@@ -72,6 +74,7 @@
         >
     {/if}
     <span class="space"></span>
+    {#if inClass}<inClass.Status />{/if}
     {#if kept && (kept.kind !== "resting" || kept.at !== undefined)}
         <button
             class="link quiet kept"

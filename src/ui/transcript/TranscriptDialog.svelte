@@ -1,10 +1,12 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import X from "@lucide/svelte/icons/x";
+    import { getClassSlots } from "../class/slots";
     import { getWorkbench } from "../context";
     import type { TranscriptFormat } from "./transcript-view.svelte";
 
     const { transcript } = getWorkbench();
+    const inClass = getClassSlots();
     const formats: [TranscriptFormat, string][] = [
         ["markdown", "Markdown, to read"],
         ["results", "results.json, for programs"],
@@ -37,8 +39,9 @@
                 <Dialog.Description>
                     {#if transcript.doubted}Say what you did and why it should pass. What the check saw is below, with
                         your commands.{:else}Your commands and answers, and what the checks said.{/if}
-                    Nothing is sent: copy the text or save it, then pass it on yourself. Commands can hold passwords, so read
-                    it first and delete what is nobody's business.
+                    {#if inClass?.name === undefined}Nothing is sent: copy{:else}Your instructor can read it on the
+                        class server. For anybody else, copy{/if} the text or save it, then pass it on yourself. Commands
+                    can hold passwords, so read it first and delete what is nobody's business.
                 </Dialog.Description>
                 {#if !transcript.doubted}
                     <fieldset>

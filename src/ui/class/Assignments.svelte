@@ -1,0 +1,47 @@
+<script lang="ts">
+    import { addressOf } from "../address";
+    import { plural } from "../common/format";
+    import { getClassView } from "./class-view.svelte";
+    import { dueWords } from "./words";
+
+    const view = getClassView();
+    const now = $derived(view.member?.view?.now ?? 0);
+</script>
+
+<ul aria-label="Assigned lessons">
+    {#each view.assigned as { lesson, title, due, steps } (lesson)}
+        {@const isDone = steps !== undefined && steps.passed === steps.all}
+        <li>
+            <a href={addressOf(lesson)} onclick={() => view.close()}>{title}</a>
+            {#if steps}<span>{isDone ? "finished" : `${steps.passed} of ${plural(steps.all, "step")}`}</span>{/if}
+            <span class:overdue={!isDone && due !== null && due < now}>{dueWords(due, now)}</span>
+        </li>
+    {/each}
+</ul>
+
+<style>
+    ul {
+        padding: 0;
+        list-style: none;
+    }
+    li {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: baseline;
+        gap: 0 14px;
+        padding: 6px 0;
+        border-top: 1px solid var(--line);
+    }
+    a {
+        flex: 1 1 200px;
+        font-weight: 500;
+    }
+    span {
+        color: var(--ink-2);
+        font-size: var(--text-s);
+    }
+    .overdue {
+        color: var(--warn);
+        font-weight: 500;
+    }
+</style>

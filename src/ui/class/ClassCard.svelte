@@ -1,0 +1,56 @@
+<script lang="ts">
+    import Assignments from "./Assignments.svelte";
+    import { getClassView } from "./class-view.svelte";
+    import { statusWords } from "./words";
+
+    const view = getClassView();
+    const { member, about } = $derived(view);
+</script>
+
+<section aria-label="Your class">
+    <div class="head">
+        <div class="words">
+            {#if member}
+                <h2><bdi>{about?.title ?? "Your class"}</bdi></h2>
+                <p>Signed in as <bdi>{member.name}</bdi>. {statusWords(member.status).long}</p>
+            {:else}
+                <h2>This site runs a class</h2>
+                <p>
+                    Join to save your work on the class server and show it to your instructor. Until then, none is sent.
+                </p>
+            {/if}
+        </div>
+        <button class="button" class:primary={!member} onclick={() => view.open()}
+            >{member ? "Personal code and sign-out" : "Join or sign in"}</button
+        >
+    </div>
+    {#if view.assigned.length > 0}<Assignments />{/if}
+</section>
+
+<style>
+    section {
+        display: grid;
+        gap: 10px;
+        padding: 14px 18px;
+        border: 1px solid var(--line);
+        border-radius: var(--radius-l);
+        background: var(--chrome);
+    }
+    .head {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 8px 16px;
+    }
+    .words {
+        flex: 1 1 280px;
+        min-width: 0;
+        overflow-wrap: anywhere;
+    }
+    h2 {
+        font-size: var(--text-prose);
+    }
+    p {
+        color: var(--ink-2);
+    }
+</style>

@@ -1,0 +1,25 @@
+<script lang="ts">
+    import Modal from "../forms/Modal.svelte";
+    import { getClassView } from "./class-view.svelte";
+    import HandForm from "./HandForm.svelte";
+    import MemberPanel from "./MemberPanel.svelte";
+    import PersonalCode from "./PersonalCode.svelte";
+    import ReportForm from "./ReportForm.svelte";
+    import SignInPanel from "./SignInPanel.svelte";
+
+    const view = getClassView();
+    const { dialog, member, about } = $derived(view);
+    const onclose = () => view.close();
+</script>
+
+{#if dialog && !member}
+    <Modal title={about ? `Join ${about.title}` : "Join the class"} {onclose}><SignInPanel /></Modal>
+{:else if dialog?.kind === "hand"}
+    <Modal title="Ask your instructor for help" {onclose}><HandForm /></Modal>
+{:else if dialog?.kind === "report"}
+    <Modal title="Tell your instructor about this check" {onclose}><ReportForm check={dialog.check} /></Modal>
+{:else if dialog && member && !member.codeSaved && member.status.kind !== "ended"}
+    <Modal title="Write down your personal code" {onclose}><PersonalCode {member} /></Modal>
+{:else if dialog && member}
+    <Modal title={about?.title ?? "Your class"} {onclose}><MemberPanel {member} /></Modal>
+{/if}

@@ -1,0 +1,53 @@
+<script lang="ts">
+    import CloudOff from "@lucide/svelte/icons/cloud-off";
+    import Hand from "@lucide/svelte/icons/hand";
+    import Users from "@lucide/svelte/icons/users";
+    import { getClassView } from "./class-view.svelte";
+
+    const view = getClassView();
+    const { member } = $derived(view);
+    const place = $derived(member?.view?.hand ?? null);
+    const isConnected = $derived(member?.status.kind === "saved" || member?.status.kind === "sending");
+</script>
+
+{#if member}
+    <button
+        class="button quiet hand"
+        class:raised={place !== null}
+        aria-label={place === null ? "Raise hand" : `Hand raised: number ${place} in the queue`}
+        title={place === null ? "Raise hand" : `Hand raised: number ${place} in the queue`}
+        onclick={() => (view.dialog = { kind: "hand" })}><Hand size={16} aria-hidden="true" />{place}</button
+    >
+    <button class="button quiet" aria-label="Class: {member.name}" title="Your class" onclick={() => view.open()}>
+        {#if isConnected}<Users size={16} aria-hidden="true" />{:else}<CloudOff size={16} aria-hidden="true" />{/if}
+        <bdi class="words">{member.name}</bdi>
+    </button>
+{:else}
+    <button class="button primary join" aria-label="Join class" onclick={() => view.open()}
+        ><Users size={15} aria-hidden="true" /><span class="words">Join class</span></button
+    >
+{/if}
+
+<style>
+    .button {
+        flex: none;
+        padding-inline: 7px;
+    }
+    .join {
+        margin-right: 4px;
+    }
+    .button.raised {
+        background: var(--warn-soft);
+        color: var(--warn);
+    }
+    .words {
+        max-width: 130px;
+        overflow: hidden;
+        text-overflow: ellipsis;
+    }
+    @media (max-width: 799px) {
+        .words {
+            display: none;
+        }
+    }
+</style>

@@ -1,0 +1,24 @@
+import ClassCard from "./ClassCard.svelte";
+import ClassNotes from "./ClassNotes.svelte";
+import ClassStatus from "./ClassStatus.svelte";
+import ClassTools from "./ClassTools.svelte";
+import { CLASS_VIEW, type ClassView } from "./class-view.svelte";
+import { CLASS_SLOTS, type ClassSlots } from "./slots";
+
+/** For Svelte's `mount`: it fills the page's slots. */
+export function classContext(view: ClassView): Map<unknown, unknown> {
+    const slots: ClassSlots = {
+        Tools: ClassTools,
+        Status: ClassStatus,
+        Card: ClassCard,
+        Notes: ClassNotes,
+        get name() {
+            return view.member?.name;
+        },
+        report: check => void (view.dialog = { kind: "report", check }),
+    };
+    return new Map<unknown, unknown>([
+        [CLASS_VIEW, view],
+        [CLASS_SLOTS, slots],
+    ]);
+}

@@ -1,0 +1,22 @@
+/** The places where a class appears in the page. Outside a class they are empty, and none of its code is loaded. */
+import { getContext, type Component } from "svelte";
+import type { CheckReport } from "./classroom";
+
+export interface ClassSlots {
+    /** In the header of every page. */
+    readonly Tools: Component;
+    /** In the status line. */
+    readonly Status: Component;
+    /** Above the list of courses. */
+    readonly Card: Component;
+    /** Below a lesson's title, or with `step` in that step. */
+    readonly Notes: Component<{ lesson: string; step?: string }>;
+    /** The signed-in student's; undefined before joining. */
+    readonly name: string | undefined;
+    /** Opens the form that reports a check to the instructor. */
+    report(check: Omit<CheckReport, "message">): void;
+}
+
+export const CLASS_SLOTS = Symbol("class slots");
+
+export const getClassSlots = (): ClassSlots | undefined => getContext<ClassSlots | undefined>(CLASS_SLOTS);
