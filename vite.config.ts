@@ -17,9 +17,12 @@ const editorLayers = ["base", "platform", "editor/common"].map(layer => ({
 /** What the first script shares with others: inside one of Monaco's layers, it would make the machine wait for Monaco. */
 const loader = {
     name: "loader",
-    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/base\/(errors|advice|site)\.ts/,
+    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/base\/(errors|advice|site|profile)\.ts/,
     priority: 1,
 };
+
+/** What the board shares with the page. Among the libraries, it would make the board load them all. */
+const runtime = { name: "runtime", test: /node_modules\/(svelte|clsx|esm-env)\//, priority: 1 };
 
 /** Half of what the page loads, evaluated by itself: see libraries.ts. Nothing of it may be in the first script. */
 const libraries = {
@@ -27,7 +30,7 @@ const libraries = {
     test: /node_modules\/(yaml|markdown-it|entities|linkify-it|mdurl|uc\.micro|punycode\.js|dompurify|hono|semver|bits-ui|svelte-toolbelt|runed|paneforge|@floating-ui)\/|src\/app\/libraries\.ts/,
 };
 
-const documents = ["index.html", "laptop.html"].map(name => join(import.meta.dirname, "src/app", name));
+const documents = ["index.html", "laptop.html", "board.html"].map(name => join(import.meta.dirname, "src/app", name));
 
 /** These projects import no Svelte. Without the page's plugins, each of their files starts seconds sooner. */
 const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteUserConfig => ({
@@ -66,7 +69,7 @@ export default defineConfig({
         sourcemap: true,
         rolldownOptions: {
             input: documents,
-            output: { codeSplitting: { groups: [loader, ...editorLayers, libraries] } },
+            output: { codeSplitting: { groups: [loader, runtime, ...editorLayers, libraries] } },
         },
     },
     worker: { format: "es", plugins: () => [notePackages()] },

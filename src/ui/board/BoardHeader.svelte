@@ -1,0 +1,75 @@
+<script lang="ts">
+    import Moon from "@lucide/svelte/icons/moon";
+    import Sun from "@lucide/svelte/icons/sun";
+    import type { Settings } from "../common/settings.svelte";
+    import Mark from "../header/Mark.svelte";
+    import { getBoardView } from "./board-view.svelte";
+
+    let { settings }: { settings: Settings } = $props();
+    const view = getBoardView();
+    const { board } = $derived(view);
+    const online = $derived(board?.students.filter(({ presence }) => presence.online).length ?? 0);
+</script>
+
+<header>
+    <Mark />
+    <h1>{board?.settings.about.title ?? "Board"}</h1>
+    {#if board}
+        <p>{board.students.length} joined · {online} online</p>
+        <div class="tools">
+            <button class="button" onclick={() => (view.dialog = { kind: "join" })}>Join code</button>
+            <button class="button" onclick={() => (view.dialog = { kind: "assignments" })}>Assignments</button>
+            <button class="button" onclick={() => (view.dialog = { kind: "export" })}>Export</button>
+            <button
+                class="button"
+                class:primary={view.projector}
+                aria-pressed={view.projector}
+                title="Hides names and everything that students wrote"
+                onclick={() => view.toggleProjector()}>Projector</button
+            >
+        </div>
+    {/if}
+    <button
+        class="icon-button"
+        aria-label={settings.dark ? "Use the light theme" : "Use the dark theme"}
+        title={settings.dark ? "Light theme" : "Dark theme"}
+        onclick={() => settings.toggleTheme()}
+    >
+        {#if settings.dark}<Sun size={17} />{:else}<Moon size={17} />{/if}
+    </button>
+</header>
+
+<style>
+    header {
+        display: flex;
+        flex: none;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 6px 10px;
+        min-height: 46px;
+        padding: 6px 10px 6px 14px;
+        border-bottom: 1px solid var(--line);
+    }
+    h1 {
+        flex: 1 1 0;
+        overflow: hidden;
+        font-size: 15px;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+    }
+    p {
+        color: var(--ink-2);
+        font-variant-numeric: tabular-nums;
+    }
+    .tools {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px;
+    }
+    @media (max-width: 699px) {
+        .tools {
+            flex-basis: 100%;
+            order: 1;
+        }
+    }
+</style>

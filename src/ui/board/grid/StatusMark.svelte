@@ -1,0 +1,43 @@
+<!-- Each status has a shape of its own, so that none depends on colour. One path, because a grid has thousands. -->
+<script lang="ts" module>
+    import type { CellStatus } from "../model/grid";
+
+    const paths: Record<CellStatus, string> = {
+        passed: "M2.5 7.5l3 3 6-7",
+        working: "M4 2.5v9l7.5-4.5z",
+        stuck: "M7 1.5l6 11h-12zM7 6v2.5M7 10.4v.1",
+        open: "M5 7h4",
+    };
+</script>
+
+<script lang="ts">
+    let { status }: { status: CellStatus } = $props();
+</script>
+
+<svg class={status} viewBox="0 0 14 14" aria-hidden="true"><path d={paths[status]} /></svg>
+
+<style>
+    svg {
+        width: 1.1em;
+        height: 1.1em;
+        flex: none;
+        color: var(--ink-3);
+        fill: none;
+        stroke: currentColor;
+        stroke-width: 1.5;
+        stroke-linecap: round;
+        stroke-linejoin: round;
+        vertical-align: -0.18em;
+    }
+    .passed {
+        color: var(--pass);
+        stroke-width: 2;
+    }
+    .working {
+        color: var(--accent);
+        fill: currentColor;
+    }
+    .stuck {
+        color: var(--fail);
+    }
+</style>

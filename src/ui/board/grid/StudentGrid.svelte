@@ -1,0 +1,188 @@
+<!-- WAI-ARIA's grid: one tab stop, arrow keys within. The focus stays with its student when the rows move. -->
+<script lang="ts">
+    import { tick, untrack } from "svelte";
+    import { getBoardView } from "../board-view.svelte";
+    import type { Order } from "../model/arrange";
+    import { moved, type Position } from "../model/grid-keys";
+    import StudentRow from "./StudentRow.svelte";
+
+    const view = getBoardView();
+    const { rows, grid, lesson, order } = $derived(view);
+    const headers = $derived<{ by: Order["by"]; title: string; note?: string }[]>([
+        { by: "name", title: "Student" },
+        ...grid.columns.map(({ title, passed }, index) => ({
+            by: index,
+            title: lesson ? `${index + 1} ${title}` : title,
+            note: `${passed} passed`,
+        })),
+        { by: "points", title: "Points" },
+        { by: "time", title: "On step" },
+        { by: "failure", title: "Last failure" },
+    ]);
+    let table = $state<HTMLTableElement>();
+    /** `student` undefined: the header. `row` is where the focus goes if the student is no longer shown. */
+    let chosen = $state.raw<Position & { student?: number | undefined }>({ row: 0, column: 0 });
+    const last = $derived({ row: rows.length, column: headers.length - 1 });
+    const stop = $derived({
+        row: rows.findIndex(({ student }) => student.id === chosen.student) + 1 || Math.min(chosen.row, last.row),
+        column: Math.min(chosen.column, last.column),
+    });
+
+    const cellAt = ({ row, column }: Position) => table?.rows[row]?.cells[column];
+
+    function positionOf({ target }: Event): Position | undefined {
+        const cell = (target as Element).closest<HTMLTableCellElement>("td, th");
+        return cell ? { row: cell.closest("tr")!.rowIndex, column: cell.cellIndex } : undefined;
+    }
+
+    function onfocusin(event: FocusEvent): void {
+        const at = positionOf(event);
+        if (at) chosen = { ...at, student: rows[at.row - 1]?.student.id };
+    }
+
+    function activate(event: Event): void {
+        const at = positionOf(event);
+        if (!at) return;
+        if (at.row === 0) return view.sortBy(headers[at.column]!.by);
+        const [student, id] = [rows[at.row - 1]!.student.id, grid.columns[at.column - 1]?.id];
+        if (lesson) view.openStudent(student, lesson.id, id);
+        else view.openStudent(student, id);
+    }
+
+    function onkeydown(event: KeyboardEvent): void {
+        const to = moved(stop, last, event);
+        if (to) {
+            cellAt(to)?.focus({ preventScroll: true });
+            cellAt(to)?.scrollIntoView({ block: "nearest", inline: "nearest" });
+        } else if (event.key === "Enter" || event.key === " ") activate(event);
+        else return;
+        event.preventDefault();
+    }
+
+    // a browser drops the focus of a row that is moved or removed
+    $effect.pre(() => {
+        void rows;
+        if (!untrack(() => table)?.contains(document.activeElement)) return;
+        void tick().then(() => {
+            if (document.activeElement === document.body) cellAt(stop)?.focus({ preventScroll: true });
+        });
+    });
+
+    /** The time's first order is the longest first. */
+    const sortOf = (by: Order["by"]) =>
+        order.by !== by ? undefined : order.reversed === (by === "time") ? "ascending" : "descending";
+</script>
+
+<div class="scroller">
+    <table
+        role="grid"
+        aria-label={lesson ? `Students by steps of ${lesson.title}` : "Students by lessons"}
+        aria-readonly="true"
+        style:--columns={grid.columns.length}
+        bind:this={table}
+        onclick={activate}
+        {onkeydown}
+        {onfocusin}
+    >
+        <thead>
+            <tr>
+                {#each headers as { by, title, note }, column (by)}
+                    {@const sort = sortOf(by)}
+                    <th
+                        scope="col"
+                        class={typeof by === "number" ? "part" : by}
+                        aria-sort={sort}
+                        title="Sort by {title}"
+                        tabindex={stop.row === 0 && stop.column === column ? 0 : -1}
+                    >
+                        <span class="title"
+                            >{#if sort}<span aria-hidden="true">{sort === "ascending" ? "↑ " : "↓ "}</span
+                                >{/if}{title}</span
+                        >
+                        {#if note}<small>{note}</small>{/if}
+                    </th>
+                {/each}
+            </tr>
+        </thead>
+        <tbody>
+            {#each rows as row, index (row.student.id)}
+                <StudentRow {row} stop={stop.row === index + 1 ? stop.column : undefined} />
+            {/each}
+        </tbody>
+    </table>
+    {#if rows.length === 0}<p role="status">No student matches.</p>{/if}
+</div>
+
+<style>
+    .scroller {
+        --name-width: 15em;
+        position: relative;
+        flex: 1;
+        min-height: 0;
+        overflow: auto;
+        font-size: var(--text-s);
+        /* keeps the focused cell out from under the sticky row and column */
+        scroll-padding: 5.4em 0 0 var(--name-width);
+    }
+    table {
+        width: 100%;
+        min-width: calc(var(--name-width) + var(--columns) * 8.6em + 25em);
+        border-spacing: 0;
+        table-layout: fixed;
+        font-variant-numeric: tabular-nums;
+    }
+    th {
+        position: sticky;
+        z-index: 2;
+        top: 0;
+        padding: 6px 8px;
+        border-bottom: 1px solid var(--line-strong);
+        background: var(--paper);
+        font-weight: 600;
+        line-height: 1.3;
+        text-align: left;
+        vertical-align: bottom;
+        cursor: pointer;
+    }
+    th:hover {
+        background: var(--hover);
+    }
+    th:focus-visible {
+        outline-offset: -2px;
+    }
+    .name {
+        z-index: 3;
+        left: 0;
+        width: var(--name-width);
+        padding-left: 14px;
+        border-right: 1px solid var(--line);
+    }
+    .part {
+        width: 8.6em;
+    }
+    .points,
+    .time {
+        width: 6em;
+    }
+    .title {
+        display: -webkit-box;
+        overflow: hidden;
+        -webkit-box-orient: vertical;
+        -webkit-line-clamp: 2;
+        line-clamp: 2;
+    }
+    small {
+        color: var(--ink-3);
+        font-size: var(--text-xs);
+        font-weight: 400;
+    }
+    p {
+        padding: 14px;
+        color: var(--ink-2);
+    }
+    @media (max-width: 599px) {
+        .scroller {
+            --name-width: 11em;
+        }
+    }
+</style>

@@ -1,0 +1,98 @@
+<script lang="ts">
+    import Hand from "@lucide/svelte/icons/hand";
+    import type { Row } from "../model/grid";
+    import { minutes } from "../model/words";
+    import StatusMark from "./StatusMark.svelte";
+
+    /** `stop`: the column of the grid's tab stop, if that is in this row. */
+    let { row, stop }: { row: Row; stop: number | undefined } = $props();
+    const tabindex = (column: number) => (column === stop ? 0 : -1);
+    const after = $derived(row.cells.length + 1);
+    const failure = $derived(row.failure.replaceAll("`", ""));
+</script>
+
+<tr>
+    <th scope="row" tabindex={tabindex(0)} title={row.student.name}>
+        <div>
+            <bdi>{row.student.name}</bdi>
+            {#if row.student.hand}<Hand size={14} color="var(--warn)" aria-hidden="true" /><span class="visually-hidden"
+                    >hand raised</span
+                >{/if}
+            {#if row.absence}<small>{row.absence}</small>{/if}
+        </div>
+    </th>
+    {#each row.cells as { status, text, help, words }, index (index)}
+        <td class="part {status}" tabindex={tabindex(index + 1)} title={words} aria-label={words}>
+            <StatusMark {status} />
+            {text}
+            {#if help > 0}<small>?{help}</small>{/if}
+        </td>
+    {/each}
+    <td tabindex={tabindex(after)}>{row.possible > 0 ? `${row.earned}/${row.possible}` : ""}</td>
+    <td tabindex={tabindex(after + 1)}>{row.time > 0 ? minutes(row.time) : ""}</td>
+    <td class="failure" tabindex={tabindex(after + 2)} title={failure}><bdi>{failure}</bdi></td>
+</tr>
+
+<style>
+    th,
+    td {
+        height: 2.25em;
+        padding: 0 8px;
+        border-bottom: 1px solid var(--line);
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+        cursor: pointer;
+    }
+    :is(th, td):focus-visible {
+        outline-offset: -2px;
+    }
+    th {
+        position: sticky;
+        z-index: 1;
+        left: 0;
+        padding-left: 14px;
+        border-right: 1px solid var(--line);
+        background: var(--paper);
+        font-weight: 500;
+        text-align: left;
+    }
+    tr:is(:hover, :focus-within) > :not(.passed, .working, .stuck) {
+        background: var(--chrome);
+    }
+    div {
+        display: flex;
+        align-items: center;
+        gap: 5px;
+    }
+    div bdi {
+        overflow: hidden;
+        text-overflow: ellipsis;
+    }
+    small {
+        color: var(--ink-2);
+        font-size: var(--text-xs);
+        font-weight: 400;
+    }
+    div small {
+        margin-left: auto;
+        color: var(--ink-3);
+    }
+    .part {
+        padding-right: 2px;
+        border-right: 1px solid var(--line);
+    }
+    .passed {
+        background: var(--pass-soft);
+    }
+    .working {
+        background: var(--accent-soft);
+    }
+    .stuck {
+        background: var(--fail-soft);
+        font-weight: 600;
+    }
+    .failure {
+        color: var(--ink-2);
+    }
+</style>
