@@ -24,6 +24,7 @@ const allowed: Record<string, readonly string[]> = {
     backup: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
     offline: ["site", "vm", "lesson", "internet", "base"],
     class: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
+    scorm: ["engine", "storage", "base"],
     preview: ["agent", "base"],
     "hand-in": ["engine", "workspace", "storage", "docker", "agent", "lesson", "base"],
     grades: ["hand-in", "engine", "storage", "lesson", "base"],
@@ -50,6 +51,7 @@ const allowed: Record<string, readonly string[]> = {
         "base",
     ],
     app: [
+        "scorm",
         "class",
         "ui",
         "offline",
@@ -105,7 +107,7 @@ const allowed: Record<string, readonly string[]> = {
         "base",
     ],
     licenses: ["image-builder", "host", "vm", "internet", "base"],
-    site: ["licenses", "image-builder", "server", "host", "vm", "internet", "base"],
+    site: ["scorm", "lesson", "licenses", "image-builder", "server", "host", "vm", "internet", "base"],
     portable: ["host", "base"],
     verify: [
         "authoring",

@@ -6,7 +6,7 @@ import { mount } from "svelte";
 import { delay } from "../base/abort";
 import { breath } from "../base/breath";
 import { DrydockError, messageOf } from "../base/errors";
-import { profileStorage } from "../base/profile";
+import { profileOfLms, profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
 import { createHttpBundle } from "../internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
@@ -138,9 +138,10 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const restored = takeRestoreNote()
         ? await (await import("./offline/restore-backup")).restoreHeld(kept, fetchLesson)
         : undefined;
-    const lessons = new Lessons(studentSeed(kept), fetchLesson);
+    const lms = profileOfLms() ? await (await import("./scorm/open-lms")).openLms(kept, tell) : undefined;
+    const lessons = new Lessons(studentSeed(kept, lms?.seed), fetchLesson);
     const tab = tabName(() => sessionStorage);
-    const [config, storage, read] = await Promise.all([
+    const [config, stores, read] = await Promise.all([
         configured,
         openStorage(undefined, tab),
         opening.lesson === undefined
@@ -154,11 +155,13 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             "There is no lesson here",
             "The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why.",
         );
+    const storage = (await lms?.follow(stores, lessons, studentSeed(kept))) ?? stores;
     if (storage.notice) tell(storage.notice);
     const handIns = new PageHandIns(studentSeed(kept), storage, lessons);
-    const inClass = config.class
-        ? await (await import("./class/open-class")).openClass({ storage, handIns, notices })
-        : undefined;
+    const inClass =
+        config.class && !profileOfLms()
+            ? await (await import("./class/open-class")).openClass({ storage, handIns, notices })
+            : undefined;
     const classroom = inClass?.classroom;
     const progress = classroom?.progress ?? storage.progress;
     const courses = new Courses({ lessons, opened, progress, served: config.courses, own, handIns });

@@ -19,13 +19,22 @@ export function chosenProfile(): string {
     }
 }
 
+/** A SCORM package opens the page with the profile of the LMS's account in this parameter. */
+export const LMS_QUERY = "lms";
+
+export function profileOfLms(): string | undefined {
+    const { location } = globalThis as { location?: { search: string } };
+    const given = new URLSearchParams(location?.search).get(LMS_QUERY);
+    return given && isProfile(given) ? given : undefined;
+}
+
 let loadedIn: string | undefined;
 
 export const profile = (): string =>
     (loadedIn ??=
         "WorkerGlobalScope" in globalThis
             ? profileOfWorker((globalThis as unknown as { name: string }).name)
-            : chosenProfile());
+            : (profileOfLms() ?? chosenProfile()));
 
 /** Workers have no localStorage, so one that stores a student's data learns the profile from its name. */
 export const workerName = (name: string, id: string = profile()): string => (id === "" ? name : `${name}@${id}`);

@@ -10,11 +10,14 @@ import { root } from "../host/project";
 import { storedImages } from "../host/stored-images";
 import { usage } from "../host/usage";
 import { ensurePage } from "../server/page";
+import { writeScorm, type WrittenScorm } from "../site/scorm/write-scorm";
+import { SiteFolder } from "../site/site-folder";
 import type { Amount, WrittenSite } from "../site/site-options";
 import { checkSiteFolder, writeSite } from "../site/write-site";
 import type { Command } from "./command";
 import { setUpUnlessFixed } from "./set-up";
 import { siteContent } from "./site-content";
+import { describeScorm, scormHelp, scormOptions, scormRequest } from "./site-scorm";
 import { portableHelp, portableOptions, preparePortable } from "./site-portable";
 import { previewHelp, previewOptions, sitePreview } from "./site-preview";
 
@@ -36,6 +39,7 @@ served meanwhile, and an interrupted run does no harm. Earlier files stay for op
   --json            print {"folder", "id", "image", "packs", "courses", "total", "written", "earlier", "pruned", "leftAlone",
                     "incompleteBases"} on one line; the four amounts have "files" and "bytes"
 ${portableHelp}
+${scormHelp}
 
 ${previewHelp}
 
@@ -49,6 +53,7 @@ const options = {
     json: { type: "boolean" },
     ...portableOptions,
     ...previewOptions,
+    ...scormOptions,
 } as const;
 
 export const site: Command = {
@@ -68,6 +73,8 @@ export const site: Command = {
         ]);
 
         const preview = sitePreview(values, out);
+        const scorm = scormRequest(values, out);
+
         const { ownLessons, ...content } = await siteContent(folders, pack, text => console.error(text));
         await checkSiteFolder(out);
         const makePortable = await preparePortable(values);
@@ -83,16 +90,15 @@ export const site: Command = {
             dist,
             version,
             previewOrigins: preview.origins,
+            scorm: scorm !== undefined,
             image: await currentImage(),
             earlierImages: (await storedImages()).map(({ folder }) => folder),
             pruneAfterDays: prune === undefined ? undefined : Number(prune),
         });
         const portable = await makePortable(out);
-        console.log(
-            values.json
-                ? asJson(out, written)
-                : [...describeSite(out, written), ...previewLines, ...portable].join("\n"),
-        );
+        const zip = scorm && (await writeScorm({ ...scorm, folder: out, site: written.site }));
+        const lines = [...describeSite(out, written), ...previewLines, ...portable, ...(zip ? [describeScorm(zip)] : [])];
+        console.log(values.json ? asJson(out, written, zip) : lines.join("\n"));
         return 0;
     },
 };
@@ -106,8 +112,12 @@ function refuseInside(out: string, sources: readonly string[]): void {
     }
 }
 
-function asJson(folder: string, { site: { id, image, packs, courses }, ...rest }: WrittenSite): string {
-    return JSON.stringify({ folder, id, image, packs, courses, ...rest });
+function asJson(
+    folder: string,
+    { site: { id, image, packs, courses }, ...rest }: WrittenSite,
+    scorm?: WrittenScorm,
+): string {
+    return JSON.stringify({ folder, id, image, packs, courses, ...rest, scorm });
 }
 
 const amount = ({ files, bytes }: Amount): string =>

@@ -3,7 +3,12 @@ import { commonHeaders, headersFor, isolationHeaders, PICTURE_POLICY } from "../
 
 type Headers = Readonly<Record<string, string>>;
 
-const EVERYWHERE: Headers = { ...commonHeaders, ...isolationHeaders };
+const OPENER_POLICY = "Cross-Origin-Opener-Policy";
+const without = (headers: Headers, isLeftOut: (name: string, value: string) => boolean): Headers =>
+    Object.fromEntries(Object.entries(headers).filter(([name, value]) => !isLeftOut(name, value)));
+
+/** The opener policy is set for each document, because not every host can take a header back for one path. */
+const EVERYWHERE = without({ ...commonHeaders, ...isolationHeaders }, name => name === OPENER_POLICY);
 const IMMUTABLE = "public, max-age=31536000, immutable";
 /** Folders whose files are named by their content. */
 const HASHED = ["assets", "vm/disk", "vm/files", "vm/internet/hub/blobs"];
@@ -11,11 +16,13 @@ const HASHED = ["assets", "vm/disk", "vm/files", "vm/internet/hub/blobs"];
 /** Without it, some hosts respond to every unknown path with index.html and status 200. */
 const NOT_FOUND = `<!doctype html>\n<html lang="en"><meta charset="utf-8"><title>Not found</title><p>There is no such page.</p></html>\n`;
 
-/** `special`: paths of the documents, and of the worker with a policy of its own. */
-export function hostFiles(special: readonly string[], previews: readonly string[]): Map<string, string> {
+/** `special`: paths of the documents, and of the worker with a policy of its own. `scorm`: as in `SiteOptions`. */
+export function hostFiles(special: readonly string[], previews: readonly string[], scorm = false): Map<string, string> {
     const rules = special.map((path): [string, Headers] => {
-        const all = Object.entries(headersFor(`/${path}`, { previews }, false));
-        return [path, Object.fromEntries(all.filter(([name, value]) => EVERYWHERE[name] !== value))];
+        const hasOpener = scorm && path === "index.html";
+        const isLeftOut = (name: string, value: string) =>
+            EVERYWHERE[name] === value || (hasOpener && name === OPENER_POLICY);
+        return [path, without(headersFor(`/${path}`, { previews }, false), isLeftOut)];
     });
     return new Map([
         ["_headers", headersFile(rules)],

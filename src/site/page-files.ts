@@ -13,11 +13,11 @@ const NOT_PUBLISHED = /\.(map|br)$|^\.|^preview\//;
 /** What `packCourse` writes. Any other kind of file might run as a page of the site. */
 const COURSE_FILE = /\.(json|svg|png|jpe?g|webp)$/i;
 
-type Options = Pick<SiteOptions, "dist" | "courses" | "version" | "config" | "previewOrigins">;
+type Options = Pick<SiteOptions, "dist" | "courses" | "version" | "config" | "previewOrigins" | "scorm">;
 
 /** `image`: the id in vm/image.json. `optional`: paths of the files for hosts. */
 export async function pageFiles(
-    { dist, courses = new Map(), version, config, previewOrigins: previews = [] }: Options,
+    { dist, courses = new Map(), version, config, previewOrigins: previews = [], scorm }: Options,
     image: string,
 ): Promise<{ files: Map<string, Content>; optional: string[] }> {
     const files = new Map<string, Content>([...(await filesBelow(dist))].filter(([path]) => !NOT_PUBLISHED.test(path)));
@@ -37,7 +37,7 @@ export async function pageFiles(
     const settings = { previewOrigins: previews, previewTabs: false, version, image, courses: [...courses.keys()] };
     files.set("config.json", `${JSON.stringify({ ...settings, ...config })}\n`);
 
-    const forHosts = hostFiles([...documents, ...[...files.keys()].filter(isOnlineWorker)], previews);
+    const forHosts = hostFiles([...documents, ...[...files.keys()].filter(isOnlineWorker)], previews, scorm);
     return { files: new Map([...files, ...forHosts]), optional: [...forHosts.keys()] };
 }
 

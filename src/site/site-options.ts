@@ -24,6 +24,8 @@ export interface SiteOptions {
     config?: Readonly<Record<string, unknown>>;
     /** Origins that the page may frame, for the preview. They go into config.json and into the policies. */
     previewOrigins?: readonly string[];
+    /** A SCORM package opens the page and must keep a handle to it, so the header files do not isolate the page. */
+    scorm?: boolean;
     /** Further files by their path in the site. They replace others of that path, and are listed, updated and pruned like them. */
     extra?: ReadonlyMap<string, Content>;
     /** Removes the files of earlier versions that have been out of use for at least this many days; 0 removes all. */
