@@ -36,12 +36,7 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
         await student.focusTerminal();
         await page.keyboard.type(`${command}\n`);
     };
-    await expect
-        .poll(async () => (await student.type("docker exec ferry-bookings book | grep -q Light")).code, {
-            timeout: SLOW,
-            interval: 5_000,
-        })
-        .toBe(0);
+    await page.getByText("Setup is done").waitFor({ timeout: SLOW });
 
     await visit.saysWhy(board!.title, /no response on port/);
     expect((await student.type(board!.solve[1]!)).code).not.toBe(0);
