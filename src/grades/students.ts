@@ -36,10 +36,10 @@ export const originsOf = ({ progress, seeds }: Submission["lessons"][number]): s
 const seedsOf = ({ seed, lessons }: Submission): string[] => [seed, ...lessons.flatMap(originsOf)];
 
 /** Without a roster to ask. A name alone is not enough, since two students may share one. */
-function isSamePerson(one: Submission, other: Submission): boolean {
+function isSamePerson(one: Submission, other: Submission, names: ReadonlyMap<Submission, string>): boolean {
     const [a, b] = [one.submitter.lmsId, other.submitter.lmsId];
     if (a !== undefined && b !== undefined) return a === b;
-    if (nameKey(one.student.name) !== nameKey(other.student.name)) return false;
+    if (names.get(one) !== names.get(other)) return false;
     if (one.student.id !== "" && other.student.id !== "") return idKey(one.student.id) === idKey(other.student.id);
     return seedsOf(one).some(seed => seedsOf(other).includes(seed));
 }
@@ -48,17 +48,19 @@ function isSamePerson(one: Submission, other: Submission): boolean {
 export function groupByStudent(submissions: readonly Submission[], roster: Roster | undefined): Student[] {
     const match = roster && matcher(roster);
     const matches = new Map(submissions.map(one => [one, match?.({ ...one.student, submitter: one.submitter })]));
-    const accounts = (student: RosterStudent) =>
-        new Set(submissions.flatMap(one => (matches.get(one)?.student === student && one.submitter.lmsId) || []));
+    const names = new Map(submissions.map(one => [one, nameKey(one.student.name)]));
+    const accounts = new Map(roster?.students.map(student => [student, new Set<string>()]));
+    for (const [{ submitter }, found] of matches)
+        if (found?.student && submitter.lmsId !== undefined) accounts.get(found.student)!.add(submitter.lmsId);
     const students: Student[] = [];
     for (const submission of submissions.toSorted(byAge)) {
         const found = matches.get(submission);
-        const isShared = found?.student !== undefined && accounts(found.student).size > 1;
+        const isShared = found?.student !== undefined && accounts.get(found.student)!.size > 1;
         const onRoster = isShared ? undefined : found?.student;
         let student = students.find(one =>
             onRoster
                 ? one.onRoster === onRoster
-                : !one.onRoster && one.submissions.every(other => isSamePerson(submission, other)),
+                : !one.onRoster && one.submissions.every(other => isSamePerson(submission, other, names)),
         );
         if (!student) {
             const { lmsId, name } = submission.submitter;
