@@ -11,7 +11,6 @@ import { storedImages } from "../host/stored-images";
 import { usage } from "../host/usage";
 import { ensurePage } from "../server/page";
 import { writeScorm, type WrittenScorm } from "../site/scorm/write-scorm";
-import { SiteFolder } from "../site/site-folder";
 import type { Amount, WrittenSite } from "../site/site-options";
 import { checkSiteFolder, writeSite } from "../site/write-site";
 import type { Command } from "./command";

@@ -22,7 +22,7 @@ import { memoryLedger, storedLedger } from "../../class/sync/ledger";
 
 export interface ClassParts {
     storage: OpenedStorage;
-    handIns: Pick<PageHandIns, "seed" | "recordings">;
+    handIns: Pick<PageHandIns, "seed" | "saved">;
     notices: Notices;
 }
 
@@ -57,7 +57,7 @@ function takeJoinCode(): string | undefined {
 }
 
 /** Never resolves if the page is in another student's profile: it is then loaded anew. */
-export async function openClass({ storage, handIns: { seed, recordings }, notices }: ClassParts): Promise<OpenClass> {
+export async function openClass({ storage, handIns: { seed, saved: recordings }, notices }: ClassParts): Promise<OpenClass> {
     let page: LessonPage | undefined;
     const reload = (toStart: boolean): void => {
         page?.keeper.leave();
