@@ -9,7 +9,7 @@ export const files: Record<string, [type: string, content: string]> = {
 <script defer src="/js/deferred.js"></script>
 <script type="module" src="js/module.js"></script>
 <script type="module">import { name } from "./js/cycle.js"; order.push("inline module " + name); await new Promise(() => 0)</script>
-<script src="/js/classic.js"></script>
+<script src="js/classic.js"></script>
 <script>order.push("inline")</script>
 <p id="last">Grüße</p>`),
     "/js/classic.js":

@@ -70,9 +70,8 @@ describe.each(deployments)("on %s, a page of the guest", (deployment: Deployment
     afterAll(async () => tab.page.close());
 
     const showsAbout = async () => {
-        await tab.request(5000, "/about");
+        await tab.open(5000, "/about");
         await tab.shown.getByRole("heading", { name: "About first" }).waitFor();
-        await tab.arrives("5000 /about About");
     };
 
     test.each([

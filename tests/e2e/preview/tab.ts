@@ -32,8 +32,13 @@ export class Tab {
     }
 
     async open(port: number, path = "/"): Promise<Frame> {
-        await this.request(port, path);
-        return this.arrives(`${port} ${path}`);
+        // The address bar may show this address already. The runner is `loading` from the request on; the worker is not.
+        const isNew = (frame: Frame) => frame.name() === "shown" && frame.url().endsWith(path);
+        await Promise.all([
+            this.mode === "worker" ? this.page.waitForEvent("framenavigated", isNew) : undefined,
+            this.request(port, path),
+        ]);
+        return this.arrives(`${port} ${path} `);
     }
 
     /** Waits until the address bar begins with `place`: port, path and title. */
