@@ -49,7 +49,8 @@ export async function answer(
             await response.body?.cancel();
             return await sendPage(port, pages.outside(hostOf(location)), true, signal, options.colorScheme);
         }
-        const rewrites = hasBody && message.navigation && isMarkup(response.headers.get("Content-Type"));
+        const isSaved = /^\s*attachment/i.test(response.headers.get("Content-Disposition") ?? "");
+        const rewrites = hasBody && message.navigation && !isSaved && isMarkup(response.headers.get("Content-Type"));
         const rewriter = rewrites
             ? (await import("./markup")).rewriteMarkup(options, options.jar.visible(message.port))
             : undefined;

@@ -93,7 +93,7 @@ async function answer(
         case "/loop":
             return void response.writeHead(302, { Location: "/loop" }).end();
         case "/attachment":
-            return void html("a,b", 200, { "Content-Disposition": 'attachment; filename="table.csv"' });
+            return void html("<p>a", 200, { "Content-Disposition": 'attachment; filename="table.html"' });
         case "/who":
             return void html(`<title>Who</title><pre id="cookie">${request.headers.cookie ?? "nobody"}</pre>`);
         case "/tab":

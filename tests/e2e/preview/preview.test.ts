@@ -1,4 +1,5 @@
 /** What a site of the guest can do in the preview, in each deployment. */
+import { text } from "node:stream/consumers";
 import type { BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { seen } from "./guest";
@@ -309,11 +310,12 @@ describe.each(deployments)("on %s", deployment => {
         await tab.arrives("7000 /about About");
     });
 
-    test("an attachment is downloaded, and the page stays", async () => {
+    test("an attachment is downloaded unchanged, and the page stays", async () => {
         await tab.open(5000, pageOf(`<a href="/attachment">Export</a>`));
         const download = tab.page.waitForEvent("download");
         await tab.press("link", "Export");
-        expect((await download).suggestedFilename()).toBe("table.csv");
+        expect((await download).suggestedFilename()).toBe("table.html");
+        expect(await text(await (await download).createReadStream())).toBe("<p>a");
         expect(await tab.text("a")).toBe("Export");
     });
 
