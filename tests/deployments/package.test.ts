@@ -1,3 +1,4 @@
+// @packs apt node nginx redis registry memcached etcd nats labstore
 /**
  * The package, installed outside the checkout from a tarball and from a git URL (of the last commit). Its user is not
  * root, cannot write to it, and takes the image from a site.

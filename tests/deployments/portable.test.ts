@@ -1,4 +1,4 @@
-// @packs labstore etcd
+// @packs apt node nginx redis registry memcached etcd nats labstore
 /** The portable folder as on a FAT stick: read-only, without execute bits, served without root at a plain-http name. */
 import { chmodSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
