@@ -30,7 +30,7 @@ export const image: Command = {
     --json       print {id, folder} at the end
   packs          list the packs, and which of them the current image has
   prepare        prebuild lesson checkpoints for the current image; \`start\` does it too
-  use FOLDER|URL take the image of a site that \`site\` wrote, instead of building one: on any system, without root. Verifies
+  use FOLDER|URL take the image of a published or served site instead of building one: on any system, without root. Verifies
                  every file, resumes if it was interrupted, and changes nothing if it fails. The image has the site's packs.
                  \`start\` uses it from then on, until you run \`image build\`
   use ID         use an image that is in the cache already, such as one copied from another computer

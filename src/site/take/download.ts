@@ -3,7 +3,7 @@ import { appendFile, mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { delay } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
-import { LARGEST_FILE, parsePointer, partPath } from "../../base/split-file";
+import { parsePointer, partPath } from "../../base/split-file";
 import { fingerprintOf, hasContent, type Fingerprint } from "../../host/file-hash";
 import { share } from "../../image-builder/formats/chunks";
 import type { StoredFile } from "../site-file";
@@ -11,6 +11,9 @@ import type { SiteSource } from "./source";
 
 /** Milliseconds before the second and the third attempt at a file that the network did not deliver. */
 const RETRIES = [500, 3_000];
+
+/** Bytes. A file is verified in memory, and Drydock's own server splits none. */
+const LARGEST_FILE = 1 << 30;
 
 const damaged = (source: SiteSource, path: string, why: string): DrydockError =>
     new DrydockError(
@@ -49,7 +52,7 @@ export class Download {
 
     /** Rejects as `readWhole` does. */
     async read(path: string, expected: Fingerprint): Promise<Buffer> {
-        if (expected.bytes > LARGEST_FILE) throw damaged(this.source, path, "no file of a site is that large");
+        if (expected.bytes > LARGEST_FILE) throw damaged(this.source, path, "it is listed with more than 1 GiB");
         const content = await readWhole(this.source, path, expected.bytes, this.signal);
         this.fetched += content.byteLength;
         if (content.byteLength !== expected.bytes)

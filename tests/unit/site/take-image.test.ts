@@ -5,7 +5,7 @@ import {
     readdirSync,
     readFileSync,
     rmSync,
-    symlinkSync,
+    statSync, symlinkSync,
     writeFileSync,
 } from "node:fs";
 import { createServer, type RequestListener, type Server } from "node:http";
@@ -13,13 +13,14 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { partPath, pointerTo } from "../../../src/base/split-file";
+import { LARGEST_FILE, partPath, pointerTo } from "../../../src/base/split-file";
 import { canAddPacks } from "../../../src/cli/build/builder";
 import { fixedImage } from "../../../src/cli/build/fixed-image";
 import { ensurePacks, setUp } from "../../../src/cli/set-up";
 import { currentImage } from "../../../src/host/current-image";
 import { fingerprintOf } from "../../../src/host/file-hash";
 import { storedImages } from "../../../src/host/stored-images";
+import { startServer } from "../../../src/server/server";
 import type { SiteFile } from "../../../src/site/site-file";
 import { openSource } from "../../../src/site/take/source";
 import { takeImage } from "../../../src/site/take/take-image";
@@ -126,6 +127,16 @@ test.each(["", "/", "/index.html#/images/flask", "a folder"])("takes the image a
     expect(readFileSync(join(image.folder, PACKAGE), "utf8")).toBe(PACKAGE);
     for (const path of ["bases", "index.html", "snapshot.zst.parts", SECOND_HALF.slice(3)])
         expect(existsSync(join(image.folder, path)), path).toBe(false);
+});
+
+test("takes the image of Drydock's own server, whose large files are whole", async () => {
+    const { image } = await take(publish(FIRST));
+    writeFileSync(join(image.folder, "large"), Buffer.alloc(LARGEST_FILE + 1));
+    const dist = mkdtempSync(join(top, "dist-"));
+    const running = await startServer({ port: 0, host: "127.0.0.1", dist, image: image.folder });
+    vi.stubEnv("DRYDOCK_CACHE", join(top, "another cache"));
+    const taken = await take(running.url).finally(() => running.close());
+    expect(statSync(join(taken.image.folder, "large")).size).toBe(LARGEST_FILE + 1);
 });
 
 test("resumes after a failure, within a split file too", async () => {
