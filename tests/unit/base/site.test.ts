@@ -28,19 +28,19 @@ describe("names in the browser's storage", () => {
     });
 
     test("sites that share localStorage read, list and remove only their own values", () => {
-        const values = new Map();
+        const values = new Map<string, string>();
         const shared = {
             get length() {
                 return values.size;
             },
-            key: index => [...values.keys()][index] ?? null,
-            getItem: key => values.get(key) ?? null,
-            setItem: (key, text) => void values.set(key, text),
-            removeItem: key => void values.delete(key),
+            key: (index: number) => [...values.keys()][index] ?? null,
+            getItem: (key: string) => values.get(key) ?? null,
+            setItem: (key: string, text: string) => void values.set(key, text),
+            removeItem: (key: string) => void values.delete(key),
         };
         const sites = paths.map(path => siteStorage(shared, path));
         for (const [index, site] of sites.entries()) site.setItem("drydock.last", `lesson ${index}`);
-        sites[1].removeItem("drydock.last");
+        sites[1]!.removeItem("drydock.last");
         expect(sites.map(site => site.getItem("drydock.last"))).toEqual(["lesson 0", null, "lesson 2", "lesson 3"]);
         expect(sites.map(site => site.keys())).toEqual([["drydock.last"], [], ["drydock.last"], ["drydock.last"]]);
     });

@@ -4,12 +4,12 @@ import { noProgress, readProgress } from "../../../src/engine/progress";
 import { scoreOf } from "../../../src/engine/scoring/score";
 import { Reporter } from "../../../src/scorm/reporter";
 import { reportOf, withResults, type CountedLesson } from "../../../src/scorm/results";
-import { MOST_STEPS, readSuspendData, stepKey } from "../../../src/scorm/suspend-data";
+import { MOST_STEPS, readSuspendData, stepKey, type Suspended } from "../../../src/scorm/suspend-data";
 import { createMemoryStorage } from "../../../src/storage/memory";
 import type { StoredProgress } from "../../../src/storage/stores";
 
 const seed = "0123456789abcdef";
-const nothing = { seed, steps: new Map() };
+const nothing: Suspended = { seed, steps: new Map() };
 const lesson: CountedLesson = {
     id: "images/flask",
     version: 1,
