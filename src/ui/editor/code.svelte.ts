@@ -76,7 +76,13 @@ export class Code {
         module.useTheme(dark, forcedColors);
         this.#colour = async (code, fence) => {
             const language = languageOfFence(fence);
-            return language && module.colourise(code, language);
+            try {
+                return language && (await module.colourise(code, language));
+            } catch (thrown) {
+                // a grammar is loaded when it is first needed, and the server may be away by then
+                console.warn("The code is shown without colours.", thrown);
+                return undefined;
+            }
         };
     }
 
