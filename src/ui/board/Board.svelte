@@ -21,7 +21,7 @@
     const hands = $derived(board?.students.filter(({ hand }) => hand).length ?? 0);
     const tabs = $derived([
         ["grid", "Students"],
-        ["side", `Hands (${hands}), failures, reports`],
+        ["side", `Hands (${hands}), reports, failures`],
     ] as const);
     let shown = $state<"grid" | "side">("grid");
     const student = $derived(dialog?.kind === "student" ? view.students.get(dialog.student) : undefined);

@@ -126,7 +126,7 @@
     }
     table {
         width: 100%;
-        min-width: calc(var(--name-width) + var(--columns) * 8.6em + 25em);
+        min-width: calc(var(--name-width) + var(--columns) * 7.6em + 25em);
         border-spacing: 0;
         table-layout: fixed;
         font-variant-numeric: tabular-nums;
@@ -158,7 +158,7 @@
         border-right: 1px solid var(--line);
     }
     .part {
-        width: 8.6em;
+        width: 7.6em;
     }
     .points,
     .time {

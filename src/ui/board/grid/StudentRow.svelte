@@ -22,10 +22,13 @@
         </div>
     </th>
     {#each row.cells as { status, text, help, words }, index (index)}
-        <td class="part {status}" tabindex={tabindex(index + 1)} title={words} aria-label={words}>
+        <td class="part {status}" tabindex={tabindex(index + 1)} title={words}>
             <StatusMark {status} />
-            {text}
-            {#if help > 0}<small>?{help}</small>{/if}
+            <span aria-hidden="true"
+                >{text}
+                {#if help > 0}<small>?{help}</small>{/if}</span
+            >
+            <span class="visually-hidden">{words}</span>
         </td>
     {/each}
     <td tabindex={tabindex(after)}>{row.possible > 0 ? `${row.earned}/${row.possible}` : ""}</td>
@@ -79,6 +82,7 @@
         color: var(--ink-3);
     }
     .part {
+        position: relative;
         padding-right: 2px;
         border-right: 1px solid var(--line);
     }

@@ -70,7 +70,7 @@ export function stepCell(
     const spent = isOpen && time !== undefined && minutes(time);
     const lateness = step?.pass && latenessWords[step.pass.lateness];
     const help = step && helpWords(step.help);
-    const text = [step?.override && "override", !step?.override && lateness && "late", spent, failed && `${failed}×`];
+    const text = [step?.override && "override", !step?.override && lateness && "late", failed ? `${failed}×` : spent];
     const words = [
         status === "open" ? (step ? "not passed" : "not started") : status,
         step?.override && `overridden as ${overrideWords(step.override)}`,

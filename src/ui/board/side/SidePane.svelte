@@ -13,9 +13,9 @@
 
 <div class="side">
     <HandQueue {board} />
+    <Reports {board} />
     <CommonFailures {board} />
     {#if lesson}{#key lesson}<Predictions {board} {lesson} />{/key}{/if}
-    <Reports {board} />
 </div>
 
 <style>

@@ -22,8 +22,8 @@ const { rows, columns } = gridOf(board, lesson, NOW);
 describe("the grid", () => {
     test("has a status, a short text and a sentence for each step", () => {
         expect(rows.map(({ cells }) => cells.map(({ status, text }) => `${status} ${text}`.trim()))).toEqual([
-            ["passed", "working 3 min · 1×"],
-            ["stuck 12 min · 3×", "open"],
+            ["passed", "working 1×"],
+            ["stuck 3×", "open"],
             ["open", "open"],
             ["passed late", "passed"],
         ]);
