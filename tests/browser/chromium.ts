@@ -8,7 +8,7 @@ import { findProgram } from "../../src/host/debian-packages";
 
 /**
  * A name that leads to this machine but that the browser takes for another computer: over plain http it is not a secure
- * context.
+ * context. The same goes for every name below it.
  */
 export const CLASSROOM = "classroom.test";
 
@@ -31,7 +31,7 @@ export const QUIET = [
     "--disable-sync",
 ];
 
-const flags = [...QUIET, `--host-resolver-rules=MAP ${CLASSROOM} 127.0.0.1`];
+const flags = [...QUIET, `--host-resolver-rules=MAP ${CLASSROOM} 127.0.0.1, MAP *.${CLASSROOM} 127.0.0.1`];
 
 export interface Browser {
     context: BrowserContext;
