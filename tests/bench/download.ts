@@ -3,41 +3,27 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { delay } from "../../src/base/abort";
-import type { SiteOptions } from "../../src/site/site-options";
 import { openBrowser } from "../browser/chromium";
 import { completeFlask } from "../deployments/lessons";
-import { serveStatic, writeTestSite, type Served } from "../deployments/static-site";
+import { byKind, megabytes, serveStatic, writeTestSite } from "../deployments/static-site";
 import { bar, type Bar } from "./bars";
 
 /** Milliseconds without a request after which the prefetch and the warm-up count as finished. */
 const QUIET = 20_000;
 
-const kinds: [name: string, pattern: RegExp][] = [
-    ["disk chunks", /\/vm\/disk\//],
-    ["snapshot", /-state\.zst$/],
-    ["emulator and compiled code", /\/vm\/files\//],
-    ["packages, images, lists", /\/vm\//],
-    ["page and lesson", /^/],
-];
-
-const megabytes = (served: readonly Served[]): number => served.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6;
-
 /** A first visit, from the address to "Lesson done" and on until the page has stopped fetching. */
-export async function measureDownload(say: (line: string) => void, site: Partial<SiteOptions> = {}): Promise<Bar[]> {
+export async function measureDownload(say: (line: string) => void): Promise<Bar[]> {
     const host = mkdtempSync(join(tmpdir(), "drydock-bench-site-"));
     const [server, browser] = await Promise.all([serveStatic(host), openBrowser()]);
     try {
-        await writeTestSite(join(host, "docker"), site);
+        await writeTestSite(join(host, "docker"));
         const page = await browser.context.newPage();
         await completeFlask(page, `${server.url}docker/`);
         const prompt = await page.evaluate(() => performance.getEntriesByName("drydock:prompt")[0]!.startTime);
         const atEnd = megabytes(server.served);
         for (let seen = -1; seen !== server.served.length; await delay(QUIET)) seen = server.served.length;
         say(`download  prompt after ${(prompt / 1000).toFixed(2)} s; ${atEnd.toFixed(1)} MB when the lesson was done`);
-        for (const kind of kinds) {
-            const served = server.served.filter(({ path }) => kinds.find(([, pattern]) => pattern.test(path)) === kind);
-            say(`download  ${megabytes(served).toFixed(1).padStart(5)} MB in ${served.length} requests: ${kind[0]}`);
-        }
+        for (const line of byKind(server.served)) say(`download  ${line}`);
         return [bar("flaskDownload", megabytes(server.served))];
     } finally {
         await Promise.all([browser.close(), server.close()]);

@@ -1,4 +1,4 @@
-// @packs apt node nginx redis registry memcached etcd nats labstore
+// @packs apt node nginx redis registry memcached etcd nats labstore postgres
 /** `drydock site` as an instructor runs it, and its folder under a sub-path of `python3 -m http.server`. */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
@@ -8,14 +8,17 @@ import { promisify } from "node:util";
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { LARGEST_FILE } from "../../src/base/split-file";
+import { currentImage } from "../../src/host/current-image";
 import { root } from "../../src/host/project";
 import { filesBelow } from "../../src/site/files-below";
+import { completeBases } from "../../src/site/image/earlier-bases";
+import { hubPart } from "../../src/site/image/hub-part";
 import { parseSiteFile } from "../../src/site/site-file";
 import type { WrittenSite } from "../../src/site/site-options";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { LessonPage } from "../browser/lesson-page";
 import { completeCap, completeFlask } from "./lessons";
-import { serveStatic, type StaticServer } from "./static-site";
+import { byKind, megabytes, serveStatic, type StaticServer } from "./static-site";
 
 const PATH = "~ada/docker course/";
 const host = mkdtempSync(join(tmpdir(), "drydock-site-"));
@@ -76,6 +79,8 @@ describe("a student", () => {
 
     test("completes the Flask lesson, and finds it again after a reload", async () => {
         const lesson = await completeFlask(page, url());
+        // a figure, not a verdict: it depends on how far the warm-up got, and `bench --download` compares it with the bar
+        console.log([`${megabytes(server.served).toFixed(1)} MB for Flask`, ...byKind(server.served)].join("\n"));
         await lesson.findsAgain("Run it twice", "Dockerfile", "FROM python:3.13-slim");
     });
 
@@ -94,4 +99,24 @@ describe("a student", () => {
         await lesson.succeeds("clear; find /var/lib/docker/overlay2 -type f -size +8M -exec head -c 2M {} + | wc -c");
         await lesson.succeeds("docker run --rm node:20-slim node --version");
     });
+});
+
+test("a further pack brings its layers, for earlier bases too; without it, a prune restores the site", async () => {
+    const listed = (): string[] => Object.keys(parseSiteFile(readFileSync(join(out, "site.json"), "utf8")).files);
+    const before = new Set(listed());
+    const { folder } = await currentImage();
+    const { packs } = parseSiteFile(readFileSync(join(out, "site.json"), "utf8"));
+    const { layers } = await hubPart(folder, new Set([...packs, "postgres"]));
+    const asEarlier = await completeBases([join(out, "vm/image.json")], [folder], layers);
+    expect((await completeBases([join(out, "vm/image.json")], [], layers)).incomplete).toHaveLength(1);
+
+    await site("--pack", "postgres");
+    const added = listed().filter(path => path.startsWith("vm/disk/") && !before.has(path));
+    expect(added.length).toBeGreaterThan(100);
+    expect(added.filter(path => !asEarlier.files.has(path.slice("vm/".length)))).toEqual([]);
+    expect(readFileSync(join(out, "vm/internet/hub/catalogue.json"), "utf8")).toContain("library/postgres");
+    expect(readFileSync(join(out, "vm/internet/unbuilt.json"), "utf8")).not.toContain("library/postgres");
+
+    expect((await site("--prune", "0")).total).toEqual(first.total);
+    expect(readFileSync(join(out, "vm/internet/unbuilt.json"), "utf8")).toContain("library/postgres");
 });

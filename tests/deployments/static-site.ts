@@ -58,3 +58,20 @@ export async function serveStatic(folder: string): Promise<StaticServer> {
         },
     };
 }
+
+const kinds: [name: string, pattern: RegExp][] = [
+    ["disk chunks", /\/vm\/disk\//],
+    ["snapshot", /-state\.zst$/],
+    ["emulator and compiled code", /\/vm\/files\//],
+    ["packages, images, lists", /\/vm\//],
+    ["page and lesson", /^/],
+];
+
+export const megabytes = (served: readonly Served[]): number => served.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6;
+
+/** A line for each kind of file. */
+export const byKind = (served: readonly Served[]): string[] =>
+    kinds.map(kind => {
+        const own = served.filter(({ path }) => kinds.find(([, pattern]) => pattern.test(path)) === kind);
+        return `${megabytes(own).toFixed(1).padStart(5)} MB in ${own.length} requests: ${kind[0]}`;
+    });

@@ -41,7 +41,9 @@ test("a site shows a prompt, and says that it lacks a pack", async () => {
     await lesson.student.open(lesson.url);
     await lesson.student.writeFile("only-in-one.txt", "mine");
     expect((await lesson.student.type("docker pull redis")).code).not.toBe(0);
-    await expect.poll(async () => (await lesson.student.terminalText()).replaceAll("\n", "")).toContain("--pack redis");
+    // the terminal may wrap the line anywhere
+    const shown = async () => (await lesson.student.terminalText()).replace(/\s/g, "");
+    await expect.poll(shown).toMatch(/redis.*isnotonthissite.*--packredis/);
     expect(server.served.filter(({ path }) => !path.startsWith("/one/"))).toEqual([]);
     // this host does not compress
     expect(server.served.filter(({ path }) => /^\/one\/vm\/.*\.wasm$/.test(path))).toEqual([]);
