@@ -31,7 +31,7 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
     await student.open(visit.url, LESSON);
     const seed = (await page.evaluate(() => localStorage.getItem("drydock.student")))!;
     const [board, kiosk, bookings] = (await readCatalog([])).find(LESSON)!.withSeed(seed).steps;
-    const shows = (text: RegExp) => expect.poll(() => student.terminalText(), { timeout: SLOW }).toMatch(text);
+    const shows = (text: RegExp) => expect.poll(() => student.terminalText()).toMatch(text);
     const start = async (command: string) => {
         await student.focusTerminal();
         await page.keyboard.type(`${command}\n`);
@@ -48,8 +48,8 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
     await shows(/^[0-9a-f]{12}$/m);
     await student.type(`docker rm -f ${/^[0-9a-f]{12}$/m.exec(await student.terminalText())![0].slice(0, 5)}`);
     await student.writeFile("board.sh", board!.solve[1]!);
-    await expect.poll(async () => (await student.type("grep -q ferry:1.0 board.sh")).code, { timeout: SLOW }).toBe(0);
-    await student.type("sh board.sh");
+    await expect.poll(async () => (await student.type("grep -q ferry:1.0 timetable/board.sh")).code).toBe(0);
+    expect((await student.type("sh timetable/board.sh")).code).toBe(0);
     await visit.passes(board!.title);
 
     const checkpoints = async () => {
@@ -59,7 +59,7 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
         await page.keyboard.press("Escape");
         return count;
     };
-    await expect.poll(checkpoints, { timeout: SLOW, interval: 1_000 }).toBe(1);
+    await expect.poll(checkpoints, { timeout: 180_000, interval: 1_000 }).toBe(1);
     await page.reload();
     await student.ready();
 
@@ -67,7 +67,7 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
     await start("nano kiosk.sh");
     await shows(/GNU nano/);
     await page.keyboard.type(kiosk!.solve.slice(0, 2).join("\n"));
-    for (const key of ["Control+s", "Control+x"]) await page.keyboard.press(key);
+    for (const key of ["Control+x", "y", "Enter"]) await page.keyboard.press(key);
     await student.commandEnd();
     await page.locator(".xterm-helper-textarea:visible").evaluate(
         (area, text) => {
@@ -78,14 +78,14 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
         ["sh kiosk.sh", ...kiosk!.solve.slice(2)].join("\n"),
     );
     await page.keyboard.press("Enter");
-    await student.commandEnd();
+    expect((await student.commandEnd()).code).toBe(0);
     await visit.passes(kiosk!.title);
 
     for (const line of bookings!.solve.slice(0, 2)) await student.type(line);
     await start("clear; docker exec -it ferry-bookings sh");
     await shows(/^\/ #/m);
     await page.keyboard.type(`${bookings!.solve[2]!.replace("docker exec ferry-bookings ", "")}\nexit\n`);
-    await student.commandEnd();
+    expect((await student.commandEnd()).code).toBe(0);
     await visit.passes(bookings!.title);
 
     const handIn = async (path: string) => {
