@@ -59,7 +59,11 @@ function takeJoinCode(): string | undefined {
 /** Never resolves if the page is in another student's profile: it is then loaded anew. */
 export async function openClass({ storage, handIns: { seed, saved: recordings }, notices }: ClassParts): Promise<OpenClass> {
     let page: LessonPage | undefined;
+    let isReloading = false;
     const reload = (toStart: boolean): void => {
+        // one sign-out in another tab causes several storage events, and each would restart the navigation
+        if (isReloading) return;
+        isReloading = true;
         page?.keeper.leave();
         if (toStart) history.replaceState(null, "", START_ADDRESS);
         location.reload();
@@ -82,7 +86,11 @@ export async function openClass({ storage, handIns: { seed, saved: recordings },
     const keys = [PROFILE_KEY, ACCOUNTS_KEY].map(key => storageName(key));
     addEventListener("storage", ({ key }) => key !== null && keys.includes(key) && follow());
     // a page that comes back from the browser's history has missed those events
-    addEventListener("pageshow", ({ persisted }) => persisted && follow());
+    addEventListener("pageshow", ({ persisted }) => {
+        if (!persisted) return;
+        isReloading = false;
+        follow();
+    });
     return {
         classroom,
         mount(list) {
