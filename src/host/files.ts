@@ -3,13 +3,12 @@
  * fall short: `sirv` answers HEAD with a body, misreads `bytes=-5` (lukeed/sirv#155), ignores If-Range and follows links
  * out of the folder; `send` refuses a suffix longer than the file; neither compresses what it sends.
  */
-import { createReadStream } from "node:fs";
 import { realpath, stat } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join, sep } from "node:path";
-import { pipeline } from "node:stream/promises";
 import { byteRange, contentRange } from "../internet/byte-range";
 import { isPackable, packed, type Encoding } from "./packed-files";
+import { sendRange } from "./send-range";
 
 const types: Record<string, string> = {
     ".html": "text/html; charset=utf-8",
@@ -102,13 +101,7 @@ export async function sendFile(
         ...(range ? { "Content-Range": contentRange(range, size) } : {}),
     });
     if (request.method === "HEAD" || size === 0) response.end();
-    else await pipeline(createReadStream(path, { start, end: end - 1 }), response).catch(ignoreLeft);
-}
-
-/** It is no error if a browser goes away in the middle of a file. */
-function ignoreLeft(thrown: NodeJS.ErrnoException): void {
-    if (thrown.code !== "ERR_STREAM_PREMATURE_CLOSE" && thrown.code !== "ECONNRESET" && thrown.code !== "EPIPE")
-        throw thrown;
+    else await sendRange(response, path, start, end);
 }
 
 function encodingFor(request: IncomingMessage): Encoding | undefined {
