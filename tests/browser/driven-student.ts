@@ -3,7 +3,9 @@ import { until } from "../../src/base/abort";
 import type { Driver } from "./driver";
 
 /** Milliseconds after which the page counts as hung. Generous, because the machines that run this are slow. */
-const PATIENCE = 300_000;
+const PATIENCE = 60_000;
+/** For a command: the slowest is pip inside a build. */
+const COMMAND_PATIENCE = 600_000;
 
 const OPEN_STEP = "section.step.current";
 
@@ -11,9 +13,9 @@ export class DrivenStudent {
     constructor(readonly driver: Driver) {}
 
     /** Polls until `probe` has a result. A failure shows what the page says. */
-    async waitFor<T>(what: string, probe: () => Promise<T | undefined | null | false>): Promise<T> {
+    async waitFor<T>(what: string, probe: () => Promise<T | undefined | null | false>, timeout = PATIENCE): Promise<T> {
         try {
-            return await until(async () => (await probe()) || undefined, { every: 300, timeout: PATIENCE, what });
+            return await until(async () => (await probe()) || undefined, { every: 300, timeout, what });
         } catch (cause) {
             const page = await this.driver.evaluate(() => document.body.innerText);
             const frames = await this.driver.frameTexts();
@@ -75,9 +77,9 @@ export class DrivenStudent {
         await this.click(".xterm-screen");
         await this.driver.type(command);
         await this.driver.press("Enter");
-        const { code } = await this.waitFor(command, async () =>
-            (await exited()).slice(before).find(one => one.command === command),
-        );
+        // by its beginning: after a reload, the page may count the last command of the restored terminal once more
+        const found = async () => (await exited()).slice(before).find(one => one.command.startsWith(command.slice(0, 8)));
+        const { code } = await this.waitFor(command, found, command.includes(" build ") ? COMMAND_PATIENCE : PATIENCE);
         if (code === 0) return;
         const shown = await this.driver.evaluate(() => document.querySelector<HTMLElement>(".xterm-rows")?.innerText);
         throw new Error(`${command} exited with ${code}:\n${shown}`);

@@ -1,6 +1,7 @@
 /** Debian's Firefox, through WebDriver BiDi. Playwright drives only its own patched build. */
 import puppeteer, { type KeyInput } from "puppeteer-core";
-import { DrydockError } from "../../src/base/errors";
+import { within } from "../../src/base/abort";
+import { DrydockError, messageOf } from "../../src/base/errors";
 import { findProgram } from "../../src/host/debian-packages";
 import { VIEWPORT, withoutProxies, type Driver } from "./driver";
 
@@ -19,6 +20,9 @@ const QUIET = {
 
 /** As students have them: Puppeteer turns off the partitioning of storage and the processes for other sites' frames. */
 const ORDINARY = { "network.cookie.cookieBehavior": 5, "fission.webContentIsolationStrategy": 1 };
+
+/** A frame that is being replaced may never respond. */
+const FRAME_MILLISECONDS = 3_000;
 
 export async function openFirefox(): Promise<Driver> {
     const executablePath = findProgram("firefox-esr") ?? findProgram("firefox");
@@ -56,7 +60,13 @@ export async function openFirefox(): Promise<Driver> {
                 page
                     .frames()
                     .filter(frame => frame !== page.mainFrame())
-                    .map(frame => frame.evaluate(() => document.body.innerText).catch(() => "")),
+                    .map(frame =>
+                        within(
+                            frame.evaluate(() => document.body.innerText),
+                            FRAME_MILLISECONDS,
+                            "The frame",
+                        ).catch((thrown: unknown) => `(${frame.url()}: ${messageOf(thrown)})`),
+                    ),
             ),
         screenshot: () => page.screenshot(),
         close: () => browser.close(),
