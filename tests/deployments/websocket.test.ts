@@ -27,7 +27,8 @@ test("a WebSocket reaches a real server in the VM", async () => {
     const visit = await Visit.open({ host: CLASSROOM });
     onTestFinished(() => visit.close());
     await visit.student.open(visit.url);
-    await visit.student.writeFile("index.html", `<body><script>${script}</script>`);
+    // on one line, since the editor would indent and close brackets at each line break
+    await visit.student.writeFile("index.html", `<body><script>${script.replace(/\n\s*/g, " ")}</script>`);
     await visit.student.writeFile("nats.conf", "websocket { port: 8080, no_tls: true }\n");
     await visit.succeeds("docker run -d -p 8080:8080 -v /workspace:/w nats -c /w/nats.conf");
     await visit.succeeds("docker run -d -p 5000:80 -v /workspace:/www busybox httpd -f -h /www");
