@@ -3,9 +3,9 @@ import { until } from "../../src/base/abort";
 import type { Driver } from "./driver";
 
 /** Milliseconds after which the page counts as hung. Generous, because the machines that run this are slow. */
-const PATIENCE = 60_000;
-/** For a command: the slowest is pip inside a build. */
-const COMMAND_PATIENCE = 600_000;
+const PATIENCE = 90_000;
+/** For what the VM does: the slowest is pip inside a build. */
+const VM_PATIENCE = 600_000;
 
 const OPEN_STEP = "section.step.current";
 
@@ -14,8 +14,10 @@ export class DrivenStudent {
 
     /** Polls until `probe` has a result. A failure shows what the page says. */
     async waitFor<T>(what: string, probe: () => Promise<T | undefined | null | false>, timeout = PATIENCE): Promise<T> {
+        // each look takes CPU time from the VM
+        const every = timeout === PATIENCE ? 200 : 1_000;
         try {
-            return await until(async () => (await probe()) || undefined, { every: 300, timeout, what });
+            return await until(async () => (await probe()) || undefined, { every, timeout, what });
         } catch (cause) {
             const page = await this.driver.evaluate(() => document.body.innerText);
             const frames = await this.driver.frameTexts();
@@ -79,7 +81,7 @@ export class DrivenStudent {
         await this.driver.press("Enter");
         // by its beginning: after a reload, the page may count the last command of the restored terminal once more
         const found = async () => (await exited()).slice(before).find(one => one.command.startsWith(command.slice(0, 8)));
-        const { code } = await this.waitFor(command, found, command.includes(" build ") ? COMMAND_PATIENCE : PATIENCE);
+        const { code } = await this.waitFor(command, found, VM_PATIENCE);
         if (code === 0) return;
         const shown = await this.driver.evaluate(() => document.querySelector<HTMLElement>(".xterm-rows")?.innerText);
         throw new Error(`${command} exited with ${code}:\n${shown}`);
@@ -103,7 +105,7 @@ export class DrivenStudent {
                 id,
             );
             return false;
-        });
+        }, VM_PATIENCE);
     }
 
     /** A checkpoint is listed when it is saved. */
@@ -125,6 +127,7 @@ export class DrivenStudent {
         await this.driver.press("Enter");
         await this.waitFor(`"${text}" in the preview of ${address}`, async () =>
             (await this.driver.frameTexts()).some(shown => shown.includes(text)),
+            VM_PATIENCE,
         );
     }
 

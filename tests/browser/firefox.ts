@@ -21,6 +21,9 @@ const QUIET = {
 /** As students have them: Puppeteer turns off the partitioning of storage and the processes for other sites' frames. */
 const ORDINARY = { "network.cookie.cookieBehavior": 5, "fission.webContentIsolationStrategy": 1 };
 
+/** Without a GPU, drawing takes CPU time from the VM. */
+const FRUGAL = { "layout.frame_rate": 10, "ui.prefersReducedMotion": 1 };
+
 /** A frame that is being replaced may never respond. */
 const FRAME_MILLISECONDS = 3_000;
 
@@ -33,7 +36,7 @@ export async function openFirefox(): Promise<Driver> {
         executablePath,
         env: withoutProxies(),
         defaultViewport: VIEWPORT,
-        extraPrefsFirefox: { ...QUIET, ...ORDINARY, "ui.prefersReducedMotion": 1 },
+        extraPrefsFirefox: { ...QUIET, ...ORDINARY, ...FRUGAL },
         timeout: 120_000,
     });
     const page = await browser.newPage();
