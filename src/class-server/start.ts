@@ -92,7 +92,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         }
 
         const host = options.server.host ?? "0.0.0.0";
-        let url: string | undefined;
+        let url = undefined as string | undefined;
         const addresses = () =>
             named.length > 0 || url === undefined ? [...named] : studentAddresses(url, host, options.server.tls?.cert);
         const room = new Classroom({ db, catalog, roster: storedRoster(db), addresses, now, tell });

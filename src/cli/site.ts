@@ -96,7 +96,12 @@ export const site: Command = {
         });
         const portable = await makePortable(out);
         const zip = scorm && (await writeScorm({ ...scorm, folder: out, site: written.site }));
-        const lines = [...describeSite(out, written), ...previewLines, ...portable, ...(zip ? [describeScorm(zip)] : [])];
+        const lines = [
+            ...describeSite(out, written),
+            ...previewLines,
+            ...portable,
+            ...(zip ? [describeScorm(zip)] : []),
+        ];
         console.log(values.json ? asJson(out, written, zip) : lines.join("\n"));
         return 0;
     },

@@ -31,7 +31,7 @@ export async function sendRange(response: ServerResponse, path: string, start: n
     const file = await open(path);
     try {
         const buffer = spare.pop() ?? Buffer.allocUnsafeSlow(BUFFER_BYTES);
-        for (let at = start; at < end; ) {
+        for (let at = start; at < end;) {
             const { bytesRead } = await file.read(buffer, 0, Math.min(BUFFER_BYTES, end - at), at);
             if (bytesRead === 0) throw new Error("the file became shorter while it was sent");
             if (!(await write(response, buffer.subarray(0, bytesRead)))) return;

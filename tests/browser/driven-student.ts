@@ -80,7 +80,8 @@ export class DrivenStudent {
         await this.driver.type(command);
         await this.driver.press("Enter");
         // by its beginning: after a reload, the page may count the last command of the restored terminal once more
-        const found = async () => (await exited()).slice(before).find(one => one.command.startsWith(command.slice(0, 8)));
+        const found = async () =>
+            (await exited()).slice(before).find(one => one.command.startsWith(command.slice(0, 8)));
         const { code } = await this.waitFor(command, found, VM_PATIENCE);
         if (code === 0) return;
         const shown = await this.driver.evaluate(() => document.querySelector<HTMLElement>(".xterm-rows")?.innerText);
@@ -97,15 +98,19 @@ export class DrivenStudent {
 
     /** Waits until the step has passed, by itself or after Check. */
     async passes(id: string): Promise<void> {
-        await this.waitFor(`the step ${id} to pass`, async () => {
-            if (await this.#has(`#step-${id} h2`, "(passed)")) return true;
-            // not with the mouse: the button may go at any moment
-            await this.driver.evaluate(
-                step => document.querySelector<HTMLElement>(`#step-${step} .actions button`)?.click(),
-                id,
-            );
-            return false;
-        }, VM_PATIENCE);
+        await this.waitFor(
+            `the step ${id} to pass`,
+            async () => {
+                if (await this.#has(`#step-${id} h2`, "(passed)")) return true;
+                // not with the mouse: the button may go at any moment
+                await this.driver.evaluate(
+                    step => document.querySelector<HTMLElement>(`#step-${step} .actions button`)?.click(),
+                    id,
+                );
+                return false;
+            },
+            VM_PATIENCE,
+        );
     }
 
     /** A checkpoint is listed when it is saved. */
@@ -125,8 +130,9 @@ export class DrivenStudent {
         await this.driver.control("a");
         await this.driver.type(address);
         await this.driver.press("Enter");
-        await this.waitFor(`"${text}" in the preview of ${address}`, async () =>
-            (await this.driver.frameTexts()).some(shown => shown.includes(text)),
+        await this.waitFor(
+            `"${text}" in the preview of ${address}`,
+            async () => (await this.driver.frameTexts()).some(shown => shown.includes(text)),
             VM_PATIENCE,
         );
     }

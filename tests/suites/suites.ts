@@ -9,7 +9,8 @@ export const suites = {
     machine: "the guest under Node",
     solve: "the solutions of new and changed lessons, and a smoke test in the VM",
     e2e: "Chromium, as a student",
-    deployments: "whole lessons from a static site, offline, the portable folder and the package; WebKit (only when named)",
+    deployments:
+        "whole lessons from a static site, offline, the portable folder and the package; WebKit (only when named)",
     promises: "each image's contract, checked in the running image (changed packs only, unless named)",
     courses: "documents of courses, typed line by line; prints what works and what cannot (only when named)",
 } as const;

@@ -57,7 +57,11 @@ function takeJoinCode(): string | undefined {
 }
 
 /** Never resolves if the page is in another student's profile: it is then loaded anew. */
-export async function openClass({ storage, handIns: { seed, saved: recordings }, notices }: ClassParts): Promise<OpenClass> {
+export async function openClass({
+    storage,
+    handIns: { seed, saved: recordings },
+    notices,
+}: ClassParts): Promise<OpenClass> {
     let page: LessonPage | undefined;
     let isReloading = false;
     const reload = (toStart: boolean): void => {

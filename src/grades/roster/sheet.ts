@@ -31,7 +31,6 @@ export function readSheet(bytes: Uint8Array): Sheet {
     refuseSpreadsheet(bytes);
     if (bytes.byteLength > ROSTER_LIMIT) throw tooLarge(`${ROSTER_LIMIT >> 20} MiB`);
     const { text: whole, encoding } = decode(bytes);
-    // eslint-disable-next-line no-control-regex -- they tell a binary file from text
     if (/[\0-\x08]/.test(whole) || /^\s*(%PDF-|\{\\rtf|<[!?a-z]|\{\s*"|\[\s*[{"])/i.test(whole))
         throw unreadable("it is not a CSV file or a plain list", SAVE_AS_CSV);
     const [preamble = "", declared] = /^"?sep=([^\r\n])"?[,;\t]*(?:\r\n|\r|\n)/i.exec(whole) ?? [];

@@ -8,7 +8,6 @@ export const TEXT_LIMIT = 4 << 20;
 const RESERVE = 200;
 
 /** A program may act on these keys, so a replay pauses after them: Enter, Tab, Escape, and Ctrl with a letter. */
-// eslint-disable-next-line no-control-regex -- keys are control characters
 const ACTS = /[\x00-\x1b]$/;
 
 const sizeOf = (event: RecordedEvent | undefined): number => {

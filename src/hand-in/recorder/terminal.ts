@@ -11,7 +11,6 @@ export type TerminalEvent = Extract<RecordedEvent, { terminal: number }>;
 /** `exact` is false if the event may lack part of the command. */
 export type OnTerminalEvent = (event: TerminalEvent, exact?: boolean) => void;
 
-/* eslint-disable no-control-regex -- terminals speak in control characters */
 const PASTED = /\x1b\[200~(.*?)\x1b\[201~/gs;
 const EDITING_KEY = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 /* eslint-enable no-control-regex */

@@ -27,7 +27,9 @@
             {:else}Your report is stored in this browser, and is sent as soon as the class server takes it.{/if}
         </p>
         <div>
-            <button class="button primary" onclick={() => view.close()} {@attach done => done.focus()}>Done</button>
+            <button class="button primary" onclick={() => view.close()} {@attach (done: HTMLElement) => done.focus()}
+                >Done</button
+            >
         </div>
     </div>
 {:else}

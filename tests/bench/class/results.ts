@@ -69,7 +69,7 @@ export async function simulateClass(server: ClassAccess, students: number, secon
     const note = (thrown: unknown) => void figures.errors.push(messageOf(thrown));
     await Promise.all(
         joined.map(async student => {
-            const report = () => student.client.call("presence", { place: null, visible: false }).catch(note);
+            const report = () => void student.client.call("presence", { place: null, visible: false }).catch(note);
             const timer = setInterval(report, PRESENCE_SECONDS * 1_000);
             for (const lesson of watched.board.lessons) await work(student, lesson).catch(note);
             clearInterval(timer);

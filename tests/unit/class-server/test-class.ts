@@ -85,11 +85,14 @@ export function post(
     };
     const sent = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined));
     return new Promise((resolve, reject) => {
-        const outgoing = request(`${url}class/${route}`, { method, headers: sent, agent: false }, async response => {
+        const outgoing = request(`${url}class/${route}`, { method, headers: sent, agent: false }, response => {
             const { statusCode: status = 0, headers } = response;
-            const text = status === 200 ? "{}" : Buffer.concat(await response.toArray()).toString();
-            resolve({ status, headers, code: (JSON.parse(text) as { code?: string }).code });
-            outgoing.destroy();
+            const read = async () => {
+                const text = status === 200 ? "{}" : Buffer.concat(await response.toArray()).toString();
+                resolve({ status, headers, code: (JSON.parse(text) as { code?: string }).code });
+                outgoing.destroy();
+            };
+            read().catch(reject);
         });
         outgoing.on("error", reject);
         if (unfinished) outgoing.write(body);

@@ -5,7 +5,8 @@ import {
     readdirSync,
     readFileSync,
     rmSync,
-    statSync, symlinkSync,
+    statSync,
+    symlinkSync,
     writeFileSync,
 } from "node:fs";
 import { createServer, type RequestListener, type Server } from "node:http";

@@ -3,7 +3,7 @@
     import { plural } from "../../common/format";
     import Sentence from "../../lesson/Sentence.svelte";
     import { getBoardView } from "../board-view.svelte";
-    import { commonFailures } from "../model/failures";
+    import { commonFailures, type FailureGroup } from "../model/failures";
     import { placeWords } from "../model/words";
     import SideSection from "./SideSection.svelte";
     import StudentLink from "./StudentLink.svelte";
@@ -18,7 +18,7 @@
 </script>
 
 <SideSection title="Common failures" items={groups} key={group => group.key} empty="No check has failed.">
-    {#snippet item({ key, lesson, step, students, resolved, messages })}
+    {#snippet item({ key, lesson, step, students, resolved, messages }: FailureGroup)}
         <p>
             <b>{plural(students.length, "student")}</b>
             {#if resolved > 0}<span class="form-note">· {resolved} more got past it</span>{/if}
