@@ -96,7 +96,7 @@ function imageProblems(
                   : []),
             ...(known?.standIn
                 ? []
-                : [`docs/hub.md lists all; \`npm run drydock -- bundle add image ${ref}\` adds it.`]),
+                : [`docs/catalogue.md lists all; \`npm run drydock -- bundle add image ${ref}\` adds it.`]),
         ];
         return problem(
             "lesson.image-not-bundled",

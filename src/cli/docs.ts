@@ -1,5 +1,6 @@
 /** `docs`: what authors look up, made from the parser's schemas and the registry of checks. */
 import { parseArgs } from "node:util";
+import { catalogue } from "../authoring/catalogue";
 import { isSchemaName, jsonSchemaOf, schemaNames } from "../authoring/json-schema";
 import { checkReference } from "../checks/authors/reference";
 import { suggestion } from "../base/closest";
@@ -11,12 +12,13 @@ import type { Command } from "./command";
 export const docs: Command = {
     name: "docs",
     summary: "print the reference of all fields and checks, or a JSON Schema for editors",
-    help: `npm run drydock -- docs [--json-schema ${schemaNames.join("|")}] [--output FILE]
+    help: `npm run drydock -- docs [--json-schema ${schemaNames.join("|")} | --catalogue] [--output FILE]
 
 Prints the reference for authors as Markdown: every field of a lesson's files, every check with its fields and failures.
 
   --json-schema FILE  print a JSON Schema (draft 7) instead, with which an editor completes and checks that file: checks
                       (checks.yaml), lesson (front matter of lesson.md), part (part.yaml), course (course.yaml)
+  --catalogue         print the tables of the sandbox's container images and packages instead
   --output FILE       write to a file. npm prints lines of its own to standard output
 
 Exits with status 0, or 1 if called with wrong arguments or if the file cannot be written.`,
@@ -24,7 +26,7 @@ Exits with status 0, or 1 if called with wrong arguments or if the file cannot b
     async run(argv) {
         const { values } = parseArgs({
             args: argv,
-            options: { "json-schema": { type: "string" }, output: { type: "string" } },
+            options: { "json-schema": { type: "string" }, catalogue: { type: "boolean" }, output: { type: "string" } },
         });
         const name = values["json-schema"];
         if (name !== undefined && !isSchemaName(name))
@@ -32,8 +34,10 @@ Exits with status 0, or 1 if called with wrong arguments or if the file cannot b
                 "docs",
                 `there is no JSON Schema of "${name}". ${suggestion(name, schemaNames).replace(/\.$/, "")}`,
             );
-        const text =
-            name === undefined
+        if (name !== undefined && values.catalogue) throw usage("docs", "choose --json-schema or --catalogue");
+        const text = values.catalogue
+            ? await catalogue()
+            : name === undefined
                 ? `${lessonReference()}\n${checkReference()}`
                 : `${JSON.stringify(jsonSchemaOf(name), null, 2)}\n`;
         if (values.output === undefined) process.stdout.write(text);

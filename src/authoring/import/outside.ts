@@ -28,7 +28,7 @@ export function noteOutside(texts: readonly { text: string; place: Place }[], re
                     "import.left-out",
                     at,
                     "This fetches something from the internet, which the sandbox does not reach.",
-                    "Put what it fetches into start/ or prepare/, or use a package that is here (docs/hub.md).",
+                    "Put what it fetches into start/ or prepare/, or use a package that is here (docs/catalogue.md).",
                 );
         });
 }

@@ -71,11 +71,11 @@ function stackedStage(inputs: Inputs, image: ContainerImage, below: Stage, top: 
 }
 
 /** All names of an image, known before it is built. */
-export const pinnedRefsOf = (image: ContainerImage, inputs: Inputs): string[] =>
+export const pinnedRefsOf = (image: ContainerImage, inputs: Pick<Inputs, "lock">): string[] =>
     refsOf(image, versionOf(image, pinnedFor(image.below ?? image.folder, inputs)));
 
 /** Versions of the packages that an image is made of. */
-function pinnedFor(folder: string, { lock }: Inputs): Versions {
+function pinnedFor(folder: string, { lock }: Pick<Inputs, "lock">): Versions {
     if (folder === "busybox") return { ...lock.debian.images[folder], ...lock.debian.busybox };
     return folder === "debian" ? lock.debian.base : (lock.debian.images[folder] ?? {});
 }
