@@ -13,7 +13,6 @@ export type OnTerminalEvent = (event: TerminalEvent, exact?: boolean) => void;
 
 const PASTED = /\x1b\[200~(.*?)\x1b\[201~/gs;
 const EDITING_KEY = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]/;
-/* eslint-enable no-control-regex */
 
 /** Returns the shell to use in its place. */
 export function recordedShell<S extends RecordedShell>(
