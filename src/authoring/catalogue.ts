@@ -4,7 +4,11 @@ import { readLock, readWishes, type ImageLock, type Wishes } from "../image-buil
 import { pinnedRefsOf } from "../image-builder/stages/container-image";
 import { nameOf, type ContainerImage } from "../image-builder/stages/container-images";
 
-const IN_THE_STORE: Record<ContainerImage["preloaded"], string> = { image: "the image", layers: "its layers", nothing: "" };
+const IN_THE_STORE: Record<ContainerImage["preloaded"], string> = {
+    image: "the image",
+    layers: "its layers",
+    nothing: "",
+};
 
 const code = (words: readonly string[]): string => words.map(word => `\`${word}\``).join(", ");
 

@@ -38,8 +38,8 @@ Exits with status 0, or 1 if called with wrong arguments or if the file cannot b
         const text = values.catalogue
             ? await catalogue()
             : name === undefined
-                ? `${lessonReference()}\n${checkReference()}`
-                : `${JSON.stringify(jsonSchemaOf(name), null, 2)}\n`;
+              ? `${lessonReference()}\n${checkReference()}`
+              : `${JSON.stringify(jsonSchemaOf(name), null, 2)}\n`;
         if (values.output === undefined) process.stdout.write(text);
         else console.log(`Wrote ${await writeOutput(values.output, text)}`);
         return 0;

@@ -13,7 +13,9 @@ test("every image that the hub offers is listed with its tag", async () => {
     const rows = (await catalogue()).split("\n");
     const missing = offeredImages.filter(
         image =>
-            !rows.some(row => row.startsWith(`| \`${nameOf(image)}\` |`) && row.includes(`\`${image.ref.split(":")[1]}\``)),
+            !rows.some(
+                row => row.startsWith(`| \`${nameOf(image)}\` |`) && row.includes(`\`${image.ref.split(":")[1]}\``),
+            ),
     );
     expect(missing).toEqual([]);
 });
