@@ -74,6 +74,8 @@ async function launchScript(): Promise<string> {
         format: "iife",
         target: "es2022",
         write: false,
+        // for src/base/site.ts, which is imported but not used here
+        logOverride: { "empty-import-meta": "silent" },
     });
     return built.outputFiles[0]!.text;
 }
