@@ -1,4 +1,5 @@
 /** The pages that the preview shows in place of the guest's. Static text without scripts; everything from outside is escaped. */
+import { escapeHtml } from "../base/escape-html";
 
 export interface OwnPage {
     status: number;
@@ -129,8 +130,6 @@ export const pages = {
     }),
 };
 
-const escapes: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" };
-const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, character => escapes[character]!);
 const withCode = (text: string): string => escapeHtml(text).replace(/`([^`]*)`/g, "<code>$1</code>");
 
 const style = `
