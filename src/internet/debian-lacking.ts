@@ -30,8 +30,10 @@ export function lackingWords(
     return [...new Set(asked)].slice(0, MOST_ASKED).flatMap(one => {
         const [name = "", version] = one.split("=", 2);
         if (name === "") return [];
-        if (leftOut.includes(name))
-            return [`${name} is not on this site. Whoever publishes the site can add it: drydock site --pack apt`];
+        // apt takes the last + of an unknown `g++` for "install", and reports `g+`
+        const absent = [name, `${name}+`].find(whole => leftOut.includes(whole));
+        if (absent !== undefined)
+            return [`${absent} is not on this site. Whoever publishes the site can add it: drydock site --pack apt`];
         const there = versions.get(name);
         if (there === undefined)
             return [

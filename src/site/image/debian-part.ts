@@ -28,22 +28,36 @@ export async function debianPart(folder: string, wanted: readonly string[]): Pro
     const all = paragraphs.map(fieldsOf);
     const names = withDependencies(all, wanted);
     const isKept = (fields: Map<string, string>): boolean => names.has(fields.get("Package")!);
-    const packages = paragraphs.flatMap((text, at) => (isKept(all[at]!) ? `${text.trimEnd()}\n` : [])).join("\n");
+    const index = JSON.parse(await readFile(join(folder, "index.json"), "utf8")) as Index;
+    const leftOut = index.packages.map(({ name }) => name).filter(name => !names.has(name));
+    index.leftOut = [...(index.leftOut ?? []), ...leftOut];
+    const kept = paragraphs.filter((_text, at) => isKept(all[at]!));
+    const packages = packageList(kept, index.leftOut);
     const release = releaseFile({ codename: SUITE, suite: "stable", architecture: ARCHITECTURE, packages }, SIGNED_AT);
     const signed = await sign(folder, release);
     if (!signed) return undefined;
 
     const lists = new Map([[PACKAGES, packages], [`${PLACE}/Release`, release], ...signed]);
-    const index = JSON.parse(await readFile(join(folder, "index.json"), "utf8")) as Index;
     for (const fields of all) if (!isKept(fields)) delete index.files[fields.get("Filename")!];
     for (const [path, text] of lists) index.files[path] = { bytes: Buffer.byteLength(text), sha256: sha256(text) };
-    const leftOut = index.packages.map(({ name }) => name).filter(name => !names.has(name));
-    index.leftOut = [...(index.leftOut ?? []), ...leftOut];
     index.packages = index.packages.filter(({ name }) => names.has(name));
     return new Map<string, Content>([
         ...Object.keys(index.files).map(path => [path, lists.get(path) ?? { file: join(folder, path) }] as const),
         ["index.json", `${JSON.stringify(index)}\n`],
     ]);
+}
+
+/**
+ * apt-get takes a name that it has never seen for a regular expression, and a final + for "install", so `g++` would install
+ * every package with a g in its name. A name that a package refers to is refused instead. `Enhances` is the one relation that
+ * apt neither acts on nor prints.
+ */
+export function packageList(paragraphs: readonly string[], leftOut: readonly string[]): string {
+    const ambiguous = leftOut.filter(name => /[+.]/.test(name)).map(name => name.replace(/\+$/, ""));
+    const carrier = ambiguous.length > 0 ? paragraphs.findIndex(text => !fieldsOf(text).has("Enhances")) : -1;
+    return paragraphs
+        .map((text, at) => `${text.trimEnd()}\n${at === carrier ? `Enhances: ${ambiguous.join(", ")}\n` : ""}`)
+        .join("\n");
 }
 
 /** A dependency that the repository does not have is part of every Debian system. Of alternatives, apt takes the first. */

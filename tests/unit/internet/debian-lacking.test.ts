@@ -64,3 +64,7 @@ test("what is named in their place exists", () => {
     const named = Object.values(debianInstead).flatMap(list => Object.values(list).flat());
     expect(named.filter(name => name in debian.archive)).toEqual([]);
 });
+
+test.each(["g++", "g+"])("a package that a site left out is named in full when apt reports %s", reported => {
+    expect(lackingWords([reported], packages, ["g++"])).toEqual([expect.stringMatching(/^g\+\+ is not on this site/)]);
+});

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { siteContent } from "../../../src/cli/site-content";
 import { fieldsOf } from "../../../src/image-builder/formats/deb-repository";
 import { packs } from "../../../src/image-builder/packs/list";
-import { withDependencies } from "../../../src/site/image/debian-part";
+import { packageList, withDependencies } from "../../../src/site/image/debian-part";
 import { packOfImage } from "../../../src/site/image/hub-part";
 
 const content = (...asked: string[]) => siteContent([], asked, () => undefined);
@@ -42,4 +42,12 @@ test("a Debian package comes with all that it depends on", () => {
         "Package: mawk\nProvides: awk (= 1)",
     ].map(fieldsOf);
     expect([...withDependencies(all, ["tool", "unknown"])].sort()).toEqual(["early", "liba", "mawk", "tool"]);
+});
+
+test("a part of apt mentions the missing names that apt-get would read as regular expressions", () => {
+    const kept = ["Package: a\nEnhances: b", "Package: bc\n", "Package: less"];
+    expect(packageList(kept, ["g++", "gcc", "python3.13"])).toBe(
+        "Package: a\nEnhances: b\n\nPackage: bc\nEnhances: g+, python3.13\n\nPackage: less\n",
+    );
+    expect(packageList(kept, ["gcc"])).toBe("Package: a\nEnhances: b\n\nPackage: bc\n\nPackage: less\n");
 });
