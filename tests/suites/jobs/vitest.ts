@@ -3,9 +3,10 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { root } from "../../../src/host/project";
 import type { JobContext, Outcome } from "../job";
-import { npmProgram, runProgram } from "../program";
+import { npmProgram, runProgram, type ProgramResult } from "../program";
 import type { ProjectName } from "../projects";
 
 export interface VitestReport {
@@ -28,21 +29,26 @@ export async function runVitest(project: ProjectName, files: readonly string[], 
         "--reporter=default",
         "--reporter=json",
     ];
+    let output = "";
+    const log = (text: string): void => {
+        output += text;
+        context.log(text);
+    };
     const { code } = await runProgram(
         [npmProgram("vitest"), "run", ...options, `--outputFile.json=${file}`, ...files.map(path => join(root, path))],
-        context,
+        { ...context, log },
     );
     const name = files.length === 1 ? files[0]! : project;
     if (!existsSync(file)) return { passed: 0, failures: [`${name}: Vitest exited with status ${code} and no report`] };
     const report = JSON.parse(readFileSync(file, "utf8")) as VitestReport;
     rmSync(file);
-    return vitestOutcome(name, code, report, path => readFileSync(path, "utf8"));
+    return vitestOutcome(name, { code, text: output }, report, path => readFileSync(path, "utf8"));
 }
 
-/** `code`: Vitest's exit status. `sourceOf` reads a test file. */
+/** `code` and `text`: Vitest's exit status and output. `sourceOf` reads a test file. */
 export function vitestOutcome(
     name: string,
-    code: number,
+    { code, text }: ProgramResult,
     { testResults }: VitestReport,
     sourceOf: (path: string) => string,
 ): Outcome {
@@ -61,9 +67,15 @@ export function vitestOutcome(
         const why = status === "failed" && failed.length === 0 ? "its setup failed" : skipConditions(sourceOf(path));
         outcome.skipped.push([`${file}: ${why}`, ...skipped.map(test => `      ${test.fullName}`)].join("\n"));
     }
-    // an error outside any test shows only in the status
-    if (code !== 0 && outcome.failures.length === 0)
-        outcome.failures.push(`${name}: Vitest exited with status ${code}`);
+    // an error outside any test is not in the report
+    if (code !== 0 && outcome.failures.length === 0) {
+        const error = /⎯ (?:Unhandled (?:Rejection|Error)|Uncaught Exception) ⎯+\n(.*)/s.exec(
+            stripVTControlCharacters(text),
+        );
+        outcome.failures.push(
+            `${name}: Vitest exited with status ${code}${error ? `\n${beginningOf([error[1]!])}` : ""}`,
+        );
+    }
     return outcome;
 }
 

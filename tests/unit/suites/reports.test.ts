@@ -14,7 +14,12 @@ import { summaryOf } from "../../suites/summary";
 function vitest(code: number, status: string, ...statuses: string[]) {
     const assertionResults = statuses.map(one => ({ status: one, fullName: `is ${one}`, failureMessages: ["why"] }));
     const testResults = [{ name: join(root, "a.test.ts"), status, message: "", assertionResults }];
-    return vitestOutcome("unit", code, { testResults }, () => 'describe.skipIf(!has("pip"))("pip", () => {});');
+    return vitestOutcome(
+        "unit",
+        { code, text: "" },
+        { testResults },
+        () => 'describe.skipIf(!has("pip"))("pip", () => {});',
+    );
 }
 
 test("Vitest: a skipped test is named with its condition", () => {
@@ -29,6 +34,14 @@ test("Vitest: a failed test, a failed hook and an error outside any test each co
     expect(vitest(1, "failed", "failed").failures).toEqual(["a.test.ts: is failed\n    why"]);
     expect(vitest(1, "failed", "skipped").failures).toEqual(["a.test.ts: failed outside its tests"]);
     expect(vitest(1, "passed", "passed").failures).toEqual(["unit: Vitest exited with status 1"]);
+});
+
+test("Vitest: an error outside any test is quoted from the output", () => {
+    const text =
+        "⎯⎯ Unhandled Errors ⎯⎯\n\nCaught 1.\n\n\x1b[31m⎯⎯\x1b[39m Unhandled Rejection \x1b[31m⎯⎯\x1b[39m\nError: aborted";
+    expect(vitestOutcome("unit", { code: 1, text }, { testResults: [] }, () => "").failures).toEqual([
+        "unit: Vitest exited with status 1\n    Error: aborted",
+    ]);
 });
 
 test("Go: a skipped test is named with its reason, and a failed build fails", () => {
