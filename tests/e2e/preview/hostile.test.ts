@@ -89,20 +89,23 @@ describe.each(deployments)("on %s, a page of the guest", (deployment: Deployment
     // Only a header blocks this. SECURITY.md says so for hosts that send none.
     if (deployment !== "a static host")
         test("cannot use WebRTC from a nested frame either, where the host sends headers", async () => {
-            // Chromium may refuse by ending the frame's process. Playwright then gives up every tab with a frame in it,
-            // so this one has a context of its own, and its page shows by its requests that it still runs.
-            const own = await stage.browser.newContext();
-            onTestFinished(() => own.close());
-            const { page } = await Tab.open(own, stage.urls[deployment]);
-            await page.evaluate(() => void setInterval(() => void fetch("/guest/1/lesson-runs"), 100));
-            const refused = Promise.any([
-                new Promise(resolve => page.once("crash", resolve)),
-                page.locator("#address", { hasText: / Tried$/ }).waitFor(),
+            // Chromium may refuse by ending the frame's process, and Playwright then throws outside any test. It ignores
+            // contexts that it has not made, so this page opens the preview itself, and its requests show that it still runs.
+            const browser = await stage.browser.newBrowserCDPSession();
+            const { browserContextId } = await browser.send("Target.createBrowserContext");
+            onTestFinished(async () => {
+                await browser.send("Target.disposeBrowserContext", { browserContextId });
+                await browser.detach();
+            });
+            const mark = `/tried-${deployments.indexOf(deployment)}`;
+            const refused = Promise.race([
+                new Promise(resolve => browser.once("Target.targetCrashed", resolve)),
+                stage.until(mark),
             ]);
-            const path = pageOf(
-                `<script>onmessage = () => (document.title = "Tried")</script>${webRtcInFrame(turned.port)}`,
-            );
-            await page.evaluate(path => window.preview.open(5000, path), path);
+            await browser.send("Target.setDiscoverTargets", { discover: true });
+            const path = pageOf(`<script>onmessage = () => fetch("${mark}")</script>${webRtcInFrame(turned.port)}`);
+            const url = `${stage.urls[deployment]}#${encodeURIComponent(path)}`;
+            await browser.send("Target.createTarget", { url, browserContextId });
             await refused;
             const before = stage.asked.length;
             await expect.poll(() => stage.asked.length).toBeGreaterThan(before + 3);

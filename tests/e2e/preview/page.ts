@@ -61,3 +61,10 @@ window.preview.ready.then(
     () => (window.readyOutcome = "ready"),
     (thrown: unknown) => (window.readyOutcome = thrown instanceof DrydockError ? thrown.code : String(thrown)),
 );
+
+// For a tab that no test can run code in: the fragment is a path to preview.
+if (location.hash) {
+    await window.preview.ready;
+    setInterval(() => void fetch("/guest/1/lesson-runs"), 100);
+    window.preview.open(5000, decodeURIComponent(location.hash.slice(1)));
+}
