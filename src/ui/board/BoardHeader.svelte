@@ -1,8 +1,7 @@
 <script lang="ts">
-    import Moon from "@lucide/svelte/icons/moon";
-    import Sun from "@lucide/svelte/icons/sun";
     import type { Settings } from "../common/settings.svelte";
     import Mark from "../header/Mark.svelte";
+    import ThemeButton from "../header/ThemeButton.svelte";
     import { getBoardView } from "./board-view.svelte";
 
     let { settings }: { settings: Settings } = $props();
@@ -29,14 +28,7 @@
             >
         </div>
     {/if}
-    <button
-        class="icon-button"
-        aria-label={settings.dark ? "Use the light theme" : "Use the dark theme"}
-        title={settings.dark ? "Light theme" : "Dark theme"}
-        onclick={() => settings.toggleTheme()}
-    >
-        {#if settings.dark}<Sun size={17} />{:else}<Moon size={17} />{/if}
-    </button>
+    <ThemeButton {settings} />
 </header>
 
 <style>

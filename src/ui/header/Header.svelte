@@ -1,9 +1,7 @@
 <script lang="ts">
     import CircleHelp from "@lucide/svelte/icons/circle-question-mark";
-    import Moon from "@lucide/svelte/icons/moon";
     import PanelRight from "@lucide/svelte/icons/panel-right";
     import Search from "@lucide/svelte/icons/search";
-    import Sun from "@lucide/svelte/icons/sun";
     import { getClassSlots } from "../class/slots";
     import { oneByOne } from "../common/one-by-one.svelte";
     import { getWorkbench } from "../context";
@@ -12,6 +10,7 @@
     import Mark from "./Mark.svelte";
     import ResetMenu from "./ResetMenu.svelte";
     import StepsMenu from "./StepsMenu.svelte";
+    import ThemeButton from "./ThemeButton.svelte";
 
     const workbench = getWorkbench();
     const inClass = getClassSlots();
@@ -45,14 +44,7 @@
                 onclick={() => workbench.panes.showSide(!workbench.panes.sideShown)}><PanelRight size={17} /></button
             >
         {/if}
-        <button
-            class="icon-button"
-            aria-label={settings.dark ? "Use the light theme" : "Use the dark theme"}
-            title={settings.dark ? "Light theme" : "Dark theme"}
-            onclick={() => settings.toggleTheme()}
-        >
-            {#if settings.dark}<Sun size={17} />{:else}<Moon size={17} />{/if}
-        </button>
+        <ThemeButton {settings} />
         <button class="icon-button" aria-label="Help" title="Help (F1)" onclick={() => (workbench.helpShown = true)}
             ><CircleHelp size={17} /></button
         >

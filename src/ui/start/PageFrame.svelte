@@ -1,12 +1,11 @@
 <script lang="ts">
-    import Moon from "@lucide/svelte/icons/moon";
     import Search from "@lucide/svelte/icons/search";
-    import Sun from "@lucide/svelte/icons/sun";
     import type { Snippet } from "svelte";
     import { addressOfPage } from "../address";
     import { getClassSlots } from "../class/slots";
     import type { Settings } from "../common/settings.svelte";
     import Mark from "../header/Mark.svelte";
+    import ThemeButton from "../header/ThemeButton.svelte";
     import OfflineButton from "../offline/OfflineButton.svelte";
     import type { LessonSearch } from "../search/lesson-search.svelte";
     import SearchDialog from "../search/SearchDialog.svelte";
@@ -42,14 +41,7 @@
             <Search size={14} aria-hidden="true" />Search <kbd aria-hidden="true">/</kbd>
         </button>
         <OfflineButton />
-        <button
-            class="icon-button"
-            aria-label={settings.dark ? "Use the light theme" : "Use the dark theme"}
-            title={settings.dark ? "Light theme" : "Dark theme"}
-            onclick={() => settings.toggleTheme()}
-        >
-            {#if settings.dark}<Sun size={17} />{:else}<Moon size={17} />{/if}
-        </button>
+        <ThemeButton {settings} />
     </header>
     <main>{@render children()}</main>
 </div>
