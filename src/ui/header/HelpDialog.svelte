@@ -1,7 +1,7 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
-    import X from "@lucide/svelte/icons/x";
     import { getClassSlots } from "../class/slots";
+    import DialogFrame from "../common/DialogFrame.svelte";
     import { getWorkbench } from "../context";
     import { shortcuts } from "./shortcuts";
 
@@ -10,48 +10,38 @@
 </script>
 
 <Dialog.Root bind:open={workbench.helpShown}>
-    <Dialog.Portal>
-        <Dialog.Overlay class="dialog-backdrop" />
-        <Dialog.Content class="dialog help-dialog" preventScroll={false}>
-            <div class="dialog-head">
-                <Dialog.Title level={2} class="dialog-title">Help</Dialog.Title>
-                <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
+    <DialogFrame title="Help" width={760}>
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
+        <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
+            <Dialog.Description>
+                A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. {#if inClass?.name === undefined}Nothing
+                    leaves the page unless you switch on the internet.{:else}Your work is sent to the class server.{/if}
+                Your files and progress are saved in this browser. Containers and images are saved in checkpoints.
+            </Dialog.Description>
+            <p class="more">
+                Container images and packages come from mirrors inside the page, so they work without a network. The
+                Network tab beside the preview shows the machine's requests and what served them.
+            </p>
+            <div class="groups">
+                {#each shortcuts as { title, list } (title)}
+                    <section>
+                        <h3>{title}</h3>
+                        <dl>
+                            {#each list as { keys, does } (does)}
+                                <dt>
+                                    {#each keys as key (key)}<kbd>{key}</kbd>{/each}
+                                </dt>
+                                <dd>{does}</dd>
+                            {/each}
+                        </dl>
+                    </section>
+                {/each}
             </div>
-            <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
-            <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
-                <Dialog.Description>
-                    A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. {#if inClass?.name === undefined}Nothing
-                        leaves the page unless you switch on the internet.{:else}Your work is sent to the class server.{/if}
-                    Your files and progress are saved in this browser. Containers and images are saved in checkpoints.
-                </Dialog.Description>
-                <p class="more">
-                    Container images and packages come from mirrors inside the page, so they work without a network. The
-                    Network tab beside the preview shows the machine's requests and what served them.
-                </p>
-                <div class="groups">
-                    {#each shortcuts as { title, list } (title)}
-                        <section>
-                            <h3>{title}</h3>
-                            <dl>
-                                {#each list as { keys, does } (does)}
-                                    <dt>
-                                        {#each keys as key (key)}<kbd>{key}</kbd>{/each}
-                                    </dt>
-                                    <dd>{does}</dd>
-                                {/each}
-                            </dl>
-                        </section>
-                    {/each}
-                </div>
-            </div>
-        </Dialog.Content>
-    </Dialog.Portal>
+        </div>
+    </DialogFrame>
 </Dialog.Root>
 
 <style>
-    :global(.help-dialog) {
-        width: min(760px, calc(100vw - 24px)) !important;
-    }
     .more {
         margin-top: 8px;
         color: var(--ink-2);

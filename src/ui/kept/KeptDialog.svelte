@@ -4,7 +4,7 @@
     import FolderOpen from "@lucide/svelte/icons/folder-open";
     import Pencil from "@lucide/svelte/icons/pencil";
     import Trash from "@lucide/svelte/icons/trash-2";
-    import X from "@lucide/svelte/icons/x";
+    import DialogFrame from "../common/DialogFrame.svelte";
     import { size } from "../common/format";
     import { getWorkbench } from "../context";
     import type { KeptMachine } from "./kept";
@@ -53,157 +53,143 @@
         if (!open) view.close();
     }}
 >
-    <Dialog.Portal>
-        <Dialog.Overlay class="dialog-backdrop" />
-        <Dialog.Content class="dialog kept-dialog" preventScroll={false}>
-            <div class="dialog-head">
-                <Dialog.Title level={2} class="dialog-title">Checkpoints</Dialog.Title>
-                <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
-            </div>
-            <div class="dialog-body">
-                <Dialog.Description>
-                    A checkpoint has everything as it was: containers, images, files, terminals and progress. Drydock
-                    saves one at the start of each step and while you work. Those that you name stay until you remove
-                    them.
-                </Dialog.Description>
-                <form class="new" onsubmit={keep}>
-                    <input
-                        bind:value={name}
-                        aria-label="Name"
-                        placeholder="Name, such as “before the experiment”"
-                        maxlength="80"
-                        autocomplete="off"
-                    />
-                    <button class="button primary" disabled={!ready || view.doing !== undefined || name.trim() === ""}
-                        >Save checkpoint</button
-                    >
-                </form>
-                {#if view.list?.length === 0 && view.setAside.length === 0}
-                    <p class="none">
-                        {view.state.kind === "failed"
-                            ? `${view.state.error.message} ${view.state.error.advice}`
-                            : "There is none yet. The first one is saved automatically, soon after your first command."}
-                    </p>
-                {/if}
-                <ul>
-                    {#each view.list ?? [] as machine (machine.id)}
-                        {@const title = titleOf(machine, here)}
-                        {@const lesson = lessonOf(machine, here, workbench.course)}
-                        <li>
-                            {#if renamed === machine.id}
-                                <form class="what" onsubmit={event => rename(event, machine.id)}>
-                                    <input
-                                        bind:value={newName}
-                                        aria-label="New name"
-                                        maxlength="80"
-                                        autocomplete="off"
-                                        onkeydown={event => {
-                                            if (event.key !== "Escape") return;
-                                            event.stopPropagation();
-                                            renamed = undefined;
-                                        }}
-                                        {@attach take}
-                                    />
-                                    <button class="button">Save</button>
-                                </form>
-                            {:else}
-                                <div class="what">
-                                    <strong>{title}</strong>
-                                    <small
-                                        >{moment(machine.at)} · {size(
-                                            machine.bytes,
-                                        )}{#if lesson}{" · "}{lesson}{/if}{#if machine.older}{" · files and progress only: this site does not have its VM image"}{/if}</small
-                                    >
-                                </div>
-                            {/if}
-                            <div class="tools">
-                                <button
-                                    class="button"
-                                    aria-label="Go back to {title}"
-                                    disabled={view.doing !== undefined}
-                                    onclick={() => view.goBack(machine, title)}>Go back</button
-                                >
-                                <button
-                                    class="icon-button"
-                                    aria-label="Name {title}"
-                                    title="Name it, so that it stays"
-                                    onclick={() => {
-                                        renamed = machine.id;
-                                        newName = machine.name ?? "";
-                                    }}><Pencil size={15} /></button
-                                >
-                                <button
-                                    class="icon-button"
-                                    aria-label="Save {title} as a file"
-                                    title="Save as a file, for another computer"
-                                    disabled={view.doing !== undefined}
-                                    onclick={() => view.export(machine, fileName(machine))}
-                                    ><Download size={15} /></button
-                                >
-                                <button
-                                    class="icon-button"
-                                    aria-label="Remove {title}"
-                                    title="Remove"
-                                    disabled={view.doing !== undefined}
-                                    onclick={() => view.remove(machine)}><Trash size={15} /></button
-                                >
-                            </div>
-                        </li>
-                    {/each}
-                    {#each view.setAside as checkpoint (checkpoint.id)}
-                        {@const title =
-                            checkpoint.why === "newer" ? "Saved by a newer version of Drydock" : "Damaged checkpoint"}
-                        <li>
+    <DialogFrame title="Checkpoints" width={700}>
+        <div class="dialog-body">
+            <Dialog.Description>
+                A checkpoint has everything as it was: containers, images, files, terminals and progress. Drydock saves
+                one at the start of each step and while you work. Those that you name stay until you remove them.
+            </Dialog.Description>
+            <form class="new" onsubmit={keep}>
+                <input
+                    bind:value={name}
+                    aria-label="Name"
+                    placeholder="Name, such as “before the experiment”"
+                    maxlength="80"
+                    autocomplete="off"
+                />
+                <button class="button primary" disabled={!ready || view.doing !== undefined || name.trim() === ""}
+                    >Save checkpoint</button
+                >
+            </form>
+            {#if view.list?.length === 0 && view.setAside.length === 0}
+                <p class="none">
+                    {view.state.kind === "failed"
+                        ? `${view.state.error.message} ${view.state.error.advice}`
+                        : "There is none yet. The first one is saved automatically, soon after your first command."}
+                </p>
+            {/if}
+            <ul>
+                {#each view.list ?? [] as machine (machine.id)}
+                    {@const title = titleOf(machine, here)}
+                    {@const lesson = lessonOf(machine, here, workbench.course)}
+                    <li>
+                        {#if renamed === machine.id}
+                            <form class="what" onsubmit={event => rename(event, machine.id)}>
+                                <input
+                                    bind:value={newName}
+                                    aria-label="New name"
+                                    maxlength="80"
+                                    autocomplete="off"
+                                    onkeydown={event => {
+                                        if (event.key !== "Escape") return;
+                                        event.stopPropagation();
+                                        renamed = undefined;
+                                    }}
+                                    {@attach take}
+                                />
+                                <button class="button">Save</button>
+                            </form>
+                        {:else}
                             <div class="what">
                                 <strong>{title}</strong>
-                                <small>{size(checkpoint.bytes)} · set aside: it cannot be restored here</small>
+                                <small
+                                    >{moment(machine.at)} · {size(
+                                        machine.bytes,
+                                    )}{#if lesson}{" · "}{lesson}{/if}{#if machine.older}{" · files and progress only: this site does not have its VM image"}{/if}</small
+                                >
                             </div>
+                        {/if}
+                        <div class="tools">
+                            <button
+                                class="button"
+                                aria-label="Go back to {title}"
+                                disabled={view.doing !== undefined}
+                                onclick={() => view.goBack(machine, title)}>Go back</button
+                            >
+                            <button
+                                class="icon-button"
+                                aria-label="Name {title}"
+                                title="Name it, so that it stays"
+                                onclick={() => {
+                                    renamed = machine.id;
+                                    newName = machine.name ?? "";
+                                }}><Pencil size={15} /></button
+                            >
+                            <button
+                                class="icon-button"
+                                aria-label="Save {title} as a file"
+                                title="Save as a file, for another computer"
+                                disabled={view.doing !== undefined}
+                                onclick={() => view.export(machine, fileName(machine))}><Download size={15} /></button
+                            >
                             <button
                                 class="icon-button"
                                 aria-label="Remove {title}"
                                 title="Remove"
                                 disabled={view.doing !== undefined}
-                                onclick={() => view.remove(checkpoint)}><Trash size={15} /></button
+                                onclick={() => view.remove(machine)}><Trash size={15} /></button
                             >
-                        </li>
-                    {/each}
-                </ul>
-            </div>
-            <div class="dialog-foot">
-                <p class="space" role="status">
-                    {view.doing ? `${view.doing}…` : taken}
-                </p>
-                <input
-                    bind:this={chooser}
-                    type="file"
-                    hidden
-                    aria-label="Checkpoint file"
-                    accept=".drydock-machine"
-                    onchange={() => {
-                        const [file] = chooser?.files ?? [];
-                        if (file) void view.import(file);
-                        if (chooser) chooser.value = "";
-                    }}
-                />
-                <button class="button" disabled={view.doing !== undefined} onclick={() => chooser?.click()}
-                    ><FolderOpen size={15} aria-hidden="true" /> Open a file</button
+                        </div>
+                    </li>
+                {/each}
+                {#each view.setAside as checkpoint (checkpoint.id)}
+                    {@const title =
+                        checkpoint.why === "newer" ? "Saved by a newer version of Drydock" : "Damaged checkpoint"}
+                    <li>
+                        <div class="what">
+                            <strong>{title}</strong>
+                            <small>{size(checkpoint.bytes)} · set aside: it cannot be restored here</small>
+                        </div>
+                        <button
+                            class="icon-button"
+                            aria-label="Remove {title}"
+                            title="Remove"
+                            disabled={view.doing !== undefined}
+                            onclick={() => view.remove(checkpoint)}><Trash size={15} /></button
+                        >
+                    </li>
+                {/each}
+            </ul>
+        </div>
+        <div class="dialog-foot">
+            <p class="space" role="status">
+                {view.doing ? `${view.doing}…` : taken}
+            </p>
+            <input
+                bind:this={chooser}
+                type="file"
+                hidden
+                aria-label="Checkpoint file"
+                accept=".drydock-machine"
+                onchange={() => {
+                    const [file] = chooser?.files ?? [];
+                    if (file) void view.import(file);
+                    if (chooser) chooser.value = "";
+                }}
+            />
+            <button class="button" disabled={view.doing !== undefined} onclick={() => chooser?.click()}
+                ><FolderOpen size={15} aria-hidden="true" /> Open a file</button
+            >
+            {#if view.list?.length}
+                <button class="button danger" disabled={view.doing !== undefined} onclick={() => void view.removeAll()}
+                    >Remove all</button
                 >
-                {#if view.list?.length}
-                    <button
-                        class="button danger"
-                        disabled={view.doing !== undefined}
-                        onclick={() => void view.removeAll()}>Remove all</button
-                    >
-                {/if}
-            </div>
-        </Dialog.Content>
-    </Dialog.Portal>
+            {/if}
+        </div>
+    </DialogFrame>
 </Dialog.Root>
 
 <style>
-    :global(.kept-dialog) {
-        width: min(700px, calc(100vw - 24px)) !important;
-    }
     .new {
         display: flex;
         flex-wrap: wrap;

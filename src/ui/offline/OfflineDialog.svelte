@@ -1,8 +1,8 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
-    import X from "@lucide/svelte/icons/x";
     import { onMount, untrack } from "svelte";
     import { DrydockError } from "../../base/errors";
+    import DialogFrame from "../common/DialogFrame.svelte";
     import { Watched } from "../common/watched.svelte";
     import BackupSection from "./BackupSection.svelte";
     import DownloadList from "./DownloadList.svelte";
@@ -37,48 +37,38 @@
         if (!isOpen) onclosed();
     }}
 >
-    <Dialog.Portal>
-        <Dialog.Overlay class="dialog-backdrop" />
-        <Dialog.Content class="dialog offline-dialog" preventScroll={false}>
-            <div class="dialog-head">
-                <Dialog.Title level={2} class="dialog-title">Offline use and backup</Dialog.Title>
-                <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
-            </div>
-            <div class="dialog-body">
-                <section aria-labelledby="backup-title">
-                    <h3 id="backup-title">Backup</h3>
-                    <BackupSection {tools} {risk} {restored} courses={list.state.courses} />
-                </section>
-                <section aria-labelledby="downloads-title">
-                    <h3 id="downloads-title">Download for offline use</h3>
-                    {#if tools.downloads instanceof DrydockError}
-                        <p>{tools.downloads.message} {tools.downloads.advice}</p>
-                    {:else}
-                        <p>
-                            A downloaded lesson works at this address without a network. The first download is large,
-                            because it has the VM's whole disk, which all lessons share.
-                        </p>
-                        {#if install.state}
-                            <p><button class="button" onclick={install.state}>Install Drydock as an app</button></p>
-                        {/if}
-                        <DownloadList
-                            downloads={tools.downloads}
-                            courses={list.state.courses}
-                            {here}
-                            onadd={() => void readRisk(true)}
-                        />
+    <DialogFrame title="Offline use and backup" width={680}>
+        <div class="dialog-body">
+            <section aria-labelledby="backup-title">
+                <h3 id="backup-title">Backup</h3>
+                <BackupSection {tools} {risk} {restored} courses={list.state.courses} />
+            </section>
+            <section aria-labelledby="downloads-title">
+                <h3 id="downloads-title">Download for offline use</h3>
+                {#if tools.downloads instanceof DrydockError}
+                    <p>{tools.downloads.message} {tools.downloads.advice}</p>
+                {:else}
+                    <p>
+                        A downloaded lesson works at this address without a network. The first download is large,
+                        because it has the VM's whole disk, which all lessons share.
+                    </p>
+                    {#if install.state}
+                        <p><button class="button" onclick={install.state}>Install Drydock as an app</button></p>
                     {/if}
-                </section>
-            </div>
-            {#if !(tools.downloads instanceof DrydockError)}<DownloadStatus downloads={tools.downloads} />{/if}
-        </Dialog.Content>
-    </Dialog.Portal>
+                    <DownloadList
+                        downloads={tools.downloads}
+                        courses={list.state.courses}
+                        {here}
+                        onadd={() => void readRisk(true)}
+                    />
+                {/if}
+            </section>
+        </div>
+        {#if !(tools.downloads instanceof DrydockError)}<DownloadStatus downloads={tools.downloads} />{/if}
+    </DialogFrame>
 </Dialog.Root>
 
 <style>
-    :global(.offline-dialog) {
-        width: min(680px, calc(100vw - 24px)) !important;
-    }
     section {
         display: grid;
         grid-template-columns: minmax(0, 1fr);

@@ -1,7 +1,7 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
-    import X from "@lucide/svelte/icons/x";
     import { getClassSlots } from "../class/slots";
+    import DialogFrame from "../common/DialogFrame.svelte";
     import { getWorkbench } from "../context";
     import type { TranscriptFormat } from "./transcript-view.svelte";
 
@@ -24,54 +24,43 @@
         if (!open) transcript.close();
     }}
 >
-    <Dialog.Portal>
-        <Dialog.Overlay class="dialog-backdrop" />
-        <Dialog.Content class="dialog transcript-dialog" preventScroll={false}>
-            <div class="dialog-head">
-                <Dialog.Title level={2} class="dialog-title"
-                    >{transcript.doubted
-                        ? "Tell the author about this check"
-                        : "Transcript of this lesson"}</Dialog.Title
-                >
-                <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
-            </div>
-            <div class="dialog-body">
-                <Dialog.Description>
-                    {#if transcript.doubted}Say what you did and why it should pass. What the check saw is below, with
-                        your commands.{:else}Your commands and answers, and what the checks said.{/if}
-                    {#if inClass?.name === undefined}Nothing is sent: copy{:else}Your instructor can read it on the
-                        class server. For anybody else, copy{/if} the text or save it, then pass it on yourself. Commands
-                    can hold passwords, so read it first and delete what is nobody's business.
-                </Dialog.Description>
-                {#if !transcript.doubted}
-                    <fieldset>
-                        <legend class="visually-hidden">Format</legend>
-                        {#each formats as [format, words] (format)}
-                            <label
-                                ><input
-                                    type="radio"
-                                    name="transcript-format"
-                                    checked={transcript.format === format}
-                                    onchange={() => transcript.choose(format)}
-                                />{words}</label
-                            >
-                        {/each}
-                    </fieldset>
-                {/if}
-                <textarea aria-label="Text" spellcheck="false" bind:value={transcript.text}></textarea>
-            </div>
-            <div class="dialog-foot">
-                <button class="button" onclick={copy}>{copied ? "Copied" : "Copy"}</button>
-                <button class="button primary" onclick={() => transcript.save()}>Save as a file</button>
-            </div>
-        </Dialog.Content>
-    </Dialog.Portal>
+    <DialogFrame
+        title={transcript.doubted ? "Tell the author about this check" : "Transcript of this lesson"}
+        width={760}
+    >
+        <div class="dialog-body">
+            <Dialog.Description>
+                {#if transcript.doubted}Say what you did and why it should pass. What the check saw is below, with your
+                    commands.{:else}Your commands and answers, and what the checks said.{/if}
+                {#if inClass?.name === undefined}Nothing is sent: copy{:else}Your instructor can read it on the class
+                    server. For anybody else, copy{/if} the text or save it, then pass it on yourself. Commands can hold passwords,
+                so read it first and delete what is nobody's business.
+            </Dialog.Description>
+            {#if !transcript.doubted}
+                <fieldset>
+                    <legend class="visually-hidden">Format</legend>
+                    {#each formats as [format, words] (format)}
+                        <label
+                            ><input
+                                type="radio"
+                                name="transcript-format"
+                                checked={transcript.format === format}
+                                onchange={() => transcript.choose(format)}
+                            />{words}</label
+                        >
+                    {/each}
+                </fieldset>
+            {/if}
+            <textarea aria-label="Text" spellcheck="false" bind:value={transcript.text}></textarea>
+        </div>
+        <div class="dialog-foot">
+            <button class="button" onclick={copy}>{copied ? "Copied" : "Copy"}</button>
+            <button class="button primary" onclick={() => transcript.save()}>Save as a file</button>
+        </div>
+    </DialogFrame>
 </Dialog.Root>
 
 <style>
-    :global(.transcript-dialog) {
-        width: min(760px, calc(100vw - 24px)) !important;
-    }
     fieldset {
         display: flex;
         flex-wrap: wrap;
