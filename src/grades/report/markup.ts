@@ -1,4 +1,5 @@
 /** HTML in which every interpolated string is text. */
+import { escapeHtml } from "../../base/escape-html";
 
 class Markup {
     constructor(readonly source: string) {}
@@ -12,7 +13,7 @@ function sourceOf(content: Content): string {
     if (content instanceof Markup) return content.source;
     if (typeof content === "object") return content.map(sourceOf).join("");
     if (content === false || content === undefined) return "";
-    return String(content).replace(/[&<>"']/g, character => `&#${character.charCodeAt(0)};`);
+    return escapeHtml(String(content));
 }
 
 export const markup = (parts: TemplateStringsArray, ...values: Content[]): Markup =>

@@ -197,7 +197,7 @@ test("the command writes a table, a report, the gradebook and the work, with nam
         "Sam Park,,,,,,,,,,No hand-in.,",
         "",
     ]);
-    expect(text("report.html")).toContain("&#60;img src=x&#62;");
+    expect(text("report.html")).toContain("&lt;img src=x&gt;");
     expect(text("report.html")).not.toContain("<img");
     expect(text("work/zoë-müller/tiny-desk-challenge/workspace/_.git/config")).toBe("[core]");
     await expect(
