@@ -7,6 +7,7 @@
  */
 import { Hono } from "hono";
 import { accepts } from "hono/accepts";
+import { escapeHtml } from "../base/escape-html";
 import type { Readable } from "../base/store";
 import type { Bundle } from "./internet";
 import { sendBundleFile } from "./bundle-file";
@@ -23,9 +24,6 @@ import {
 
 const JSON_TYPE = "application/vnd.pypi.simple.v1+json";
 const HTML_TYPE = "application/vnd.pypi.simple.v1+html";
-
-const escapeHtml = (text: string): string =>
-    text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
 const document = (title: string, body: string): string =>
     `<!DOCTYPE html>\n<html><head><meta name="pypi:repository-version" content="1.1"><title>${escapeHtml(title)}</title></head>\n<body>\n${body}\n</body></html>\n`;
