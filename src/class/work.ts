@@ -110,7 +110,7 @@ export const fileOutcomeSchema = v.variant("status", [
     v.object({ status: v.literal("saved"), path: filePath, revision: v.nullable(revision) }),
     /**
      * Another computer changed the file since `base`, and the server keeps that version. To lose neither, the page
-     * moves its own to `conflictPath` and loads the server's.
+     * leaves its own under the name and writes the server's to `conflictPath`.
      */
     v.object({ status: v.literal("conflict"), path: filePath, revision }),
     /** Over the quota, or not a valid name or content. Sending it again does not help until files are deleted. */
