@@ -6,59 +6,48 @@ import { mount } from "svelte";
 import { delay } from "../base/abort";
 import { breath } from "../base/breath";
 import { DrydockError, messageOf } from "../base/errors";
-import { profileOfLms, profileStorage } from "../base/profile";
+import { profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
 import { createHttpBundle } from "../internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
 import { createInternet } from "../internet/router";
 import { RunningCommands } from "../engine/running-commands";
-import { courseOf, picturePath, type CourseStart, type MachineNeeds } from "../lesson/lesson-address";
-import { keptCourses } from "../storage/kept-courses";
+import { courseOf, picturePath, type MachineNeeds } from "../lesson/lesson-address";
 import { KeptValues } from "../storage/kept-values";
-import { openStorage } from "../storage/open";
 import { openPreview } from "../preview/open";
 import App from "../ui/App.svelte";
 import { Notices } from "../ui/common/notices.svelte";
 import { Settings } from "../ui/common/settings.svelte";
-import { offlineContext } from "../ui/offline/context";
 import NotDownloaded from "../ui/offline/NotDownloaded.svelte";
-import { LessonSearch } from "../ui/search/lesson-search.svelte";
 import NotHere from "../ui/status/NotHere.svelte";
 import { Workbench } from "../ui/workbench.svelte";
-import type { KeptPoints } from "../vm/kept/points";
-import type { Machine, StartFrom } from "../vm/machine";
+import type { StartFrom } from "../vm/machine";
 import { addressOf, addressOfPage, parsePageAddress, START_ADDRESS } from "../ui/address";
 import { chooseLesson } from "./choose-lesson";
-import { readConfig } from "./config";
-import { Courses } from "./course-list";
 import { createCourseMenu } from "./course-menu";
-import { PageHandIns } from "./hand-in";
+import { firstLesson } from "./first-lesson";
 import { handOver } from "./hand-over";
 import { LessonChanges, needsOf, suffices } from "./lesson-changes";
 import { LessonTabs, startAnew } from "./lesson-tabs";
 import { noteLastLesson } from "./last-lesson";
 import { lastPoint } from "./last-machine";
-import { Lessons, type FetchFile, type LoadedLesson } from "./lessons";
+import type { LoadedLesson } from "./lessons";
 import { createNetwork } from "./network";
 import { MachineKeeper } from "./machine-keeper";
 import { mark } from "./marks";
-import { explainBundle, explainLesson, NOT_DOWNLOADED } from "./offline/not-downloaded";
-import { PageOffline } from "./offline/page-offline";
-import { takeRestoreNote } from "./offline/pending-restore";
+import { explainBundle, NOT_DOWNLOADED } from "./offline/not-downloaded";
 import { warnAboutStorage } from "./offline/persistence";
 import { openLesson } from "./open-lesson";
-import { OpenedCourses } from "./opened-courses";
+import { openSite } from "./open-site";
+import type { Opening } from "./opening";
 import { PagePacks } from "./packs";
 import { pageMemoryOf } from "./page-memory";
 import { recalled, recalledTerminals } from "./recall";
 import { saveAgain } from "./save-again";
 import { Session } from "./session";
-import { keptCourseIds } from "./several";
 import { StandInChoice } from "./stand-ins";
 import { goneBases } from "./site-image";
 import { startMachine, type Starting } from "./starting";
-import { studentSeed } from "./student";
-import { tabName } from "./tab";
 import { followTheme } from "./theme";
 
 /**
@@ -85,30 +74,6 @@ async function hubStorage(onRefusal: () => void, tell: (error: DrydockError) => 
     }
 }
 
-/** What the first script has started, before anything here was loaded. */
-export interface Opening {
-    /** Address of the image's folder, ending in "/". */
-    base: string;
-    createMachine(needs: MachineNeeds, from?: StartFrom): Machine;
-    openPoints(): Promise<KeptPoints>;
-    /** undefined: another tab may hold the lesson. */
-    first: Promise<Starting | undefined>;
-    /** The needs that this machine was made for. */
-    needs: MachineNeeds;
-    start: CourseStart;
-    fetchFile: FetchFile;
-    /**
-     * The lesson that the address names, else the first; undefined if the student chooses on the start page, and where
-     * there is no lesson.
-     */
-    lesson: string | undefined;
-    /** The lesson's file, already requested. */
-    content: Promise<Response> | undefined;
-    step: string | undefined;
-    /** The server's config.json, already requested. */
-    config: Promise<Response>;
-}
-
 const notHere = (target: HTMLElement, title: string, advice: string): void =>
     void mount(NotHere, { target, props: { title, advice } });
 
@@ -131,59 +96,26 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const settings = new Settings(new KeptValues(() => siteStorage(), tell));
     followTheme(settings);
     await breath(); // lets the evaluation of this script finish
-    const { base, createMachine, openPoints, start, fetchFile } = opening;
-    const configured = readConfig(opening.config);
-    const opened = new OpenedCourses({ kept: keptCourses(), served: configured.then(one => one.courses), tell });
-    const fetchLesson = opened.fetchFrom(path => explainLesson(fetchFile(path)));
-    const restored = takeRestoreNote()
-        ? await (await import("./offline/restore-backup")).restoreHeld(kept, fetchLesson)
-        : undefined;
-    const lms = profileOfLms() ? await (await import("./scorm/open-lms")).openLms(kept, tell) : undefined;
-    const lessons = new Lessons(studentSeed(kept, lms?.seed), fetchLesson);
-    const tab = tabName(() => sessionStorage);
-    const [config, stores, read] = await Promise.all([
-        configured,
-        openStorage(undefined, tab),
-        opening.lesson === undefined
-            ? undefined
-            : firstLesson(lessons, await requested(opening, opened), start.first, tell),
-    ]);
-    const own = start.first !== undefined;
-    if (!own && config.courses.length === 0 && keptCourseIds().length === 0)
-        return notHere(
-            target,
-            "There is no lesson here",
-            "The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why.",
-        );
-    const storage = (await lms?.follow(stores, lessons, studentSeed(kept))) ?? stores;
-    if (storage.notice) tell(storage.notice);
-    const handIns = new PageHandIns(studentSeed(kept), storage, lessons);
-    const inClass =
-        config.class && !profileOfLms()
-            ? await (await import("./class/open-class")).openClass({ storage, handIns, notices })
-            : undefined;
-    const classroom = inClass?.classroom;
-    const progress = classroom?.progress ?? storage.progress;
-    const courses = new Courses({ lessons, opened, progress, served: config.courses, own, handIns });
-    const outside = { list: courses, search: new LessonSearch(courses) };
+    const { base, createMachine, openPoints, start } = opening;
     let changes = undefined as LessonChanges | undefined;
-    const offline = new PageOffline({
-        development: import.meta.env.DEV || config.author,
-        lessons,
-        courses,
-        storage,
-        seed: studentSeed(kept),
+    const site = await openSite(opening, {
+        kept,
         notices,
-        openPoints,
+        tell,
         save: async () => {
             if (!changes) return;
             await workbench.saveOrStay();
             await Promise.all(changes.all.flatMap(({ engine, workspace }) => [engine.idle(), workspace.idle()]));
         },
     });
-    const context = new Map([...offlineContext(offline.show), ...(inClass?.mount(courses) ?? [])]);
-    if (opening.lesson === undefined) offline.start();
-    if (restored) offline.show(restored);
+    if (!site)
+        return notHere(
+            target,
+            "There is no lesson here",
+            "The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why.",
+        );
+    const { config, opened, lessons, read, tab, storage, progress, handIns, inClass, offline, outside, context } = site;
+    const classroom = inClass?.classroom;
     const chosen = opening.lesson === undefined ? await chooseLesson(target, outside, settings, context) : undefined;
     const loaded =
         read ?? (await firstLesson(lessons, { lesson: chosen?.lesson, content: undefined }, start.first, tell));
@@ -347,40 +279,8 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     mark("editor");
 }
 
-/** The first script does not know which courses were opened from files, and may have asked the server for one. */
-async function requested(
-    { lesson, content }: Opening,
-    opened: OpenedCourses,
-): Promise<Pick<Opening, "lesson" | "content">> {
-    const course = courseOf(lesson!);
-    const here = course !== undefined && (await opened.ids()).includes(course);
-    return { lesson, content: here ? undefined : content && explainLesson(content) };
-}
-
 const stopped = (first: Promise<Starting | undefined>): Promise<undefined> =>
     first.then(starting => void starting?.machine.stop());
-
-/** The lesson that the address names. If it does not exist, the first one opens instead, with a notice. */
-async function firstLesson(
-    lessons: Lessons,
-    { lesson, content }: Pick<Opening, "lesson" | "content">,
-    first: string | undefined,
-    tell: (error: DrydockError) => void,
-): Promise<LoadedLesson> {
-    try {
-        return await lessons.load(lesson!, content);
-    } catch (thrown) {
-        if (
-            !(thrown instanceof DrydockError && thrown.code === "lesson.missing") ||
-            first === undefined ||
-            lesson === first
-        )
-            throw thrown;
-        tell(thrown);
-        history.replaceState(null, "", addressOf(first));
-        return lessons.load(first);
-    }
-}
 
 const pushesNotKept = new DrydockError(
     "hub.not-kept",

@@ -1,0 +1,29 @@
+import type { CourseStart, MachineNeeds } from "../lesson/lesson-address";
+import type { KeptPoints } from "../vm/kept/points";
+import type { Machine, StartFrom } from "../vm/machine";
+import type { FetchFile } from "./lessons";
+import type { Starting } from "./starting";
+
+/** What the first script has started, before anything here was loaded. */
+export interface Opening {
+    /** Address of the image's folder, ending in "/". */
+    base: string;
+    createMachine(needs: MachineNeeds, from?: StartFrom): Machine;
+    openPoints(): Promise<KeptPoints>;
+    /** undefined: another tab may hold the lesson. */
+    first: Promise<Starting | undefined>;
+    /** The needs that this machine was made for. */
+    needs: MachineNeeds;
+    start: CourseStart;
+    fetchFile: FetchFile;
+    /**
+     * The lesson that the address names, else the first; undefined if the student chooses on the start page, and where
+     * there is no lesson.
+     */
+    lesson: string | undefined;
+    /** The lesson's file, already requested. */
+    content: Promise<Response> | undefined;
+    step: string | undefined;
+    /** The server's config.json, already requested. */
+    config: Promise<Response>;
+}
