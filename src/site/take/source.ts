@@ -1,6 +1,7 @@
 /** Reads a published site, from a folder or over HTTP. */
 import { open, realpath } from "node:fs/promises";
 import { join, sep } from "node:path";
+import { unescape } from "node:querystring";
 import { DrydockError, messageOf } from "../../base/errors";
 import { callerPath } from "../../host/caller-path";
 
@@ -65,11 +66,16 @@ function folderSource(folder: string): SiteSource {
 
 function httpSource(typed: string, silence: number): SiteSource {
     if (!URL.canParse(typed))
-        throw new DrydockError("image.bad-address", `${typed} is not an address.`, "Copy it from the browser.");
+        throw new DrydockError(
+            "image.bad-address",
+            `${typed.replace(/\/\/.*@/s, "//")} is not an address.`,
+            "Copy it from the browser. In a password, write / as %2F, ? as %3F and # as %23.",
+        );
     const base = new URL(typed);
     // people copy the address of a lesson from their browser
     base.pathname = base.pathname.replace(/\/(index\.html|site\.json)$/, "").replace(/\/?$/, "/");
-    const login = `${decodeURIComponent(base.username)}:${decodeURIComponent(base.password)}`;
+    // not decodeURIComponent, which throws on a password's bare "%"
+    const login = `${unescape(base.username)}:${unescape(base.password)}`;
     const headers = login === ":" ? undefined : { Authorization: `Basic ${Buffer.from(login).toString("base64")}` };
     base.username = base.password = base.search = base.hash = "";
     return {

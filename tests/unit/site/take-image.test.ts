@@ -165,17 +165,26 @@ test("asks again for a file whose response stalls", async () => {
     expect((await take(url, 2_000)).image.id).toBe(FIRST);
 });
 
-test("sends the address's credentials, and neither shows nor stores them", async () => {
+test.each([
+    ["se@cret", "se%40cret"],
+    ["100%sure", "100%sure"],
+])("sends the address's password %s, and does not store it", async (password, typed) => {
     const { url } = await host(
         publish(FIRST),
         (request, response) =>
-            request.headers.authorization !== `Basic ${btoa("ada:se@cret")}` && response.writeHead(401).end(),
+            request.headers.authorization !== `Basic ${btoa(`ada:${password}`)}` && response.writeHead(401).end(),
     );
-    const { image } = await take(url.replace("//", "//ada:se%40cret@"));
+    const { image } = await take(url.replace("//", `//ada:${typed}@`));
     expect(JSON.parse(readFileSync(join(image.folder, ".origin.json"), "utf8"))).toEqual({
         format: 1,
         site: `${url}/`,
     });
+});
+
+test.each(["se/cret", "se#cret", "se?c@ret"])("does not show the password %s of a malformed address", password => {
+    expect(() => openSource(`https://ada:${password}@site.test/docker/`)).toThrow(
+        /^https:\/\/site\.test\/docker\/ is not an address\.$/,
+    );
 });
 
 test("fetches only what no image in the cache has, and repairs an image that is there", async () => {
