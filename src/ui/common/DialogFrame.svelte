@@ -18,8 +18,8 @@
     <Dialog.Overlay class="dialog-backdrop" />
     <Dialog.Content
         class="dialog"
-        style={width ? `--dialog-width: ${width}px` : ""}
         preventScroll={false}
+        style={width ? `--dialog-width: ${width}px` : ""}
         {...handlers}
     >
         <div class="dialog-head">
