@@ -1,6 +1,6 @@
 // @packs apt node nginx redis registry memcached etcd nats labstore
 /** The portable folder as on a FAT stick: read-only, without execute bits, served without root at a plain-http name. */
-import { chmodSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -11,6 +11,7 @@ import { run, serving, unprivileged, type Serving } from "./programs";
 
 const top = mkdtempSync(join(tmpdir(), "drydock-portable-"));
 const folder = join(top, "Ada's stick (week 1)");
+const temporary = join(top, "temporary");
 let server: Serving | undefined;
 
 beforeAll(async () => {
@@ -20,14 +21,21 @@ beforeAll(async () => {
         await run([...drydock, "site", folder, "--no-build", "--portable", "--systems", "linux-x64"], { cwd: root }),
     );
     await run(["chmod", "-R", "a-wx,a+rX", folder], { cwd: top });
+    mkdirSync(temporary);
+    chmodSync(temporary, 0o777);
     const start = ["sh", join(folder, "start-linux.sh"), "--host", "127.0.0.1", "--port", "0", "--json"];
-    server = await serving(unprivileged(start), { cwd: "/", env: { PATH: "/usr/bin:/bin" } });
+    server = await serving(unprivileged(start), { cwd: "/", env: { PATH: "/usr/bin:/bin", TMPDIR: temporary } });
 });
 
 afterAll(async () => {
     await server?.stop();
     await run(["chmod", "-R", "u+w", top], { cwd: "/" });
     rmSync(top, { recursive: true });
+});
+
+// the start file falls back to an installed Node.js without a word, and keeps its copy only if that runs
+test("the server runs on a copy of the folder's own Node.js", () => {
+    expect(readdirSync(temporary)).toContainEqual(expect.stringMatching(/^drydock-node\./));
 });
 
 test.each([
