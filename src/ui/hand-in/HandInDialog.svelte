@@ -42,7 +42,7 @@
                     : ""}, the help that you used, your workspace and your commands. For a challenge, it also holds each
                 file as you saved it and what you typed into programs, passwords included.
             </Dialog.Description>
-            <label>
+            <label class="text-field">
                 Full name
                 <input
                     type="text"
@@ -55,7 +55,7 @@
                     bind:value={() => view.name, name => (view.name = name)}
                 />
             </label>
-            <label>
+            <label class="text-field">
                 Student ID or email address (optional)
                 <input
                     type="text"
@@ -96,21 +96,10 @@
 
 <style>
     label {
-        display: grid;
-        gap: 3px;
         margin-top: 12px;
-        color: var(--ink-2);
-        font-size: var(--text-s);
     }
     input {
-        width: 100%;
         height: 32px;
-        padding: 0 9px;
-        border: 1px solid var(--line-strong);
-        border-radius: var(--radius);
-        background: var(--paper);
-        color: var(--ink);
-        font-size: var(--text-m);
     }
     .note {
         margin-top: 14px;

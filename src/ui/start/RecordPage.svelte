@@ -24,7 +24,7 @@
 </script>
 
 <div class="tools">
-    <label>
+    <label class="text-field">
         Your name
         <input type="text" autocomplete="name" bind:value={name} aria-describedby="name-note" />
     </label>
@@ -132,21 +132,10 @@
         margin: 0 auto 20px;
     }
     label {
-        display: grid;
-        gap: 3px;
         flex: 0 1 280px;
-        color: var(--ink-2);
-        font-size: var(--text-s);
     }
     input {
-        width: 100%;
         height: 30px;
-        padding: 0 9px;
-        border: 1px solid var(--line-strong);
-        border-radius: var(--radius);
-        background: var(--paper);
-        color: var(--ink);
-        font-size: var(--text-m);
     }
     .tools :global(.button) {
         min-height: 30px;
