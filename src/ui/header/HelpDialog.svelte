@@ -1,5 +1,7 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
+    import { siteUrl } from "../../base/site";
+    import { NOTICES_FILE } from "../../offline/paths";
     import { getClassSlots } from "../class/slots";
     import DialogFrame from "../common/DialogFrame.svelte";
     import { getWorkbench } from "../context";
@@ -22,6 +24,13 @@
                 Container images and packages come from mirrors inside the page, so they work without a network. The
                 Network tab beside the preview shows the machine's requests and what served them.
             </p>
+            <!-- The notices are generated from the built page, so the development server has none. -->
+            {#if !import.meta.env.DEV}
+                <p class="more">
+                    The page and the VM contain other people's software: see the
+                    <a href={siteUrl(NOTICES_FILE).href} target="_blank" rel="noopener">licence notices</a>.
+                </p>
+            {/if}
             <div class="groups">
                 {#each shortcuts as { title, list } (title)}
                     <section>
