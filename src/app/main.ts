@@ -154,7 +154,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const bundle = createHttpBundle(base);
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init));
     const network = createNetwork(
-        createInternet(explainBundle(bundle), {
+        createInternet(explainBundle(bundle, tell), {
             buildPack: packs.build,
             hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
             standIns: standIns.on,

@@ -1,4 +1,4 @@
-// @packs labstore etcd
+// @packs apt labstore etcd
 /** Whole lessons from downloads alone: the server is stopped, the browser restarted, and its HTTP cache empty. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -75,6 +75,8 @@ test("the Flask lesson, downloaded from the server, with a reload and wrong turn
     await lesson.succeeds("clear; docker rmi hello-world && docker run --rm hello-world");
     expect((await lesson.student.type("clear; docker pull etcd:3.5")).code).not.toBe(0);
     await page.getByText("This image is not downloaded").first().waitFor();
+    expect((await lesson.student.type("clear; apt-get update; apt-get install -y bc")).code).not.toBe(0);
+    await page.getByText("This package is not downloaded").first().waitFor();
 
     await lesson.findsAgain("Run it twice", "Dockerfile", "FROM python:3.13-slim");
     await lesson.previewShows(8000, SENTENCE);

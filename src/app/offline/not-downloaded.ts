@@ -27,15 +27,19 @@ export function explainLesson(response: Promise<Response>): Promise<Response> {
     return explained;
 }
 
-export const explainBundle = (bundle: Bundle): Bundle => ({
+/** `tell` gets what package managers would not show: they print only the status of a failed response. */
+export const explainBundle = (bundle: Bundle, tell: (error: DrydockError) => void): Bundle => ({
     open: (path, signal) =>
         bundle.open(path, signal).catch((thrown: unknown) => {
             if (!hasWorker() || !(thrown instanceof DrydockError && thrown.code === "internet.unreachable"))
                 throw thrown;
-            throw notDownloaded(
-                path.startsWith("internet/hub/") ? "This image" : "This package",
+            const isImage = path.startsWith("internet/hub/");
+            const error = notDownloaded(
+                isImage ? "This image" : "This package",
                 "A download has only what its lesson uses. Connect to the network, then run the command again.",
                 thrown,
             );
+            if (!isImage) tell(error);
+            throw error;
         }),
 });
