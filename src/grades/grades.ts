@@ -34,7 +34,7 @@ export interface GradeOptions {
 }
 
 export function gradeClass(
-    { read, ...files }: Submissions,
+    { read, damaged, ignored }: Submissions,
     catalog: Catalog,
     { roster, only }: GradeOptions = {},
 ): Grades {
@@ -44,7 +44,8 @@ export function gradeClass(
     const handed = new Set(read.flatMap(({ lessons }) => lessons.map(({ id }) => catalog.find(id))));
     const matched = new Set(students.map(({ onRoster }) => onRoster));
     return {
-        ...files,
+        damaged,
+        ignored,
         lessons: only ? [...only] : catalog.lessons.filter(lesson => handed.has(lesson)),
         students,
         missing: roster?.students.filter(student => !matched.has(student)) ?? [],

@@ -7,7 +7,7 @@ export interface Person {
     name: string;
     id?: string | undefined;
     /** Who submitted it, by the LMS or by the name of its folder. It outranks what they typed. */
-    submitter?: { name?: string | undefined; lmsId?: string | undefined } | undefined;
+    submitter?: { name?: string | undefined; lmsId?: string | undefined; folders?: readonly string[] } | undefined;
 }
 
 export type Match =
@@ -27,6 +27,9 @@ export function matcher({ students }: Pick<Roster, "students">): (person: Person
     const users = index(students, student => student.ids.flatMap(id => idKey(id).match(/^[^@]+(?=@)/) ?? []));
     const lmsIds = index(students, ({ lmsId }) => (lmsId === undefined ? [] : [idKey(lmsId)]));
     const names = index(students, ({ name }) => [nameKey(name)]);
+    // Moodle removes apostrophes from the names of folders
+    const joinedKey = (name: string) => nameKey(name.replace(/['’`]/g, ""));
+    const joinedNames = index(students, ({ name }) => [joinedKey(name)]);
     const nameWords = index(students, ({ name }) => foldWords(name));
 
     const byId = (id = "") => ids.get(idKey(id)) ?? users.get(idKey(id)) ?? [];
@@ -35,7 +38,8 @@ export function matcher({ students }: Pick<Roster, "students">): (person: Person
         const typed = words(name).sort().join(" ");
         // "Müller" is not "Muller", but "Muller" may be either
         if (equal && typed !== nameKey(name)) return narrow(equal, one => words(one.name).sort().join(" ") === typed);
-        if (equal) return equal;
+        const found = equal ?? joinedNames.get(joinedKey(name));
+        if (found) return found;
         // a middle name that one side leaves out
         const parts = foldWords(name);
         return [...new Set(parts.flatMap(part => nameWords.get(part) ?? []))].filter(one => {
@@ -58,9 +62,10 @@ export function matcher({ students }: Pick<Roster, "students">): (person: Person
             : no(`The ID belongs to ${list(identified)}, but the name differs.`);
     };
 
-    return person => {
+    const bySubmitter = (person: Person): Match => {
         const { name, lmsId } = person.submitter ?? {};
-        if (lmsId !== undefined && lmsIds.size > 0) return only(lmsIds.get(idKey(lmsId)) ?? []);
+        if (lmsId !== undefined && lmsIds.size > 0)
+            return only(lmsIds.get(idKey(lmsId)) ?? [], `Nobody has the LMS ID ${lmsId}, which is in the file's path.`);
         if (name === undefined) return byTyped(person);
         const submitters = ids.get(idKey(name)) ?? byName(name);
         if (submitters.length > 0) return only(narrow(submitters, one => byId(person.id).includes(one)));
@@ -68,6 +73,15 @@ export function matcher({ students }: Pick<Roster, "students">): (person: Person
         // a folder that the LMS did not name may be called anything
         if (!typed.student || lmsId === undefined || resembles(typed.student, name)) return typed;
         return no(`${name} submitted it and is not on the roster; the file names ${describe(typed.student)}.`);
+    };
+
+    return person => {
+        const found = bySubmitter(person);
+        if (found.student) return found;
+        const assigned = person.submitter?.folders
+            ?.map(folder => ids.get(idKey(folder)))
+            .find(some => some?.length === 1);
+        return assigned ? only(assigned) : found;
     };
 }
 
@@ -96,7 +110,7 @@ const list = (students: readonly RosterStudent[]): string => students.slice(0, 5
 
 const no = (why: string): Match => ({ student: undefined, why });
 
-function only(students: readonly RosterStudent[]): Match {
+function only(students: readonly RosterStudent[], nobody = "Nobody has this name or ID."): Match {
     if (students.length === 1) return { student: students[0]! };
-    return no(students.length === 0 ? "Not on the roster." : `Could be ${list(students)}.`);
+    return no(students.length === 0 ? nobody : `Could be ${list(students)}.`);
 }

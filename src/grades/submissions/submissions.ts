@@ -6,7 +6,7 @@ import type { Bytes } from "../../base/bytes";
 import { DrydockError, messageOf } from "../../base/errors";
 import { HAND_IN_ENDING, HAND_IN_UNPACKED_LIMIT, readHandIn, type HandIn } from "../../hand-in/hand-in";
 import { tidy } from "../roster/names";
-import { submitterOf, type Submitter } from "./submitter";
+import { submittersAmong, type Submitter } from "./submitter";
 import { zipEntries, type ZipEntry } from "./zip";
 
 /** A hand-in without its bulk, so that those of a whole class fit into memory. */
@@ -32,7 +32,12 @@ export interface Submissions {
     damaged: FileProblem[];
     /** Files that are not hand-ins and do not claim to be. */
     ignored: string[];
+    /** Who submitted any of these files. */
+    submitterOf: (path: string) => Submitter;
 }
+
+/** Who submitted a file is decided when all names are known. */
+type Unassigned = Omit<Submission, "submitter">;
 
 /** What one zip may hold, with the zips in it. A student's zip uses up only a little of the one around it. */
 const OUTER_ZIP = { bytes: 4 * 2 ** 30, files: 50_000 };
@@ -62,11 +67,17 @@ export async function readSubmissions(source: string, skip?: string): Promise<Su
     if (found.isDirectory()) await reader.folder(source, "");
     else if (/\.zip$/i.test(source)) await reader.zip(source, "", [], basename(source));
     else await reader.file(source, basename(source));
-    return reader.found;
+    const { read, damaged, ignored } = reader.found;
+    const submitterOf = submittersAmong([...[...read, ...damaged].map(({ path }) => path), ...ignored]);
+    return { read: read.map(one => ({ ...one, submitter: submitterOf(one.path) })), damaged, ignored, submitterOf };
 }
 
 class Reader {
-    readonly found: Submissions = { read: [], damaged: [], ignored: [] };
+    readonly found: Pick<Submissions, "damaged" | "ignored"> & { read: Unassigned[] } = {
+        read: [],
+        damaged: [],
+        ignored: [],
+    };
     #total = 0;
 
     constructor(private readonly skip: string | undefined) {}
@@ -133,7 +144,7 @@ class Reader {
         }
     }
 
-    async #submission(path: string, bytes: Bytes): Promise<Submission> {
+    async #submission(path: string, bytes: Bytes): Promise<Unassigned> {
         const { lessons, student, ...handIn } = await readHandIn(bytes);
         const sizes = lessons.map(({ progress }) => JSON.stringify(progress).length);
         if (sizes.some(size => size > PROGRESS_LIMIT)) throw new Error("its progress record is too large to be real");
@@ -145,7 +156,6 @@ class Reader {
             ...handIn,
             student: { name: tidy(student.name), id: tidy(student.id) },
             path: tidy(path),
-            submitter: submitterOf(path),
             digest: createHash("sha256").update(bytes).digest("hex"),
             lessons: lessons.map(({ id, progress, recordings }) => {
                 const seeds = recordings.flatMap(({ seed, events }) => [

@@ -63,6 +63,29 @@ describe("finding hand-ins", () => {
         expect(found.ignored).toEqual(["essay.docx"]);
     });
 
+    test.each([
+        ["lab_2026_01_12/zoe", "lab_2026_01_12/alex"],
+        ["cs101_2026_1_lab/zoe", "cs101_2026_1_lab/alex"],
+        ["lab_2026_10_12_zoe", "lab_2026_10_13_alex"],
+        ["lab_12_10_2026_zoe", "lab_12_10_2026_alex"],
+        ["zoe_1_2_lab", "alex_1_2_lab"],
+    ])("the numbers in %s are not Canvas's id of one student", async (one, other) => {
+        const { students } = await graded({ [one]: zoe, [other]: alex });
+        expect(students.map(({ name, flags }) => [name, flags])).toEqual([
+            ["Alex Kim", []],
+            ["Zoë Müller", []],
+        ]);
+    });
+
+    test.each(["zoe_77_900_work", "Z M_77_assignsubmission_file/work", "unpacked/work"])(
+        "%s is assigned by a folder with the student's ID",
+        async path => {
+            const roster = 'Student,ID,SIS Login ID,Section\n"Müller, Zoë",11,zmueller,A\n';
+            const { students } = await graded({ [`zmueller/${path}`]: { ...zoe, name: "Z" } }, roster);
+            expect(students.map(({ onRoster }) => onRoster?.name)).toEqual(["Zoë Müller"]);
+        },
+    );
+
     test("a zip that is too deep, too full or larger than it says costs only itself", async () => {
         const deep = [1, 2, 3, 4].reduce<Uint8Array>(inner => zipSync({ "a.zip": inner }), zipSync({ file }));
         const full = zipSync(
@@ -192,7 +215,7 @@ test("the command writes a table, a report, the gradebook and the work, with nam
     const text = (name: string) => readFileSync(at(`in/out/${name}`), "utf8");
     expect(text("gradebook.csv")).toBe("Name;Lab 1\nMüller, Zoë;2\nSam Park;\n");
     expect(text("grades.csv").split("\r\n").slice(1)).toEqual([
-        "'=1+1 <img src=x>,,2,5,2,self-reported,0,0,0,,Not matched to the roster. Not on the roster.,b",
+        "'=1+1 <img src=x>,,2,5,2,self-reported,0,0,0,,Not matched to the roster. Nobody has this name or ID.,b",
         "Zoë Müller,,2,5,2,self-reported,0,0,0,,,a",
         "Sam Park,,,,,,,,,,No hand-in.,",
         "",

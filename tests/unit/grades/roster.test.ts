@@ -96,9 +96,15 @@ describe("matching", () => {
         [{ name: "Alex Kim" }, "Could be Alex Kim (12) or Alex Kim (13)."],
         [{ name: "Zoë Müller", id: "124" }, "The ID belongs to Alex Kim (12), but the name to Zoë Müller (11)."],
         [{ name: "Sam Park", id: "124" }, "The ID belongs to Alex Kim (12), but the name differs."],
-        [{ name: "Zoë Müller", submitter: { lmsId: "77" } }, "Not on the roster."],
-        [{ name: "Zoë" }, "Not on the roster."],
+        [{ name: "Zoë Müller", submitter: { lmsId: "77" } }, "Nobody has the LMS ID 77, which is in the file's path."],
+        [{ name: "Zoë Müller", submitter: { lmsId: "77", folders: ["late", "zmueller"] } }, "11"],
+        [{ name: "Zoë Müller", submitter: { lmsId: "11", folders: ["12"] } }, "11"],
+        [{ name: "Zoë" }, "Nobody has this name or ID."],
     ])("%j", (person, expected) => expect(found(person)).toBe(expected));
+
+    test("an apostrophe may be left out, as in Moodle's folders", () => {
+        expect(matcher(roster(MOODLE))({ name: "Šárka ONeil" }).student?.name).toBe("Šárka O’Neil");
+    });
 
     test("an accent decides only if it was typed", () => {
         const among = matcher(roster("Name\nAna Muller\nAna Müller\n"));
