@@ -4,8 +4,9 @@ import { flagCopies } from "./copies";
 import { pointsOf, readMark, type GradedLesson, type Mark } from "./marks";
 import { tidy } from "./roster/names";
 import type { Roster, RosterStudent } from "./roster/roster";
-import { groupByStudent, type Student } from "./students";
+import { byName, groupByStudent, type Student } from "./students";
 import type { Submissions } from "./submissions/submissions";
+import { unreadFiles } from "./unread-files";
 
 export interface Catalog {
     /** The instructor's copy of a lesson, by its id in a hand-in. The same object for the same lesson. */
@@ -23,7 +24,7 @@ export interface GradedStudent extends Student {
 export interface Grades extends Pick<Submissions, "damaged" | "ignored"> {
     lessons: GradedLesson[];
     students: GradedStudent[];
-    /** On the roster, with no hand-in matched to them. */
+    /** On the roster, with no file matched to them. */
     missing: RosterStudent[];
 }
 
@@ -33,14 +34,14 @@ export interface GradeOptions {
     only?: readonly GradedLesson[] | undefined;
 }
 
-export function gradeClass(
-    { read, damaged, ignored }: Submissions,
-    catalog: Catalog,
-    { roster, only }: GradeOptions = {},
-): Grades {
+export function gradeClass(submissions: Submissions, catalog: Catalog, { roster, only }: GradeOptions = {}): Grades {
+    const { read, damaged, ignored } = submissions;
     const grouped = groupByStudent(read, roster);
     flagCopies(grouped);
-    const students = grouped.map(student => graded(student, catalog, only));
+    const unread = unreadFiles(submissions, grouped, roster);
+    const students = [...new Set([...grouped, ...unread.keys()])]
+        .sort(byName)
+        .map(student => graded(student, unread.get(student) ?? [], catalog, only));
     const handed = new Set(read.flatMap(({ lessons }) => lessons.map(({ id }) => catalog.find(id))));
     const matched = new Set(students.map(({ onRoster }) => onRoster));
     return {
@@ -53,9 +54,14 @@ export function gradeClass(
 }
 
 /** For each lesson, the latest hand-in that has it counts. */
-function graded(student: Student, catalog: Catalog, only: GradeOptions["only"]): GradedStudent {
+function graded(
+    student: Student,
+    unread: readonly string[],
+    catalog: Catalog,
+    only: GradeOptions["only"],
+): GradedStudent {
     const all = new Map<GradedLesson, Mark[]>();
-    const problems: string[] = [];
+    const problems = [...unread];
     const unknown = new Set<string>();
     for (const submission of student.submissions)
         for (const handed of submission.lessons) {
@@ -75,7 +81,7 @@ function graded(student: Student, catalog: Catalog, only: GradeOptions["only"]):
         const reported = found.map(mark => pointsOf(mark).reported);
         const better =
             Math.max(...reported) > reported.at(-1)! ? ` An earlier one reports ${Math.max(...reported)} points.` : "";
-        notes.push(`${lesson.id} was handed in ${found.length} times; the latest counts.${better}`);
+        notes.push(`They handed in ${lesson.id} ${found.length} times; the latest counts.${better}`);
     }
     if ([...marks.values()].some(({ submission }) => submission.submitter.late)) notes.push("Canvas marks it as late.");
     if (marks.size === 0 && problems.length === 0) problems.push("The hand-in has none of the graded lessons.");

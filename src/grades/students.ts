@@ -19,6 +19,16 @@ export interface Student {
     notes: string[];
 }
 
+export const newStudent = (name: string, id: string): Student => ({
+    name,
+    id,
+    onRoster: undefined,
+    unmatched: undefined,
+    submissions: [],
+    flags: [],
+    notes: [],
+});
+
 /** The passes in a progress record that nobody has parsed yet. */
 export function passesOf(progress: unknown): { step: string; at: unknown; origin: string | undefined }[] {
     const { passed } = progress as { passed?: unknown };
@@ -65,17 +75,16 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
         if (!student) {
             const { lmsId, name } = submission.submitter;
             student = {
-                name: onRoster?.name ?? ((lmsId !== undefined && name) || submission.student.name || "(no name)"),
-                id: onRoster?.ids[0] ?? submission.student.id,
+                ...newStudent(
+                    onRoster?.name ?? ((lmsId !== undefined && name) || submission.student.name || "(no name)"),
+                    onRoster?.ids[0] ?? submission.student.id,
+                ),
                 onRoster,
                 unmatched: found?.student
                     ? isShared
                         ? `Several accounts in the LMS could be ${describe(found.student)}.`
                         : undefined
                     : found?.why,
-                submissions: [],
-                flags: [],
-                notes: [],
             };
             students.push(student);
         }
@@ -89,8 +98,10 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
     for (const student of students)
         if (students.some(other => other !== student && !other.id && !student.id && other.name === student.name))
             student.notes.push("Another row has the same name. Nothing shows that they are one student.");
-    return students.sort((one, other) => one.name.localeCompare(other.name, "en"));
+    return students.sort(byName);
 }
+
+export const byName = (one: Student, other: Student): number => one.name.localeCompare(other.name, "en");
 
 /** Whether the name in the file has nothing in common with the one that the LMS gave. */
 const isOtherName = ({ name }: Student, { student, submitter }: Submission): boolean =>

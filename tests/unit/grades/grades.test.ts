@@ -134,6 +134,26 @@ describe("marks", () => {
         expect(student!.problems.join()).toContain(reason);
     });
 
+    test("a student whose file cannot be graded is to be reviewed, not missing", async () => {
+        const found = await read({
+            "Zoë Müller_1_assignsubmission_file/a.drydock-hand-in": file.slice(0, -20),
+            "Sam ONeil_2_assignsubmission_file/essay.pdf": "%PDF",
+            "Alex Kim_3_assignsubmission_file/a.drydock-hand-in": await fileOf(alex),
+            "Alex Kim_3_assignsubmission_file/b.drydock-hand-in": "",
+            "Alex Kim_3_assignsubmission_file/notes.txt": "notes",
+            "readme.txt": "Lab 3",
+        });
+        const roster = readRoster(encodeText("Name\nZoë Müller\nSam O'Neil\nAlex Kim\nPat Lee\n"));
+        const { students, missing } = gradeClass(found, catalog, { roster });
+        expect(students.map(one => [one.name, totalOf(one), one.problems])).toEqual([
+            ["Alex Kim", 2, ["The file Alex Kim_3_assignsubmission_file/b.drydock-hand-in could not be read."]],
+            ["Sam O'Neil", undefined, [expect.stringMatching(/no hand-in, only other files.*essay\.pdf/)]],
+            ["Zoë Müller", undefined, [expect.stringMatching(/a\.drydock-hand-in could not be read/)]],
+        ]);
+        expect(missing.map(({ name }) => name)).toEqual(["Pat Lee"]);
+        expect(gradeClass(found, catalog).students.map(({ problems }) => problems.length)).toEqual([1]);
+    });
+
     test("equal names stay apart, and match nobody among equal names on the roster", async () => {
         const works = { a: alex, b: { ...alex, seed: 3 } };
         expect((await graded(works)).students).toHaveLength(2);
