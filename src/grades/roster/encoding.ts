@@ -37,6 +37,20 @@ function detect(bytes: Uint8Array): Encoding["name"] {
     return isUtf8(bytes) ? "utf-8" : "windows-1252";
 }
 
+/** What other code pages look like when they are read as Windows-1252. */
+const MISREAD = [
+    // other scripts: "Èâàí" for Иван
+    /[^\0-\x7f]{4}/,
+    // letters that become symbols: "Micha³" for Michał
+    /[\x80-\x9f€‚ƒ†‡ˆ‰‹›•˜™¡-©¬®-³µ¶¸¹¼-¿×÷]/,
+    // Mac Roman, and UTF-8 in a mixed file: "JosŽ", "MŸller" and "JosÃ©" for José and Müller
+    /[a-z][ŠŽŸŒÃÂ]|[A-Z][ŠŽŸŒÃÂ][a-z]/,
+];
+
+/** Windows-1252 is a guess: any bytes are valid in it. */
+export const isMisread = (name: string, encoding: Encoding): boolean =>
+    encoding.name === "windows-1252" && MISREAD.some(pattern => pattern.test(name));
+
 /** Text that Windows-1252 cannot hold becomes UTF-8 with a BOM, which spreadsheets recognise. */
 export function encode(text: string, { name, bom }: Encoding): Bytes {
     if (name === "windows-1252") {

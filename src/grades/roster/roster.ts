@@ -1,6 +1,7 @@
 /** The students in a Moodle or Canvas gradebook export, or in a plain list. */
 import { DrydockError } from "../../base/errors";
 import { isEmail, rolesByContent, rolesByHeading, type Role } from "./columns";
+import { isMisread } from "./encoding";
 import { foldWords, idKey, nameKey, tidy } from "./names";
 import { findHeader, readSheet, type Sheet } from "./sheet";
 
@@ -28,11 +29,11 @@ export interface Roster {
     pointsRow: number | undefined;
 }
 
-/** Throws "roster.empty", and as `readSheet` does. */
+/** Throws "roster.empty" or "roster.encoding", and as `readSheet` does. */
 export function readRoster(bytes: Uint8Array): Roster {
     const read = readSheet(bytes);
     const known = findHeader(read.rows)?.at;
-    const sheet = known === undefined ? read : joinSplitNames(read, known);
+    const sheet = hasSplitNames(read, known) ? { ...read, rows: read.rows.map(row => [row.join(",")]) } : read;
     const { rows } = sheet;
     const { header, first, roles } =
         known === undefined
@@ -46,6 +47,12 @@ export function readRoster(bytes: Uint8Array): Roster {
         if (at < first || (header !== undefined && row.join() === rows[header]!.join())) continue;
         const student = studentIn(row, roles, kind === "canvas" ? headings.indexOf("id") : undefined);
         if (!student || /^#|^(total|sum|average|overall average)\W*$/i.test(student.name)) continue;
+        if (isMisread(student.name, sheet.encoding))
+            throw new DrydockError(
+                "roster.encoding",
+                `The roster is not in UTF-8, UTF-16 or Windows-1252: the name in row ${at + 1} reads "${student.name}".`,
+                'Open it in your spreadsheet program and save it as "CSV UTF-8".',
+            );
         if (kind === "canvas" && nameKey(student.name) === "student test") continue;
         if (nameKey(student.name) === "points possible") {
             pointsRow = at;
@@ -107,9 +114,12 @@ function studentIn(
 const firstNameFirst = (name: string): string => name.replace(/^([^,]+), ?(?!\s|(?:jr|sr|ii+)\.?$)([^,]+)$/i, "$2 $1");
 
 /** A list of one column whose "Last, First" is not in quotation marks. */
-function joinSplitNames(sheet: Sheet, header: number): Sheet {
-    if (sheet.rows[header]!.length > 1 || sheet.delimiter !== ",") return sheet;
-    return { ...sheet, rows: sheet.rows.map(row => [row.join(",")]) };
+function hasSplitNames({ rows, delimiter }: Sheet, header: number | undefined): boolean {
+    if (delimiter !== ",") return false;
+    if (header !== undefined) return rows[header]!.length === 1;
+    const split = rows.filter(row => row.length > 1);
+    const isNames = (column: number) => rolesByContent(split.map(row => [row[column]!]))[0] === "name";
+    return split.every(row => row.length === 2 && row[1]!.startsWith(" ")) && isNames(0) && isNames(1);
 }
 
 const isFilled = (cell: string): boolean => cell.trim() !== "";

@@ -60,8 +60,35 @@ describe("reading a roster", () => {
         ["unknown headings", encodeText("Nimi;Sähköposti\nZoë Müller;z@example.edu\nŠárka O’Neil;s@example.edu")],
         ["only names", encodeText("Zoë Müller\n\nŠárka O’Neil")],
         ["Last, First without quotes", encodeText("Name\nMüller, Zoë\nO’Neil, Šárka\n")],
+        ["Last, First without a header", encodeText("Müller, Zoë\nO’Neil, Šárka\n")],
+        ["both orders without a header", encodeText("Zoë Müller\nO’Neil, Šárka\n")],
+        ["names with their groups", encodeText("Zoë Müller, Lab A\nŠárka O’Neil, Lab A\n")],
         ["addresses from a mail program", encodeText("Name\nZoë Müller <z@example.edu>\nŠárka O’Neil <s@example.edu>")],
     ])("reads %s", (_, bytes) => expect(names(bytes)).toEqual(["Zoë Müller", "Šárka O’Neil"]));
+
+    test("keeps the first name after two last names", () => {
+        expect(names(encodeText("García López, José\nRuiz Díaz, Ana\n"))).toEqual([
+            "José García López",
+            "Ana Ruiz Díaz",
+        ]);
+    });
+
+    test.each([
+        ["Windows-1250", "Micha\xb3 Nowak"],
+        ["Windows-1251", "\xc8\xe2\xe0\xed"],
+        ["GBK", "\xcd\xf5\xce\xb0"],
+        ["Mac Roman", "Jos\x8e Ruiz"],
+        ["Mac Roman after a capital", "Jan M\x9fller"],
+        ["UTF-8 mixed with Windows-1252", "Jos\xc3\xa9 M\xfcller"],
+    ])("refuses %s, and names the row", (_, name) => {
+        expect(() => names(Buffer.from(`Name,ID\nAlex Kim,1\n${name},2\n`, "latin1"))).toThrow(/not in UTF-8.* row 3 /);
+    });
+
+    test("takes Western names in Windows-1252, whatever the other cells hold", () => {
+        const all = ["JOÃO CONCEIÇÃO", "Þórður Jääskeläinen", "Mª Núñez", "Žiga Šuštar", "Seán D´Arcy", "Ana McÉvoy"];
+        const text = `Name,Fee\n${all.map(name => `${name},£5\n`).join("")}`;
+        expect(names(encode(text, { name: "windows-1252", bom: false }))).toEqual(all);
+    });
 
     test("keeps equal names apart, and joins a student's rows for two sections", () => {
         expect(roster("Name\nAlex Kim\nAlex Kim\n").students).toHaveLength(2);
