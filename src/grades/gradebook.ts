@@ -55,6 +55,7 @@ export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[
 
     for (const column of columns) {
         let at = findColumn(header, roles, column, filled);
+        const exists = at !== undefined;
         if (at === undefined) {
             // Canvas expects its computed columns last
             const computed = possibleRow?.findIndex(cell => /^\(read only\)$/i.test(cell.trim())) ?? -1;
@@ -67,7 +68,17 @@ export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[
             notes.push(`Added the column "${header[at]}", out of ${column.possible}.`);
         }
         filled.add(header[at]!);
-        const most = maximumOf(roster, header, at, possibleRow ?? rows[first]!) ?? column.possible;
+        const stated = maximumOf(
+            roster,
+            header,
+            at,
+            possibleRow ? [possibleRow] : students.map(one => rows[one.rows[0]!]!),
+        );
+        const most = stated ?? column.possible;
+        if (exists && stated === undefined)
+            notes.push(
+                `Wrote points out of ${most} into "${header[at]}". The roster gives no maximum to scale them to.`,
+            );
         if (most !== column.possible) notes.push(`Scaled "${header[at]}" from ${column.possible} to ${most} points.`);
         for (const [student, points] of column.points)
             for (const row of student.rows.map(place => rows[place]!)) {
@@ -113,11 +124,12 @@ function numberIn(cell: string): number {
 }
 
 /** The points that the export's column is out of, if the export says so. */
-function maximumOf(roster: Roster, header: string[], at: number, row: string[]): number | undefined {
+function maximumOf(roster: Roster, header: string[], at: number, rows: readonly string[][]): number | undefined {
     if (/\(percentage\)$/i.test(header[at]!.trim())) return 100;
     const isGrade = roster.kind === "moodle-worksheet" && key(header[at]!) === "grade";
     const place = isGrade ? header.findIndex(cell => key(cell) === "maximum grade") : at;
-    const cell = isGrade || roster.pointsRow !== undefined ? (row[place] ?? "").trim() : "";
+    const cells = isGrade || roster.pointsRow !== undefined ? rows.map(row => row[place]?.trim()) : [];
+    const cell = cells.find(Boolean) ?? "";
     const most = cell === "" ? 0 : numberIn(cell);
     if (Number.isFinite(most)) return most > 0 ? most : undefined;
     throw new DrydockError(

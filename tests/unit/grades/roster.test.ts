@@ -164,8 +164,17 @@ describe("filling in a gradebook", () => {
         expect(filled(encode(text, encoding), [7.5])).toEqual({
             text: text.replace(";-;", ";7,5;"),
             encoding,
-            notes: [],
+            notes: [
+                'Wrote points out of 10 into "Assignment: Lab 1 (Real)". The roster gives no maximum to scale them to.',
+            ],
         });
+    });
+
+    test("takes a worksheet's maximum from any row", () => {
+        const sheet = "Identifier,Full name,Grade,Maximum grade\nParticipant 1,A B,,\nParticipant 2,C D,,100\n";
+        expect(filled(encodeText(sheet), [5, 1], { title: "Grade" }).text).toBe(
+            sheet.replace("B,,", "B,50,").replace("D,,", "D,10,"),
+        );
     });
 
     test("gives a list without a header one", () => {
