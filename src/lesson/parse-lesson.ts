@@ -5,7 +5,7 @@ import { checkChallenge } from "./challenge";
 import { parseDocument, type LessonDocument } from "./document";
 import { treeOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
-import { addHidden, HIDDEN_FILE } from "./hidden";
+import { addHidden, HIDDEN_FILE, hiddenFileProblems } from "./hidden";
 import { imageUses, type ImageUse } from "./image-uses";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
@@ -172,6 +172,7 @@ export function parseLesson(
                 note: true,
             });
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
+    if (header?.challenge) problems.push(...hiddenFileProblems(folder, files));
     const hidden = text(HIDDEN_FILE);
     if (hidden !== undefined)
         problems.push(...addHidden(new YamlFile(at(HIDDEN_FILE), hidden), steps, { header, stepIds, kinds, solution }));

@@ -7,7 +7,7 @@ import { FOLDER, folderWith, tinyCourse } from "../grades/tiny-course";
 
 const HIDDEN = `${FOLDER}/hidden.yaml`;
 
-function parsed(changes: Record<string, string | undefined> = {}) {
+function parsed(changes: Record<string, string | Uint8Array | undefined> = {}) {
     const files = Object.entries({ ...tinyCourse, ...changes }).flatMap(([path, text]) =>
         text === undefined ? [] : [[`lessons/${path}`, text] as const],
     );
@@ -31,6 +31,30 @@ test.each([
 ])("%j is a mistake", (text, code) => {
     const found = parsed({ [HIDDEN]: text }).problems.filter(({ note }) => !note);
     expect(found).toMatchObject([{ file: `lessons/${HIDDEN}`, code }]);
+});
+
+const ACCENTED = tinyCourse[HIDDEN]!.replace("Hello {{desk}}", "Grüß {{desk}}");
+
+test("a byte order mark and CRLF change nothing", () => {
+    const { lesson, problems } = parsed({ [HIDDEN]: `\ufeff${ACCENTED.replaceAll("\n", "\r\n")}` });
+    expect(problems.filter(({ note }) => !note)).toEqual([]);
+    expect(lesson.steps[1]!.hidden).toEqual(parsed({ [HIDDEN]: ACCENTED }).lesson.steps[1]!.hidden);
+});
+
+test.each([
+    ["Windows-1252", Buffer.from(ACCENTED, "latin1")],
+    ["UTF-16", Buffer.from(`\ufeff${ACCENTED}`, "utf16le")],
+])("%s is a mistake, since the checks would expect other text", (_, bytes) => {
+    expect(parsed({ [HIDDEN]: bytes }).problems).toContainEqual(
+        expect.objectContaining({ file: `lessons/${HIDDEN}`, message: "This file is not in UTF-8." }),
+    );
+});
+
+test.each(["hidden.yml", "Hidden.yaml", "hidden.yaml.txt"])("%s gets a note", name => {
+    const { problems } = parsed({ [HIDDEN]: undefined, [`${FOLDER}/${name}`]: tinyCourse[HIDDEN] });
+    expect(problems.filter(({ file }) => file.endsWith(name))).toMatchObject([
+        { advice: "Rename it to hidden.yaml.", note: true },
+    ]);
 });
 
 test("outside a challenge the file is only a note, whatever it holds", () => {
