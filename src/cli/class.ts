@@ -1,17 +1,7 @@
 /** `npm run drydock -- class` */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { ownCourse, readCourses } from "../authoring/course-folder";
-import { lessonsOf } from "../authoring/lesson-packs";
-import { ServedCourses } from "../authoring/served-courses";
-import { root } from "../host/project";
-import { ensurePage } from "../server/page";
-import { Builder } from "./build/builder";
-import { warnOfMissingPacks } from "./build/fixed-image";
-import { openServedImage } from "./build/served-image";
 import { classFlags, classFlagsHelp, classSettings } from "./class-command/options";
-import { runClass } from "./class-command/run";
+import { saveMemory } from "./class-command/save-memory";
 import type { Command } from "./command";
 
 export const classCommand: Command = {
@@ -31,17 +21,9 @@ ${classFlagsHelp}`,
             options: { ...classFlags, course: { type: "string", multiple: true } },
         });
         const settings = classSettings(values);
-        const courses = await ServedCourses.open(values.course ?? [], text => console.error(text));
-        const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
-        const image = await openServedImage(new Builder());
-        try {
-            await warnOfMissingPacks(async () =>
-                [...(values.course ? await readCourses(values.course) : []), await ownCourse()].flatMap(lessonsOf),
-            );
-            await runClass(settings, { ...image.options, dist: await ensurePage(), courses, version });
-        } finally {
-            await image.close();
-        }
+        saveMemory();
+        const { runInPackage } = await import("./class-command/in-package");
+        await runInPackage(settings, values.course);
         return 0;
     },
 };

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { siteServerOptions } from "../../site/serve-folder";
 import type { Command } from "../command";
 import { classFlags, classFlagsHelp, classSettings } from "./options";
-import { runClass } from "./run";
+import { saveMemory } from "./save-memory";
 
 export const classInSite = (folder: string): Command => ({
     name: "class",
@@ -17,6 +17,8 @@ ${classFlagsHelp}`,
 
     async run(argv) {
         const { values } = parseArgs({ args: argv, options: classFlags });
+        saveMemory();
+        const { runClass } = await import("./run");
         await runClass(classSettings(values), await siteServerOptions(folder));
         return 0;
     },
