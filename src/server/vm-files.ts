@@ -17,7 +17,15 @@ export interface VmFile {
     cache: "forever" | "revalidate";
 }
 
-const currentFolder = async ({ image }: ServedImages): Promise<string> => (typeof image === "string" ? image : image());
+/** The lookups under way. Each reads and parses a manifest, and a room has hundreds of requests open at once. */
+const lookups = new WeakMap<() => Promise<string>, Promise<string>>();
+
+async function currentFolder({ image }: ServedImages): Promise<string> {
+    if (typeof image === "string") return image;
+    const lookup = lookups.get(image) ?? image().finally(() => lookups.delete(image));
+    lookups.set(image, lookup);
+    return lookup;
+}
 
 /** `path`: below /vm/, still percent-encoded. undefined: no image has it. */
 export async function findVmFile(images: ServedImages, path: string): Promise<VmFile | undefined> {

@@ -2,8 +2,9 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { startServer, type RunningServer } from "../../../src/server/server";
+import { findVmFile } from "../../../src/server/vm-files";
 import { baseIdOf } from "../../../src/vm/image/base";
 import { manifest } from "../vm/fake-manifest";
 
@@ -89,4 +90,12 @@ test("the server follows the current image", async () => {
     current = "newer";
     expect(await idAt("vm/image.json")).toBe("newer");
     current = "new";
+});
+
+test("simultaneous requests share one lookup of the current image, and a failed one is not kept", async () => {
+    const image = vi.fn(async () => join(folder, "new")).mockRejectedValueOnce(new Error("no image yet"));
+    const images = { image };
+    await expect(findVmFile(images, "image.json")).rejects.toThrow("no image yet");
+    expect(await Promise.all(byContent.map(path => findVmFile(images, path)))).not.toContain(undefined);
+    expect(image).toHaveBeenCalledTimes(2);
 });
