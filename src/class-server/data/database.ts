@@ -15,6 +15,9 @@ interface Write {
     reject(error: unknown): void;
 }
 
+/** The library writes an unpaired surrogate as invalid UTF-8, which reads back as a longer text than was allowed. */
+const storable = (value: JSValue): JSValue => (typeof value === "string" ? value.toWellFormed() : value);
+
 export class ClassDatabase {
     /** Why the last write failed; undefined once one has succeeded. */
     readonly problem = new Store<DrydockError | undefined>(undefined);
@@ -49,7 +52,7 @@ export class ClassDatabase {
     }
 
     all<Row>(sql: string, ...values: JSValue[]): Row[] {
-        return this.#with(sql, statement => statement.all(values) as Row[]);
+        return this.#with(sql, statement => statement.all(values.map(storable)) as Row[]);
     }
 
     /** Reads to the end: a statement that stops at its first row keeps the log from being checkpointed. */
@@ -59,7 +62,7 @@ export class ClassDatabase {
 
     /** Only inside `write`. Returns the number of rows changed. */
     run(sql: string, ...values: JSValue[]): number {
-        return this.#with(sql, statement => statement.run(values).changes);
+        return this.#with(sql, statement => statement.run(values.map(storable)).changes);
     }
 
     /**
@@ -127,8 +130,9 @@ export class ClassDatabase {
         try {
             tell = write.run();
         } catch (thrown) {
-            // after an I/O error SQLite may have rolled back the whole batch
-            if (!this.#database.inTransaction || /disk/.test(messageOf(thrown))) throw thrown;
+            // After an I/O error SQLite may have rolled back the whole batch. A refusal can quote a name with "disk" in it.
+            const isAboutDisk = !(thrown instanceof DrydockError) && /disk/.test(messageOf(thrown));
+            if (!this.#database.inTransaction || isAboutDisk) throw thrown;
             this.run("ROLLBACK TO one");
             tell = () => write.reject(thrown);
         }

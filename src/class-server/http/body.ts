@@ -33,6 +33,12 @@ function receive(request: IncomingMessage, milliseconds: number): Promise<Buffer
     });
 }
 
+/** JSON reads 1e999 as Infinity and writes that as null, so no page could parse what the server has stored of it. */
+const hasInfinity = (value: unknown): boolean =>
+    typeof value === "object" && value !== null
+        ? Object.values(value).some(hasInfinity)
+        : value === Infinity || value === -Infinity;
+
 /** After `bodySize`. Rejects with "class.too-slow" or "class.bad-request". */
 export async function readBody<S extends v.GenericSchema>(
     request: IncomingMessage,
@@ -47,7 +53,11 @@ export async function readBody<S extends v.GenericSchema>(
         throw badRequest("The request is not JSON.");
     }
     const result = v.safeParse(schema, value, { abortEarly: true });
-    if (result.success) return result.output;
+    if (result.success) {
+        // of the output, whose depth the schema bounds
+        if (hasInfinity(result.output)) throw badRequest("A number in the request is too large.");
+        return result.output;
+    }
     const [first]: [v.BaseIssue<unknown>, ...unknown[]] = result.issues;
     // of a union's alternatives, the one that is worded for people
     const issue = first.issues?.find(one => one.message.startsWith("must ")) ?? first;

@@ -110,6 +110,14 @@ describe("a roster", () => {
         expect((await join(room, { entry })).view).toMatchObject({ student: 2, name: "Ada Byron" });
     });
 
+    test("refuses a claimed entry without taking its name for a disk error", async () => {
+        const room = await openClass({ roster: { name: "roster.csv", content: Buffer.from("Name\nAna Gradiska\n") } });
+        const { entry } = (await room.snapshot()).settings.roster[0]!;
+        await join(room, { entry });
+        await expect(join(room, { entry })).rejects.toMatchObject({ code: "class.entry-taken" });
+        expect([(await room.snapshot()).settings.problem, room.told]).toEqual([null, []]);
+    });
+
     test("is remembered, and a new one keeps who is who", async () => {
         let room = await openClass();
         await join(room, "byron, ada");

@@ -244,6 +244,34 @@ describe("limits", () => {
         expect(room.told).toEqual([]);
     });
 
+    test("a number that JSON cannot write back is refused, so the board still opens", async () => {
+        const room = await openClass();
+        const { token, view } = await join(room, "Eve");
+        const results = [{ kind: "", describes: "", result: { status: "pass", message: "" }, milliseconds: 12345 }];
+        const recording = { seed: view.seed, version: 12345, events: [] };
+        const requests = {
+            report: { id: randomToken(), lesson, step: "port", message: "", results },
+            save: { lesson, transcript: [{ ...typed("ls", 1), code: 12345 }] },
+            recording: { lesson, recording },
+        };
+        for (const [route, request] of Object.entries(requests)) {
+            const send = (number: string) =>
+                post(room, route, { credential: token, body: JSON.stringify(request).replace(":12345", `:${number}`) });
+            expect([route, (await send("1e999")).status, (await send("1")).status]).toEqual([route, 400, 200]);
+        }
+        expect((await room.snapshot()).reports).toHaveLength(1);
+    });
+
+    test("unpaired surrogates are stored as replacement characters, so the board still opens", async () => {
+        const room = await openClass();
+        const { client } = await join(room, "Eve");
+        const step = "\udfff".repeat(200);
+        await client.call("hand", { hand: { lesson, step, message: "" } });
+        await client.call("report", { id: randomToken(), lesson, step, message: "", results: [] });
+        const { students, reports } = await room.snapshot();
+        expect([students[0]!.hand!.step, reports[0]!.step]).toEqual([step.toWellFormed(), step.toWellFormed()]);
+    });
+
     test("a student who sends too much is slowed, and a classmate is not", async () => {
         const room = await openClass();
         const [eve, ada] = [await join(room, "Eve"), await join(room, "Ada")];
