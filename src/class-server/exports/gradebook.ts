@@ -2,6 +2,7 @@
 import type { ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { DrydockError } from "../../base/errors";
+import { versionsOf } from "../../class/merge-progress";
 import type { Lateness, Result } from "../../class/model";
 import { NOTES_HEADER, type ParsedRequest } from "../../class/routes";
 import { sumPoints } from "../../engine/scoring/score";
@@ -9,6 +10,7 @@ import { fillGradebook, writeCsv } from "../../grades/gradebook";
 import { begunLessons, resultOf } from "../board/results";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
+import { loadRecord } from "../data/progress";
 import { assignments } from "../data/settings";
 import { allStudents, type Student } from "../data/students";
 import { beginDownload } from "../http/respond";
@@ -49,6 +51,17 @@ function defaultLessons({ db, catalog }: Classroom, students: readonly Student[]
         assigned.length > 0 ? assigned : students.flatMap(({ id }) => begunLessons(db, catalog, id)),
     );
     return catalog.lessons.filter(lesson => wanted.has(lesson));
+}
+
+/** Without a note, such a student's 0 would look like work that was never done. */
+function versionNotes({ db }: Classroom, student: Student, lesson: CatalogLesson): string[] {
+    const graded = loadRecord(db, { student: student.id, lesson: lesson.id });
+    const versions = graded ? versionsOf(graded.record) : [];
+    const passes = versions.map(({ version, passed }) => ({ version, count: Object.keys(passed).length }));
+    const counted = passes.find(({ version }) => version === lesson.version)?.count ?? 0;
+    return passes.some(({ count }) => count > counted)
+        ? [`${student.name} passed steps of ${lesson.title} in another version of the lesson. They earn no points.`]
+        : [];
 }
 
 function ownCsv(lessons: readonly CatalogLesson[], rows: readonly Row[], roster: ClassRoster | undefined): Uint8Array {
@@ -127,13 +140,15 @@ export async function sendGradebook(room: Classroom, response: ServerResponse, o
     const students = allStudents(db).sort((one, other) => one.name.localeCompare(other.name));
     const lessons = options.lessons ?? defaultLessons(room, students);
     const rows: Row[] = [];
+    const notes: string[] = [];
     for (const student of students) {
         const results = lessons.map(lesson => resultOf(db, student.id, lesson));
         rows.push({ student, results, points: results.map(result => pointsOf(result, options.late)) });
+        notes.push(...lessons.flatMap(lesson => versionNotes(room, student, lesson)));
         await nextTurn();
     }
     const filled = options.format === "roster" && roster ? filledRoster(lessons, rows, roster) : undefined;
-    if (filled) response.setHeader(NOTES_HEADER, encodeNotes(filled.notes));
+    response.setHeader(NOTES_HEADER, encodeNotes([...notes, ...(filled?.notes ?? [])]));
     const name = filled && roster ? roster.file.name.replace(/(\.\w+)?$/, "-filled$1") : "gradebook.csv";
     const content = filled?.bytes ?? ownCsv(lessons, rows, roster);
     beginDownload(response, name, "text/csv");

@@ -1,8 +1,10 @@
 /** Students' work as a zip of hand-in files that `drydock grades` reads. */
 import type { ServerResponse } from "node:http";
 import { Zip, ZipPassThrough } from "fflate";
+import { encodeText } from "../../base/bytes";
+import { DrydockError } from "../../base/errors";
 import { noProgress } from "../../engine/progress";
-import { HAND_IN_ENDING, writeHandIn, type HandedLesson } from "../../hand-in/hand-in";
+import { HAND_IN_ENDING, writeHandIn, type HandedLesson, type HandIn } from "../../hand-in/hand-in";
 import { begunLessons } from "../board/results";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
@@ -38,6 +40,22 @@ function handedLesson(db: ClassDatabase, student: number, lesson: CatalogLesson)
     };
 }
 
+const FILES_LEFT_OUT =
+    "This student's workspace is too large for a hand-in, so the hand-in has no files. The board's Files tab has them.\n";
+
+/** By the ending of their names. One student's large workspace must not stop the export of the class. */
+async function filesOf(head: Omit<HandIn, "lessons">, lesson: HandedLesson): Promise<[string, Uint8Array][]> {
+    try {
+        return [[HAND_IN_ENDING, await writeHandIn({ ...head, lessons: [lesson] })]];
+    } catch (thrown) {
+        if (!(thrown instanceof DrydockError) || thrown.code !== "hand-in.too-large") throw thrown;
+        return [
+            [HAND_IN_ENDING, await writeHandIn({ ...head, lessons: [{ ...lesson, files: new Map() }] })],
+            ["-files-left-out.txt", encodeText(FILES_LEFT_OUT)],
+        ];
+    }
+}
+
 async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Uint8Array> {
     const { db, catalog, roster } = room;
     const ready: Uint8Array[] = [];
@@ -51,11 +69,13 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
         for (const lesson of begunLessons(db, catalog, id)) {
             if (selection.lessons && !selection.lessons.some(one => one.id === lesson.id)) continue;
             // One lesson in each file, so that none is too large and only one workspace is in memory.
-            const bytes = await writeHandIn({ student, seed, at: room.now(), lessons: [handedLesson(db, id, lesson)] });
-            // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
-            const file = new ZipPassThrough(`${fileName(name)}-${id}-${fileName(lesson.id)}${HAND_IN_ENDING}`);
-            zip.add(file);
-            file.push(bytes, true);
+            const files = await filesOf({ student, seed, at: room.now() }, handedLesson(db, id, lesson));
+            for (const [ending, bytes] of files) {
+                // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
+                const file = new ZipPassThrough(`${fileName(name)}-${id}-${fileName(lesson.id)}${ending}`);
+                zip.add(file);
+                file.push(bytes, true);
+            }
             yield* ready.splice(0);
         }
     }

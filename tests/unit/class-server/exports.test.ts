@@ -2,8 +2,9 @@ import { parse } from "csv-parse/sync";
 import { unzipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import type { RequestOf } from "../../../src/class/routes";
-import { readHandIn, RECORDING_LIMIT } from "../../../src/hand-in/hand-in";
+import { HAND_IN_UNPACKED_LIMIT, readHandIn, RECORDING_LIMIT } from "../../../src/hand-in/hand-in";
 import type { Recording } from "../../../src/hand-in/recording";
+import { FILE_LIMIT } from "../../../src/workspace/workspace";
 import { PORTS, REPAIR } from "../../class/small-site";
 import { base64, clientOf, join, progressIn, typed, type Joined } from "../../class/students";
 import { openClass, START, type TestClass } from "./test-class";
@@ -50,6 +51,18 @@ describe("the gradebook of a class", () => {
         const override = { passed: true, note: "Extension" };
         await room.instructor.call("board/override", { student: 1, lesson: PORTS, step: "stop", override });
         expect(await row("drop-received-late")).toEqual(["1", "1", "Ports", "", "Ports", "self-reported"]);
+    });
+
+    test("names whoever has passes that do not count because the lesson's version has changed", async () => {
+        const room = await openClass();
+        const [ada, ben] = [await join(room, "Ada"), await join(room, "Ben")];
+        const progress = progressIn(PORTS, { port: 1 }, { version: 2 });
+        for (const { client } of [ada, ben])
+            await client.call("save", { lesson: PORTS, progress: { progress, base: null } });
+        await pass(ben, PORTS, { port: 2 });
+        const { rows, notes } = await gradebook(room);
+        expect(rows.slice(1).map(row => row[3])).toEqual(["0", "2"]);
+        expect(notes).toEqual(["Ada passed steps of Ports in another version of the lesson. They earn no points."]);
     });
 
     test("fills in the LMS's export, and names whoever is missing", async () => {
@@ -106,6 +119,25 @@ describe("the hand-ins of a class", () => {
         expect([(await handIns(room, { student: 2 })).size, (await handIns(room, { lessons: [] })).size]).toEqual([
             1, 0,
         ]);
+    });
+
+    test("leave out a workspace that is too large for one, and say so", async () => {
+        const room = await openClass();
+        const [eve, ada] = [await join(room, "Eve"), await join(room, "Ada")];
+        // JSON takes six bytes for each of these
+        const content = base64("\x01".repeat(FILE_LIMIT));
+        for (let count = 0; 6 * count * FILE_LIMIT <= HAND_IN_UNPACKED_LIMIT; count++)
+            await eve.client.call("save", { lesson: PORTS, files: [{ path: `${count}.txt`, content, base: null }] });
+        for (const student of [eve, ada]) await pass(student, PORTS, { port: 1 });
+        const { content: zip } = await room.instructor.download("board/hand-ins", {});
+        const files = unzipSync(new Uint8Array(await zip.arrayBuffer()));
+        expect(Object.keys(files)).toEqual([
+            "Eve-1-basics-ports.drydock-hand-in",
+            "Eve-1-basics-ports-files-left-out.txt",
+            "Ada-2-basics-ports.drydock-hand-in",
+        ]);
+        const { lessons } = await readHandIn(files["Eve-1-basics-ports.drydock-hand-in"]!.slice());
+        expect(lessons).toMatchObject([{ progress: { passed: { port: { at: 1 } } }, files: new Map() }]);
     });
 
     test("hold the longest recording of each VM, and only the newest ones", async () => {
