@@ -184,8 +184,8 @@ back:
       run:
         - "docker run -d --name gallery busybox httpd -f -p 80"
         - "docker update --restart unless-stopped gallery"
-        - "pkill -9 httpd"
-        - "until docker inspect -f '{{.RestartCount}}' gallery | grep -v '^0'; do sleep 1; done"
+        - "until pkill -9 httpd; do sleep 1; done"
+        - "until docker inspect -f '{{.RestartCount}} {{.State.Status}}' gallery | grep '^[1-9].* running'; do sleep 1; done"
   wrong:
     - name: a restart by hand instead of a crash
       run: ["docker run -d --name gallery --restart unless-stopped busybox httpd -f -p 80", "docker restart -t 0 gallery"]

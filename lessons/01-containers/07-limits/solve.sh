@@ -18,8 +18,8 @@ docker run --name upload --pids-limit 100 -v ./photos:/srv:ro busybox sh /srv/up
 
 ## step: back
 docker run -d --name gallery --restart unless-stopped busybox httpd -f -p 80
-pkill -9 httpd
-until docker inspect -f '{{.RestartCount}}' gallery | grep -v '^0'; do sleep 1; done
+until pkill -9 httpd; do sleep 1; done
+until docker inspect -f '{{.RestartCount}} {{.State.Status}}' gallery | grep '^[1-9].* running'; do sleep 1; done
 
 ## step: give-up
 docker run -d --name stubborn --restart on-failure:3 -m 32m -v ./photos:/srv:ro busybox sh /srv/resize.sh
