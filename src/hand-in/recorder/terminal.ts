@@ -12,6 +12,7 @@ export type TerminalEvent = Extract<RecordedEvent, { terminal: number }>;
 export type OnTerminalEvent = (event: TerminalEvent, exact?: boolean) => void;
 
 const PASTED = /\x1b\[200~(.*?)\x1b\[201~/gs;
+const ENDS_LINE = /[\r\x03]$/;
 const EDITING_KEY = /[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
 /** Returns the shell to use in its place. */
@@ -22,15 +23,20 @@ export function recordedShell<S extends RecordedShell>(
 ): S {
     const { terminal } = place;
     let size = { columns: place.columns, rows: place.rows };
-    /** Since the last prompt. */
-    let keys = "";
+    /** Of the line that is being typed, and of the last one that was entered or cancelled. */
+    let [keys, entered] = ["", ""];
     shell.events.listen(event => {
         const at = Date.now();
+        // Readline also redraws the prompt within a line, and between Enter and the start of pasted commands.
+        if (event.kind === "prompt") {
+            if (ENDS_LINE.test(keys)) [keys, entered] = ["", keys];
+            return;
+        }
         if (event.kind === "commandStarted") {
-            const text = wholeCommand(event.command, keys);
+            const text = wholeCommand(event.command, keys.replace(PASTED, "").includes("\r") ? keys : entered);
             onEvent({ kind: "command", at, terminal, text: text ?? event.command, size }, text !== undefined);
-        } else if (event.kind === "commandEnded") onEvent({ kind: "exit", at, terminal, code: event.code });
-        keys = "";
+        } else onEvent({ kind: "exit", at, terminal, code: event.code });
+        [keys, entered] = ["", ""];
     });
     const onClose = () => onEvent({ kind: "close", at: Date.now(), terminal });
     shell.exit.then(onClose, onClose);
