@@ -110,20 +110,28 @@ export async function listSite(site: ListedSite, bases: readonly string[]): Prom
 /** The listings under way: a whole class may ask at once, and each looks at thousands of files. */
 const listings = new WeakMap<ListedSite, Map<string, Promise<string>>>();
 
+/** Those of `asked` that the server has, in its own order, so that made-up ids cannot start a listing each. */
+async function knownBases(site: ListedSite, asked: readonly string[]): Promise<string[]> {
+    const folders = asked.length > 0 ? ((await site.earlier?.()) ?? []) : [];
+    return (await Promise.all(folders.map(namesOfBase))).flat().filter(name => asked.includes(name));
+}
+
 export async function sendSiteList(
     request: IncomingMessage,
     response: ServerResponse,
     site: ListedSite,
 ): Promise<void> {
     const asked = new URLSearchParams(request.url?.split("?")[1]).get("bases") ?? "";
+    const bases = await knownBases(site, asked.split(",", MOST_BASES).filter(Boolean));
+    const key = bases.join();
     const underWay = listings.get(site) ?? new Map<string, Promise<string>>();
     listings.set(site, underWay);
     const listing =
-        underWay.get(asked) ??
-        listSite(site, asked.split(",", MOST_BASES).filter(Boolean))
+        underWay.get(key) ??
+        listSite(site, bases)
             .then(list => JSON.stringify(list))
-            .finally(() => underWay.delete(asked));
-    underWay.set(asked, listing);
+            .finally(() => underWay.delete(key));
+    underWay.set(key, listing);
     const text = await listing;
     const etag = `W/"${sha256Of(text).slice(0, 20)}"`;
     const headers = { "Cache-Control": "no-cache", ETag: etag, Vary: "Accept-Encoding" };

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { namesOfBase } from "../../../src/host/stored-images";
 import { startServer, type ServerOptions } from "../../../src/server/server";
 import { parseSiteFile } from "../../../src/site/site-file";
 import { chunkOf, writeIn, writeTinyImage } from "../offline/tiny-image";
@@ -30,6 +31,17 @@ test("site.json lists what the page can fetch, and changes with it", async () =>
     expect((await fetch(url, { headers })).status).toBe(304);
     writeIn(dist, "index.html", "another page");
     expect(parseSiteFile(await (await fetch(url, { headers })).text()).id).not.toBe(id);
+});
+
+test("site.json has the files of the earlier bases that are asked for, and ignores unknown ones", async () => {
+    const old = mkdtempSync(join(tmpdir(), "drydock-site-list-"));
+    onTestFinished(() => rmSync(old, { recursive: true }));
+    writeTinyImage(old, ["an old chunk"]);
+    const { url } = await serve({ earlier: async () => [old] });
+    const earlier = async (bases: string) =>
+        Object.keys(parseSiteFile(await (await fetch(`${url}?bases=${bases}`)).text()).earlier);
+    expect(await earlier("unknown")).toEqual([]);
+    expect(await earlier(`unknown,${(await namesOfBase(old))[0]}`)).toContain(chunkOf("an old chunk"));
 });
 
 test("a site folder's own site.json is served as it is", async () => {
