@@ -41,6 +41,14 @@ describe("editor and terminal", () => {
     const suggestion = (name: string) =>
         page.locator(".suggest-widget.visible").getByText(name, { exact: true }).first();
 
+    test("Enter after a word that is typed out starts a new line, although the word is suggested", async () => {
+        await student.writeFile("words.txt", "slim ");
+        await page.keyboard.type("sli");
+        await suggestion("slim").waitFor();
+        await page.keyboard.type("m\n.");
+        await expect.poll(editorText).toBe("slim slim\n.");
+    });
+
     test("completes fields and values of a compose file", async () => {
         await student.writeFile("compose.yaml", "services:\n  web:\n    image: redis:8\n    ");
         await page.keyboard.type("pull_p");

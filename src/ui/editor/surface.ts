@@ -82,6 +82,8 @@ export class Surface {
             fontFamily: fontFamily(),
             model: null,
             ariaLabel: "Editor",
+            // after a word that is typed out, Enter starts a line even if the word is suggested
+            acceptSuggestionOnEnter: "smart",
         });
         this.#editor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, () => {
             if (this.#current) this.#events.onSave(this.#current);
