@@ -15,7 +15,10 @@ import type { LessonEntry, Project, TestEntry } from "./project";
  */
 export const SMOKE_LESSONS: readonly string[] = ["containers/data", "compose/static-ips"];
 
-/** The unit tests are split into this many jobs, so that they can fill either slot. */
+/**
+ * The unit tests are split into this many jobs, so that they can fill either slot. Neighbours stay together: they import the
+ * same modules, which each job transforms once.
+ */
 const UNIT_SHARDS = 3;
 
 /** Guesses, used until a duration is recorded. */
@@ -108,7 +111,7 @@ function testJobs(tests: readonly TestEntry[]): Job[] {
     const unit = tests.filter(({ project }) => project === "unit").map(({ path }) => path);
     const shards = Math.min(UNIT_SHARDS, Math.ceil(unit.length / 20));
     const unitJobs = Array.from({ length: shards }, (_, shard): Job => {
-        const files = unit.filter((_path, index) => index % shards === shard);
+        const files = unit.filter((_path, index) => Math.floor((index * shards) / unit.length) === shard);
         return {
             suite: "unit",
             name: shards === 1 ? "unit" : `unit ${shard + 1}/${shards}`,
