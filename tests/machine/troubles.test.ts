@@ -1,4 +1,5 @@
 /** What a student can break in the machine, and what is left of it. */
+// @cached
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { startWithInternet, type StartedMachine } from "./machine";

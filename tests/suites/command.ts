@@ -36,6 +36,7 @@ ${suiteNames.map(name => `  ${name.padEnd(12)} ${suites[name]}`).join("\n")}
 A test file says what it needs in comments above its first import:
   // @packs redis nginx      tests the core and uses these packs: always runs
   // @tests-packs postgres   tests these packs: runs when they, the core or the file have changed since the recorded pass
+  // @cached                 a slow test of the VM: runs when anything that it loads has changed since the recorded pass
   // @alone                  needs both cores: no other job runs beside it`,
 
     async run(argv) {

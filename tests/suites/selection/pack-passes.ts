@@ -1,4 +1,4 @@
-/** pack-passes.json: for each test file with `@tests-packs`, hashes of what it last passed with. */
+/** pack-passes.json: for each test file with `@tests-packs` or `@cached`, hashes of what it last passed with. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as v from "valibot";
@@ -6,7 +6,7 @@ import { DrydockError } from "../../../src/base/errors";
 import { withNeeds } from "../../../src/image-builder/packs/list";
 import { hashOf } from "../../../src/image-builder/workshop/stage";
 import { Dependencies } from "./dependencies";
-import type { TestFile } from "./test-files";
+import { hasRecordedPass, type TestFile } from "./test-files";
 
 const FILE = join(import.meta.dirname, "../pack-passes.json");
 
@@ -25,21 +25,28 @@ export interface PassSources {
 
 /**
  * Returns a function from a test file to what its record would hold now. A file counts with the modules in tests/ that it
- * imports, except those that the core's tests exercise on every run.
+ * imports, except those that the core's tests exercise on every run. With `@cached`, it counts with all that it loads or
+ * names, the product's source and the lockfile included.
  */
 export function currentPackPass({ keys, testFiles, files, read }: PassSources): (file: TestFile) => PackPass {
     const graph = new Dependencies(
         files.filter(path => path.startsWith("tests/")),
         read,
     );
-    const always = testFiles.filter(({ project, tests }) => tests.length === 0 && ["machine", "e2e"].includes(project));
+    const whole = new Dependencies(files, read);
+    const always = testFiles.filter(file => !hasRecordedPass(file) && ["machine", "e2e"].includes(file.project));
     const shared = graph.closure(
         always.map(({ path }) => path),
         ["imports"],
     );
-    return ({ path, tests }) => {
-        const own = [...graph.closure([path], ["imports"])].filter(one => !shared.has(one)).sort();
-        const names = withNeeds(tests).sort();
+    const sourcesOf = ({ path, cached }: TestFile): string[] => {
+        if (!cached) return [...graph.closure([path], ["imports"])].filter(one => !shared.has(one));
+        const reached = [...whole.closure([path], ["imports", "named"]), "package-lock.json"];
+        return files.filter(file => reached.some(one => `${file}/`.startsWith(`${one}/`)));
+    };
+    return file => {
+        const own = sourcesOf(file).sort();
+        const names = withNeeds(file.cached ? [...file.uses, ...file.tests] : file.tests).sort();
         return {
             test: hashOf(...own.map(read)).slice(0, 16),
             packs: Object.fromEntries(names.map(name => [name, keys.get(name) ?? "none"])),

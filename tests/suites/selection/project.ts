@@ -16,10 +16,10 @@ import { changesOf, type Changes } from "./changes";
 import { listFiles } from "./files";
 import { changedPaths } from "./git";
 import { currentPackPass, isValid, readPackPasses, recordPackPass } from "./pack-passes";
-import { findTestFiles, type TestFile } from "./test-files";
+import { findTestFiles, hasRecordedPass, type TestFile } from "./test-files";
 
 export interface TestEntry extends TestFile {
-    /** Only for a file with `@tests-packs`. */
+    /** Only for a file with `@tests-packs` or `@cached`. */
     pass?: { valid: boolean; record(passed: boolean): void };
 }
 
@@ -66,7 +66,7 @@ async function readTests(files: readonly string[]): Promise<TestEntry[]> {
     const passOf = currentPackPass({ keys: await packKeys(), testFiles, files, read });
     const recorded = readPackPasses();
     return testFiles.map(file => {
-        if (file.tests.length === 0) return file;
+        if (!hasRecordedPass(file)) return file;
         const current = passOf(file);
         const record = (passed: boolean): void => recordPackPass(file.path, passed ? current : undefined);
         return { ...file, pass: { valid: isValid(recorded[file.path], current), record } };

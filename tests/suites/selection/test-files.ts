@@ -14,9 +14,13 @@ export interface TestFile {
     tests: string[];
     /** `@alone` */
     alone: boolean;
+    /** `@cached`: it runs only when something that it loads has changed. */
+    cached?: boolean;
     /** `@debian`: packages that it needs installed. */
     debian?: string[];
 }
+
+export const hasRecordedPass = ({ tests, cached = false }: TestFile): boolean => cached || tests.length > 0;
 
 /** Throws "test.bad-comment". */
 export function findTestFiles(paths: readonly string[], read: (path: string) => string): TestFile[] {
@@ -41,6 +45,7 @@ function directivesOf(path: string, source: string): Directives {
     for (const [, name, rest] of source.matchAll(/^\/\/ *@([\w-]+)(.*)$/gm)) {
         const words = rest!.match(/[^\s,]+/g) ?? [];
         if (name === "alone") found.alone = true;
+        else if (name === "cached") found.cached = true;
         else if (name === "debian") found.debian = [...(found.debian ?? []), ...words];
         else if (name === "packs" || name === "tests-packs") {
             const unknown = words.find(word => !allPacks.some(pack => pack.name === word));

@@ -63,6 +63,29 @@ describe("a recorded pass", () => {
         expect(isValid(passWith(), passWith({ [name]: "// @tests-packs php\n" }))).toBe(valid);
     });
 
+    test.each([
+        ["src/vm.ts", false],
+        ["src/worker.ts", false],
+        ["tests/machine/harness.ts", false],
+        ["tests/data/one.txt", false],
+        ["package-lock.json", false],
+        ["core", false],
+        ["redis", false],
+        ["php", true],
+        ["src/page.ts", true],
+    ])("of a cached test, after a change of %s is valid: %s", (name, valid) => {
+        const cached: Record<string, string> = {
+            [PATH]: '// @cached\n// @packs redis\nimport "./harness";\nread("tests/data");',
+            "tests/machine/harness.ts": 'import "../../src/vm";',
+            "src/vm.ts": 'new URL("./worker.ts", import.meta.url);',
+            "src/worker.ts": "",
+            "src/page.ts": "",
+            "tests/data/one.txt": "",
+            "package-lock.json": "",
+        };
+        expect(isValid(passWith(cached), passWith({ ...cached, [name]: `${cached[name]}\n` }))).toBe(valid);
+    });
+
     test("adds up over runs, goes with a failure, and a broken file is not overwritten", () => {
         const folder = mkdtempSync(join(tmpdir(), "drydock-pack-passes-"));
         onTestFinished(() => rmSync(folder, { recursive: true }));
