@@ -2,7 +2,7 @@
 import { ownCourse, readCourses } from "../authoring/course-folder";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
-import { packs as allPacks, withNeeds } from "../image-builder/packs/list";
+import { CORE, packs as allPacks, withNeeds } from "../image-builder/packs/list";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
 import type { SiteOptions } from "../site/site-options";
@@ -12,7 +12,20 @@ const APT = "apt";
 /** What students install unasked, to look around in a container: 11 MB with their dependencies. */
 const EVERYDAY_DEBS = ["curl", "nano", "procps", "iputils-ping", "tree", "jq"];
 
-export interface SiteContent extends Pick<SiteOptions, "packs" | "debs" | "courses"> {
+/** Two thirds of the Python index, which no lesson of ours installs: the largest packages, and those that need them. */
+export const LARGE_WHEELS: readonly string[] = [
+    "django",
+    "fastapi",
+    "flask-sqlalchemy",
+    "psycopg2-binary",
+    "pydantic",
+    "pydantic-core",
+    "pygments",
+    "pytest",
+    "sqlalchemy",
+];
+
+export interface SiteContent extends Pick<SiteOptions, "packs" | "debs" | "withoutWheels" | "courses"> {
     /** Ids of the lessons of Drydock's own course, for which checkpoints are prebuilt. */
     ownLessons: string[];
 }
@@ -29,10 +42,12 @@ export async function siteContent(
     const others = folders.length > 0 ? (await readCourses(folders)).flatMap(lessonsOf) : [];
     const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
     const beyondOwn = [...further, ...others.flatMap(packsOfLesson)];
+    const wholeCore = others.length > 0 || asked.includes(CORE) || asked.includes("all");
     return {
         packs: withNeeds([...own.flatMap(packsOfLesson), ...ofImages, ...beyondOwn]),
         // apt is a quarter of a site, for the two packages of one lesson; what another course's students install is unknown
         debs: beyondOwn.includes(APT) ? undefined : [...own.flatMap(debsNamedBy), ...EVERYDAY_DEBS],
+        withoutWheels: wholeCore ? undefined : LARGE_WHEELS,
         courses: new Map(await Promise.all(served.ids.map(async id => [id, await served.files(id)] as const))),
         ownLessons: own.map(({ id }) => id),
     };

@@ -36,6 +36,12 @@ export async function readPythonIndex(bundle: Bundle, signal?: AbortSignal): Pro
     return new Map(Object.entries(packages).map(([name, files]) => [normalizedName(name), files]));
 }
 
+const leftOutSchema = v.object({ leftOut: v.optional(v.array(v.string()), []) });
+
+/** Normalised names of the packages that a site was written without. Rejects as `readPythonIndex` does. */
+export const readLeftOutPython = async (bundle: Bundle): Promise<string[]> =>
+    (await readIndex(bundle, `${PYTHON_FOLDER}index.json`, leftOutSchema, "Python packages")).leftOut;
+
 /** The version in a wheel's or source archive's file name, for lists that people read. */
 export function versionOf(filename: string): string {
     return /^[^-]+-([^-]+)(-.+\.whl|\.(tar\.gz|zip))$/.exec(filename)?.[1] ?? "?";

@@ -18,6 +18,7 @@ import {
     PYTHON_FOLDER,
     type PythonFile,
     type PythonIndex,
+    readLeftOutPython,
     readPythonIndex,
     versionOf,
 } from "./python-index";
@@ -38,7 +39,8 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
     // pip shows nothing of a refusal; the start of pip in the python image asks this when the usual index did not do
     app.get("/lacking", async c => {
         const versions = versionsOf(await index());
-        return c.json(lackingPython(c.req.query("requirement") ?? "", versions, standIns?.state ?? false));
+        const leftOut = await readLeftOutPython(bundle);
+        return c.json(lackingPython(c.req.query("requirement") ?? "", versions, standIns?.state ?? false, leftOut));
     });
     app.get("/simple", c => c.redirect("/simple/", 301));
     app.get("/simple/", async c => {

@@ -15,9 +15,14 @@ export function lackingPython(
     requirement: string,
     versions: ReadonlyMap<string, readonly string[]>,
     standInsOn: boolean,
+    leftOut: readonly string[] = [],
 ): LackingPython {
     const name = normalizedName(/^[\w.-]*/.exec(requirement)?.[0] ?? "");
     const there = versions.get(name);
+    if (there === undefined && leftOut.includes(name))
+        return {
+            words: `${name} is not on this site. Whoever publishes the site can add it: drydock site --pack core`,
+        };
     if (requirement !== "" && there === undefined) {
         const meant = misspelt(name, versions.keys());
         return {

@@ -17,6 +17,8 @@ export interface SiteOptions {
     packs: readonly string[];
     /** Of the pack apt, only these packages and what they depend on; all if left out. */
     debs?: readonly string[];
+    /** Packages of the core's Python index to leave out, by normalised name. */
+    withoutWheels?: readonly string[];
     /** Courses beside Drydock's own: by id, their files by path below courses/<id>/. */
     courses?: ReadonlyMap<string, ReadonlyMap<string, string | Uint8Array>>;
     version: string;

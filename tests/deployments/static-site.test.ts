@@ -89,12 +89,16 @@ describe("a student", () => {
         expect(await page.getByText("(passed)").count()).toBeGreaterThanOrEqual(5);
     });
 
-    test("installs what the site has of apt, is told of the rest, and can read the whole disk", async () => {
+    test("installs what the site has of apt and pip, is told of the rest, and can read the whole disk", async () => {
         const lesson = new LessonPage(page, url());
         await lesson.start();
         await lesson.succeeds("apt-get update && apt-get install -y bc && echo 6*7 | bc");
         expect((await lesson.student.type("clear; apt-get install -y g++")).code).not.toBe(0);
         await lesson.terminalShows("g++ is not on this site");
+        expect((await lesson.student.type("clear; docker run --rm python:3.13-slim pip install Django")).code).not.toBe(
+            0,
+        );
+        await lesson.terminalShows("django is not on this site");
         // layers of images that the site does not offer, if the base has any
         await lesson.succeeds("clear; find /var/lib/docker/overlay2 -type f -size +8M -exec head -c 2M {} + | wc -c");
         await lesson.succeeds("docker run --rm node:20-slim node --version");

@@ -15,6 +15,7 @@ import type { Content, SiteOptions } from "../site-options";
 import { baseFiles } from "./base-files";
 import { debianPart } from "./debian-part";
 import { blobPath, hubPart, type HubPart } from "./hub-part";
+import { pythonPart } from "./python-part";
 
 export interface SiteImage {
     id: string;
@@ -28,7 +29,9 @@ export interface SiteImage {
 const json = (value: object): string => `${JSON.stringify(value)}\n`;
 
 /** Rejects with "pack.unknown" or "site.pack-missing". */
-export async function imageFiles(options: Pick<SiteOptions, "image" | "packs" | "debs">): Promise<SiteImage> {
+export async function imageFiles(
+    options: Pick<SiteOptions, "image" | "packs" | "debs" | "withoutWheels">,
+): Promise<SiteImage> {
     const { folder, manifest } = options.image;
     const packs = new Set(withNeeds(options.packs));
     // an image from before there were packs lists none, and has them all
@@ -74,9 +77,10 @@ export async function imageFiles(options: Pick<SiteOptions, "image" | "packs" | 
 async function indexFiles(
     index: PackageIndex,
     isWanted: boolean,
-    { image, debs }: Pick<SiteOptions, "image" | "debs">,
+    { image, debs, withoutWheels }: Pick<SiteOptions, "image" | "debs" | "withoutWheels">,
 ): Promise<ReadonlyMap<string, Content>> {
     if (!isWanted) return new Map([["index.json", json({ format: INDEX_FORMAT, ...EMPTY_INDEXES[index] })]]);
+    if (index === "python" && withoutWheels) return pythonPart(image.folder, withoutWheels);
     const folder = join(image.folder, "internet", index);
     return (index === "debian" && debs && (await debianPart(folder, debs))) || filesBelow(folder);
 }

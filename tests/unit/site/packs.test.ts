@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { siteContent } from "../../../src/cli/site-content";
+import { readLessons } from "../../../src/authoring/read-lessons";
+import { LARGE_WHEELS, siteContent } from "../../../src/cli/site-content";
 import { fieldsOf } from "../../../src/image-builder/formats/deb-repository";
 import { packs } from "../../../src/image-builder/packs/list";
 import { packageList, withDependencies } from "../../../src/site/image/debian-part";
@@ -9,16 +10,24 @@ const content = (...asked: string[]) => siteContent([], asked, () => undefined);
 
 describe("the packs of a site", () => {
     test("are those that its lessons need, with a part of apt", async () => {
-        const { packs, debs } = await content();
+        const { packs, debs, withoutWheels } = await content();
         expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis"]));
         expect(packs).not.toContain("postgres");
         expect(debs).toEqual(expect.arrayContaining(["bc", "less"]));
         expect(debs).not.toContain("gcc");
+        expect(withoutWheels).toContain("django");
+    });
+
+    test("lack only Python packages that no lesson mentions", async () => {
+        const named = new RegExp(`\\b(${LARGE_WHEELS.join("|").replaceAll("-", "[-_]")})\\b`, "i");
+        const texts = [...(await readLessons())].filter(([path]) => /\/\d/.test(path));
+        expect(texts.length).toBeGreaterThan(100);
+        expect(texts.filter(([, text]) => named.test(Buffer.from(text).toString())).map(([path]) => path)).toEqual([]);
     });
 
     test("and those that are asked for, with what they need", async () => {
         expect((await content("wordpress")).packs).toEqual(expect.arrayContaining(["wordpress", "php"]));
-        expect((await content("apt")).debs).toBeUndefined();
+        expect(await content("apt", "core")).toMatchObject({ debs: undefined, withoutWheels: undefined });
         expect((await content("all")).packs).toHaveLength(packs.length);
         await expect(content("postgress")).rejects.toMatchObject({ code: "pack.unknown" });
     });

@@ -1,0 +1,20 @@
+/** The Python index without some of its packages. It names them, so that pip can say why they are missing. */
+import { join } from "node:path";
+import { createFileBundle } from "../../host/file-bundle";
+import { INDEX_FORMAT } from "../../internet/bundle-index";
+import { PYTHON_FOLDER, readPythonIndex } from "../../internet/python-index";
+import type { Content } from "../site-options";
+
+/** Files by path below the index's folder. `image` holds image.json; `leftOut`: normalised names. */
+export async function pythonPart(image: string, leftOut: readonly string[]): Promise<Map<string, Content>> {
+    const whole = await readPythonIndex(createFileBundle(image));
+    const kept = [...whole].filter(([name]) => !leftOut.includes(name));
+    const names = kept
+        .flatMap(([, files]) => files)
+        .flatMap(({ filename, metadataSha256 }) => (metadataSha256 ? [filename, `${filename}.metadata`] : [filename]));
+    const index = { format: INDEX_FORMAT, packages: Object.fromEntries(kept), leftOut };
+    return new Map<string, Content>([
+        ...names.map(name => [name, { file: join(image, PYTHON_FOLDER, name) }] as const),
+        ["index.json", `${JSON.stringify(index)}\n`],
+    ]);
+}
