@@ -29,6 +29,9 @@ const fileName = (text: string): string =>
         .toWellFormed()
         .replace(/^-|-$/g, "");
 
+/** Debian's unzip garbles the UTF-8 name of an entry that is marked as made on DOS, which is fflate's default. */
+const UNIX_FILE = { os: 3, attrs: 0o100644 * 2 ** 16 };
+
 function handedLesson(db: ClassDatabase, student: number, lesson: CatalogLesson): HandedLesson {
     const key = { student, lesson: lesson.id };
     return {
@@ -73,7 +76,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             for (const [ending, bytes] of files) {
                 // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
                 const file = new ZipPassThrough(`${fileName(name)}-${id}-${fileName(lesson.id)}${ending}`);
-                zip.add(file);
+                zip.add(Object.assign(file, UNIX_FILE));
                 file.push(bytes, true);
             }
             yield* ready.splice(0);

@@ -121,6 +121,15 @@ describe("the hand-ins of a class", () => {
         ]);
     });
 
+    test("are readable Unix files in the zip, so that unzip keeps the accents in their names", async () => {
+        const room = await openClass();
+        await pass(await join(room, "Zoë"), PORTS, { port: 1 });
+        const { content } = await room.instructor.download("board/hand-ins", {});
+        const zip = Buffer.from(await content.arrayBuffer());
+        const entry = zip.subarray(zip.lastIndexOf("PK\x01\x02")); // in the central directory
+        expect({ system: entry[5], mode: entry.readUInt16LE(40) }).toEqual({ system: 3, mode: 0o100644 });
+    });
+
     test("leave out a workspace that is too large for one, and say so", async () => {
         const room = await openClass();
         const [eve, ada] = [await join(room, "Eve"), await join(room, "Ada")];
