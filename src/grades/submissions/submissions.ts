@@ -1,13 +1,14 @@
 /** Finds the hand-ins in a folder or a zip as an LMS delivers it. A file that cannot be read never stops the others. */
+import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { readdir, readFile, stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, join, sep } from "node:path";
 import type { Bytes } from "../../base/bytes";
 import { DrydockError, messageOf } from "../../base/errors";
 import { HAND_IN_ENDING, HAND_IN_UNPACKED_LIMIT, readHandIn, type HandIn } from "../../hand-in/hand-in";
 import { tidy } from "../roster/names";
 import { submittersAmong, type Submitter } from "./submitter";
-import { zipEntries, type ZipEntry } from "./zip";
+import { zipEntries, type Place, type ZipEntry, type ZipSource } from "./zip";
 
 /** A hand-in without its bulk, so that those of a whole class fit into memory. */
 export interface Submission extends Omit<HandIn, "lessons"> {
@@ -65,7 +66,7 @@ export async function readSubmissions(source: string, skip?: string): Promise<Su
     });
     const reader = new Reader(skip);
     if (found.isDirectory()) await reader.folder(source, "");
-    else if (/\.zip$/i.test(source)) await reader.zip(source, "", [], basename(source));
+    else if (/\.zip$/i.test(source)) await reader.zip({ place: source }, "", [], basename(source));
     else await reader.file(source, basename(source));
     const { read, damaged, ignored } = reader.found;
     const submitterOf = submittersAmong([...[...read, ...damaged].map(({ path }) => path), ...ignored]);
@@ -82,29 +83,31 @@ class Reader {
 
     constructor(private readonly skip: string | undefined) {}
 
-    async folder(folder: string, prefix: string): Promise<void> {
-        await this.#naming(prefix || folder, async () => {
-            const entries = await readdir(folder, { withFileTypes: true });
-            for (const entry of entries.sort((one, other) => (one.name < other.name ? -1 : 1))) {
-                const [place, path] = [join(folder, entry.name), prefix + entry.name];
+    async folder(folder: Place, prefix: string): Promise<void> {
+        await this.#naming(prefix || folder.toString(), async () => {
+            const entries = await readdir(folder, { withFileTypes: true, encoding: "buffer" });
+            for (const entry of entries.sort((one, other) => one.name.compare(other.name))) {
+                // unzip writes the names of a zip from Windows in Latin-1
+                const path = prefix + entry.name.toString(isUtf8(entry.name) ? "utf8" : "latin1");
+                const place = placeIn(folder, entry.name);
                 if (place === this.skip || LITTER.test(entry.isDirectory() ? `${path}/` : path)) continue;
                 await (entry.isDirectory() ? this.folder(place, `${path}/`) : this.file(place, path));
             }
         });
     }
 
-    async file(place: string, path: string): Promise<void> {
+    async file(place: Place, path: string): Promise<void> {
         await this.#naming(path, async () => {
             const found = await stat(place);
             if (!found.isFile()) this.found.ignored.push(tidy(path));
             else if (/\.zip$/i.test(path) && found.size > HAND_IN_UNPACKED_LIMIT)
-                await this.zip(place, `${path}/`, [], path);
+                await this.zip({ place }, `${path}/`, [], path);
             else await this.#take({ name: path, size: found.size, read: () => readFile(place) }, []);
         });
     }
 
     /** `around`: the budgets of the zips that it is in. */
-    async zip(source: string | Buffer, prefix: string, around: readonly Budget[], shown: string): Promise<void> {
+    async zip(source: ZipSource, prefix: string, around: readonly Budget[], shown: string): Promise<void> {
         await this.#naming(shown, async () => {
             if (around.length >= ZIP_DEPTH) throw new Error(`zips are nested more than ${ZIP_DEPTH} deep`);
             const limit = around.length === 0 ? OUTER_ZIP : INNER_ZIP;
@@ -134,7 +137,8 @@ class Reader {
             throw new Error(`it is larger than ${sizeLimit(path) >> 20} MiB`);
         if (size > sizeLimit(path) || DOCUMENT.test(path)) return void this.found.ignored.push(tidy(path));
         const bytes = await read();
-        if (bytes.toString("latin1", 0, 2) === "PK" && bytes[2]! < 8) return this.zip(bytes, `${path}/`, around, path);
+        if (bytes.toString("latin1", 0, 2) === "PK" && bytes[2]! < 8)
+            return this.zip({ bytes }, `${path}/`, around, path);
         try {
             this.found.read.push(await this.#submission(path, new Uint8Array(bytes)));
         } catch (thrown) {
@@ -181,6 +185,11 @@ class Reader {
         }
     }
 }
+
+const placeIn = (folder: Place, name: Buffer): Place =>
+    typeof folder === "string" && isUtf8(name)
+        ? join(folder, name.toString())
+        : Buffer.concat([Buffer.from(folder), Buffer.from(sep), name]);
 
 /** Apart from its caller, whose variables a closure would keep alive. */
 const opener = (bytes: Bytes) => () => readHandIn(bytes);

@@ -13,6 +13,11 @@ export interface ZipEntry {
     read: () => Promise<Buffer>;
 }
 
+/** A path on disk; as bytes if it is not UTF-8, because no string names such a file. */
+export type Place = string | Buffer;
+
+export type ZipSource = { place: Place } | { bytes: Buffer };
+
 const OPTIONS: Options = { lazyEntries: true, decodeStrings: false, autoClose: false, validateEntrySizes: true };
 
 /** Bytes 0x80 to 0xa5 of the DOS code pages, in which Windows writes names. The rest differ from country to country. */
@@ -25,11 +30,12 @@ const nameOf = (raw: Buffer): string =>
         : Array.from(raw, byte => (byte < 0x80 ? String.fromCharCode(byte) : (DOS[byte - 0x80] ?? "_"))).join("")
     ).replaceAll("\\", "/");
 
-/** `source`: a path, or the zip itself. Throws yauzl's errors if the zip's directory is damaged. */
-export async function* zipEntries(source: string | Buffer): AsyncGenerator<ZipEntry> {
-    const zip = await (typeof source === "string"
-        ? promisify<string, Options, ZipFile>(yauzl.open)(source, OPTIONS)
-        : promisify<Buffer, Options, ZipFile>(yauzl.fromBuffer)(source, OPTIONS));
+/** Throws yauzl's errors if the zip's directory is damaged. */
+export async function* zipEntries(source: ZipSource): AsyncGenerator<ZipEntry> {
+    // yauzl passes the path on to fs.open, which also takes bytes
+    const zip = await ("place" in source
+        ? promisify<string, Options, ZipFile>(yauzl.open)(source.place as string, OPTIONS)
+        : promisify<Buffer, Options, ZipFile>(yauzl.fromBuffer)(source.bytes, OPTIONS));
     const open = promisify<Entry, Readable>(zip.openReadStream.bind(zip));
     let waiting: { resolve(entry?: Entry): void; reject(error: unknown): void } | undefined;
     zip.on("entry", (entry: Entry) => waiting?.resolve(entry));

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { zipSync } from "fflate";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -61,6 +61,16 @@ describe("finding hand-ins", () => {
             "cut.zip",
         ]);
         expect(found.ignored).toEqual(["essay.docx"]);
+    });
+
+    test("reads folders and files whose names are not UTF-8, as unzip leaves them", async () => {
+        const root = temporary({});
+        const at = (path: string) => Buffer.concat([Buffer.from(root), Buffer.from(path, "latin1")]);
+        mkdirSync(at("/Zoë Müller_41_assignsubmission_file"));
+        writeFileSync(at("/Zoë Müller_41_assignsubmission_file/zoë.drydock-hand-in"), file);
+        const found = await readSubmissions(root);
+        expect(found.damaged).toEqual([]);
+        expect(found.read.map(({ submitter }) => submitter)).toEqual([{ name: "Zoë Müller", lmsId: "41" }]);
     });
 
     test.each([
