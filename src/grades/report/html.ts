@@ -7,7 +7,7 @@ import { markup, type Markup } from "./markup";
 import { possibleTotal, problemsOf } from "./tables";
 
 const STYLE = markup`
-:root { color-scheme: light dark; --line: #8884; --soft: light-dark(#555, #aaa); }
+:root { color-scheme: light dark; background: Canvas; --line: #8884; --soft: light-dark(#555, #aaa); }
 body { max-width: 70rem; margin: 0 auto; padding: 1rem 1.25rem 3rem; font: 15px/1.5 system-ui, sans-serif; }
 h2 { margin-top: 2.2rem; }
 h3 { margin: 2rem 0 0.3rem; }
