@@ -68,6 +68,7 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         storage,
         seed: studentSeed(kept),
         notices,
+        isInClass: () => inClass?.classroom.state.member !== undefined,
         openPoints,
         save,
     });

@@ -12,6 +12,8 @@ export interface OfflineOptions {
     storage: Storage;
     seed: string;
     notices: Pick<Notices, "say" | "problem">;
+    /** Whether a student is signed in to a class. */
+    isInClass(): boolean;
     openPoints(): Promise<KeptPoints>;
     /** Saves what this page's lessons have not saved yet. Rejects with "editor.unsaved". */
     save(): Promise<void>;

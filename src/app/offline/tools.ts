@@ -55,7 +55,7 @@ export class Tools implements OfflineTools {
         const here = parseAddress(location.hash)?.lesson;
         this.#dialog = mount(OfflineDialog, {
             target: document.body,
-            props: { tools: this, here, restored, onclosed },
+            props: { tools: this, here, isInClass: this.options.isInClass(), restored, onclosed },
         });
     }
 

@@ -12,10 +12,11 @@
         tools: Pick<OfflineTools, "backUp" | "restore">;
         /** When the browser deletes the student's work. */
         risk: string | undefined;
+        isInClass: boolean;
         restored: RestoreOutcome | undefined;
         courses: readonly CourseOnShow[];
     }
-    let { tools, risk, restored, courses }: Props = $props();
+    let { tools, risk, isInClass, restored, courses }: Props = $props();
     let outcome = $state.raw(untrack(() => restored));
     let busy = false;
     let chooser: HTMLInputElement;
@@ -36,8 +37,9 @@
 </script>
 
 <p>
-    Your work is saved only in this browser. A backup is one small file with your progress and files in all courses,
-    without containers and checkpoints. Restoring it adds to what is here and deletes nothing.
+    Your work is saved {isInClass ? "in this browser and on the class server" : "only in this browser"}. A backup is one
+    small file with your progress and files in all courses, without containers and checkpoints. Restoring it adds to
+    what is here and deletes nothing.
 </p>
 {#if risk}<p class="risk">{risk} Save a backup from time to time.</p>{/if}
 <div class="actions">

@@ -13,10 +13,11 @@
         tools: OfflineTools;
         /** The lesson that is open. */
         here: string | undefined;
+        isInClass: boolean;
         restored: RestoreOutcome | undefined;
         onclosed: () => void;
     }
-    let { tools, here, restored, onclosed }: Props = $props();
+    let { tools, here, isInClass, restored, onclosed }: Props = $props();
     const list = untrack(() => new Watched(tools.courses));
     const install = untrack(() => new Watched(tools.install));
     let open = $state(true);
@@ -41,7 +42,7 @@
         <div class="dialog-body">
             <section aria-labelledby="backup-title">
                 <h3 id="backup-title">Backup</h3>
-                <BackupSection {tools} {risk} {restored} courses={list.state.courses} />
+                <BackupSection {tools} {risk} {isInClass} {restored} courses={list.state.courses} />
             </section>
             <section aria-labelledby="downloads-title">
                 <h3 id="downloads-title">Download for offline use</h3>

@@ -74,6 +74,13 @@ test("its author takes it into the class, in every tab", async () => {
     await shows(otherTab, "Signed in as Ada");
 });
 
+test("the backup dialog does not tell her that her work is only in this browser", async () => {
+    await press(otherTab, "Offline use and backup");
+    await shows(otherTab, "Your work is saved in this browser and on the class server.");
+    await press(otherTab.getByRole("dialog"), "Close");
+    await page.bringToFront();
+});
+
 test("after a reset of her code, what she does meanwhile is sent with the new one", async () => {
     const instructor = clientOf(room.server, room.server.secret);
     const { personalCode } = await instructor.call("board/reset-code", { student: idOf("Ada") });
