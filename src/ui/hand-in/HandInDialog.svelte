@@ -30,7 +30,7 @@
 >
     <DialogFrame
         title="Hand in “{view.subject?.title}”"
-        onOpenAutoFocus={event => {
+        onOpenAutoFocus={(event: Event) => {
             event.preventDefault();
             nameField?.focus();
         }}
