@@ -5,6 +5,8 @@ import type { FromWorker } from "./protocol";
 import { RemoteMachine, type WorkerLink } from "./remote-machine";
 import { endOf, type Alive } from "./thread-life";
 import machineScript from "./worker/browser.ts?worker&url";
+import type { StartWriter } from "./worker/writer-link";
+import { Writers } from "./writers";
 
 /** A machine in a worker of its own. The thread is started by `start`. */
 export function createBrowserMachine(options: MachineOptions): Machine {
@@ -13,10 +15,12 @@ export function createBrowserMachine(options: MachineOptions): Machine {
 
 function openWorker(): WorkerLink {
     const worker = startWorker(machineScript, workerName("drydock-machine"));
+    const writers = new Writers();
     return {
         post: (message, moved = []) => worker.postMessage(message, moved),
         listen: (onMessage, onDeath) => {
-            worker.addEventListener("message", ({ data }: MessageEvent<FromWorker | Alive>) => {
+            worker.addEventListener("message", ({ data }: MessageEvent<FromWorker | Alive | StartWriter>) => {
+                if (data.kind === "start-writer") return writers.start(data);
                 if (data.kind !== "alive") return onMessage(data);
                 endOf(data).then(() => onDeath(new Error("the browser has ended the thread")), onDeath);
             });
@@ -25,6 +29,9 @@ function openWorker(): WorkerLink {
                 onDeath(event.error ?? new Error(event.message || "the worker's script could not be loaded")),
             );
         },
-        terminate: () => worker.terminate(),
+        terminate: () => {
+            worker.terminate();
+            writers.terminate();
+        },
     };
 }

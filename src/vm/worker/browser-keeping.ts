@@ -1,13 +1,11 @@
 import type { Bytes } from "../../base/bytes";
-import { workerName } from "../../base/profile";
-import { startWorker } from "../../base/workers";
 import { noPointStorage } from "../errors";
 import { openPoints } from "../kept/browser-points";
 import type { Written } from "../kept/point-store";
 import { fromWireError } from "../wire-error";
 import type { PointKeeping } from "./machine-points";
 import type { ToWrite, WriteResult } from "./point-writer";
-import writerScript from "./point-writer.ts?worker&url";
+import { askWriter } from "./writer-link";
 
 /** Points in the browser's storage. */
 export const browserKeeping: PointKeeping = {
@@ -16,20 +14,11 @@ export const browserKeeping: PointKeeping = {
     writeDiskPages: async (image, pages) => void (await inWriter({ image, pages }, [pages.pages])),
 };
 
-function inWriter(work: ToWrite, moved: readonly Bytes[]): Promise<Written | undefined> {
-    return new Promise((resolve, reject) => {
-        const writer = startWorker(writerScript, workerName("drydock-point-writer"));
-        const end = (settle: () => void) => {
-            writer.terminate();
-            settle();
-        };
-        writer.addEventListener("message", ({ data }: MessageEvent<WriteResult>) =>
-            end(() => ("error" in data ? reject(fromWireError(data.error)) : resolve(data.written))),
-        );
-        writer.addEventListener("error", event => end(() => reject(noPointStorage(event.error ?? event.message))));
-        writer.postMessage(
-            work,
-            moved.map(({ buffer }) => buffer),
-        );
+async function inWriter(work: ToWrite, moved: readonly Bytes[]): Promise<Written | undefined> {
+    const buffers = moved.map(({ buffer }) => buffer);
+    const result = await askWriter<WriteResult>("point", work, buffers).catch((thrown: unknown) => {
+        throw noPointStorage(thrown);
     });
+    if ("error" in result) throw fromWireError(result.error);
+    return result.written;
 }

@@ -1,21 +1,21 @@
 /** The machine's worker in the browser. */
 import { secureContext } from "../../base/secure-context";
-import { startWorker } from "../../base/workers";
 import type { FromWorker, ToWorker } from "../protocol";
 import { showLife } from "../thread-life";
 import { browserKeeping } from "./browser-keeping";
 import { forgetStates, openState, type KeptStates } from "./kept-states";
 import type { StateToWrite } from "./state-writer";
 import { WorkerMachine } from "./worker-machine";
-import writerScript from "./state-writer.ts?worker&url";
+import { askWriter } from "./writer-link";
 
 declare const self: DedicatedWorkerGlobalScope;
 
 const states: KeptStates = {
     open: openState,
     keep(content, packed) {
-        const writer = startWorker(writerScript, "drydock-state-writer");
-        writer.postMessage({ content, packed } satisfies StateToWrite, [packed.buffer]);
+        askWriter("state", { content, packed } satisfies StateToWrite, [packed.buffer]).catch((thrown: unknown) =>
+            console.warn("The machine's state is not kept for the next visit.", thrown),
+        );
     },
     forget: forgetStates,
 };

@@ -6,8 +6,7 @@ import type { DiskPages } from "../kept/disk-pages";
 import type { PointDraft } from "../kept/draft";
 import type { Written } from "../kept/point-store";
 import { toWireError, type WireError } from "../wire-error";
-
-declare const self: DedicatedWorkerGlobalScope;
+import { serveWriter } from "./writer-link";
 
 export type ToWrite = { draft: PointDraft } | { image: string; pages: DiskPages };
 export type WriteResult = { written: Written | undefined } | { error: WireError };
@@ -19,13 +18,11 @@ async function write(work: ToWrite): Promise<Written | undefined> {
     return undefined;
 }
 
-self.addEventListener("message", ({ data }: MessageEvent<ToWrite>) => {
-    const answer = (result: WriteResult) => self.postMessage(result);
-    write(data).then(
-        written => answer({ written }),
-        (thrown: unknown) => {
-            const { code, message, advice } = noPointStorage();
-            answer({ error: toWireError(asDrydockError(thrown, code, message, advice)) });
-        },
-    );
+serveWriter(async (work: ToWrite): Promise<WriteResult> => {
+    try {
+        return { written: await write(work) };
+    } catch (thrown) {
+        const { code, message, advice } = noPointStorage();
+        return { error: toWireError(asDrydockError(thrown, code, message, advice)) };
+    }
 });

@@ -1,16 +1,15 @@
-/** A thread that unpacks a snapshot again, into the browser's private file system, and then ends. */
+/** A thread that unpacks a snapshot again, into the browser's private file system. */
 import type { Bytes } from "../../base/bytes";
 import { openLarge } from "../image/zstd";
 import { forgetStates, writeState, type StateContent } from "./kept-states";
-
-declare const self: DedicatedWorkerGlobalScope;
+import { serveWriter } from "./writer-link";
 
 export interface StateToWrite {
     content: StateContent;
     packed: Bytes;
 }
 
-self.addEventListener("message", ({ data }: MessageEvent<StateToWrite>) => void write(data));
+serveWriter(write);
 
 async function write({ content, packed }: StateToWrite): Promise<void> {
     try {
@@ -18,7 +17,5 @@ async function write({ content, packed }: StateToWrite): Promise<void> {
     } catch (thrown) {
         console.warn("The machine's state is not kept for the next visit.", thrown);
         await forgetStates().catch(() => undefined); // an incomplete state is useless
-    } finally {
-        self.close();
     }
 }

@@ -3,6 +3,8 @@ import { browserKeeping } from "../../../src/vm/worker/browser-keeping";
 import { openPoints } from "../../../src/vm/kept/browser-points";
 import type { PackUse } from "../../../src/vm/kept/draft";
 import { KIND, sourceOf } from "../../../src/vm/kept/source";
+import type { StartWriter } from "../../../src/vm/worker/writer-link";
+import { Writers } from "../../../src/vm/writers";
 
 const PAGES = 300;
 const PAGE_BYTES = 4096;
@@ -28,6 +30,10 @@ function pages(): Uint8Array<ArrayBuffer> {
     for (let at = 0; at < bytes.length; at += 65_536) crypto.getRandomValues(bytes.subarray(at, at + 65_536));
     return bytes;
 }
+
+// this page also plays the VM's worker, so the request for a writer comes from itself
+const writers = new Writers();
+addEventListener("message", ({ data }: MessageEvent<StartWriter>) => writers.start(data));
 
 const before = await found();
 await report("found", before);
