@@ -91,6 +91,7 @@ export function createNativeMachine(image: BuiltImage): Machine {
             Promise.resolve({
                 instructions: 0,
                 compiledModules: 0,
+                precompiledPages: 0,
                 fetchedBytes: 0,
                 diskChunksFetched: 0,
                 diskBytesWritten: 0,

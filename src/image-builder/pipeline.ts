@@ -11,7 +11,6 @@ import { withNeeds } from "./packs/list";
 import { renewPins } from "./pins/pins";
 import { openAptIn, planImage, type Plan, type PlannedBase } from "./plan";
 import { readBase } from "./stages/base";
-import { readReads } from "./stages/reads";
 import { withBuildLock } from "./workshop/build-lock";
 import { tidy } from "./workshop/prune";
 import { silentReporter, type Reporter } from "./workshop/reporter";
@@ -22,7 +21,7 @@ export interface BuildRequest {
     packs: readonly string[];
     /**
      * Any base in the cache will do. Otherwise its disk has the layers of all large images that are built, which makes
-     * their pulls fast, and its prefetch list is measured: minutes of work.
+     * their pulls fast, and common commands are rehearsed on it: minutes of work.
      */
     anyBase?: boolean;
     /** Rebuild all stages, also those of other packs in the cache. */
@@ -114,7 +113,7 @@ async function stagesFor(plan: Plan, request: BuildRequest): Promise<{ base: Pla
     const names = withNeeds([...request.packs, ...(await builtPacks(plan))]);
     const base = request.anyBase ? await bestBase(plan) : await plan.base(names);
     const packs = names.map(name => plan.packs.get(name)!.stage);
-    return { base, stages: [base.stage, ...packs, ...(request.anyBase ? [] : [base.reads])] };
+    return { base, stages: [base.stage, ...packs, ...(request.anyBase ? [] : [base.rehearsal])] };
 }
 
 /** Of the bases that the cache has for this source, the one with the most layers; without any, the core's. */
@@ -145,7 +144,7 @@ function publish(options: BuildOptions): Promise<BuiltImage> {
             base: base.stage.folder,
             packs: built.map(name => plan.packs.get(name)!.stage.folder),
             unbuilt: [...plan.packs].filter(([name]) => !built.includes(name)).map(([, { unbuilt }]) => unbuilt),
-            reads: base.reads.isBuilt() ? await readReads(base.reads) : undefined,
+            rehearsal: base.rehearsal.isBuilt() ? base.rehearsal.folder : undefined,
         };
         const { id } = await describeImage(content);
         const folder = join(imagesFolder(), id);

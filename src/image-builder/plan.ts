@@ -8,6 +8,7 @@ import { ADDED_IMAGES, CORE, packs, type Pack } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
 import { openDebian, type Debian } from "./pins/debian";
 import { checkPins, readPins } from "./pins/pins";
+import { rehearsalStage } from "./rehearsal/stage";
 import { baseStage, chunksStage } from "./stages/base";
 import { containerImageStages, pinnedRefsOf } from "./stages/container-image";
 import { repositoryOf } from "./stages/container-images";
@@ -22,7 +23,6 @@ import type { Inputs } from "./stages/inputs";
 import { kernelStage } from "./stages/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
 import { agentStage, runtimeStage } from "./stages/programs";
-import { readsStage } from "./stages/reads";
 import { snapshotStage } from "./stages/snapshot";
 import { trustStage } from "./stages/trust";
 import type { Stage, Workshop } from "./workshop/stage";
@@ -35,7 +35,7 @@ export interface PlannedPack {
 
 export interface PlannedBase {
     stage: Stage;
-    reads: Stage;
+    rehearsal: Stage;
     /** Only `stage` reads these. The snapshot fits the very disk that it booted, not another from the same inputs. */
     disk: Stage;
     snapshot: Stage;
@@ -131,7 +131,7 @@ export async function planImage(workshop: Workshop): Promise<Plan> {
         const snapshot = await snapshotStage(inputs, parts);
         const names = layered.map(pack => pack.name);
         const stage = baseStage(inputs, { parts, snapshot, chunks: chunksStage(inputs, disk) }, names);
-        return { stage, reads: readsStage(inputs, stage, planned.get(CORE)!.stage), disk, snapshot };
+        return { stage, rehearsal: await rehearsalStage(inputs, stage, planned.get(CORE)!.stage), disk, snapshot };
     }
 
     return { packs: planned, base };

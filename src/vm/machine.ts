@@ -74,6 +74,8 @@ export interface MachineStatistics {
     instructions: number;
     /** Compiled modules now in the emulator's table. */
     compiledModules: number;
+    /** Pages of the guest that now run precompiled code. */
+    precompiledPages: number;
     /** Bytes fetched: in total, and for disk chunks alone. */
     fetchedBytes: number;
     diskChunksFetched: number;
@@ -106,7 +108,7 @@ export interface Machine extends Readable<MachineState> {
     port(number: 1 | 2 | 3): Duplex;
     /**
      * Call this when the guest has shown its prompt: what it will probably read from its disk is loaded ahead, a little
-     * later and while it is idle. Before that, the start needs the network.
+     * later and while it is idle, and precompiled code for what it runs. Before that, the start needs the network.
      */
     prefetch(): void;
     /** Drops all compiled code; whatever is hot afterwards is compiled again. */

@@ -4,6 +4,9 @@
  */
 import type { Bytes } from "../base/bytes";
 
+/** The first entry for compiled pages in v86's function table. */
+export const FIRST_SLOT = 1024;
+
 /** A disk that we provide. `get` may answer at once; v86 copies what it receives before the next call. */
 export interface V86Disk {
     byteLength: number;
@@ -86,6 +89,8 @@ export interface V86Cpu {
     last_result: Int32Array;
     fpu_status_word: Uint16Array;
     mxcsr: Int32Array;
+    /** One turn of the CPU, about a millisecond. Returns the milliseconds until the next. */
+    main_loop(): number;
     set_jit_config(index: number, value: number): void;
     zero_memory(start: number, length: number): void;
     /** The guest's memory for a state: the non-zero pages, and one bit for each page. */

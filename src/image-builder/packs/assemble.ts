@@ -9,8 +9,8 @@ import { baseIdOf } from "../../vm/image/base";
 import type { ImageFile, ImageManifest } from "../../vm/image/image";
 import { mergeHub } from "../bundle/images";
 import { shareFolder } from "../formats/chunks";
+import { readRehearsal } from "../rehearsal/record";
 import { readBase } from "../stages/base";
-import type { Reads } from "../stages/measure-reads";
 import { hashOf } from "../workshop/stage";
 import type { PackageIndex } from "./list";
 import { readPack } from "./pack-stage";
@@ -20,8 +20,8 @@ export interface ImageContent {
     base: string;
     packs: readonly string[];
     unbuilt: readonly UnbuiltPack[];
-    /** undefined: not measured yet, so nothing is prefetched. */
-    reads: Reads | undefined;
+    /** undefined: not rehearsed yet, so nothing is prefetched or precompiled. */
+    rehearsal: string | undefined;
 }
 
 /** The manifest names every index, so one whose pack is not built is there, and empty. */
@@ -36,9 +36,10 @@ export const EMPTY_INDEXES: Record<PackageIndex, object> = {
 export async function describeImage(content: ImageContent): Promise<Omit<ImageManifest, "internet">> {
     const { manifest } = await readBase(content.base);
     const packs = await Promise.all(content.packs.map(readPack));
-    const prefetch = content.reads?.chunks ?? [];
-    const id = hashOf(baseIdOf(manifest), JSON.stringify([packs, content.unbuilt, prefetch])).slice(0, 20);
-    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, packs };
+    const { reads, precompiled } = content.rehearsal === undefined ? {} : await readRehearsal(content.rehearsal);
+    const prefetch = reads?.chunks ?? [];
+    const id = hashOf(baseIdOf(manifest), JSON.stringify([packs, content.unbuilt, prefetch, precompiled])).slice(0, 20);
+    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...(precompiled && { precompiled }), packs };
 }
 
 export async function assemble(folder: string, content: ImageContent): Promise<void> {
@@ -58,7 +59,10 @@ export async function assemble(folder: string, content: ImageContent): Promise<v
         return fileInPlace(folder, path);
     };
     await write(UNBUILT_PATH, { format: INDEX_FORMAT, packs: content.unbuilt });
-    if (content.reads) await write("reads.json", content.reads.bytes);
+    if (content.rehearsal !== undefined) {
+        await shareFolder(join(content.rehearsal, "files"), join(folder, "files"));
+        await write("reads.json", (await readRehearsal(content.rehearsal)).reads.bytes);
+    }
     const manifest: ImageManifest = {
         ...(await describeImage(content)),
         internet: {

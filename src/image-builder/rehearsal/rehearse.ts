@@ -1,29 +1,24 @@
 /**
- * Which chunks of an image's disk the common commands read, in order: what a page fetches ahead while the student
- * reads.
+ * Runs common commands in a VM that is thrown away, and keeps two things: which chunks of the disk they read, and the
+ * code that the emulator compiled for them.
  */
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { openShell } from "../../agent/shell";
 import { openGuest } from "../../guest/guest";
+import { createFileBundle } from "../../host/file-bundle";
 import { createInternet } from "../../internet/router";
+import { PageHasher } from "../../vm/kept/page-hasher";
 import type { Machine, MachineOptions } from "../../vm/machine";
 import { fetchFile } from "../../vm/node/file-fetch";
+import { tuneV8 } from "../../vm/node/tune-v8";
+import type { RecordedPage } from "../../vm/precompiled/code-module";
+import { Recorder } from "../../vm/precompiled/recorder";
 import { RemoteMachine, type WorkerLink } from "../../vm/remote-machine";
 import { WorkerMachine } from "../../vm/worker/worker-machine";
-import { createFileBundle } from "../../host/file-bundle";
 import { HASH_BYTES } from "../formats/chunks";
-
-/** What a student does first, in the order of a first lesson. */
-const COMMANDS = [
-    "TERM=xterm-256color bash --login -ic 'ls --color=auto' >/dev/null 2>&1; docker ps; docker images",
-    "docker run --rm busybox echo hi",
-    "docker run --rm hello-world",
-    "docker run --rm python:3.13-slim python -c 'import json, socket, http.server'",
-    'mkdir -p /tmp/build && cd /tmp/build && echo flask >requirements.txt && printf \'FROM python:3.13-slim\\nWORKDIR /app\\nCOPY requirements.txt .\\nRUN pip install -r requirements.txt\\nCMD ["python", "-m", "flask", "--version"]\\n\' >Dockerfile && docker build -t warm . && docker run --rm warm',
-    // the engine, BuildKit and their pulls
-    "docker rmi hello-world && docker pull hello-world && docker rmi busybox && echo 'FROM busybox' | docker build -t warm -",
-];
+import { FILES, FIRST, LATER } from "./commands";
 
 export interface Reads {
     /** Chunk numbers in order of first use. */
@@ -32,8 +27,9 @@ export interface Reads {
     bytes: { command: string; chunks: number; bytes: number }[];
 }
 
-/** A machine in this thread whose file reads can be observed. */
-function createWatchedMachine(options: MachineOptions, onFile: (path: string) => void): Machine {
+/** A machine in this thread, whose file reads and compiler can be observed. */
+function createWatchedMachine(options: MachineOptions, onFile: (path: string) => void, recorder: Recorder): Machine {
+    tuneV8();
     const open = (): WorkerLink => {
         let toPage: Parameters<WorkerLink["listen"]>[0] = () => undefined;
         const worker = new WorkerMachine({
@@ -43,6 +39,7 @@ function createWatchedMachine(options: MachineOptions, onFile: (path: string) =>
                 onFile(url);
                 return fetchFile(url, settings);
             },
+            onCpu: cpu => recorder.watch(cpu),
         });
         return {
             post: message => setImmediate(() => worker.receive(message)),
@@ -50,31 +47,37 @@ function createWatchedMachine(options: MachineOptions, onFile: (path: string) =>
                 toPage = onMessage;
             },
             // halts the CPU; the rest ends with the process
-            terminate: () => worker.crashed(new Error("the measurement has ended")),
+            terminate: () => worker.crashed(new Error("the rehearsal has ended")),
         };
     };
     return new RemoteMachine(options, open);
 }
 
-/** Restores the image and watches what the commands make it read. */
-export async function measureReads(
+/** `folder`: of an image. */
+export async function rehearse(
     folder: string,
     tablePath: string,
-    progress: (text: string) => void,
-    signal?: AbortSignal,
-): Promise<Reads> {
+    say: (text: string) => void,
+): Promise<{ reads: Reads; pages: RecordedPage[] }> {
     const table = await readFile(join(folder, tablePath));
     const chunkOf = new Map<string, number>();
     for (let chunk = table.length / HASH_BYTES - 1; chunk >= 0; chunk--)
         chunkOf.set(table.toString("hex", chunk * HASH_BYTES, (chunk + 1) * HASH_BYTES), chunk);
 
     const seen = new Map<number, string>();
+    const kernelLog: string[] = [];
+    const recorder = new Recorder(await PageHasher.create());
     const machine = createWatchedMachine(
-        { image: { base: pathToFileURL(`${folder}/`).href }, boot: "snapshot" },
+        {
+            image: { base: pathToFileURL(`${folder}/`).href },
+            boot: "snapshot",
+            onKernelLog: line => kernelLog.push(line),
+        },
         url => {
             const chunk = chunkOf.get(/\/([0-9a-f]+)\.zst$/.exec(url)?.[1] ?? "");
             if (chunk !== undefined && !seen.has(chunk)) seen.set(chunk, url);
         },
+        recorder,
     );
     const sizeOf = async (from: number): Promise<number> => {
         let bytes = 0;
@@ -83,23 +86,32 @@ export async function measureReads(
     };
     const reads: Reads = { chunks: [], bytes: [] };
     try {
-        const guest = await openGuest(machine, { internet: createInternet(createFileBundle(folder)), signal });
-        await guest.engineReady(signal);
-        for (const command of COMMANDS) {
+        const guest = await openGuest(machine, { internet: createInternet(createFileBundle(folder)) });
+        await guest.engineReady();
+        for (const [place, files] of Object.entries(FILES))
+            for (const [name, text] of Object.entries(files)) await guest.agent.files.write(`${place}/${name}`, text);
+        // in a terminal, as a student types them: programs draw their progress there
+        const shell = await openShell(guest.agent, { columns: 100, rows: 30 });
+        shell.output.pipeTo(new WritableStream()).catch(() => undefined); // it ends with the guest
+        const type = async (command: string): Promise<void> => {
+            say(`rehearsing: ${command.slice(0, 50)}`);
+            const { code, output } = await shell.run(command);
+            // On a host under heavy load, a client may time out; what it has run and read until then still counts.
+            if (code !== 0) say(`"${command}" exited with status ${code}: ${output.slice(-500).trim()}`);
+        };
+        for (const command of FIRST) {
             const before = seen.size;
-            progress(`reads of: ${command.slice(0, 50)}`);
-            const { code, stderr } = await guest.agent.exec(["bash", "-c", command], {
-                signal,
-                env: { HOME: "/root" },
-            });
-            // On a host under heavy load, a client may time out; what it has read until then still counts.
-            if (code !== 0) progress(`"${command}" ended with status ${code}: ${stderr.trim()}`);
+            await type(command);
             reads.bytes.push({ command, chunks: seen.size - before, bytes: await sizeOf(before) });
         }
+        reads.chunks = [...seen.keys()];
+        for (const command of LATER) await type(command);
         guest.close();
+    } catch (thrown) {
+        say(`The end of the kernel's log:\n${kernelLog.slice(-80).join("\n")}`);
+        throw thrown;
     } finally {
         await machine.stop();
     }
-    reads.chunks = [...seen.keys()];
-    return reads;
+    return { reads, pages: recorder.pages };
 }

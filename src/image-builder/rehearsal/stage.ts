@@ -1,35 +1,35 @@
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { root } from "../../host/project";
 import { assemble, describeImage } from "../packs/assemble";
+import type { Inputs } from "../stages/inputs";
 import { run } from "../workshop/program";
-import { defineStage, type Stage } from "../workshop/stage";
-import type { Inputs } from "./inputs";
-import type { Reads } from "./measure-reads";
+import { defineStage, hashPath, type Stage } from "../workshop/stage";
+import { FILES, FIRST, LATER } from "./commands";
 
-/** Runs the common commands on a base, to learn which chunks a page should prefetch. Output: reads.json. */
-export function readsStage({ workshop }: Inputs, base: Stage, core: Stage): Stage {
+/** What decides the recorded code and its format. The base's key has what merges and tunes it. */
+const SOURCES = ["code-module.ts", "page-key.ts", "recorder.ts", "renumber.ts"];
+
+/** Rehearses on a base. Output: as in record.ts. */
+export async function rehearsalStage({ workshop }: Inputs, base: Stage, core: Stage): Promise<Stage> {
+    const sources = await Promise.all(SOURCES.map(name => hashPath(join(root, "src/vm/precompiled", name))));
     return defineStage(workshop, {
-        name: "reads",
+        name: "rehearsal",
         version: 1,
-        inputs: [],
+        inputs: [JSON.stringify([FILES, FIRST, LATER]), ...sources],
         needs: [base, core],
         async run(context) {
             const draft = join(context.out, "draft");
-            const parts = { base: base.folder, packs: [core.folder], unbuilt: [], reads: undefined };
+            const parts = { base: base.folder, packs: [core.folder], unbuilt: [], rehearsal: undefined };
             await assemble(draft, parts);
             const { disk } = await describeImage(parts);
-            const measure = join(root, "src/image-builder/stages/measure-reads-main.ts");
-            const reads = await run(process.execPath, ["--import", "tsx", measure, draft, disk.table.path], {
+            const main = join(root, "src/image-builder/rehearsal/main.ts");
+            await run(process.execPath, ["--import", "tsx", main, draft, disk.table.path, context.out], {
                 ...context,
                 cwd: root,
                 onLine: line => context.progress(line),
             });
-            await writeFile(join(context.out, "reads.json"), reads);
             await rm(draft, { recursive: true });
         },
     });
 }
-
-export const readReads = async ({ folder }: Stage): Promise<Reads> =>
-    JSON.parse(await readFile(join(folder, "reads.json"), "utf8")) as Reads;

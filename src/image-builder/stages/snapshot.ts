@@ -20,7 +20,7 @@ import { addCommonParts, addTable, CHUNK_BYTES, MEMORY, type ImageParts } from "
 import type { Inputs } from "./inputs";
 
 /** What makes the saved code from v86's; wasm-format.ts counts for the emulator already. */
-const CODE = ["compiled-code.ts", "page-pieces.ts", "function-writer.ts", "split-page.ts"];
+const CODE = ["compiled-code.ts", "page-pieces.ts", "function-writer.ts", "split-page.ts", "../tuning"];
 
 /** For the draft's chunks, which only this stage reads. */
 const QUICK = 1;

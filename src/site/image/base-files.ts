@@ -34,7 +34,7 @@ export async function baseFiles(
     manifest: ImageManifest,
     layers: ReadonlySet<string>,
 ): Promise<{ base: Base; files: Map<string, Content> }> {
-    const { emulator, bios, vgaBios, kernel, snapshot } = manifest;
+    const { emulator, bios, vgaBios, kernel, snapshot, precompiled } = manifest;
     const files = new Map<string, Content>();
     const copy = (path: string, to = path): void => void files.set(to, { file: join(folder, path) });
     const add = (name: string, content: Uint8Array): ImageFile => {
@@ -50,6 +50,7 @@ export async function baseFiles(
     };
 
     for (const { path } of [bios, vgaBios, kernel, manifest.disk.table, snapshot.file]) copy(path);
+    for (const { path } of precompiled ? [precompiled.keys, ...precompiled.modules] : []) copy(path);
     // Browsers import a script only if the host calls it one, and many hosts do not know ".mjs". Node needs the package.json.
     const module = { ...emulator.module, path: emulator.module.path.replace(/\.mjs$/, ".js") };
     copy(emulator.module.path, module.path);

@@ -144,10 +144,20 @@ function readManifest(source: SiteSource, text: string): ImageManifest {
     return manifest;
 }
 
-const filesOf = ({ emulator, bios, vgaBios, kernel, disk, snapshot, internet }: ImageManifest): ImageFile[] =>
+const filesOf = ({
+    emulator,
+    bios,
+    vgaBios,
+    kernel,
+    disk,
+    snapshot,
+    precompiled,
+    internet,
+}: ImageManifest): ImageFile[] =>
     [
         ...[emulator.module, bios, vgaBios, kernel, disk.table, disk.leftOut?.blocks, snapshot.file],
         ...[emulator.wasm, ...(snapshot.code?.modules ?? [])].flatMap(wasm => [wasm, wasm.gzip]),
+        ...(precompiled ? [precompiled.keys, ...precompiled.modules] : []),
         ...Object.values(internet),
     ].filter(file => file !== undefined);
 

@@ -43,6 +43,14 @@ export interface SnapshotCode {
     clock: [number, number];
 }
 
+/** The pages that a rehearsal has compiled. They are found by their content, so they fit every base. */
+export interface PrecompiledCode {
+    /** JSON: for each module, the keys of its pages (precompiled/page-key.ts). */
+    keys: ImageFile;
+    /** Each is one zstd frame of a module (precompiled/code-module.ts). */
+    modules: (ImageFile & { rawBytes: number })[];
+}
+
 /** The format of image.json and of the files it names. */
 export const IMAGE_FORMAT = 2;
 
@@ -74,6 +82,7 @@ export interface ImageManifest {
      * browser keeps. `memory` in MB. `code`: what was compiled when the state was saved, if that was kept.
      */
     snapshot: { file: ImageFile; raw: { bytes: number; sha256: string }; memory: number; code?: SnapshotCode };
+    precompiled?: PrecompiledCode;
     /** Container images already in the engine's store. */
     preloaded: { ref: string; digest: string; bytes: number; contents: string }[];
     /** Lists of the content that the page answers from, each in the same folder as the files it lists. */

@@ -14,6 +14,10 @@ const wasm = v.object({ ...file.entries, gzip: v.optional(file) });
 
 const code = v.object({ modules: v.array(wasm), guestAt: positive, clock: v.tuple([count, count]) });
 
+/** A module is unpacked in one piece. */
+const moduleBytes = v.pipe(positive, v.maxValue(16_000_000));
+const precompiled = v.object({ keys: file, modules: v.array(v.object({ ...file.entries, rawBytes: moduleBytes })) });
+
 const manifest = v.object({
     format: v.literal(IMAGE_FORMAT),
     id: v.string(),
@@ -30,6 +34,7 @@ const manifest = v.object({
         leftOut: v.optional(v.object({ ranges: v.array(v.tuple([count, positive])), blocks: file })),
     }),
     snapshot: v.object({ file, raw: v.object({ bytes: positive, sha256 }), memory: positive, code: v.optional(code) }),
+    precompiled: v.optional(precompiled),
     preloaded: v.array(v.object({ ref: v.string(), digest: v.string(), bytes: count, contents: v.string() })),
     internet: v.object({ python: file, debian: file, node: file, go: file, hub: file }),
     packs: v.optional(v.array(v.object({ name: v.string(), id: v.string(), bytes: count }))),

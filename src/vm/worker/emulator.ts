@@ -5,16 +5,17 @@
 import { toHex, type Bytes } from "../../base/bytes";
 import type { DrydockError } from "../../base/errors";
 import { useBallast } from "../image/ballast";
-import { mergeModules, tableIndexOf } from "../image/compiled-code";
+import { tableIndexOf } from "../image/compiled-code";
 import { guestEnded, noMemory } from "../errors";
 import type { SavedCode } from "../machine";
 import { PAGE_BYTES, packState, type SavedState } from "../image/saved-state";
 import type { GuestMemory } from "../kept/point-maker";
+import { hotModule, shippedModules } from "../tuning/tuned-modules";
 import { keepSharedInterrupts } from "./interrupts";
 import { InstructionCounter, SAMPLE_MILLISECONDS } from "./instruction-counter";
 import { RawPorts, type PortListener } from "./ports";
 import { takeTurnsInThread } from "./turns";
-import type { V86, V86Disk, V86Module, V86Settings } from "../v86";
+import { FIRST_SLOT, type V86, type V86Cpu, type V86Disk, type V86Module, type V86Settings } from "../v86";
 
 /**
  * Guest pages in one compiled module. With one page, a first `docker run` takes 5.8 s; with two, 8 s; with v86's three,
@@ -25,9 +26,6 @@ const PAGES_PER_MODULE = 1;
 const JIT_CONFIG = { disabled: 0, maxPages: 1 };
 
 const MEGABYTE = 1 << 20;
-
-/** The first entry for compiled pages in v86's function table. */
-const FIRST_SLOT = 1024;
 
 const NOTHING = new Uint8Array(0);
 
@@ -173,7 +171,11 @@ export class Emulator {
         if (!this.#keepsCode) return { state };
         return {
             state,
-            code: { modules: mergeModules(this.#compiled), guestAt, clock: [cpu.current_tsc[0]!, cpu.current_tsc[1]!] },
+            code: {
+                modules: shippedModules(this.#compiled),
+                guestAt,
+                clock: [cpu.current_tsc[0]!, cpu.current_tsc[1]!],
+            },
         };
     }
 
@@ -186,6 +188,11 @@ export class Emulator {
         const devices = new Uint8Array(await this.#emulator.save_state());
         cpu.pack_memory = pack_memory;
         return devices;
+    }
+
+    /** For precompiled code, which works inside v86. */
+    get cpu(): V86Cpu {
+        return this.#emulator.v86.cpu;
     }
 
     /** Where the guest's memory is. */
@@ -327,7 +334,7 @@ export class Emulator {
 /** Browsers optimise a page in parts at a fraction of the price; but it runs as v86 has made it, too. */
 function inParts(index: number, made: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
     try {
-        return mergeModules(new Map([[index, made]]))[0]!;
+        return hotModule(index, made);
     } catch (thrown) {
         console.warn("A compiled page could not be taken apart: it takes longer to become fast.", thrown);
         return made.slice();

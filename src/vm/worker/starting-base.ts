@@ -17,5 +17,5 @@ export async function startingBase(
     const point = valueOf(await opening);
     const manifest = await findBase(loader, current, point.record.image);
     refuseLaterBuild(point.record, manifest);
-    return { manifest, point };
+    return { manifest: { ...manifest, precompiled: current.precompiled }, point };
 }

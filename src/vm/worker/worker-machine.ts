@@ -22,12 +22,16 @@ import {
     workerDied,
 } from "../errors";
 import { baseIdOf } from "../image/base";
-import type { ImageManifest } from "../image/image";
+import type { ImageManifest, PrecompiledCode } from "../image/image";
 import { ImageLoader, type FetchFile } from "../image/loader";
 import type { Run } from "../image/saved-state";
+import { PageHasher } from "../kept/page-hasher";
 import type { KeptPoint } from "../kept/points";
 import type { StartedFrom } from "../machine";
+import { codeSources } from "../precompiled/code-files";
+import { Installer } from "../precompiled/installer";
 import type { FromWorker, SavedMachine, StartOptions, ToWorker } from "../protocol";
+import type { V86Cpu } from "../v86";
 import { toWireError } from "../wire-error";
 import { Brake, type Release } from "./brake";
 import { Emulator } from "./emulator";
@@ -53,6 +57,8 @@ export interface WorkerScope {
     points?(folder: string | undefined): PointKeeping | undefined;
     /** Whether optimised code is cached between visits, as browsers do. */
     keepsOptimised?: boolean;
+    /** For a rehearsal: called before the guest runs. */
+    onCpu?(cpu: V86Cpu): void;
 }
 
 /** Counted from the prompt: the first answer should use as little network as possible. */
@@ -79,6 +85,9 @@ export class WorkerMachine {
     #disk: GuestDisk | undefined;
     /** Chunks to load ahead, once. */
     #ahead: readonly number[] = [];
+    /** Until it is asked for. */
+    #precompiled: PrecompiledCode | undefined;
+    #installer: Installer | undefined;
     #emulator: Emulator | undefined;
     /** Bytes for the guest that came before there was one. */
     #early: Extract<ToWorker, { kind: "port-input" }>[] = [];
@@ -125,6 +134,7 @@ export class WorkerMachine {
                 break;
             case "prefetch":
                 this.#prefetch();
+                void this.#usePrecompiled();
                 break;
             case "skip-time":
                 this.#emulator?.skipTime(message.milliseconds);
@@ -254,6 +264,7 @@ export class WorkerMachine {
             else if (prepared) await this.#points.restorePrepared(prepared);
         }
         this.#ahead = manifest.disk.prefetch;
+        this.#precompiled = manifest.precompiled;
         await this.#run(point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold", fallback);
     }
 
@@ -269,8 +280,21 @@ export class WorkerMachine {
         );
     }
 
+    async #usePrecompiled(): Promise<void> {
+        const code = this.#precompiled;
+        if (!code) return;
+        this.#precompiled = undefined;
+        try {
+            const [sources, hasher] = await Promise.all([codeSources(this.#loader!, code), PageHasher.create()]);
+            this.#installer = new Installer(this.#emulator!.cpu, hasher, sources);
+        } catch (thrown) {
+            console.warn("The list of precompiled code could not be loaded: commands take longer.", thrown);
+        }
+    }
+
     async #run(from: StartedFrom, fallback: DrydockError | undefined): Promise<void> {
         if (this.#failed) return;
+        this.#scope.onCpu?.(this.#emulator!.cpu);
         await this.#emulator!.run();
         this.#brake = new Brake(this.#emulator!);
         this.#standstill = new Standstill(this.#brake, this.#disk!);
@@ -358,6 +382,7 @@ export class WorkerMachine {
         return {
             instructions: this.#emulator?.instructions ?? 0,
             compiledModules: this.#emulator?.compiledModules ?? 0,
+            precompiledPages: this.#installer?.pages ?? 0,
             fetchedBytes: (this.#loader?.fetchedBytes ?? 0) + (this.#chunks?.fetchedBytes ?? 0),
             diskChunksFetched: this.#chunks?.fetchedChunks ?? 0,
             diskBytesWritten: this.#disk?.overlay.writtenBytes ?? 0,

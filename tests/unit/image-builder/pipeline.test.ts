@@ -90,8 +90,12 @@ async function plan(workshop: Workshop): Promise<Plan> {
                     "disk/ab/ab.zst": "chunk",
                 };
             });
-            const reads = stage("reads", [], [base], () => ({ "reads.json": { chunks: [3], bytes: [] } }));
-            return { stage: base, reads, disk, snapshot };
+            const keys = { path: "files/0123456789abcdef-code-keys.json", bytes: 2, sha256: "0".repeat(64) };
+            const rehearsal = stage("rehearsal", [], [base], () => ({
+                "rehearsal.json": { reads: { chunks: [3], bytes: [] }, precompiled: { keys, modules: [] } },
+                [keys.path]: [],
+            }));
+            return { stage: base, rehearsal, disk, snapshot };
         },
     };
 }
@@ -139,6 +143,7 @@ test("a base with the layers of large images replaces the core's, which stays in
     const layered = await build({ packs: [] });
     expect(baseOf(layered)).not.toBe(baseOf(first));
     expect(layered.manifest.disk.prefetch).toEqual([3]);
+    expect(existsSync(join(layered.folder, layered.manifest.precompiled!.keys.path))).toBe(true);
     expect(baseOf(await quickly("postgres"))).toBe(baseOf(layered));
     expect(await storedIds()).toContain(first.id);
 });
@@ -155,7 +160,7 @@ test("--force builds everything again over an existing image, and keeps the earl
     const first = await build({ packs: ["apt"] });
     ran = [];
     const forced = await build({ packs: [], force: true });
-    expect(ran.sort()).toEqual(["apt", "base", "core", "disk", "reads", "snapshot"]);
+    expect(ran.sort()).toEqual(["apt", "base", "core", "disk", "rehearsal", "snapshot"]);
     expect(baseOf(forced)).not.toBe(baseOf(first));
     expect(await storedIds()).toEqual([forced.id, first.id]);
 });

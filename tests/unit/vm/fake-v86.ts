@@ -105,6 +105,7 @@ export class FakeV86 implements V86 {
                 unused: () => undefined,
                 next: (value: number) => value + 1,
             } as WebAssembly.ModuleImports,
+            main_loop: () => 0,
             set_jit_config: (index, value) => void this.jitConfig.set(index, value),
             zero_memory: (start, length) => void this.cleared.push([start, length]),
             pack_memory: () => ({

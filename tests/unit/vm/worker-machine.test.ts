@@ -113,6 +113,7 @@ describe("the machine in its thread", () => {
                 statistics: {
                     instructions: 0,
                     compiledModules: 0,
+                    precompiledPages: 0,
                     fetchedBytes: 0,
                     diskChunksFetched: 0,
                     diskBytesWritten: 0,

@@ -1,0 +1,43 @@
+/** What the rehearsal runs: the kinds of commands that lessons are made of, on the core's images. */
+
+const FLASK = {
+    "requirements.txt": "flask\n",
+    "app.py": `from flask import Flask\napp = Flask(__name__)\napp.route("/")(lambda: "rehearsal")\napp.run(host="0.0.0.0")\n`,
+    Dockerfile: `FROM python:3.13-slim\nWORKDIR /app\nCOPY requirements.txt .\nRUN pip install -r requirements.txt\nCOPY . .\nCMD ["python", "app.py"]\n`,
+};
+
+const COMPOSE = {
+    Dockerfile: `FROM busybox\nCOPY Dockerfile /www/index.html\nSTOPSIGNAL SIGKILL\nCMD ["httpd", "-f", "-h", "/www"]\n`,
+    "compose.yaml": `services:
+  web: { build: ., ports: ["8000:80"] }
+  store: { image: busybox, init: true, command: sleep 600, volumes: ["data:/data"] }
+volumes:
+  data:
+`,
+};
+
+/** By folder in the guest. */
+export const FILES: Record<string, Record<string, string>> = { "/tmp/flask": FLASK, "/tmp/compose": COMPOSE };
+
+const awaitPort = (port: number): string => `timeout 300 bash -c 'until curl -sf localhost:${port}; do sleep 1; done'`;
+
+/** What a student does first, in the order of the first lessons. The page prefetches what these read. */
+export const FIRST = [
+    "ls --color=auto; docker ps; docker images",
+    "docker run --rm busybox echo hi",
+    "docker run --rm hello-world",
+    "docker run --rm python:3.13-slim python -c 'import json, socket, http.server'",
+    "docker build -t flask /tmp/flask",
+    `docker run -d --name flask -p 5000:5000 flask && ${awaitPort(5000)} && docker logs flask && docker rm -f flask`,
+    // the engine, BuildKit and their pulls
+    "docker rmi hello-world && docker pull hello-world && docker rmi busybox && echo 'FROM busybox' | docker build -t warm -",
+];
+
+/** Only their code is kept. */
+export const LATER = [
+    "docker run -d --init --name one busybox sleep 600 && docker exec one ps && docker inspect one && docker logs one",
+    "docker network create net && docker network connect net one && docker network disconnect net one",
+    "docker stop one && docker start one && docker exec -it one ls && docker kill one && docker ps -a && docker rm one",
+    `cd /tmp/compose && docker compose up -d && ${awaitPort(8000)} && docker compose exec store ls && docker compose ps`,
+    "docker compose down --volumes",
+];
