@@ -14,9 +14,9 @@ import { sendBundleFile } from "./bundle-file";
 import { NODE_FOLDER, type NodeIndex, type NodeVersion, readNodeIndex, tarballPath } from "./node-index";
 
 /** The short form, which has what an installer needs. */
-const INSTALL_TYPE = "application/vnd.npm.install-v1+json";
+export const INSTALL_TYPE = "application/vnd.npm.install-v1+json";
 /** The fields of a package.json that the short form has. */
-const INSTALL_FIELDS = [
+export const INSTALL_FIELDS = [
     "name",
     "version",
     "dependencies",

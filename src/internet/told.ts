@@ -53,6 +53,8 @@ export type RegistryAct =
 
 export type Told =
     | { kind: "answerer"; by: Answerer }
+    /** The answer came from the server's pull-through cache. */
+    | { kind: "mirrored" }
     /** Nobody here has an image of that name and tag. */
     | { kind: "missing-image"; image: MissingImage }
     /** Another image answered in the place of the one asked for. */

@@ -13,7 +13,7 @@ import type { Answerer, RegistryAct, Told } from "./told";
 import { watchedBody } from "./watched-body";
 
 /** `online`: a host outside. `refused`: nobody answered, or the answer was a refusal. */
-export type AnsweredBy = Answerer | "online" | "refused";
+export type AnsweredBy = Answerer | "mirror" | "online" | "refused";
 
 /** One request and its answer. Each change makes a new object. */
 export interface Exchange {
@@ -79,9 +79,10 @@ export class Traffic implements Readable<readonly Exchange[]> {
             const id = this.#begin(request);
             // an answer can arrive before the request's body has been sent, as a refusal does
             const counted = request.body ? this.#countUp(id, request, request.body) : request;
-            let answerer: Answerer = "bundle";
+            let answerer: AnsweredBy = "bundle";
             const onTold = (told: Told): void => {
                 if (told.kind === "answerer") answerer = told.by;
+                else if (told.kind === "mirrored") answerer = "mirror";
                 else if (told.kind === "registry") this.#change(id, () => ({ act: told.act }));
                 else if (told.kind === "missing-image") this.#change(id, () => ({ missing: told.image }));
                 else if (told.kind === "stand-in") this.#change(id, () => ({ standIn: told.standIn }));
@@ -135,7 +136,7 @@ export class Traffic implements Readable<readonly Exchange[]> {
         );
     }
 
-    #answered(id: number, request: Request, response: Response, answerer: Answerer): Response {
+    #answered(id: number, request: Request, response: Response, answerer: AnsweredBy): Response {
         const { status } = response;
         // a registry uses 401 to say where to get tokens: it is part of every pull
         const refused = status >= 400 && status !== 401;
