@@ -77,6 +77,7 @@ const allowed: Record<string, readonly string[]> = {
     host: ["guest", "docker", "agent", "vm", "internet", "base"],
     "image-builder": ["host", "guest", "docker", "agent", "vm", "internet", "base"],
     server: ["host", "base"],
+    mirror: ["image-builder", "server", "host", "internet", "base"],
     "class-server": [
         "server",
         "host",
@@ -126,6 +127,7 @@ const allowed: Record<string, readonly string[]> = {
         "base",
     ],
     cli: [
+        "mirror",
         "portable",
         "licenses",
         "site",
@@ -160,7 +162,7 @@ const owners: Record<string, readonly string[]> = {
     "workbox-routing": ["offline"],
     re2js: ["checks"],
     "node-sqlite3-wasm": ["class-server"],
-    yauzl: ["grades"],
+    yauzl: ["grades", "mirror"],
 };
 
 function* files(folder: string): Generator<string> {
