@@ -10,6 +10,8 @@ const configSchema = v.object({
     author: v.optional(v.boolean(), false),
     /** The server runs a class, and /class/ responds. */
     class: v.optional(v.boolean()),
+    /** The server is a pull-through cache, and /mirror/ responds. */
+    mirror: v.optional(v.boolean()),
 });
 
 /**

@@ -10,6 +10,8 @@ import { profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
 import { createHttpBundle } from "../internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
+import { createHttpMirror } from "../internet/mirror/http-mirror";
+import { withMirror } from "../internet/mirror/with-mirror";
 import { createInternet } from "../internet/router";
 import { RunningCommands } from "../engine/running-commands";
 import { courseOf, picturePath, type MachineNeeds } from "../lesson/lesson-address";
@@ -154,12 +156,15 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const bundle = createHttpBundle(base);
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init));
     const network = createNetwork(
-        createInternet(explainBundle(bundle, tell), {
-            buildPack: packs.build,
-            hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
-            standIns: standIns.on,
-            report: tell,
-        }),
+        withMirror(
+            createInternet(explainBundle(bundle, tell), {
+                buildPack: packs.build,
+                hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
+                standIns: standIns.on,
+                report: tell,
+            }),
+            config.mirror ? createHttpMirror(new URL("..", base)) : undefined,
+        ),
         standIns,
     );
     const running = new RunningCommands();

@@ -40,7 +40,8 @@
         background: var(--warn);
         border-radius: 1px;
     }
-    .browser::before {
+    .browser::before,
+    .mirror::before {
         background: var(--accent);
     }
     .online::before {

@@ -8,7 +8,9 @@
     import { exchangeTitle, whoWords, type Who } from "./words";
 
     const view = getWorkbench().network;
-    const choices = (Object.keys(whoWords) as Who[]).filter(who => who !== "open");
+    // most servers have no mirror
+    const offered = (who: Who) => (who === "mirror" ? view.usedMirror || view.who === who : who !== "open");
+    const choices = $derived((Object.keys(whoWords) as Who[]).filter(offered));
 
     $effect(() => {
         const timer = setInterval(() => view.tick(), 1_000);

@@ -24,7 +24,9 @@
                 ? "Requests that the page cannot serve go to the internet."
                 : `${plural(view.leftThePage, "request")} left the page.`}
         {:else}{view.leftThePage === 0
-                ? "Nothing leaves the page."
+                ? view.usedMirror
+                    ? "Only this server's mirror is asked."
+                    : "Nothing leaves the page."
                 : `Off. ${plural(view.leftThePage, "request")} left the page before.`}{/if}
     </p>
     <Switch on={view.online} labelledby="online-name" onclick={toggle} />

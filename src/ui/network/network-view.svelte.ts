@@ -71,6 +71,10 @@ export class NetworkView {
         return this.#exchanges.state.filter(exchange => exchange.online !== undefined).length;
     }
 
+    get usedMirror(): boolean {
+        return this.#exchanges.state.some(({ answeredBy }) => answeredBy === "mirror");
+    }
+
     get count(): number {
         return this.#exchanges.state.length;
     }

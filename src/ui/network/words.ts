@@ -5,7 +5,7 @@ import type { Exchange } from "../../internet/traffic";
 import { plural } from "../common/format";
 
 /** Who answered, or why nobody did. The filter offers the same choices. */
-export type Who = "bundle" | "stand-in" | "browser" | "online" | "refused" | "failed" | "cancelled" | "open";
+export type Who = "bundle" | "stand-in" | "browser" | "mirror" | "online" | "refused" | "failed" | "cancelled" | "open";
 
 export const whoOf = ({ end, answeredBy, standIn }: Exchange): Who =>
     end === "failed" || end === "cancelled" ? end : standIn ? "stand-in" : (answeredBy ?? "open");
@@ -22,6 +22,10 @@ export const whoWords: Record<Who, { short: string; long: string }> = {
     browser: {
         short: "This browser",
         long: "Served inside the page, from this browser's storage, which keeps pushed images.",
+    },
+    mirror: {
+        short: "Mirror",
+        long: "Served by the mirror on this page's server. The name of the package or image left the page.",
     },
     online: {
         short: "Internet",
