@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { classFlags, classFlagsHelp, classSettings } from "./class-command/options";
 import { saveMemory } from "./class-command/save-memory";
 import type { Command } from "./command";
+import { mirrorFlags, mirrorHelp, mirrorSettings } from "./mirror";
 
 export const classCommand: Command = {
     name: "class",
@@ -13,17 +14,20 @@ Serves Drydock to a room, and saves the progress and files of the students who j
 a join code, and a secret link to your board. It needs no internet; run \`image build --all\` beforehand if the room has none.
 
   --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated
-${classFlagsHelp}`,
+${classFlagsHelp}
+
+${mirrorHelp}`,
 
     async run(argv) {
         const { values } = parseArgs({
             args: argv,
-            options: { ...classFlags, course: { type: "string", multiple: true } },
+            options: { ...classFlags, ...mirrorFlags, course: { type: "string", multiple: true } },
         });
         const settings = classSettings(values);
+        const mirror = mirrorSettings("class", values);
         saveMemory();
         const { runInPackage } = await import("./class-command/in-package");
-        await runInPackage(settings, values.course);
+        await runInPackage(settings, values.course, mirror);
         return 0;
     },
 };

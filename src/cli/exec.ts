@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { Readable, Writable } from "node:stream";
 import { DrydockError } from "../base/errors";
 import type { Command } from "./command";
+import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "./mirror";
 import { canAddPacks, withBuilder } from "./build/builder";
 import { isFixed, lacksPacks } from "./build/fixed-image";
 import { currentImage, type BuiltImage } from "../host/current-image";
@@ -13,7 +14,7 @@ import { usage } from "../host/usage";
 export const exec: Command = {
     name: "exec",
     summary: "run a shell command in a fresh guest and exit with its status",
-    help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--json] -- <shell command>
+    help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--mirror] [--json] -- <shell command>
 
 Starts the VM from its snapshot, runs the command with bash in /workspace, streams its output and exits with its status.
 A pack that the command needs is built first.
@@ -24,6 +25,8 @@ A pack that the command needs is built first.
                 trust. Needs Linux on x86-64 and root
   --stand-ins   substitute similar images for those that the sandbox lacks
   --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming
+
+${mirrorHelp}
 
   npm run drydock -- exec -- 'docker run --rm busybox echo hi'`,
 
@@ -38,6 +41,7 @@ A pack that the command needs is built first.
                 native: { type: "boolean", default: false },
                 "stand-ins": { type: "boolean", default: false },
                 json: { type: "boolean", default: false },
+                ...mirrorFlags,
             },
         });
         const memory = values.memory === undefined ? undefined : Number(values.memory);
@@ -45,7 +49,14 @@ A pack that the command needs is built first.
             throw usage("exec", "--memory takes a whole number of MB from 128 to 2000");
         const command = argv.slice(split + 1).join(" ");
 
-        const guest = await openHeadless({ memory, native: values.native, standIns: values["stand-ins"], buildPack });
+        const mirror = await openMirror(mirrorSettings("exec", values));
+        const guest = await openHeadless({
+            memory,
+            native: values.native,
+            standIns: values["stand-ins"],
+            buildPack,
+            mirror,
+        });
         try {
             await guest.engineReady();
             const before = await guest.machine.statistics();
@@ -72,6 +83,7 @@ A pack that the command needs is built first.
             ]);
             return code;
         } finally {
+            mirror?.close();
             guest.close();
             await guest.machine.stop();
             process.stdin.destroy(); // an open pipe would keep the process alive

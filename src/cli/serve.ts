@@ -7,10 +7,12 @@ import { ownCourse, readCourses } from "../authoring/course-folder";
 import { lessonsOf } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import type { Command } from "./command";
+import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "./mirror";
 import { port } from "./port";
 import { Builder } from "./build/builder";
 import { warnOfMissingPacks } from "./build/fixed-image";
 import { openServedImage } from "./build/served-image";
+import { servedMirror } from "../mirror/route";
 import type { Origins } from "../server/headers";
 import { ensurePage } from "../server/page";
 import { requireCheckout, root } from "../host/project";
@@ -19,7 +21,7 @@ import { usage } from "../host/usage";
 import { secondOriginFlags, secondOriginOf } from "../server/second-origin";
 import { type RunningServer, startServer } from "../server/server";
 
-const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--dev] [--json]
+const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
     [--page-origin URL --preview-origin URL… [--allow-same-site]]
 
 Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
@@ -36,6 +38,8 @@ cookies and WebSockets, but without workers, IndexedDB or a tab of its own. A se
   --host ADDRESS    where to listen (default localhost; 0.0.0.0 for a classroom)
   --dev             Vite's development server instead of the built page
   --json            print {"url", "previewUrl"} on one line
+
+${mirrorHelp}
 
 A second origin, behind an https proxy that passes the Host header on:
 
@@ -59,6 +63,7 @@ export function serveOptions(argv: string[]) {
                 dev: { type: "boolean" },
                 json: { type: "boolean" },
                 ...secondOriginFlags,
+                ...mirrorFlags,
             },
         });
         return {
@@ -66,6 +71,7 @@ export function serveOptions(argv: string[]) {
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
+            mirror: mirrorSettings("serve", values),
             host: values.host,
             dev: values.dev ?? false,
             json: values.json ?? false,
@@ -99,8 +105,10 @@ export async function serveUntilInterrupted(
     const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
     const development = options.dev ? await (await import("../server/develop")).develop() : undefined;
     const dist = development?.dist ?? (await ensurePage());
+    const mirror = await openMirror(options.mirror);
     const server = await startServer({
         ...image.options,
+        ...servedMirror(mirror),
         port: options.port,
         previewPort: options.previewPort,
         secondOrigin: options.secondOrigin,
@@ -113,6 +121,7 @@ export async function serveUntilInterrupted(
     announce(server, options.json, options.secondOrigin);
     if (background) void image.buildInBackground(background);
     await interrupted();
+    mirror?.close();
     await Promise.all([image.close(), server.close()]);
     await development?.close();
     return 0;

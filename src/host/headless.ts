@@ -3,6 +3,8 @@ import { pathToFileURL } from "node:url";
 import { Store } from "../base/store";
 import { openGuest, type Guest } from "../guest/guest";
 import { memoryStorage, type HubStorage } from "../internet/hub/storage";
+import type { Mirror } from "../internet/mirror/mirror";
+import { withMirror } from "../internet/mirror/with-mirror";
 import { cannotBuild, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { createInternet } from "../internet/router";
 import { createNodeMachine } from "../vm/node/node-machine";
@@ -22,6 +24,8 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     image?: BuiltImage;
     /** Builds a pack that a request needs, and resolves to an image that has it. Such requests fail when left out. */
     buildPack?: (pack: UnbuiltPack) => Promise<BuiltImage>;
+    /** Answers for packages and images beyond the image's own. */
+    mirror?: Mirror | undefined;
     /** As in `GuestOptions`. */
     page?: string | undefined;
     signal?: AbortSignal;
@@ -39,6 +43,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         page,
         signal,
         buildPack,
+        mirror,
         ...machineOptions
     } = options;
     const image = options.image ?? (await currentImage());
@@ -49,16 +54,19 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
     try {
         return await openGuest(machine, {
-            internet: createInternet(
-                { open: (path, signal) => files.open(path, signal) },
-                {
-                    buildPack: buildPack
-                        ? async pack => void (files = createFileBundle((await buildPack(pack)).folder))
-                        : cannotBuild,
-                    hubStorage: async () => hub,
-                    standIns: new Store(standIns),
-                    report: error => console.error(`${error.message} ${error.advice}`),
-                },
+            internet: withMirror(
+                createInternet(
+                    { open: (path, signal) => files.open(path, signal) },
+                    {
+                        buildPack: buildPack
+                            ? async pack => void (files = createFileBundle((await buildPack(pack)).folder))
+                            : cannotBuild,
+                        hubStorage: async () => hub,
+                        standIns: new Store(standIns),
+                        report: error => console.error(`${error.message} ${error.advice}`),
+                    },
+                ),
+                mirror,
             ),
             signal,
             page,

@@ -1,0 +1,75 @@
+/** --mirror and its settings, for `serve`, `class` and `exec`. */
+import { join } from "node:path";
+import { cacheFolder } from "../host/cache";
+import { usage } from "../host/usage";
+import type { PullThrough } from "../mirror/pull-through";
+import { KINDS } from "../mirror/upstream";
+import { chooseUpstreams, problemOf, type UpstreamChoices } from "../mirror/upstreams";
+
+const DEFAULT_MEGABYTES = 4096;
+
+export const mirrorFlags = {
+    mirror: { type: "boolean" },
+    "mirror-size": { type: "string" },
+    "mirror-from": { type: "string", multiple: true },
+    "mirror-allow": { type: "string", multiple: true },
+} as const;
+
+export const mirrorHelp = `Any public package, fetched once (docs/mirror.md):
+
+  --mirror                fetch packages and images for the guest from where this computer's own clients get theirs, and cache them
+  --mirror-size MB        the cache's limit (default ${DEFAULT_MEGABYTES})
+  --mirror-from KIND=URL  another upstream, or KIND=off. Kinds: ${KINDS.join(", ")}. May be repeated
+  --mirror-allow ORIGIN   a further host to which upstreams may redirect or link. May be repeated`;
+
+export interface MirrorSettings extends UpstreamChoices {
+    /** Bytes. */
+    limit: number;
+}
+
+interface Values {
+    mirror?: boolean | undefined;
+    "mirror-size"?: string | undefined;
+    "mirror-from"?: string[] | undefined;
+    "mirror-allow"?: string[] | undefined;
+}
+
+/** undefined without --mirror. Throws "cli.usage". */
+export function mirrorSettings(command: string, values: Values): MirrorSettings | undefined {
+    if (!values.mirror) {
+        const stray = (["mirror-size", "mirror-from", "mirror-allow"] as const).find(
+            flag => values[flag] !== undefined,
+        );
+        if (stray) throw usage(command, `--${stray} needs --mirror`);
+        return undefined;
+    }
+    const size = values["mirror-size"] ?? String(DEFAULT_MEGABYTES);
+    if (!/^[1-9]\d{0,8}$/.test(size)) throw usage(command, "--mirror-size takes a whole number of MB, at least 1");
+    const from: UpstreamChoices["from"] = {};
+    for (const choice of values["mirror-from"] ?? []) {
+        const kind = KINDS.find(one => choice.startsWith(`${one}=`));
+        if (!kind) throw usage(command, `--mirror-from takes KIND=URL or KIND=off; the kinds are ${KINDS.join(", ")}`);
+        const address = choice.slice(kind.length + 1);
+        const problem = address === "off" ? undefined : problemOf(address);
+        if (problem) throw usage(command, `the address of --mirror-from ${kind} ${problem}`);
+        from[kind] = address;
+    }
+    const allow = values["mirror-allow"] ?? [];
+    if (allow.some(origin => problemOf(origin) !== undefined || new URL(origin).pathname !== "/"))
+        throw usage(command, "--mirror-allow takes a scheme and a host, such as https://files.example.org");
+    return { limit: Number(size) * 2 ** 20, from, allow };
+}
+
+/** Prints the upstreams on standard error. */
+export async function openMirror(settings: MirrorSettings | undefined): Promise<PullThrough | undefined> {
+    if (!settings) return undefined;
+    const [{ hostClients }, { openPullThrough }] = await Promise.all([
+        import("../mirror/host-clients"),
+        import("../mirror/pull-through"),
+    ]);
+    const { upstreams, lines } = await chooseUpstreams(settings, hostClients);
+    console.error("The mirror passes on whatever these upstreams give this computer without a login:");
+    for (const line of lines) console.error(`  ${line}`);
+    const folder = join(cacheFolder(), "mirror");
+    return openPullThrough({ upstreams, folder, limit: settings.limit, tell: text => console.error(text) });
+}
