@@ -5,6 +5,7 @@ import { parseArgs } from "node:util";
 import { bundledImages } from "../authoring/bundled-images";
 import { formats, importCourse, type Format } from "../authoring/import/import-course";
 import { write } from "../authoring/import/placed";
+import { ImportReport } from "../authoring/import/report";
 import { readSource } from "../authoring/import/source";
 import { formatProblems, lintCourse } from "../authoring/lint";
 import { readLessons } from "../authoring/read-lessons";
@@ -18,17 +19,21 @@ export const importLessons: Command = {
     summary: "make lessons from Killercoda scenarios or a Docker Labspace",
     help: `npm run drydock -- import killercoda|labspace SOURCE_FOLDER --to COURSE_FOLDER [--part ID] [--json]
 
-Makes lessons from the scenarios or the Labspace in SOURCE_FOLDER and puts them into the course in COURSE_FOLDER, which is made
+Makes lessons from the scenarios or Labspaces in SOURCE_FOLDER and puts them into the course in COURSE_FOLDER, which is made
 if it is not there. Nothing that is there is overwritten. Then it lints the new lessons, and prints what could not be
 converted, what was made up and which images the sandbox lacks, each with file, line and what to do.
+
+A scenario that gives no valid lesson is skipped with a note; the others are imported. One that needs Kubernetes is imported
+with a warning, in the report and in the lesson. After 99 lessons a further part begins.
 
   --to FOLDER     the course, laid out like lessons/
   --part ID       the part of the course for the new lessons; made if it is not there (default: the source folder's name)
   --images LIST   the available container images, as for lint
   --json          print {lessons: [{id, title, folder}], notes: [{file, line, code, message, advice}], problems: [...]}; the
-                  files of notes are below SOURCE_FOLDER, those of problems below COURSE_FOLDER
+                  files of notes are below SOURCE_FOLDER, those of problems below COURSE_FOLDER. A lesson that needs Kubernetes
+                  also has needs: "kubernetes"
 
-Exits with status 1 if the linter finds problems in the new lessons.`,
+Fails if nothing could be imported, and exits with status 1 if the linter finds problems in the new lessons.`,
 
     async run(argv) {
         const { values, positionals } = parseArgs({
@@ -52,13 +57,15 @@ Exits with status 1 if the linter finds problems in the new lessons.`,
         const folder = callerPath(values.to);
         const shown = values.to.replace(/(?<=.)\/+$/, "");
         const bundled = await bundledImages(values.images);
+        const report = new ImportReport();
         const { files, lessons, notes } = importCourse({
             format: format as Format,
-            source: await readSource(callerPath(source)),
+            source: await readSource(callerPath(source), report),
             sourceName: basename(callerPath(source)),
             target: { shown, files: existsSync(folder) ? await readLessons(folder) : new Map() },
             part: values.part,
             bundled,
+            report,
         });
         await write(folder, files);
 
@@ -73,6 +80,12 @@ Exits with status 1 if the linter finds problems in the new lessons.`,
             if (notes.length > 0) console.log(`\nWhat to look at, by place in ${source}:\n\n${formatProblems(notes)}`);
             if (wrong.length > 0)
                 console.log(`\nThe linter's problems, by place in ${shown}:\n\n${formatProblems(wrong)}`);
+            // once more at the end, where the notes of a large repository do not bury them
+            const skipped = notes.filter(({ code }) => code === "import.skipped").map(({ file }) => file);
+            if (skipped.length > 0) console.log(`\nSkipped:\n  ${skipped.join("\n  ")}`);
+            const clusters = lessons.filter(({ needs }) => needs === "kubernetes").map(({ id }) => id);
+            if (clusters.length > 0)
+                console.log(`\nThese need Kubernetes and cannot be completed here:\n  ${clusters.join("\n  ")}`);
             const lint = wrong.length === 0 ? "the linter has no problems" : counted(wrong.length, "problem");
             console.log(
                 `\n${counted(lessons.length, "lesson")}, ${counted(notes.length, "thing")} to look at, ${lint}.`,

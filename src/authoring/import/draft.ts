@@ -11,7 +11,19 @@ export interface Scene {
     hidden: boolean;
 }
 
+/** A file that the solution saves. */
+export interface Save {
+    /** Below solution/. */
+    from: string;
+    /** In the workspace. */
+    path: string;
+}
+
+export const saveLine = ({ from, path }: Save): string => `#: save ${from}${from === path ? "" : ` as ${path}`}`;
+
 export interface StepDraft {
+    /** Of its text, or of its entry in the source's list. */
+    place: Place;
     id: string;
     title: string;
     markdown: string;
@@ -22,9 +34,12 @@ export interface StepDraft {
     hints: string[];
     /** Lines of solve.sh. */
     solve: string[];
+    saves: Save[];
 }
 
 export interface LessonDraft {
+    /** Of the file that describes it. */
+    place: Place;
     /** The second half of the lesson's id. */
     name: string;
     title: string;
@@ -34,6 +49,10 @@ export interface LessonDraft {
     objectives: string[];
     introduction: string;
     steps: StepDraft[];
+    /** Shown when the last step has passed. */
+    ending: string;
+    /** Why it needs Kubernetes, after "needs Kubernetes:"; undefined if it does not. */
+    kubernetes: { place: Place; because: string } | undefined;
     scene: Scene | undefined;
     /** Values that differ from student to student. */
     vars: Record<string, { choose: string[] }>;
@@ -68,6 +87,7 @@ export function draftFiles(
     const prose = [
         draft.introduction,
         ...draft.steps.map(({ id, title, markdown }) => `## ${title} {#${id}}\n\n${markdown}`.trimEnd()),
+        draft.ending === "" ? "" : `{passed}\n\n${draft.ending}`,
     ];
     const checks = Object.fromEntries(
         draft.steps.map(({ id, title, scene, questions, expect, hints }) => [

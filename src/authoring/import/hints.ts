@@ -1,5 +1,6 @@
 /** The three hints that a step needs, from vague to exact: from the source's tips and solution, the rest made up. */
 import { parseCommand, splitLine } from "../../checks/shell/command-line";
+import { fenceFor } from "./fence-words";
 import type { ImportReport, Place } from "./report";
 
 export interface Help {
@@ -67,7 +68,8 @@ function inKinds(commands: readonly string[]): string {
 }
 
 function exact(commands: readonly string[]): string {
+    const code = commands.join("\n");
     return commands.length === 0
         ? "The step's text names everything that is to be done. Do it in that order, then press Check."
-        : `Type this:\n\n\`\`\`bash run\n${commands.join("\n")}\n\`\`\``;
+        : `Type this:\n\n${fenceFor(code)}bash run\n${code}\n${fenceFor(code)}`;
 }

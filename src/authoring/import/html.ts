@@ -1,5 +1,6 @@
 /** HTML of the source as Markdown: lessons have no HTML. Code between backticks is left alone. */
-import type { Place } from "./report";
+import { markdownParser } from "../../lesson/markdown";
+import type { ImportReport, Place } from "./report";
 
 const marks: Record<string, string> = { b: "**", strong: "**", i: "*", em: "*", code: "`", kbd: "`", tt: "`" };
 
@@ -7,16 +8,19 @@ const marks: Record<string, string> = { b: "**", strong: "**", i: "*", em: "*", 
 const silent = new Set(
     (
         "p div span center font br hr section article small big u sup sub ins mark figure figcaption details summary " +
-        "main header footer nobr wbr picture source thead tbody tr td th table ul ol blockquote a s del"
+        "main header footer nobr wbr picture source thead tbody tr td th table ul ol blockquote a s del " +
+        "h1 h2 h3 h4 h5 h6 dl dt dd tfoot caption colgroup strike abbr cite"
     ).split(" "),
 );
 
-/** `unknown` is called with each tag that is dropped together with what it does. */
-export function withoutHtml(text: string, place: Place, unknown: (tag: string, place: Place) => void): string {
+export function withoutHtml(text: string, place: Place, report: ImportReport): string {
     return text
-        .replace(/<!--[\s\S]*?-->/g, "")
         .replace(/<a\b[^>]*?\bhref\s*=\s*["']?([^"'\s>]+)["']?[^>]*>([\s\S]*?)<\/a>/gi, "[$2]($1)")
-        .replace(/<img\b[^>]*>/gi, tag => `![${attribute(tag, "alt")}](${attribute(tag, "src")})`)
+        .replace(
+            /<img\b[^>]*>/gi,
+            tag => `![${attribute(tag, "alt")}](${attribute(tag, "src").replaceAll(" ", "%20")})`,
+        )
+        .replace(/(?<=[^\s>])(?:<br\s*\/?>|<\/t[dh]><t[dh]\b[^<>]*>)(?=\S)/gi, " ")
         .replace(/<h([1-6])\b[^>]*>([\s\S]*?)<\/h\1>/gi, (_whole, level: string, title: string) => {
             return `${"#".repeat(Number(level))} ${title.trim()}`;
         })
@@ -29,7 +33,7 @@ export function withoutHtml(text: string, place: Place, unknown: (tag: string, p
             if (mark !== undefined) return mark;
             if (silent.has(lower)) return "";
             if (!known.has(lower)) return tag; // a placeholder: <name>
-            unknown(lower, place);
+            noteTag(lower, place, report);
             return "";
         });
 }
@@ -38,8 +42,22 @@ const known = new Set(
     "iframe video audio script style form input button textarea select option svg object embed pre".split(" "),
 );
 
-const attribute = (tag: string, name: string): string =>
-    new RegExp(`\\b${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s>]+))`, "i")
-        .exec(tag)
-        ?.slice(1)
-        .find(value => value !== undefined) ?? "";
+/** For a tag that is dropped together with what it does. */
+export const noteTag = (name: string, place: Place, report: ImportReport): void =>
+    report.add(
+        "import.left-out",
+        place,
+        `A lesson cannot show <${name}>.`,
+        "Say in words or with a picture what it showed.",
+    );
+
+export const decodeEntities = (text: string): string =>
+    text.replace(/&#?\w+;/g, entity => markdownParser.utils.unescapeAll(entity));
+
+export const attribute = (tag: string, name: string): string =>
+    decodeEntities(
+        new RegExp(`\\b${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)'|([^\\s>]+))`, "i")
+            .exec(tag)
+            ?.slice(1)
+            .find(value => value !== undefined) ?? "",
+    );

@@ -13,6 +13,9 @@ export interface ImageFound {
     place: Place;
 }
 
+/** It would read as a Dockerfile's FROM. */
+const PYTHON_IMPORT = /^[ \t]*from \S+ import\b.*/gm;
+
 /** In commands, scripts, Dockerfiles and compose files alike. Those that the text itself builds are left out. */
 export function imagesIn(texts: readonly { text: string; place: Place }[]): ImageFound[] {
     const found: ImageFound[] = [];
@@ -29,7 +32,7 @@ export function imagesIn(texts: readonly { text: string; place: Place }[]): Imag
             used.forEach(use);
             for (const ref of made) built.add(repositoryOf(ref));
         }
-        for (const { ref } of baseImages(text)) use(ref);
+        for (const { ref } of baseImages(text.replace(PYTHON_IMPORT, ""))) use(ref);
         for (const ref of composeImages(text)) use(ref);
     }
     const seen = new Set<string>();
@@ -69,14 +72,13 @@ export function available(
     const images: string[] = [];
     let standIns = false;
     for (const { ref, place } of found) {
-        const here = bundled.some(
-            image => image.architecture === "386" && canonicalImage(image.ref) === canonicalImage(ref),
-        );
-        if (here) {
+        const same = bundled.filter(image => canonicalImage(image.ref) === canonicalImage(ref));
+        if (same.some(image => image.architecture === "386")) {
             images.push(ref);
             continue;
         }
-        const standIn = standInFor(ref, shelf);
+        // nothing stands in for an image that is here for another CPU
+        const standIn = same.length > 0 ? undefined : standInFor(ref, shelf);
         if (standIn !== undefined) {
             images.push(ref);
             standIns = true;

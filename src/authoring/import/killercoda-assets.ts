@@ -2,8 +2,10 @@
 import { posix } from "node:path";
 import { shellWord } from "../../base/shell-word";
 import type { FileContent } from "../../lesson/file-tree";
+import { isScenePath } from "../../lesson/scene-schema";
 import { inWorkspace } from "./home-folder";
 import type { ScriptReader } from "./killercoda-scripts";
+import { clashes } from "./lesson-files";
 import type { SceneBuilder } from "./scene";
 import { within } from "./source";
 
@@ -38,6 +40,15 @@ export function putAssets(reader: ScriptReader, scene: SceneBuilder, lessonFiles
             const mode = json.string(...path, "chmod");
             for (const { name, from } of found) {
                 const target = posix.join(folderThere, name);
+                if (!isScenePath(target) || clashes(target.replace(`${WORKSPACE}/`, "start/"), lessonFiles)) {
+                    report.add(
+                        "import.left-out",
+                        place,
+                        `The asset ${name} cannot go to ${target}: the path has a backslash, or would be both a file and a folder.`,
+                        "Give it another target and import again.",
+                    );
+                    continue;
+                }
                 put(reader, from, target, scene, lessonFiles);
                 if (mode !== undefined && /^[\w+=,-]+$/.test(mode)) scene.run(`chmod ${mode} ${shellWord(target)}`);
             }
@@ -54,9 +65,9 @@ function put(
     const content = files.get(from)!;
     const isDockerfile = /(?:^|\/)(?:[^/]*\.)?Dockerfile[^/]*$/.test(from);
     const moved = typeof content === "string" && !isDockerfile ? inWorkspace(content, from, report) : content;
-    if (typeof moved === "string") texts.push({ text: moved, place: { file: from, line: 1 } });
-    if (target.startsWith(`${WORKSPACE}/`) && !/\/\.\.?(?:\/|$)/.test(target))
-        lessonFiles.set(`start/${target.slice(WORKSPACE.length + 1)}`, moved);
+    if (typeof moved === "string")
+        texts.push({ text: moved, place: { file: from, line: 1 }, runs: from.endsWith(".sh") });
+    if (target.startsWith(`${WORKSPACE}/`)) lessonFiles.set(`start/${target.slice(WORKSPACE.length + 1)}`, moved);
     else scene.put(target, moved);
 }
 
@@ -70,12 +81,18 @@ function targetFolder(target: string): string {
     return posix.normalize(absolute.replace(/^(?:~|\/root)(?=\/|$)/, WORKSPACE));
 }
 
-/** The files below assets/ that a name or a pattern means. A pattern keeps the folders below its fixed part. */
+/** The files below assets/ that a name, a folder or a pattern means. A pattern keeps the folders below its fixed part. */
 function matching({ files, folder }: ScriptReader, named: string): { name: string; from: string }[] {
     const assets = within(folder, "assets")!;
     const exact = within(folder, posix.join("assets", named.replace(/^\/+/, "")));
-    if (exact !== undefined && files.has(exact)) return [{ name: posix.basename(named), from: exact }];
-    if (!named.includes("*")) return [];
+    if (exact !== undefined && files.has(exact)) return [{ name: posix.basename(exact), from: exact }];
+    if (!named.includes("*"))
+        return [...files.keys()]
+            .filter(path => exact !== undefined && path.startsWith(`${exact}/`))
+            .map(path => ({
+                name: posix.relative(exact === assets ? assets : posix.dirname(exact!), path),
+                from: path,
+            }));
     const pattern = new RegExp(
         `^${named
             .replace(/[.+?^${}()|[\]\\]/g, "\\$&")

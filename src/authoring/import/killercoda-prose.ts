@@ -1,23 +1,36 @@
 /** Killercoda's Markdown: marks behind code, links to the machine's ports, folded tips. */
 import { MARK, moveMarks, parseMark } from "./actions";
 import { takeDetails, type Details } from "./details";
-import { languageOf } from "./fence-words";
+import { isSavePath, languageOf } from "./fence-words";
 import { helpKind, type Help } from "./hints";
+import { withoutHtmlBlocks } from "./html-blocks";
+import { editorFence, workspacePath } from "./katacoda-editor";
+import { portsAsLocalhost } from "./katacoda-hosts";
+import { takeQuizzes, type Quiz } from "./katacoda-quiz";
 import { codeLines, indentAt, linesOf, tokensOf, type Line } from "./lines";
-import { convertProse, type Dialect, type Prose, type ProseOptions, type Typed } from "./prose";
+import { convertProse, type Dialect, type Prose, type ProseOptions } from "./prose";
 import type { ImportReport, Place } from "./report";
 
 export interface KillercodaText extends Prose {
     help: Help[];
-    /** Commands of the solution that is folded away. */
-    solution: Typed[];
+    /** What the solution that is folded away types and saves. */
+    solution: Pick<Prose, "commands" | "saved">;
+    quizzes: Quiz[];
 }
 
-export function convertKillercoda(text: string, picture: Dialect["picture"], options: ProseOptions): KillercodaText {
-    const { report, file } = options;
+export interface KillercodaOptions extends ProseOptions {
+    picture: Dialect["picture"];
+    /** The text of the workspace's files so far; gets what this text saves. */
+    editor: Map<string, string>;
+    /** Only a step has hints and questions; elsewhere they stay in the text. */
+    isStep: boolean;
+}
+
+export function convertKillercoda(text: string, options: KillercodaOptions): KillercodaText {
+    const { report, file, picture, editor, isStep } = options;
     const dialect = dialectOf(picture, report);
     const help: Help[] = [];
-    const solution: Typed[] = [];
+    const solution: KillercodaText["solution"] = { commands: [], saved: [] };
     const code: Prose["code"] = [];
     const keep = (details: Details): Line[] => {
         if (details.unclosed)
@@ -27,18 +40,34 @@ export function convertKillercoda(text: string, picture: Dialect["picture"], opt
                 "This <details> has no </details>, so it goes to the end of the text.",
                 "Close it in the source and import again, if something behind it is missing in the lesson.",
             );
-        const kind = helpKind(details.summary);
+        const kind = isStep ? helpKind(details.summary) : undefined;
         if (kind === undefined) return [blank(details), ...headed(details), blank(details)];
         const unfolded = takeDetails(details.lines, nested => [blank(nested), ...headed(nested), blank(nested)]);
         const inner = convertProse(blocks(unfolded), dialect, { file, report });
         help.push({ kind, markdown: inner.markdown });
         code.push(...inner.code);
-        if (kind === "solution") solution.push(...inner.commands);
+        if (kind === "solution") {
+            solution.commands.push(...inner.commands);
+            solution.saved.push(...inner.saved);
+        }
         return [blank(details)];
     };
-    const marked = portsInCode(moveMarks(linesOf(text)));
-    const prose = convertProse(blocks(takeDetails(marked, keep)), dialect, options);
-    return { ...prose, code: [...prose.code, ...code], help, solution };
+    const fenced = withoutHtmlBlocks(moveMarks(linesOf(text)), options, pre => editorFence(pre, editor, file, report));
+    const marked = portsInCode(unindented(fenced));
+    const { rest, quizzes } = isStep ? takeQuizzes(marked, file, report) : { rest: marked, quizzes: [] };
+    const prose = convertProse(blocks(takeDetails(rest, keep)), dialect, options);
+    return { ...prose, code: [...prose.code, ...code], help, solution, quizzes };
+}
+
+/** Marked code that is indented by four spaces, as within HTML, is still meant to be clicked. */
+function unindented(source: readonly Line[]): Line[] {
+    const lines = source.map(line => ({ ...line }));
+    for (const { type, map, content } of tokensOf(lines)) {
+        if (type !== "code_block" || !map || !/`[^`\n]*\{\{\s*(?:exec|copy|open)/.test(content)) continue;
+        const indent = lines[map[0]]!.text.search(/\S/);
+        for (const line of lines.slice(...map)) line.text = line.text.replace(new RegExp(`^\\s{0,${indent}}`), "");
+    }
+    return lines;
 }
 
 const blank = ({ line }: Details): Line => ({ text: "", line });
@@ -56,13 +85,13 @@ function blocks(lines: readonly Line[]): Line[] {
         const indent = indentAt(lines, tokens, index);
         const [, marker = "", alone, words = ""] =
             /^(\s*(?:(?:[-*+]|\d+[.)])\s+)?)`([^`]+)`\s?\{\{([^{}]*)\}\}\s*(?:<br\s*\/?>)?\s*$/.exec(text) ?? [];
-        if (alone !== undefined && MARK.test(`{{${words}}}`) && parseMark(words).kind === "run") {
+        if (alone !== undefined && MARK.test(`{{${words}}}`) && isClicked(words)) {
             const inner = /\S/.test(marker) ? " ".repeat(marker.length) : marker;
             const before =
                 index > 0 && lines[index - 1]!.text.trim() !== "" && !/\S/.test(marker) ? [{ text: "", line }] : [];
             return [
                 ...before,
-                { text: `${marker}\`\`\`bash {{${words}}}`, line },
+                { text: `${marker}\`\`\`text {{${words}}}`, line },
                 { text: `${inner}${alone}`, line },
                 { text: `${inner}\`\`\``, line },
             ];
@@ -72,11 +101,14 @@ function blocks(lines: readonly Line[]): Line[] {
             (whole, ticks: string, command: string, mark: string) => {
                 const found = MARK.exec(mark);
                 if (!found) return whole;
-                if (parseMark(found[1]!).kind === "run") {
+                const path = workspacePath(command);
+                if (parseMark(found[1]!).kind === "open" && isSavePath(path))
+                    return `[${ticks}${command}${ticks}](file:${path})`;
+                if (isClicked(found[1]!)) {
                     const end = endOfBlock(tokens, index);
                     after.set(end, [
                         ...(after.get(end) ?? []),
-                        ...["", `\`\`\`bash ${mark}`, command, "```"].map(text => ({
+                        ...["", `\`\`\`text ${mark}`, command, "```"].map(text => ({
                             text: `${indent}${text}`.trimEnd(),
                             line,
                         })),
@@ -90,11 +122,13 @@ function blocks(lines: readonly Line[]): Line[] {
     return changed.flatMap((some, index) => [...some, ...(after.get(index) ?? [])]);
 }
 
+const isClicked = (words: string): boolean => ["run", "copy"].includes(parseMark(words.trim()).kind);
+
 /** The last line of the paragraph, heading or table that the line is in. */
 function endOfBlock(tokens: ReturnType<typeof tokensOf>, index: number): number {
     let end = index;
     for (const { type, map } of tokens)
-        if (map && map[0] <= index && index < map[1] && /^(?:paragraph|heading|table)_open$|^html_block$/.test(type))
+        if (map && map[0] <= index && index < map[1] && /^(?:paragraph|heading|table)_open$/.test(type))
             end = Math.max(end, map[1] - 1);
     return end;
 }
@@ -103,6 +137,9 @@ function dialectOf(picture: Dialect["picture"], report: ImportReport): Dialect {
     return {
         picture,
         fence(info, _code, place) {
+            // katacoda-editor.ts writes this mark
+            const [, saved = "", path = ""] = /^(\w+) \{\{save=(.*)\}\}$/.exec(info) ?? [];
+            if (isSavePath(path)) return { language: languageOf(saved), action: { kind: "save", path } };
             const [whole, words] = /\{\{\s*([^{}]*?)\s*\}\}\s*$/.exec(info) ?? [];
             const language = languageOf(
                 (whole === undefined ? info : info.slice(0, -whole.length)).trim().split(/\s+/)[0] ?? "",
@@ -139,7 +176,7 @@ function ports(text: string, place: Place, report: ImportReport): string {
             },
         )
         .replace(
-            /(?:https?:\/\/)?\{\{\s*TRAFFIC_HOST(\d)_(\d+)\s*\}\}([\w/.?=&%-]*)/g,
+            /<?(?:https?:\/\/)?\{\{\s*TRAFFIC_HOST(\d)_(\d+)\s*\}\}((?:[\w/.?=&%#-]*[\w/=])?)>?/g,
             (_whole, host: string, port: string, path: string) => {
                 otherHost(host, place, report);
                 return `[port ${port}](port:${port}${asPath(path)})`;
@@ -162,11 +199,8 @@ function ports(text: string, place: Place, report: ImportReport): string {
 /** In code it is typed, so it stays an address. */
 function portsInCode(lines: readonly Line[]): Line[] {
     const code = codeLines(lines);
-    const port = /(?:https?:\/\/)?\{\{\s*TRAFFIC_HOST\d_(\d+)\s*\}\}/g;
     return lines.map(({ text, line }, index) => ({
-        text: code[index]
-            ? text.replace(port, "http://localhost:$1")
-            : text.replace(/`[^`]*`/g, span => span.replace(port, "http://localhost:$1")),
+        text: code[index] ? portsAsLocalhost(text) : text.replace(/`[^`]*`/g, portsAsLocalhost),
         line,
     }));
 }

@@ -1,7 +1,9 @@
 /** A scenario's foreground and background scripts as the scene of a lesson or of a step. */
 import { inWorkspace } from "./home-folder";
 import type { JsonFile } from "./json-file";
-import type { ImportReport, Place } from "./report";
+import { portsAsLocalhost, withoutKatacodaHosts } from "./katacoda-hosts";
+import type { Code } from "./prose";
+import type { ImportReport } from "./report";
 import type { SceneBuilder } from "./scene";
 import { textOf, within, type SourceFiles } from "./source";
 
@@ -12,7 +14,7 @@ export interface ScriptReader {
     json: JsonFile;
     report: ImportReport;
     /** Gets all code that is read, for what it says of images. */
-    texts: { text: string; place: Place }[];
+    texts: Code[];
 }
 
 /** "courseData" and "code" are the older names. */
@@ -33,17 +35,12 @@ export function scriptsFor(reader: ScriptReader, path: (string | number)[], name
         );
 }
 
-function put(
-    { files, folder, json, report, texts }: ScriptReader,
-    path: (string | number)[],
-    name: string,
-    scene: SceneBuilder,
-): boolean {
+function put(reader: ScriptReader, path: (string | number)[], name: string, scene: SceneBuilder): boolean {
+    const { json, report } = reader;
     const named = json.string(...path);
     if (named === undefined) return false;
-    const file = within(folder, named);
-    const text = textOf(files, file);
-    if (file === undefined || text === undefined) {
+    const text = readScript(reader, named);
+    if (text === undefined) {
         report.add(
             "import.missing",
             { file: json.file, line: json.lineOf(...path) },
@@ -52,8 +49,18 @@ function put(
         );
         return false;
     }
-    const moved = inWorkspace(text, file, report);
-    texts.push({ text: moved, place: { file, line: 1 } });
-    scene.script(name, moved);
+    scene.script(name, text);
     return true;
+}
+
+/** As it runs here; undefined if it is missing. Katacoda also runs scripts that came as assets. */
+export function readScript({ files, folder, report, texts }: ScriptReader, named: string): string | undefined {
+    for (const file of [within(folder, named), within(folder, `assets/${named}`)]) {
+        const source = textOf(files, file);
+        if (file === undefined || source === undefined) continue;
+        const text = portsAsLocalhost(withoutKatacodaHosts(inWorkspace(source, file, report), file, report));
+        texts.push({ text, place: { file, line: 1 }, runs: true });
+        return text;
+    }
+    return undefined;
 }

@@ -1,71 +1,29 @@
-/** Killercoda scenarios: a folder with index.json, or a course of such folders, with or without structure.json. */
+/** A Killercoda or Katacoda scenario: a folder with index.json. */
 import { posix } from "node:path";
 import { DrydockError } from "../../base/errors";
 import type { FileContent } from "../../lesson/file-tree";
 import type { LessonDraft, StepDraft } from "./draft";
-import { hintsFor } from "./hints";
 import { inWorkspace } from "./home-folder";
 import { imagesIn } from "./images";
 import { JsonFile } from "./json-file";
+import { workspacePath } from "./katacoda-editor";
+import { withoutKatacodaHosts } from "./katacoda-hosts";
 import { putAssets } from "./killercoda-assets";
+import type { ScenarioFolder } from "./killercoda-layout";
 import { convertKillercoda, type KillercodaText } from "./killercoda-prose";
-import { scriptsFor, type ScriptReader } from "./killercoda-scripts";
+import { readScript, scriptsFor, type ScriptReader } from "./killercoda-scripts";
+import { kubernetesNeed } from "./kubernetes";
 import { noteOutside } from "./outside";
 import { pictureTaker } from "./pictures";
+import type { Code } from "./prose";
 import type { ImportReport, Place } from "./report";
 import { SceneBuilder } from "./scene";
 import { textOf, within, type SourceFiles } from "./source";
 import { asOneLine } from "./shell-lines";
-import { madeUpChecks, scriptCheck, solveLines } from "./step";
+import { StepBuilder, type StepSource } from "./step";
 import { asTitle, nameFor, oneLine } from "./words";
 
-export interface ScenarioFolder {
-    folder: string;
-    /** structure.json says so. */
-    title: string | undefined;
-}
-
-/** In the order of the course. Throws "import.no-scenario" and "import.bad-json". */
-export function scenariosIn(files: SourceFiles, report: ImportReport): ScenarioFolder[] {
-    const found = below(files, "", report, undefined);
-    if (found.length === 0)
-        throw new DrydockError(
-            "import.no-scenario",
-            "There is no index.json in this folder, nor in a folder below it.",
-            "Give the folder of a Killercoda scenario, or the one that holds a course's scenarios.",
-        );
-    return found;
-}
-
-function below(files: SourceFiles, folder: string, report: ImportReport, title: string | undefined): ScenarioFolder[] {
-    const at = (name: string) => posix.join(folder, name);
-    if (textOf(files, at("index.json")) !== undefined) return [{ folder, title }];
-    const structure = textOf(files, at("structure.json"));
-    if (structure === undefined) return foldersOf(files, folder).flatMap(one => below(files, one, report, undefined));
-    const json = new JsonFile(at("structure.json"), structure);
-    return Array.from({ length: json.count("items") }, (_item, index) => index).flatMap(index => {
-        const path = json.string("items", index, "path");
-        const named = path === undefined ? undefined : within(folder, path);
-        const found =
-            named === undefined || named === folder
-                ? []
-                : below(files, named, report, json.string("items", index, "title"));
-        if (found.length === 0)
-            report.add(
-                "import.missing",
-                { file: json.file, line: json.lineOf("items", index) },
-                `There is no scenario in the folder "${path ?? ""}".`,
-                "Correct the path in structure.json, or add the folder with its index.json.",
-            );
-        return found;
-    });
-}
-
-const foldersOf = (files: SourceFiles, folder: string): string[] => {
-    const start = folder === "" ? "" : `${folder}/`;
-    const names = [...files.keys()].filter(path => path.startsWith(start)).map(path => path.slice(start.length));
-    return [...new Set(names.filter(name => name.includes("/")).map(name => start + name.split("/", 1)[0]!))].sort();
-};
+type Text = KillercodaText & { file: string };
 
 /** `taken`: names of the lessons that are there. Throws "import.bad-json" and "import.no-steps". */
 export function convertScenario(
@@ -78,18 +36,23 @@ export function convertScenario(
     const place = (...path: (string | number)[]): Place => ({ file: json.file, line: json.lineOf(...path) });
     const title = asTitle(given ?? json.string("title") ?? posix.basename(folder)) || "Imported scenario";
     const lessonFiles = new Map<string, FileContent>();
-    const texts: { text: string; place: Place }[] = [];
+    const texts: Code[] = [];
     const reader: ScriptReader = { files, folder, json, report, texts };
 
-    const read = (path: (string | number)[], stepTitle: string | undefined): KillercodaText | undefined => {
-        const named = json.string(...path, "text");
+    const scene = new SceneBuilder(lessonFiles);
+    putAssets(reader, scene, lessonFiles);
+    scriptsFor(reader, ["details", "intro"], "intro", scene);
+    const editor = editorFiles(json, lessonFiles);
+
+    const read = (path: (string | number)[], isStep: boolean, heading?: string): Text | undefined => {
+        const named = json.string(...path);
         if (named === undefined) return undefined;
         const file = within(folder, named);
         const text = textOf(files, file);
         if (file === undefined || text === undefined) {
             report.add(
                 "import.missing",
-                place(...path, "text"),
+                place(...path),
                 `The text ${named} is missing.`,
                 "Add the file, or write the step's text in lesson.md.",
             );
@@ -97,32 +60,37 @@ export function convertScenario(
         }
         const folders = [posix.dirname(file), folder, posix.join(folder, "assets"), ""];
         const picture = pictureTaker(files, folders, lessonFiles);
-        const converted = convertKillercoda(inWorkspace(text, file, report), picture, {
-            file,
-            report,
-            title: stepTitle,
-        });
+        const here = withoutKatacodaHosts(inWorkspace(text, file, report), file, report);
+        const converted = convertKillercoda(here, { file, report, title: heading, picture, editor, isStep });
         texts.push(...converted.code);
-        return converted;
+        return { ...converted, file };
     };
 
-    const scene = new SceneBuilder(lessonFiles);
-    putAssets(reader, scene, lessonFiles);
-    scriptsFor(reader, ["details", "intro"], "intro", scene);
-    const intro = read(["details", "intro"], json.string("title"));
-    const finish = read(["details", "finish"], undefined);
+    const count = json.count("details", "steps");
+    const intro = read(["details", "intro", "text"], count === 0, json.string("title"));
 
+    const builder = new StepBuilder(lessonFiles, report);
     const ids = new Set<string>();
     const steps: StepDraft[] = [];
-    const count = json.count("details", "steps");
     for (let index = 0; index < count; index++) {
         const path = ["details", "steps", index];
         const stepTitle = asTitle(json.string(...path, "title") ?? "") || `Step ${index + 1}`;
         const id = nameFor(stepTitle, ids, `step-${index + 1}`);
         const stepScene = new SceneBuilder(lessonFiles);
         scriptsFor(reader, path, id, stepScene);
-        const text = read(path, stepTitle);
-        steps.push(stepOf(stepTitle, id, text, stepScene, reader, path, place(...path)));
+        const text = read([...path, "text"], true, stepTitle);
+        const answer = read([...path, "answer"], false);
+        steps.push(
+            builder.build({
+                ...contentOf(text, answer),
+                id,
+                title: stepTitle,
+                place: place(...path),
+                before: index === 0 ? intro : undefined,
+                verify: readVerify(reader, path),
+                scene: stepScene.scene,
+            }),
+        );
     }
     if (steps.length === 0) {
         if (!intro)
@@ -132,20 +100,10 @@ export function convertScenario(
                 'Add "details" with "steps", as in https://killercoda.com/creators.',
             );
         const id = nameFor(title, ids, "step-1");
-        steps.push(
-            stepOf(title, id, intro, new SceneBuilder(lessonFiles), reader, ["details", "intro"], place("details")),
-        );
+        const verify = readVerify(reader, ["details", "intro"]);
+        steps.push(builder.build({ ...contentOf(intro), id, title, place: place("details"), verify }));
     }
-    if (finish && finish.markdown !== "") {
-        const last = steps.at(-1)!;
-        last.markdown = `${last.markdown}\n\n### When this step has passed\n\n${finish.markdown}`.trim();
-        report.add(
-            "import.changed",
-            place("details", "finish"),
-            "A lesson has no page after its last step, so this text stands at the end of that step.",
-            "Shorten it, or remove what makes no sense before the step has passed.",
-        );
-    }
+    const finish = read(["details", "finish", "text"], false);
     for (const field of ["foreground", "background"])
         if (json.string("details", "finish", field) !== undefined)
             report.add(
@@ -154,18 +112,25 @@ export function convertScenario(
                 "Nothing runs after the last step of a lesson.",
                 "Do it in a step's prepare, or leave it out.",
             );
-    aboutMachine(json, report);
+    const credits = json.string("details", "intro", "credits");
+    const image = json.string("backend", "imageid");
+    const machine = image === undefined ? undefined : { image, place: place("backend", "imageid") };
+    const kubernetes = kubernetesNeed(texts, machine);
+    if (!kubernetes) aboutMachine(json, report);
     noteOutside(texts, report);
 
     return {
+        place: place(),
         name: nameFor(title, taken, "scenario"),
         title,
         summary: oneLine(json.string("description") ?? "") || `${title}: a scenario from Killercoda.`,
         difficulty: difficultyOf(json, report),
         minutes: minutesOf(json, steps.length),
         objectives: [...new Set(steps.map(step => step.title))],
-        introduction: count > 0 ? (intro?.markdown ?? "") : "",
+        introduction: [count > 0 && intro?.markdown, credits && `Credits: ${credits}`].filter(Boolean).join("\n\n"),
         steps,
+        ending: finish?.markdown ?? "",
+        kubernetes,
         scene: scene.scene,
         vars: {},
         files: lessonFiles,
@@ -174,60 +139,42 @@ export function convertScenario(
     };
 }
 
-function stepOf(
-    title: string,
-    id: string,
-    text: KillercodaText | undefined,
-    scene: SceneBuilder,
-    reader: ScriptReader,
-    path: (string | number)[],
-    place: Place,
-): StepDraft {
-    const { report } = reader;
+/** The files that the editor has at the start: assets, and the empty ones that Katacoda makes for `files`. */
+function editorFiles(json: JsonFile, lessonFiles: ReadonlyMap<string, FileContent>): Map<string, string> {
+    const editor = new Map<string, string>();
+    for (let index = 0; index < json.count("files"); index++)
+        editor.set(workspacePath(json.string("files", index) ?? ""), "");
+    for (const [path, content] of lessonFiles)
+        if (path.startsWith("start/") && typeof content === "string") editor.set(path.slice("start/".length), content);
+    return editor;
+}
+
+/** `answer`: Katacoda's solution, in a file of its own. */
+function contentOf(text: Text | undefined, answer?: Text): Omit<StepSource, "id" | "title" | "place"> {
+    const solutions = [text?.solution, answer].filter(one => one !== undefined);
     // a solution often repeats what the text has typed, which would fail the second time
     const shown = (text?.commands ?? []).map(({ command }) => asOneLine(command));
-    const hidden = (text?.solution ?? []).filter(({ command }) => !shown.includes(asOneLine(command)));
-    const commands = [...(text?.commands ?? []), ...hidden];
-    const verify = readVerify(reader, path);
-    const checks =
-        verify === undefined
-            ? madeUpChecks(title, commands, { report, place })
-            : { expect: [scriptCheck(title, verify)], solve: [] };
-    const nothingToDo = commands.length === 0 && checks.solve.length > 0;
+    const hidden = solutions.flatMap(one => one.commands).filter(({ command }) => !shown.includes(asOneLine(command)));
     return {
-        id,
-        title,
         markdown: text?.markdown ?? "",
-        scene: scene.scene,
-        ...(checks.questions && { questions: checks.questions }),
-        expect: checks.expect,
-        hints: hintsFor(text?.help ?? [], {
-            title,
-            commands: commands.map(({ command }) => command),
-            report,
-            place,
-        }),
-        solve: nothingToDo ? checks.solve : [...solveLines(title, commands, { report, place }), ...checks.solve],
+        files: [text?.file, answer?.file].filter(file => file !== undefined),
+        commands: [...(text?.commands ?? []), ...hidden],
+        saved: [...(text?.saved ?? []), ...solutions.flatMap(one => one.saved)],
+        help: [...(text?.help ?? []), { kind: "solution", markdown: answer?.markdown ?? "" }],
+        quizzes: text?.quizzes ?? [],
     };
 }
 
-function readVerify(
-    { files, folder, json, report, texts }: ScriptReader,
-    path: (string | number)[],
-): string | undefined {
+function readVerify(reader: ScriptReader, path: (string | number)[]): string | undefined {
+    const { json, report } = reader;
     const named = json.string(...path, "verify");
     if (named === undefined) return undefined;
-    const file = within(folder, named);
-    const text = textOf(files, file);
-    if (file !== undefined && text !== undefined && text.trim() !== "") {
-        const moved = inWorkspace(text, file, report);
-        texts.push({ text: moved, place: { file, line: 1 } });
-        return moved;
-    }
+    const text = readScript(reader, named);
+    if (text !== undefined && /^\s*[^\s#]/m.test(text)) return text;
     report.add(
         "import.missing",
         { file: json.file, line: json.lineOf(...path, "verify") },
-        `The script ${named}, which checks this step, is missing.`,
+        `The script ${named}, which checks this step, ${text === undefined ? "is missing" : "has no commands"}.`,
         "Add it and import again, or write the step's checks in checks.yaml.",
     );
     return undefined;

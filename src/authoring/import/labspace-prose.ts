@@ -2,8 +2,9 @@
 import { isWorkspacePath } from "../../lesson/fences";
 import { lessonAddress } from "./address";
 import { takeDetails } from "./details";
-import { languageOf } from "./fence-words";
+import { isSavePath, languageOf } from "./fence-words";
 import { helpKind, type Help } from "./hints";
+import { withoutHtmlBlocks } from "./html-blocks";
 import { codeLines, linesOf, type Line } from "./lines";
 import { attributesOf, type Variable } from "./labspace-variables";
 import { convertProse, type Dialect, type Prose } from "./prose";
@@ -31,7 +32,7 @@ export function convertLabspaceText(text: string, context: LabspaceContext): Lab
     const dialect = dialectOf(context);
     const help: Help[] = [];
     const code: Prose["code"] = [];
-    const lines = containers(withVariables(linesOf(text), context), context);
+    const lines = containers(withVariables(withoutHtmlBlocks(linesOf(text), context), context), context);
     const rest = takeDetails(lines, details => {
         const kind = helpKind(details.summary);
         const blank = { text: "", line: details.line };
@@ -51,7 +52,7 @@ const withVariables = (lines: readonly Line[], { variables, report, file }: Labs
     lines.map(({ text, line }) => ({
         text: text.replace(/\$\$([A-Za-z_][\w-]*)\$\$/g, (whole, name: string) => {
             const variable = variables.get(name);
-            if (variable) return `{{${variable.name}}}`;
+            if (variable) return variable.text;
             report.add(
                 "import.left-out",
                 { file, line },
@@ -100,7 +101,7 @@ function containers(lines: readonly Line[], { report, file }: LabspaceContext): 
                           { text: "", line },
                       ];
             }
-            const label = labels[name.toLowerCase()];
+            const label = Object.hasOwn(labels, name.toLowerCase()) ? labels[name.toLowerCase()] : undefined;
             open.push(label === undefined ? "plain" : "quote");
             if (label !== undefined)
                 return [
@@ -152,12 +153,11 @@ function dialectOf(context: LabspaceContext): Dialect {
                 );
             const saved = fields["save-as"]?.replace(/^\.\//, "");
             if (saved !== undefined) {
-                if (isWorkspacePath(saved) && !saved.startsWith("~"))
-                    return { language, action: { kind: "save", path: saved } };
+                if (isSavePath(saved)) return { language, action: { kind: "save", path: saved } };
                 report.add(
                     "import.left-out",
                     place,
-                    `"${saved}" is not in the student's folder, so the code can only be copied.`,
+                    `"${saved}" ${/\s/.test(saved) ? "has a space" : "is not in the student's folder"}, so the code can only be copied.`,
                     "Choose a path in the workspace: save=app.py.",
                 );
                 return { language, action: { kind: "copy" } };
@@ -231,7 +231,7 @@ function directives(text: string, place: Place, context: LabspaceContext): strin
         }
         if (name === "variableDefinition") {
             const variable = variables.get(shown.trim());
-            return variable ? `In this lesson, ${shown.trim()} is \`{{${variable.name}}}\`.` : "";
+            return variable ? `In this lesson, ${shown.trim()} is \`${variable.text}\`.` : "";
         }
         if (name === "variableSetButton") return "";
         if (!/^[a-z]+[A-Z]/.test(name)) return whole;

@@ -4,17 +4,24 @@
  */
 import { outsideCode } from "./lines";
 import type { ImportReport, Place } from "./report";
+import { nameFor } from "./words";
 
 export interface Variable {
     /** As the lesson calls it. */
     name: string;
-    choose: string[];
+    /** undefined: it has one value, which stands in the text itself. */
+    choose: string[] | undefined;
+    /** What stands for it in the lesson. */
+    text: string;
 }
 
 interface Section {
     file: string;
     text: string;
 }
+
+/** A value goes into checks.yaml as it is, where quotes, a `#` or a colon before a space would change the YAML. */
+const harmless = /^[\p{L}\p{N}_./](?:[\p{L}\p{N}_./@+=-]|[: ](?=[\p{L}\p{N}/]))*$/u;
 
 const madeUp = ["moby", "gordon", "captain"];
 
@@ -39,10 +46,22 @@ export function findVariables(sections: readonly Section[], report: ImportReport
             }),
         );
     const found = new Map<string, Variable>();
+    const names = new Set<string>();
     for (const [source, { place, prompt, values: set }] of values) {
         const distinct = [...new Set(set)];
+        const name = nameFor(nameOf(source, everything), names, "value");
+        if (!distinct.every(value => harmless.test(value))) {
+            found.set(source, { name, choose: undefined, text: distinct[0]! });
+            report.add(
+                "import.changed",
+                place,
+                `The student set ${source} with a button; a lesson's variable cannot hold its values, so it is always "${distinct[0]!}".`,
+                "Rewrite what does not fit that value.",
+            );
+            continue;
+        }
         const choose = distinct.length >= 2 ? distinct : distinct.length === 1 ? [distinct[0]!, distinct[0]!] : madeUp;
-        found.set(source, { name: nameOf(source, everything), choose });
+        found.set(source, { name, choose, text: `{{${name}}}` });
         report.add(
             distinct.length === 0 ? "import.made-up" : "import.changed",
             place,

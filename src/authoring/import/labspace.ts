@@ -6,15 +6,16 @@ import type { FileContent } from "../../lesson/file-tree";
 import { YamlFile } from "../../lesson/yaml-file";
 import { lessonAddress } from "./address";
 import type { LessonDraft, StepDraft } from "./draft";
-import { hintsFor } from "./hints";
 import { imagesIn } from "./images";
-import { convertLabspaceText, type LabspaceText } from "./labspace-prose";
+import { kubernetesNeed } from "./kubernetes";
+import { convertLabspaceText } from "./labspace-prose";
 import { findVariables } from "./labspace-variables";
 import { noteOutside } from "./outside";
 import { pictureTaker } from "./pictures";
+import type { Code } from "./prose";
 import type { ImportReport, Place } from "./report";
-import { textOf, within, type SourceFiles } from "./source";
-import { madeUpChecks, solveLines } from "./step";
+import { byName, textOf, within, type SourceFiles } from "./source";
+import { StepBuilder } from "./step";
 import { asTitle, nameFor, oneLine } from "./words";
 
 interface Section {
@@ -24,9 +25,13 @@ interface Section {
     place: Place;
 }
 
-/** Throws "import.no-labspace", "import.bad-yaml" and "import.no-steps". */
-export function convertLabspace(files: SourceFiles, report: ImportReport): LessonDraft {
-    const file = descriptionOf(files);
+/** `file`: its labspace.yaml. `taken`: names of the lessons that are there. Throws "import.bad-yaml" and "import.no-steps". */
+export function convertLabspace(
+    files: SourceFiles,
+    file: string,
+    taken: Set<string>,
+    report: ImportReport,
+): LessonDraft {
     const folder = posix.dirname(file) === "." ? "" : posix.dirname(file);
     const yaml = new YamlFile(file, textOf(files, file)!);
     const [mistake] = yaml.problems;
@@ -34,7 +39,7 @@ export function convertLabspace(files: SourceFiles, report: ImportReport): Lesso
         throw new DrydockError("import.bad-yaml", `${file}:${mistake.line}: ${mistake.message}`, mistake.advice);
     const place = (...path: (string | number)[]): Place => ({ file, line: yaml.lineOf(path) });
     const title = asTitle(stringAt(yaml.value, "title") ?? "") || "Imported labspace";
-    const { project, start: lessonFiles } = projectFiles(files, folder);
+    const { project, start: lessonFiles } = projectFiles(files, rootOf(file));
     const sections = sectionsOf(files, folder, yaml, report);
     if (sections.length === 0)
         throw new DrydockError(
@@ -46,11 +51,14 @@ export function convertLabspace(files: SourceFiles, report: ImportReport): Lesso
     const variables = findVariables(sections, report);
     const services = servicesOf(yaml);
     const saved = new Set(
-        sections.flatMap(({ text }) => [...text.matchAll(/save-as=(?:\.\/)?(\S+)/g)].map(([, path]) => path!)),
+        sections.flatMap(({ text }) =>
+            [...text.matchAll(/save-as=["']?(?:\.\/)?([^\s"']+)/g)].map(([, path]) => path!),
+        ),
     );
     const terminals = new Map<string, number>();
     const ids = new Set<string>();
-    const texts: { text: string; place: Place }[] = [];
+    const builder = new StepBuilder(lessonFiles, report);
+    const texts: Code[] = [];
     for (const [path, content] of lessonFiles)
         if (typeof content === "string")
             texts.push({ text: content, place: { file: path.replace(/^start\//, project), line: 1 } });
@@ -61,14 +69,14 @@ export function convertLabspace(files: SourceFiles, report: ImportReport): Lesso
             file,
             report,
             title,
-            picture: pictureTaker(files, ["", posix.dirname(file), folder], lessonFiles),
+            picture: pictureTaker(files, [rootOf(yaml.file), "", posix.dirname(file), folder], lessonFiles),
             knows: path => saved.has(path) || lessonFiles.has(`start/${path}`),
             services,
             terminals,
             variables,
         });
         texts.push(...converted.code);
-        return stepOf(id, title, converted, place, report, lessonFiles);
+        return builder.build({ ...converted, id, title, place, files: [file] });
     });
     noteOutside(texts, report);
     report.add(
@@ -82,7 +90,8 @@ export function convertLabspace(files: SourceFiles, report: ImportReport): Lesso
     );
     const summary = oneLine(stringAt(yaml.value, "description") ?? "") || `${title}: a labspace.`;
     return {
-        name: nameFor(title, new Set(), "labspace"),
+        place: place(),
+        name: nameFor(title, taken, "labspace"),
         title,
         summary,
         difficulty: "beginner",
@@ -92,19 +101,26 @@ export function convertLabspace(files: SourceFiles, report: ImportReport): Lesso
             "\n\n",
         ),
         steps,
+        ending: "",
+        kubernetes: kubernetesNeed(texts),
         scene: undefined,
-        vars: Object.fromEntries([...variables.values()].map(({ name, choose }) => [name, { choose }])),
+        vars: Object.fromEntries(
+            [...variables.values()].flatMap(({ name, choose }) => (choose ? [[name, { choose }] as const] : [])),
+        ),
         files: lessonFiles,
         images: imagesIn(texts),
         panes: undefined,
     };
 }
 
-function descriptionOf(files: SourceFiles): string {
-    const found = [...files.keys()]
+/** The labspace.yaml of each. One within the folder of another is a file of that one. Throws "import.no-labspace". */
+export function labspacesIn(files: SourceFiles): string[] {
+    const depth = (path: string) => path.split("/").length;
+    const all = [...files.keys()]
         .filter(path => /(?:^|\/)labspace\.ya?ml$/.test(path) && textOf(files, path) !== undefined)
-        .sort((one, other) => one.split("/").length - other.split("/").length)[0];
-    if (found !== undefined) return found;
+        .sort((one, other) => depth(one) - depth(other));
+    const found = all.filter((path, index) => !all.slice(0, index).some(outer => path.startsWith(rootOf(outer))));
+    if (found.length > 0) return found.sort(byName);
     throw new DrydockError(
         "import.no-labspace",
         "There is no labspace.yaml in this folder, nor in a folder below it.",
@@ -112,10 +128,11 @@ function descriptionOf(files: SourceFiles): string {
     );
 }
 
+/** What the paths of a Labspace's files begin with: "" or "labs/first/". */
+const rootOf = (description: string): string => description.replace(/(?<=^|\/)(?:\.?labspace\/)?[^/]*$/, "");
+
 /** As the student's files. `project`: what their paths in the source begin with. project/ if there is one; otherwise everything beside the description that is not the Labspace's own. */
-function projectFiles(files: SourceFiles, folder: string): { project: string; start: Map<string, FileContent> } {
-    const root = /(?:^|\/)\.?labspace$/.test(folder) ? posix.dirname(folder) : folder;
-    const above = root === "." || root === "" ? "" : `${root}/`;
+function projectFiles(files: SourceFiles, above: string): { project: string; start: Map<string, FileContent> } {
     const project = [...files.keys()].some(path => path.startsWith(`${above}project/`))
         ? `${above}project/`
         : undefined;
@@ -137,7 +154,8 @@ function sectionsOf(files: SourceFiles, folder: string, yaml: YamlFile, report: 
     return listed.flatMap((section: unknown, index): Section[] => {
         const place = { file: yaml.file, line: yaml.lineOf(["sections", index]) };
         const path = stringAt(section, "contentPath");
-        const places = path === undefined ? [] : [within(folder, path), within("", path)];
+        const places =
+            path === undefined ? [] : [within(folder, path), within(rootOf(yaml.file), path), within("", path)];
         const file = places.find(place => textOf(files, place) !== undefined);
         const title = asTitle(stringAt(section, "title") ?? "") || `Section ${index + 1}`;
         if (file !== undefined) return [{ title, file, text: textOf(files, file)!, place: { file, line: 1 } }];
@@ -169,57 +187,13 @@ function servicesOf(yaml: YamlFile): Map<string, Service> {
                 [
                     id,
                     {
-                        title: stringAt(service, "title") ?? id,
+                        title: oneLine(stringAt(service, "title") ?? id),
                         address: url === undefined ? undefined : lessonAddress(url),
                     },
                 ],
             ];
         }),
     );
-}
-
-function stepOf(
-    id: string,
-    title: string,
-    text: LabspaceText,
-    place: Place,
-    report: ImportReport,
-    lessonFiles: Map<string, FileContent>,
-): StepDraft {
-    const saves = text.saved.map(({ path, code, place }) => {
-        const from = free(`solution/${path}`, code, lessonFiles);
-        lessonFiles.set(from, code);
-        const below = from.slice("solution/".length);
-        return { path, text: `#: save ${below}${below === path ? "" : ` as ${path}`}`, line: place.line };
-    });
-    const { expect, questions, solve } =
-        text.commands.length === 0 && saves.length > 0
-            ? { expect: saves.map(({ path }) => ({ file: { path } })), questions: undefined, solve: [] }
-            : madeUpChecks(title, text.commands, { report, place });
-    const lines =
-        text.commands.length === 0 && solve.length > 0
-            ? []
-            : solveLines(title, text.commands, { report, place, others: saves });
-    return {
-        id,
-        title,
-        markdown: text.markdown,
-        scene: undefined,
-        ...(questions && { questions }),
-        expect,
-        hints: hintsFor(text.help, { title, commands: text.commands.map(({ command }) => command), report, place }),
-        solve: [...lines, ...solve],
-    };
-}
-
-/** A later version of a file gets a number before its ending. */
-function free(path: string, content: string, taken: ReadonlyMap<string, FileContent>): string {
-    const [, stem = path, ending = ""] = /^(.*?[^/.])(\.[^./]*)?$/.exec(path) ?? [];
-    for (let number = 1; ; number++) {
-        const name = number === 1 ? path : `${stem}-${number}${ending}`;
-        const there = taken.get(name);
-        if (there === undefined || there === content) return name;
-    }
 }
 
 export function stringAt(value: unknown, key: string): string | undefined {

@@ -1,5 +1,6 @@
 /** Markdown while it is converted: lines that remember where they stood in the source, and what the parser says of them. */
-import createMarkdownIt, { type Env, type Token } from "markdown-it";
+import type { Env, Token } from "markdown-it";
+import { markdownParser as parser } from "../../lesson/markdown";
 
 export interface Line {
     text: string;
@@ -11,11 +12,7 @@ export const linesOf = (text: string): Line[] => text.split("\n").map((text, ind
 
 export const textOfLines = (lines: readonly Line[]): string => lines.map(({ text }) => text).join("\n");
 
-/** HTML is read here, because these formats allow it; the lesson format does not. */
-const parser = createMarkdownIt({ html: true });
-parser.validateLink = () => true;
-parser.normalizeLink = address => address;
-
+/** HTML is text to this parser, so a fence directly below a tag is a fence, as its author meant. */
 export const tokensOf = (lines: readonly Line[]): Token[] => parser.parse(textOfLines(lines), {});
 
 /** Addresses that the text defines in lines of their own, by label: `[1]: https://example.org`. */
@@ -53,11 +50,20 @@ export function codeLines(lines: readonly Line[], tokens = tokensOf(lines)): boo
     return code;
 }
 
+/** A code span, or an escaped character, which cannot begin one. */
+const codeSpan = /\\[\\`]|(`+)(?!`)(?:[\s\S]*?(?<!`)\1(?!`))?/g;
+
+const replaceCode = (text: string, replace: (span: string) => string): string =>
+    text.replace(codeSpan, (span, ticks?: string) => (ticks === undefined || span === ticks ? span : replace(span)));
+
+/** Of the same length, without what is between backticks. */
+export const maskCode = (text: string): string => replaceCode(text, span => "x".repeat(span.length));
+
 /** Changes what is not between backticks. `change` sees a mark from the private use area for each code span. */
 export function outsideCode(text: string, change: (text: string) => string): string {
     const spans: string[] = [];
-    const marked = text.replace(/(?<!`)(`+)(?!`)[\s\S]*?(?<!`)\1(?!`)/g, span => `\uE000${spans.push(span) - 1}\uE001`);
-    return change(marked).replace(/\uE000(\d+)\uE001/g, (_mark, index: string) => spans[Number(index)]!);
+    const marked = replaceCode(text, span => `\uE000${spans.push(span) - 1}\uE001`);
+    return change(marked).replace(/\uE000(\d+)\uE001/g, (mark, index: string) => spans[Number(index)] ?? mark);
 }
 
 /** The column at which the content of the list item begins that the line at `index` is in, as spaces. */
@@ -69,4 +75,27 @@ export function indentAt(lines: readonly Line[], tokens: readonly Token[], index
             if (marker.length > indent.length) indent = " ".repeat(marker.length);
         }
     return indent;
+}
+
+/** A tag, a link or an `<a>` that goes on in the next line. */
+const unfinished = /<(?:a|img|iframe|div|span|p)(?:\s[^<>]*)?$|<a\s(?!.*<\/a>).*$|\[[^[\]]*$/i;
+const finished = /^<(?!a\s)[^<>]*>|^<a\s.*<\/a>|^\[[^[\]]*\]\(/i;
+
+/** Puts each tag and each link on one line, where the converters look for them. */
+export function joinBroken(source: readonly Line[]): Line[] {
+    const code = codeLines(source);
+    const lines: Line[] = [];
+    for (let index = 0; index < source.length; index++) {
+        const { text, line } = source[index]!;
+        const open = code[index] ? null : unfinished.exec(maskCode(text));
+        let joined = text;
+        let last = index;
+        for (let next = index + 1; open && !code[next] && source[next]?.text.trim() && last === index; next++) {
+            joined += ` ${source[next]!.text.trim()}`;
+            if (finished.test(maskCode(joined).slice(open.index))) last = next;
+        }
+        lines.push({ text: last === index ? text : joined, line });
+        index = last;
+    }
+    return lines;
 }

@@ -4,8 +4,13 @@ import type { ImportReport, Place } from "./report";
 const programs =
     "kubectl helm minikube kind k3s kubeadm podman buildah skopeo nerdctl terraform ansible vagrant snap aws gcloud az";
 
-/** At the beginning of a command. */
-const lacking = new RegExp(`(?:^|[;&|(]|\\bsudo|\\bdo|\\bthen)\\s*(${programs.replaceAll(" ", "|")})(?=\\s|$)`);
+/** Finds one of `names`, a regular expression, where a line of shell has a program. */
+export const atCommandStart = (names: string): RegExp =>
+    new RegExp(
+        `(?:^\\s*\\$ |^|[;&|(!]|\\b(?:sudo|do|then|else|if|while|until|watch|xargs|exec))\\s*(?:/[\\w/]+/)?(${names})(?=\\s|$)`,
+    );
+
+const lacking = atCommandStart(programs.replaceAll(" ", "|"));
 const online =
     /\b(?:curl|wget)\b[^|;&]*\bhttps?:\/\/(?!localhost|127\.|0\.0\.0\.0|\$|\{|host)|\bgit\s+clone\s+\S*(?:https?:|git@)/;
 

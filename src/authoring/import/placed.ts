@@ -21,51 +21,72 @@ export interface About {
     summary: string;
 }
 
+export interface ReadyLesson {
+    draft: LessonDraft;
+    /** By path in the lesson's folder. They name the part. */
+    filesIn(part: string): ReadonlyMap<string, FileContent>;
+}
+
 export interface PlacedLesson {
     id: string;
     title: string;
     /** Below the course's folder. */
     folder: string;
+    /** What the lesson needs and the sandbox lacks. */
+    needs?: "kubernetes";
 }
 
 const PREFIX = "lessons/";
 
+/** Folders are numbered with two digits. */
+const HIGHEST = 99;
+
 /**
- * New files by path below the course's folder. `about`: for course.yaml and part.yaml, if they have to be made. Throws
- * "import.exists" if a lesson of that id is there, and "import.full" if there is no number left.
+ * New files by path below the course's folder. `about`: for course.yaml and part.yaml, if they have to be made. What does not
+ * fit into the part goes into further ones: "basics-2". Throws "import.exists" if a lesson of that id is there, and
+ * "import.full" if there is no number left for a part.
  */
 export function place(
-    drafts: readonly { draft: LessonDraft; files: ReadonlyMap<string, FileContent> }[],
-    target: Target,
+    ready: readonly ReadyLesson[],
+    { files: there, part: first, shown }: Target,
     about: About,
     courseId: string,
 ): { files: Map<string, FileContent>; lessons: PlacedLesson[] } {
-    const { files: there, part, shown } = target;
     const ids = lessonFolders(there);
-    for (const { draft } of drafts) {
-        const at = ids.get(`${part}/${draft.name}`);
-        if (at !== undefined)
-            throw new DrydockError(
-                "import.exists",
-                `There is already a lesson ${part}/${draft.name}, in ${shown}/${at.slice(PREFIX.length)}.`,
-                "Nothing was written. Choose another part with --part, or remove that lesson first.",
-            );
-    }
     const files = new Map<string, FileContent>();
     if (!there.has(`${PREFIX}course.yaml`)) files.set("course.yaml", writeYaml({ id: courseId, ...about }));
-    const partFolder = folderOfPart(there, part) ?? `${nextNumber(there, "", shown)}-${part}`;
-    if (!there.has(`${PREFIX}${partFolder}/part.yaml`))
-        files.set(`${partFolder}/part.yaml`, writeYaml({ id: part, ...about }));
     const lessons: PlacedLesson[] = [];
-    let number = Number(nextNumber(there, `${partFolder}/`, shown));
-    for (const { draft, files: own } of drafts) {
-        if (number > 99) throw full(shown);
-        const folder = `${partFolder}/${String(number++).padStart(2, "0")}-${draft.name}`;
-        for (const [path, content] of own) files.set(`${folder}/${path}`, content);
-        lessons.push({ id: `${part}/${draft.name}`, title: draft.title, folder });
+    let partNumber = nextNumber(there, "");
+    for (let count = 1; lessons.length < ready.length; count++) {
+        const part = count === 1 ? first : `${first}-${count}`;
+        for (const { draft } of ready) {
+            const at = ids.get(`${part}/${draft.name}`);
+            if (at !== undefined)
+                throw new DrydockError(
+                    "import.exists",
+                    `There is already a lesson ${part}/${draft.name}, in ${shown}/${at.slice(PREFIX.length)}.`,
+                    "Nothing was written. Choose another part with --part, or remove that lesson first.",
+                );
+        }
+        let partFolder = folderOfPart(there, part);
+        if (partFolder === undefined) {
+            if (partNumber > HIGHEST) throw full(shown);
+            partFolder = numbered(partNumber++, part);
+            const title = count === 1 ? about.title : `${about.title} (${count})`;
+            files.set(`${partFolder}/part.yaml`, writeYaml({ id: part, ...about, title }));
+        }
+        let number = nextNumber(there, `${partFolder}/`);
+        for (const lesson of ready.slice(lessons.length, lessons.length + HIGHEST + 1 - number)) {
+            const { name, title, kubernetes } = lesson.draft;
+            const folder = `${partFolder}/${numbered(number++, name)}`;
+            for (const [path, content] of lesson.filesIn(part)) files.set(`${folder}/${path}`, content);
+            lessons.push({ id: `${part}/${name}`, title, folder, ...(kubernetes && { needs: "kubernetes" as const }) });
+        }
     }
     return { files, lessons };
 }
+
+const numbered = (number: number, name: string): string => `${String(number).padStart(2, "0")}-${name}`;
 
 /** Throws "import.exists" rather than overwrite a file that has appeared in the meantime. */
 export async function write(folder: string, files: ReadonlyMap<string, FileContent>): Promise<void> {
@@ -92,20 +113,18 @@ function folderOfPart(there: ReadonlyMap<string, FileContent>, part: string): st
     return undefined;
 }
 
-/** The two digits after the highest there are, of the folders directly below `above`. */
-function nextNumber(there: ReadonlyMap<string, FileContent>, above: string, shown: string): string {
+/** The number after the highest there are, of the folders directly below `above`. */
+function nextNumber(there: ReadonlyMap<string, FileContent>, above: string): number {
     const start = PREFIX + above;
     const used = [...there.keys()]
         .filter(path => path.startsWith(start))
         .map(path => Number(/^(\d\d)-[^/]*\//.exec(path.slice(start.length))?.[1] ?? 0));
-    const next = Math.max(0, ...used) + 1;
-    if (next > 99) throw full(shown);
-    return String(next).padStart(2, "0");
+    return used.reduce((highest, one) => Math.max(highest, one), 0) + 1;
 }
 
 const full = (shown: string) =>
     new DrydockError(
         "import.full",
-        `The folders in ${shown} are numbered from 01 to 99, and no number is left.`,
-        "Choose another part with --part, or another course.",
+        `The parts of ${shown} are numbered from 01 to 99, and no number is left.`,
+        "Nothing was written. Import fewer at once into a part that has room (--part), or choose another course.",
     );

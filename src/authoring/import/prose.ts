@@ -1,9 +1,11 @@
 /** Markdown of the source as a lesson's prose. What differs between the formats is in the `Dialect`. */
 import type { FenceAction } from "../../lesson/fences";
+import { parseLink } from "../../lesson/links";
 import { isPicturePath } from "../../lesson/markdown";
 import { lessonAddress } from "./address";
+import { fenceFor } from "./fence-words";
 import { withoutHtml } from "./html";
-import { codeLines, inlineLinks, outsideCode, tokensOf, type Line } from "./lines";
+import { codeLines, inlineLinks, joinBroken, linesOf, outsideCode, tokensOf, type Line } from "./lines";
 import type { ImportReport, Place } from "./report";
 import { commandUnits } from "./shell-lines";
 
@@ -22,13 +24,20 @@ export interface Typed extends Place {
     terminal: number;
 }
 
+export interface Code {
+    text: string;
+    /** Of its first line. */
+    place: Place;
+    /** The student or the lesson runs it; other code is only shown or stored. */
+    runs?: boolean;
+}
+
 export interface Prose {
     markdown: string;
     commands: Typed[];
     /** Paths that fences save, with what they save, in order. */
     saved: { path: string; code: string; language: string; place: Place }[];
-    /** All code, with the line of its first line. */
-    code: { text: string; place: Place }[];
+    code: Code[];
 }
 
 export interface ProseOptions {
@@ -40,13 +49,13 @@ export interface ProseOptions {
 
 export function convertProse(source: readonly Line[], dialect: Dialect, options: ProseOptions): Prose {
     const { file, report } = options;
-    const lines = inlineLinks(source);
+    const lines = joinBroken(inlineLinks(source));
     const code = codeLines(lines);
     const converted: Line[] = lines.map(({ text, line }, index) => {
         if (code[index]) return { text, line };
         const place = { file, line };
         const inWords = (part: string) =>
-            references(links(dialect.text(html(part, place, report), place), dialect, place, report));
+            autolinks(references(links(dialect.text(withoutHtml(part, place, report), place), dialect, place, report)));
         const changed = outsideCode(text, inWords).replace(
             /^((?:\s*>)+\s*)\[!(\w+)\]\s*$/,
             (_whole, quote: string, kind: string) => {
@@ -58,22 +67,30 @@ export function convertProse(source: readonly Line[], dialect: Dialect, options:
     const prose: Prose = { markdown: "", commands: [], saved: [], code: [] };
     headings(converted, options.title);
     fences(converted, dialect, file, prose);
-    prose.markdown = converted
-        .map(({ text }) => text.trimEnd())
-        .join("\n")
-        .replace(/\n{3,}/g, "\n\n")
-        .trim();
+    prose.markdown = tidy(converted);
     return prose;
 }
 
-const html = (text: string, place: Place, report: ImportReport) =>
-    withoutHtml(text, place, tag =>
-        report.add(
-            "import.left-out",
-            place,
-            `A lesson cannot show <${tag}>.`,
-            "Say in words or with a picture what it showed.",
-        ),
+/** Without needless space; code keeps its own. */
+function tidy(lines: readonly Line[]): string {
+    const code = codeLines(lines);
+    const isBlank = (index: number) => !code[index] && (lines[index]?.text.trim() ?? "") === "";
+    const text = lines
+        .flatMap(({ text }, index) =>
+            isBlank(index) && isBlank(index - 1) ? [] : code[index] && text.trim() !== "" ? text : text.trimEnd(),
+        )
+        .join("\n");
+    // a step's text is trimmed, which would make prose of indented code at its beginning
+    const [first] = tokensOf(linesOf(text));
+    if (first?.type !== "code_block" || !first.map) return text.trim();
+    const fence = fenceFor(first.content);
+    return [`${fence}text`, first.content.trimEnd(), fence, ...text.split("\n").slice(first.map[1])].join("\n").trim();
+}
+
+/** Markdown takes `<name:tag>` and `<me@example.org>` for links, which a lesson cannot have. */
+const autolinks = (text: string) =>
+    text.replace(/(?<!\\)<([a-z][a-z\d+.-]+:[^\s<>]*|[^\s<>@]+@[^\s<>]+)>/gi, (whole, address: string) =>
+        parseLink(address)?.kind === "web" ? whole : `\\${whole}`,
     );
 
 /** Bare addresses of the machine become links to the preview. */
@@ -87,14 +104,19 @@ const references = (text: string) =>
         },
     );
 
-const link = /(!?)\[((?:[^[\]]|\[[^\]]*\](?:\([^)]*\))?)*)\]\(\s*<?([^)\s>]*)>?(?:\s+(?:"[^"]*"|'[^']*'))?\s*\)/g;
+/** Text with brackets and an address with parentheses, each one deep, then perhaps a title or a picture's size. */
+const linkSyntax = String.raw`\[((?:[^[\]]|\[[^[\]]*\])*)\]\(\s*(?:<([^<>]*)>|((?:[^\s()]|\([^\s()]*\))*))(?:\s+(?:"[^"]*"|'[^']*'|=\d*x\d*))?\s*\)`;
+const picture = new RegExp(String.raw`(?<!\\)!${linkSyntax}`, "g");
+const link = new RegExp(String.raw`(?<![!\\])${linkSyntax}`, "g");
 
 function links(text: string, dialect: Dialect, place: Place, report: ImportReport): string {
-    const pictures = text.replace(link, (whole, bang: string, alternative: string, path: string) =>
-        bang === "" ? whole : pictureOf(alternative, path, dialect, place, report),
+    const pictures = text.replace(picture, (_whole, alternative: string, quoted?: string, bare?: string) =>
+        pictureOf(alternative, (quoted ?? bare ?? "").replaceAll(" ", "%20"), dialect, place, report),
     );
-    return pictures.replace(link, (whole, bang: string, shown: string, address: string) => {
-        if (bang !== "") return whole;
+    return pictures.replace(link, (_whole, inner: string, quoted?: string, bare?: string) => {
+        const address = (quoted ?? bare ?? "").replaceAll(" ", "%20");
+        // a badge's picture has become a link, and links do not nest
+        const shown = inner.replace(link, "$1");
         const led = lessonAddress(address);
         if (led !== undefined) return `[${shown}](${led})`;
         if (address !== "")
@@ -181,8 +203,9 @@ function fences(lines: Line[], dialect: Dialect, file: string, prose: Prose): vo
         const { language, action } = dialect.fence(info.trim(), content, place);
         const empty = content.trim() === "";
         opener.text = opener.text.replace(/(?:`{3,}|~{3,}).*$/, markup + (empty ? language : infoOf(language, action)));
-        prose.code.push({ text: content, place: { file, line: lines[map[0] + 1]?.line ?? opener.line } });
-        if (action.kind === "save") prose.saved.push({ path: action.path, code: content, language, place });
+        const runs = action.kind === "run" || (action.kind === "copy" && /^(?:bash|console|text)$/.test(language));
+        prose.code.push({ text: content, place: { file, line: lines[map[0] + 1]?.line ?? opener.line }, runs });
+        if (action.kind === "save" && !empty) prose.saved.push({ path: action.path, code: content, language, place });
         if (action.kind === "run")
             prose.commands.push(
                 ...commandUnits(content).map(command => ({ command, terminal: action.terminal, ...place })),

@@ -1,4 +1,5 @@
 /** What an import did that its author must know: left out, missing, made up, or written in another way. */
+import type { DrydockError } from "../../base/errors";
 
 export interface ImportNote {
     /** Path below the source folder. */
@@ -7,9 +8,17 @@ export interface ImportNote {
     /**
      * "import.left-out": it has no counterpart here. "import.missing": the source names it but lacks it. "import.made-up": the
      * lesson format asks for it and the source has none. "import.changed": it says the same in another way. "import.no-image":
-     * the sandbox lacks the image.
+     * the sandbox lacks the image. "import.needs-kubernetes": the lesson cannot work here. "import.skipped": a whole scenario or
+     * Labspace became no lesson.
      */
-    code: "import.left-out" | "import.missing" | "import.made-up" | "import.changed" | "import.no-image";
+    code:
+        | "import.left-out"
+        | "import.missing"
+        | "import.made-up"
+        | "import.changed"
+        | "import.no-image"
+        | "import.needs-kubernetes"
+        | "import.skipped";
     message: string;
     advice: string;
 }
@@ -26,6 +35,16 @@ export class ImportReport {
     /** The same thing said twice of one line counts once. */
     add(code: ImportNote["code"], { file, line }: Place, message: string, advice: string): void {
         this.#notes.set(`${file}\0${line}\0${code}\0${message}`, { file, line, code, message, advice });
+    }
+
+    /** An error about `file` that stops nothing else. `outcome`: a sentence without its full stop. */
+    addError(code: ImportNote["code"], file: string, outcome: string, { message, advice }: DrydockError): void {
+        const [, line, rest] = (message.startsWith(file) && /^:(\d+): (.*)$/s.exec(message.slice(file.length))) || [];
+        this.add(code, { file, line: Number(line ?? 1) }, `${outcome}. ${rest ?? message}`, advice);
+    }
+
+    addAll(other: ImportReport): void {
+        for (const [key, note] of other.#notes) this.#notes.set(key, note);
     }
 
     /** By file, then line. */

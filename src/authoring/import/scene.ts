@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import type { FileContent } from "../../lesson/file-tree";
 import type { Scene } from "./draft";
+import { addFile } from "./lesson-files";
 
 /** Where scripts of the source lie in the machine. */
 const SCRIPTS = "/opt/lesson";
@@ -14,7 +15,7 @@ export class SceneBuilder {
 
     /** `target`: an absolute path in the machine. */
     put(target: string, content: FileContent): void {
-        this.#scene.files[target] = this.#keep(posix.basename(target), content);
+        this.#scene.files[target] = addFile(this.files, "prepare", posix.basename(target), content);
     }
 
     run(command: string): void {
@@ -36,17 +37,5 @@ export class SceneBuilder {
     get scene(): Scene | undefined {
         const { files, run } = this.#scene;
         return run.length > 0 || Object.keys(files).length > 0 ? this.#scene : undefined;
-    }
-
-    /** The path below prepare/; a second file of the same name gets a number. */
-    #keep(name: string, content: FileContent): string {
-        const [, stem = name, ending = ""] = /^(.+?)(\.[^.]*)?$/.exec(name) ?? [];
-        for (let number = 1; ; number++) {
-            const path = number === 1 ? name : `${stem}-${number}${ending}`;
-            const there = this.files.get(`prepare/${path}`);
-            if (there !== undefined && there !== content) continue;
-            this.files.set(`prepare/${path}`, content);
-            return path;
-        }
     }
 }

@@ -1,5 +1,6 @@
 /** Shell text as a person types it: which lines belong together, and what can be typed by a machine. */
 import { parseCommand, splitLine } from "../../checks/shell/command-line";
+import { isReadable } from "../../checks/shell/script";
 
 /** Commands of one line or more, without comments, empty lines and a leading "$ ". */
 export function commandUnits(code: string): string[] {
@@ -71,15 +72,35 @@ export function asOneLine(unit: string): string {
 const shells = /^(?:\/(?:usr\/)?bin\/)?(?:ba|a|da|z)?sh$|^(?:python3?|node|irb|redis-cli|psql|mysql|mariadb|mongosh?)$/;
 const screens = /^(?:vi|vim|nano|emacs|less|more|man|top|htop|watch|ssh|exit|logout|reboot|su)$/;
 
-/** Why a machine cannot type it and go on: it waits for keys, or does not end by itself. */
+const servers = /^(?:npm (?:start|run dev)|flask run|python3? (?:-m http\.server|manage\.py runserver))\b/;
+const serverImages = /^(?:nginx|httpd|redis|postgres|mysql|mariadb|registry)(?::|$)/;
+
+/** Why a machine cannot type it and go on: it waits for keys, does not end by itself, or is for the student to complete. */
 export function waits(command: string): string | undefined {
+    const unquoted = command.split("\n", 1)[0]!.replace(/'[^']*'|"[^"]*"|\s#.*/g, "Q");
+    if (/(?<!<)<[A-Za-z](?:[\w :./-]*\w)?>/.test(unquoted)) return "has a placeholder";
+    if (isOpen(command.split("\n")) && (!isReadable(command) || !command.includes("\n")))
+        return "is not a complete command";
+    if (shells.test(command) || /^sudo -[is]$/.test(command)) return "waits for keys";
+    const inFront = !/(?<!&)&\s*$/.test(command);
+    if (inFront && /(?:^|; *)while (?:true|:)\s*(?:;|$)/.test(unquoted) && !/\bbreak\b/.test(command))
+        return "does not end by itself";
     for (const words of splitLine(command)) {
         const { verb, flags, words: rest } = parseCommand(words);
         const does = verb.join(" ");
         const [program = ""] = verb;
         const follows = flags.some(flag => flag === "-f" || flag === "--follow");
         if (screens.test(program)) return "waits for keys";
-        if (program === "tail" && flags.includes("-f")) return "does not end by itself";
+        if (inFront && servers.test(words.join(" "))) return "does not end by itself";
+        if (
+            inFront &&
+            does === "docker run" &&
+            !flags.includes("-d") &&
+            rest.length === 1 &&
+            serverImages.test(rest[0]!)
+        )
+            return "does not end by itself";
+        if (program === "tail" && (follows || flags.includes("-F"))) return "does not end by itself";
         if (program === "ping" && !words.includes("-c")) return "does not end by itself";
         if (/^docker (?:compose )?logs$/.test(does) && follows) return "does not end by itself";
         if (/^docker (?:stats|events|attach)$/.test(does) && !words.includes("--no-stream"))

@@ -24,6 +24,8 @@ export const oneLine = (text: string): string =>
         .replace(/<[^>]*>/g, "")
         .replace(/!?\[([^\]]*)\]\([^)]*\)/g, "$1")
         .replace(/[*_`#]+/g, "")
+        // what is left of nested links and of comments
+        .replace(/\](?=\()|<(?=!--)/g, "$& ")
         .replace(/\s+/g, " ")
         .trim();
 

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -52,6 +52,20 @@ describe("drydock import", () => {
         const text = printed.join("\n");
         expect(text).toContain("labspace/labspace.yaml:13: The text 04-fog.md is missing. [import.missing]");
         expect(text).toMatch(/\n1 lesson, \d+ things to look at, the linter has no problems\.$/);
+    });
+
+    test("ends with what was skipped and what needs Kubernetes", async () => {
+        const source = join(folder, "../mixed");
+        const pods = { title: "Pods", details: { steps: [{}] }, backend: { imageid: "kubernetes" } };
+        for (const [name, index] of Object.entries({ empty: {}, pods })) {
+            mkdirSync(join(source, name), { recursive: true });
+            writeFileSync(join(source, name, "index.json"), JSON.stringify(index));
+        }
+        expect(await run("killercoda", source, "--to", folder)).toBe(0);
+        expect(printed.slice(-3, -1)).toEqual([
+            "\nSkipped:\n  empty/index.json",
+            "\nThese need Kubernetes and cannot be completed here:\n  mixed/pods",
+        ]);
     });
 
     test("does not import into a place that is taken, and leaves what is there", async () => {

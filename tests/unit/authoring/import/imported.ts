@@ -6,7 +6,7 @@ import { readSource } from "../../../../src/authoring/import/source";
 import { formatProblems, lintCourse, type BundledImage } from "../../../../src/authoring/lint";
 import type { FileContent } from "../../../../src/lesson/file-tree";
 import { parseCourse } from "../../../../src/lesson/parse";
-import type { Lesson } from "../../../../src/lesson/lesson";
+import type { Lesson, Problem } from "../../../../src/lesson/lesson";
 
 export const bundled: BundledImage[] = [
     "busybox:latest",
@@ -21,6 +21,8 @@ export const sourceFolder = (name: string) => join(import.meta.dirname, "sources
 export interface Result extends Imported {
     /** The linter's problems, one text. */
     lint: string;
+    /** The linter's notes. */
+    remarks: Problem[];
     /** As the page would have them. */
     parsed: Lesson[];
     /** The text of a file of the only lesson, or of the lesson whose id is given. */
@@ -52,9 +54,11 @@ export function importFiles(
         ...there,
         ...[...imported.files].map(([path, content]) => [`lessons/${path}`, content] as const),
     ]);
+    const { problems } = lintCourse(files, lintedKinds, bundled);
     return {
         ...imported,
-        lint: formatProblems(lintCourse(files, lintedKinds, bundled).problems.filter(problem => !problem.note)),
+        remarks: problems.filter(problem => problem.note),
+        lint: formatProblems(problems.filter(problem => !problem.note)),
         parsed: parseCourse(files, lintedKinds, { seed: "test" }).course.parts.flatMap(part => part.lessons),
         text(path, id = imported.lessons[0]!.id) {
             const { folder } = imported.lessons.find(lesson => lesson.id === id)!;

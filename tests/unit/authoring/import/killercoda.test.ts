@@ -38,6 +38,10 @@ describe("a course of scenarios", async () => {
           docker ps --format '{{.Names}}'
           \`\`\`
 
+          \`\`\`text copy
+          docker inspect boat
+          \`\`\`
+
           - \`\`\`bash run
             docker logs -f boat
             \`\`\`
