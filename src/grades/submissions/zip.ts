@@ -1,9 +1,9 @@
 /** The files in a zip, one at a time. Nothing is extracted to disk, so their names cannot do harm. */
-import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
 import type { Readable } from "node:stream";
 import { promisify } from "node:util";
 import yauzl, { type Entry, type Options, type ZipFile } from "yauzl";
+import { zipName } from "../../base/zip-name";
 
 export interface ZipEntry {
     /** With "/" between its parts. */
@@ -19,16 +19,6 @@ export type Place = string | Buffer;
 export type ZipSource = { place: Place } | { bytes: Buffer };
 
 const OPTIONS: Options = { lazyEntries: true, decodeStrings: false, autoClose: false, validateEntrySizes: true };
-
-/** Bytes 0x80 to 0xa5 of the DOS code pages, in which Windows writes names. The rest differ from country to country. */
-const DOS = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ";
-
-/** macOS writes UTF-8 without saying so. */
-const nameOf = (raw: Buffer): string =>
-    (isUtf8(raw)
-        ? raw.toString("utf8")
-        : Array.from(raw, byte => (byte < 0x80 ? String.fromCharCode(byte) : (DOS[byte - 0x80] ?? "_"))).join("")
-    ).replaceAll("\\", "/");
 
 /** Throws yauzl's errors if the zip's directory is damaged. */
 export async function* zipEntries(source: ZipSource): AsyncGenerator<ZipEntry> {
@@ -48,7 +38,7 @@ export async function* zipEntries(source: ZipSource): AsyncGenerator<ZipEntry> {
                 zip.readEntry();
             });
             if (!entry) return;
-            const name = nameOf(entry.fileName as unknown as Buffer);
+            const { name } = zipName(entry.fileName as unknown as Buffer);
             const read = async () => {
                 if (entry.isEncrypted()) throw new Error("it is protected by a password");
                 return buffer(await open(entry));
