@@ -4,13 +4,14 @@ import type { GuestFiles } from "../agent/agent";
 import { encodeText, type Bytes } from "../base/bytes";
 import { asDrydockError, DrydockError, messageOf } from "../base/errors";
 import type { Stop } from "../base/lifetime";
+import { sameBytes } from "../base/same-bytes";
 import { Signal, Store } from "../base/store";
 import { filesOf } from "../lesson/file-tree";
 import type { WorkspaceStore } from "../storage/stores";
 import { damaged, exists, missing } from "./refusals";
 import { GuestSync, isGone, type GuestNews } from "./guest-sync";
 import { goodPath, isPath, KeptFiles } from "./kept-files";
-import type { Workspace, WorkspaceChange, WorkspaceEntry } from "./workspace";
+import type { Listing, Workspace, WorkspaceChange, WorkspaceEntry } from "./workspace";
 import { WorkspaceSaver } from "./workspace-saver";
 
 export interface WorkspaceOptions {
@@ -121,10 +122,10 @@ class KeptWorkspace implements Workspace {
         return this.#sync.read(path);
     }
 
-    async write(path: string, content: Uint8Array | string): Promise<void> {
+    async write(path: string, content: Uint8Array | string, options: { executable?: boolean } = {}): Promise<void> {
         const bytes = typeof content === "string" ? encodeText(content) : content.slice();
         if (this.#kept.folders.has(goodPath(path))) throw exists(path);
-        await this.#put(path, bytes, "editor");
+        await this.#put(path, bytes, "editor", options.executable);
     }
 
     async create(path: string, kind: "file" | "folder"): Promise<void> {
@@ -145,6 +146,7 @@ class KeptWorkspace implements Workspace {
         if (!this.#sync && moved.some(path => !this.#kept.files.get(path)!.bytes)) throw missing(from);
         for (const path of moved) {
             const { bytes, size } = this.#kept.files.get(path)!;
+            this.#kept.setExecutable(target(path), this.#kept.executables.has(path));
             this.#forget(path, "editor");
             if (bytes) this.#keep(target(path), bytes, "editor");
             else this.#kept.setUnread(target(path), size);
@@ -170,6 +172,10 @@ class KeptWorkspace implements Workspace {
         return this.#snapshot();
     }
 
+    async list(): Promise<Listing> {
+        return this.#sync?.list() ?? this.#kept.list();
+    }
+
     async replace(files: Files): Promise<void> {
         await this.#keepBeforeReset(this.#snapshot());
         this.canUndo.set(true);
@@ -181,7 +187,7 @@ class KeptWorkspace implements Workspace {
         for (const path of new Set([...here.keys(), ...(files?.keys() ?? [])])) {
             const [now, then] = [here.get(path), files?.get(path)];
             // a file that was too large then is only in the machine
-            if (now ? !then || !same(now, then) : !this.#kept.files.has(path)) this.#dirty.add(path);
+            if (now ? !then || !sameBytes(now, then) : !this.#kept.files.has(path)) this.#dirty.add(path);
         }
     }
 
@@ -212,7 +218,10 @@ class KeptWorkspace implements Workspace {
     async attach(guest: GuestFiles): Promise<Stop> {
         this.#sync?.stop();
         const news: GuestNews = {
-            changed: (path, bytes) => this.#fromGuest(path, bytes),
+            changed: (path, bytes, executable) => {
+                this.#fromGuest(path, bytes);
+                this.#kept.setExecutable(path, executable);
+            },
             hasRoom: (path, size) => this.#kept.hasRoom(path, size),
             unread: (path, size) => {
                 if (this.#kept.files.get(path)?.bytes) this.#saver.put(path, undefined);
@@ -236,6 +245,7 @@ class KeptWorkspace implements Workspace {
         const sync = new GuestSync(guest, this.lesson, news, () => ({
             files: new Map(this.#kept.files),
             folders: new Set(this.#kept.folders),
+            executables: new Set(this.#kept.executables),
             dirty,
         }));
         this.#sync = sync;
@@ -265,11 +275,12 @@ class KeptWorkspace implements Workspace {
         if (this.#sync === sync) this.#sync = undefined;
     }
 
-    async #put(path: string, bytes: Uint8Array, by: WorkspaceChange["by"]): Promise<void> {
+    async #put(path: string, bytes: Uint8Array, by: WorkspaceChange["by"], executable?: boolean): Promise<void> {
         const refusal = this.#keep(path, bytes, by);
+        if (executable !== undefined) this.#kept.setExecutable(path, executable);
         if (refusal && !this.#sync) throw refusal; // then the file would be kept nowhere
         this.#publish();
-        await this.#inGuest([path], sync => sync.write(path, bytes));
+        await this.#inGuest([path], sync => sync.write(path, bytes, executable));
     }
 
     /** Puts the file in memory and on its way to the store; returns the reason if it is not kept. */
@@ -316,7 +327,7 @@ class KeptWorkspace implements Workspace {
 
     #fromGuest(path: string, bytes: Uint8Array): void {
         const known = this.#kept.files.get(path)?.bytes;
-        if (known && same(known, bytes)) return; // the echo of our own write
+        if (known && sameBytes(known, bytes)) return; // the echo of our own write
         if (this.#kept.folders.has(path)) this.#forgetAll(path, "guest");
         this.#keep(path, bytes, "guest");
         this.#publishSoon();
@@ -388,8 +399,4 @@ class KeptWorkspace implements Workspace {
         this.#notice("room", this.#kept.overflow);
         this.files.set(this.#kept.entries());
     }
-}
-
-function same(one: Uint8Array, other: Uint8Array): boolean {
-    return one.byteLength === other.byteLength && one.every((byte, index) => byte === other[index]);
 }

@@ -6,7 +6,8 @@
 import { adviceFor, RUN_AGAIN } from "../base/advice";
 import type { GuestFiles } from "../agent/agent";
 import { DrydockError, messageOf } from "../base/errors";
-import { WORKSPACE } from "./workspace";
+import { isScript } from "./kept-files";
+import { WORKSPACE, type Listing } from "./workspace";
 
 /** Names the lesson whose files a guest holds. It is kept in the guest's memory, so a fresh machine has none. */
 const MARKER = "/run/drydock/workspace";
@@ -16,7 +17,7 @@ const putBy = (lesson: string): string => `/var/lib/drydock/lessons/${lesson}`;
 
 /** What the guest tells the workspace. */
 export interface GuestNews {
-    changed(path: string, bytes: Uint8Array): void;
+    changed(path: string, bytes: Uint8Array, executable: boolean): void;
     /** Whether the workspace has room for a file of that many bytes. */
     hasRoom(path: string, size: number): boolean;
     /** A file that is not read into the workspace, because it has no room there; size in bytes. */
@@ -43,6 +44,7 @@ const noNews: GuestNews = {
 export interface JoinedFiles {
     files: ReadonlyMap<string, { bytes: Uint8Array | undefined }>;
     folders: ReadonlySet<string>;
+    executables: ReadonlySet<string>;
     /** changed or removed since the last guest was left */ dirty: ReadonlySet<string>;
 }
 
@@ -75,7 +77,7 @@ export class GuestSync {
             if (before !== this.lesson) await this.#exchange(before);
             this.#watch(); // later changes queue up behind this
             if (before !== this.lesson) await this.#putAll(local);
-            else for (const path of local.dirty) await this.#put(path, local.files.get(path)?.bytes);
+            else for (const path of local.dirty) await this.#putFrom(local, path);
             await this.#pullAll();
         });
     }
@@ -112,13 +114,24 @@ export class GuestSync {
         await this.guest.write(MARKER, this.lesson);
     }
 
-    async #putAll({ files, folders }: JoinedFiles): Promise<void> {
-        await Promise.all([...folders].map(path => this.guest.makeFolder(`${WORKSPACE}/${path}`)));
-        await Promise.all([...files].map(async ([path, { bytes }]) => bytes && this.#put(path, bytes)));
+    async #putAll(local: JoinedFiles): Promise<void> {
+        await Promise.all([...local.folders].map(path => this.guest.makeFolder(`${WORKSPACE}/${path}`)));
+        await Promise.all([...local.files].map(async ([path, { bytes }]) => bytes && this.#putFrom(local, path)));
     }
 
-    write(path: string, bytes: Uint8Array): Promise<void> {
-        return this.#enqueue([path], () => this.#put(path, bytes));
+    #putFrom({ files, folders, executables }: JoinedFiles, path: string): Promise<void> {
+        if (folders.has(path)) return this.#replaceByFolder(path);
+        return this.#put(path, files.get(path)?.bytes, executables.has(path) || undefined);
+    }
+
+    async #replaceByFolder(path: string): Promise<void> {
+        const at = `${WORKSPACE}/${path}`;
+        if ((await this.guest.stat(at))?.kind === "file") await this.guest.remove(at);
+        await this.guest.makeFolder(at);
+    }
+
+    write(path: string, bytes: Uint8Array, executable?: boolean): Promise<void> {
+        return this.#enqueue([path], () => this.#put(path, bytes, executable));
     }
 
     remove(path: string): Promise<void> {
@@ -139,6 +152,12 @@ export class GuestSync {
 
     read(path: string): Promise<Uint8Array<ArrayBuffer>> {
         return this.guest.read(`${WORKSPACE}/${path}`);
+    }
+
+    async list(): Promise<Listing> {
+        await this.#queue;
+        const entries = await this.guest.list(WORKSPACE, { recursive: true });
+        return { fromGuest: true, entries, read: (path, limit) => this.guest.read(`${WORKSPACE}/${path}`, { limit }) };
     }
 
     /** Resolves when nothing that touches the guest is under way or waiting. */
@@ -176,11 +195,12 @@ export class GuestSync {
         return done;
     }
 
-    async #put(path: string, bytes: Uint8Array | undefined): Promise<void> {
+    /** `executable` undefined: an existing file keeps its mode. */
+    async #put(path: string, bytes: Uint8Array | undefined, executable?: boolean): Promise<void> {
         const at = `${WORKSPACE}/${path}`;
         if (!bytes) return this.guest.remove(at);
-        const script = bytes[0] === 0x23 && bytes[1] === 0x21; // "#!": what the student runs must be executable
-        await this.guest.write(at, bytes, script ? { mode: 0o755 } : {});
+        if (executable || isScript(bytes)) await this.guest.write(at, bytes, { mode: 0o755 });
+        else await this.guest.write(at, bytes, executable === false ? { mode: 0o644 } : {});
     }
 
     async #marker(): Promise<string | undefined> {
@@ -217,7 +237,7 @@ export class GuestSync {
         if (!this.#news.hasRoom(path, entry.size)) return this.#news.unread(path, entry.size);
         try {
             const bytes = await this.guest.read(`${WORKSPACE}/${path}`);
-            if (!this.#stopped && !this.#pending.has(path)) this.#news.changed(path, bytes);
+            if (!this.#stopped && !this.#pending.has(path)) this.#news.changed(path, bytes, (entry.mode & 0o100) !== 0);
         } catch (thrown) {
             if (await this.guest.stat(`${WORKSPACE}/${path}`)) throw thrown;
             this.#news.removed(path); // removed since the look

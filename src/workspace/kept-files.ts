@@ -1,7 +1,8 @@
 /** The files of a workspace in memory, which of them may be kept, and the list that is shown. */
 import { DrydockError } from "../base/errors";
 import { isWorkspacePath } from "../lesson/fences";
-import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT, type WorkspaceEntry } from "./workspace";
+import { missing } from "./refusals";
+import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT, type Listing, type WorkspaceEntry } from "./workspace";
 
 /** `bytes` is undefined for a file that is not kept. */
 export interface KeptFile {
@@ -13,6 +14,8 @@ export class KeptFiles {
     readonly files = new Map<string, KeptFile>();
     /** All folders. As in the guest, a folder stays when its last file goes. */
     readonly folders = new Set<string>();
+    /** Files that a fresh machine gets as executable. The store has only contents, so a reload learns them from the guest. */
+    readonly executables = new Set<string>();
     /** Of the files that are kept. */
     #total = { bytes: 0, files: 0 };
 
@@ -49,6 +52,11 @@ export class KeptFiles {
         return this.#refusal(path, size) ?? tooLarge(path);
     }
 
+    setExecutable(path: string, executable: boolean): void {
+        if (executable) this.executables.add(path);
+        else this.executables.delete(path);
+    }
+
     addFolder(path: string): void {
         this.folders.add(path);
         this.#addAbove(path);
@@ -57,6 +65,7 @@ export class KeptFiles {
     delete(path: string): void {
         this.#uncount(path);
         this.files.delete(path);
+        this.executables.delete(path);
         this.folders.delete(path);
     }
 
@@ -79,6 +88,27 @@ export class KeptFiles {
             kept: bytes !== undefined,
         }));
         return [...folders, ...files].sort((one, other) => (one.path < other.path ? -1 : 1));
+    }
+
+    /** What a fresh machine would get. */
+    list(): Listing {
+        const entries = this.entries()
+            .filter(({ kept }) => kept)
+            .map(({ path, kind, size }) => {
+                const bytes = this.files.get(path)?.bytes;
+                return {
+                    path,
+                    kind,
+                    size,
+                    mode: !bytes || isScript(bytes) || this.executables.has(path) ? 0o755 : 0o644,
+                };
+            });
+        const read = async (path: string) => {
+            const bytes = this.files.get(path)?.bytes;
+            if (!bytes) throw missing(path);
+            return bytes;
+        };
+        return { fromGuest: false, entries, read };
     }
 
     /** That some files had no room, in one notice for all. */
@@ -146,8 +176,11 @@ export class KeptFiles {
     }
 }
 
+/** Starts with "#!": what the student runs must be executable. */
+export const isScript = (bytes: Uint8Array): boolean => bytes[0] === 0x23 && bytes[1] === 0x21;
+
 /** "a/b/c" gives "a/b" and "a". */
-function foldersAbove(path: string): string[] {
+export function foldersAbove(path: string): string[] {
     const folders = [];
     for (let at = path.lastIndexOf("/"); at > 0; at = path.lastIndexOf("/", at - 1)) folders.push(path.slice(0, at));
     return folders;

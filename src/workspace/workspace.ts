@@ -6,7 +6,7 @@
  * it there. Text that has not been saved belongs to the editor alone; `changes` reports what the guest did, and the
  * editor asks the student.
  */
-import type { GuestFiles } from "../agent/agent";
+import type { FileEntry, GuestFiles } from "../agent/agent";
 import type { Bytes } from "../base/bytes";
 import type { DrydockError } from "../base/errors";
 import type { Stop } from "../base/lifetime";
@@ -50,6 +50,15 @@ export type SaveState =
     | { kind: "saving" }
     | { kind: "failed"; error: DrydockError };
 
+/** The workspace at one moment, with what `Workspace.files` lacks: modes and links. */
+export interface Listing {
+    /** False: no machine is attached, and these are the files that the browser has. */
+    fromGuest: boolean;
+    entries: readonly Omit<FileEntry, "modified">[];
+    /** `limit` in bytes, as in `GuestFiles.read`. */
+    read(path: string, limit: number): Promise<Uint8Array>;
+}
+
 /** Methods resolve when the file is kept and, while a machine is attached, visible in the guest. */
 export interface Workspace {
     /** Files and folders, sorted by path. */
@@ -63,9 +72,10 @@ export interface Workspace {
     read(path: string): Promise<Bytes>;
     /**
      * Saves the whole file; creates the folders above it. Rejects with "workspace.bad-path", "workspace.exists" (a
-     * folder), "workspace.not-written".
+     * folder), "workspace.not-written". Without `executable` a file keeps its mode; one that starts with "#!" is always
+     * executable.
      */
-    write(path: string, content: Uint8Array | string): Promise<void>;
+    write(path: string, content: Uint8Array | string, options?: { executable?: boolean }): Promise<void>;
     /** Rejects with "workspace.exists". */
     create(path: string, kind: "file" | "folder"): Promise<void>;
     /** Moves a folder with everything in it. Rejects with "workspace.missing", "workspace.exists". */
@@ -85,6 +95,8 @@ export interface Workspace {
     attach(guest: GuestFiles): Promise<Stop>;
     /** The files that are kept, at once. */
     contents(): ReadonlyMap<string, Uint8Array>;
+    /** Asks the guest, if there is one, after what is on its way there has arrived. */
+    list(): Promise<Listing>;
     /** Takes these files in place of the current ones, which are kept until the next reset. */
     replace(files: ReadonlyMap<string, Uint8Array>): Promise<void>;
     /**

@@ -46,6 +46,7 @@ export function recordChallenge(
         add(bytes ? { kind: "write", at, path, content: written(bytes) } : { kind: "remove", at, path });
     });
     return overriding<Workspace>(workspace, {
+        // a recording has no modes, so a file gets none that its replay would lack
         write(path, content) {
             add({ kind: "write", at: Date.now(), path, content: written(content) });
             return workspace.write(path, content);

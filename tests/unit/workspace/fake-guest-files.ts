@@ -7,6 +7,7 @@ export class FakeGuestFiles implements GuestFiles {
     readonly contents = new Map<string, Bytes>();
     readonly folders = new Set<string>();
     readonly modes = new Map<string, number>();
+    readonly links = new Set<string>();
     readonly writes: string[] = [];
     readonly reads: string[] = [];
     gone = false;
@@ -76,14 +77,17 @@ export class FakeGuestFiles implements GuestFiles {
             ...folders,
             ...[...this.contents]
                 .filter(([file]) => below(file))
-                .map(([file, bytes]) => entry(file.slice(path.length + 1), "file", bytes.byteLength)),
+                .map(([file, bytes]) =>
+                    entry(file.slice(path.length + 1), "file", bytes.byteLength, this.modes.get(file)),
+                ),
+            ...[...this.links].filter(below).map(link => entry(link.slice(path.length + 1), "link", 0)),
         ];
     }
 
     async stat(path: string): Promise<FileEntry | undefined> {
         await this.#turn();
         const bytes = this.contents.get(path);
-        if (bytes) return entry(path, "file", bytes.byteLength);
+        if (bytes) return entry(path, "file", bytes.byteLength, this.modes.get(path));
         return this.folders.has(path) ? entry(path, "folder", 0) : undefined;
     }
 
@@ -99,6 +103,9 @@ export class FakeGuestFiles implements GuestFiles {
             if (path === from || path.startsWith(`${from}/`)) {
                 this.contents.delete(path);
                 this.contents.set(to + path.slice(from.length), bytes);
+                const mode = this.modes.get(path);
+                this.modes.delete(path);
+                if (mode !== undefined) this.modes.set(to + path.slice(from.length), mode);
             }
         for (const folder of [...this.folders])
             if (folder === from || folder.startsWith(`${from}/`)) {
@@ -151,10 +158,15 @@ export class FakeGuestFiles implements GuestFiles {
     #goneError = () => new DrydockError("agent.gone", "The connection to the machine ended.", "Connect again.");
 }
 
-const entry = (path: string, kind: FileEntry["kind"], size: number): FileEntry => ({
+const entry = (
+    path: string,
+    kind: FileEntry["kind"],
+    size: number,
+    mode = kind === "folder" ? 0o755 : 0o644,
+): FileEntry => ({
     path,
     kind,
     size,
-    mode: 0o644,
+    mode,
     modified: 0,
 });
