@@ -6,6 +6,7 @@
     import QuestionDialog from "./common/QuestionDialog.svelte";
     import { setWorkbench } from "./context";
     import DiffDialog from "./editor/DiffDialog.svelte";
+    import DropZone from "./editor/transfer/DropZone.svelte";
     import Header from "./header/Header.svelte";
     import HelpDialog from "./header/HelpDialog.svelte";
     import Keyboard from "./Keyboard.svelte";
@@ -65,6 +66,7 @@
     {#if workbench.kept}<KeptDialog />{/if}
     {#if !workbench.startShown}
         <Keyboard />
+        <DropZone />
         <Printing />
         {#if workbench.startPage}<SearchDialog search={workbench.startPage.search} />{/if}
     {/if}

@@ -16,6 +16,7 @@ import { Watched } from "./common/watched.svelte";
 import { Desks, type Desk } from "./desks.svelte";
 import { Code } from "./editor/code.svelte";
 import type { Editor } from "./editor/editor.svelte";
+import { Transfer } from "./editor/transfer/transfer.svelte";
 import { applySolution, type ApplyOptions, type SolutionHands } from "./lesson/apply-solution";
 import { KeptView } from "./kept/kept-view.svelte";
 import type { LessonView } from "./lesson/lesson-view.svelte";
@@ -55,6 +56,7 @@ export class Workbench {
     );
     /** What waits for the student's yes, such as giving up the machine for another one. */
     readonly question = new Question();
+    readonly transfer: Transfer;
     readonly kept: KeptView | undefined;
     readonly #keptTerminals: readonly RecalledTerminal[];
     readonly #pictureOf: WorkbenchOptions["picture"];
@@ -95,6 +97,10 @@ export class Workbench {
         this.panes = new Panes(this.lab, () => this.playground);
         this.#openPanes();
         this.code = new Code(() => this.editor, this.notices);
+        this.transfer = new Transfer(sandbox, () => {
+            const { editor, notices, question } = this;
+            return { workspace: this.#desk.opened.workspace, editor, notices, question };
+        });
         this.terminals = new Terminals({
             sandbox,
             settings,

@@ -1,5 +1,11 @@
+// @debian unzip
 /** The playground: a machine of the student's own, from the start page to the reload. The tests build on each other. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { unix, zipOf } from "../unit/workspace/transfer/zips";
 import { SLOW, Visit } from "./visit";
 
 const patience = { timeout: 120_000, interval: 200 };
@@ -8,6 +14,8 @@ describe("the playground", () => {
     let visit: Visit;
     beforeAll(async () => (visit = await Visit.open()));
     afterAll(() => visit?.close());
+    const computer = mkdtempSync(join(tmpdir(), "drydock-project-"));
+    afterAll(() => rmSync(computer, { recursive: true, force: true }));
 
     test("the start page leads to a prompt, without a lesson", async () => {
         const { page, student } = visit;
@@ -30,6 +38,51 @@ describe("the playground", () => {
         expect((await student.type("mkdir www && echo my own page > www/index.html")).code).toBe(0);
         expect((await student.type("docker compose up -d", { timeout: SLOW })).code).toBe(0);
         await visit.previewShows(8000, "my own page");
+    });
+
+    test("a dropped folder and a chosen zip arrive whole, and unzip restores the download", async () => {
+        const { page, student } = visit;
+        const told = (text: string) => page.getByRole("log", { name: "Messages" }).getByText(text).waitFor();
+        const choose = async (item: string) => {
+            await page.getByRole("button", { name: "Add or download a project" }).press("Enter");
+            await page.getByRole("menuitem", { name: item }).press("Enter");
+        };
+        const binary = Buffer.from([0, 255, 13, 10, 128]);
+        const site = join(computer, "site");
+        for (const folder of ["empty", "node_modules/a", "pages"]) mkdirSync(join(site, folder), { recursive: true });
+        // more than the browser lists at a time
+        for (let page = 0; page < 101; page++) writeFileSync(join(site, `pages/${page}`), "");
+        writeFileSync(join(site, ".größe"), binary);
+
+        const browser = await page.context().newCDPSession(page);
+        const data = { items: [], files: [site], dragOperationsMask: 1 };
+        for (const type of ["dragEnter", "dragOver", "drop"] as const)
+            await browser.send("Input.dispatchDragEvent", { type, x: 400, y: 300, data });
+        await told("Added 102 files to /workspace/site. Left out: node_modules.");
+
+        const zip = zipOf({ "main/tool": ["echo ran", unix(0o100755)], "main/site/pages/0": "new" });
+        const [chooser] = await Promise.all([page.waitForEvent("filechooser"), choose("Add a zip")]);
+        await chooser.setFiles({ name: "main.zip", mimeType: "application/zip", buffer: Buffer.from(zip) });
+        await page
+            .getByRole("alertdialog", { name: "Replace 1 file?" })
+            .getByRole("button", { name: "Replace" })
+            .click();
+        await told("Added 2 files to /workspace.");
+        expect((await student.type("./tool && test -d site/empty && test -f .replaced/1/site/pages/0")).code).toBe(0);
+
+        const [download] = await Promise.all([page.waitForEvent("download"), choose("Download as zip")]);
+        execFileSync("unzip", ["-q", await download.path(), "-d", computer], {
+            env: { ...process.env, LC_ALL: "C.UTF-8" },
+        });
+        const home = (path: string) => join(computer, "workspace", path);
+        expect(readFileSync(home("site/.größe"))).toEqual(binary);
+        expect(readFileSync(home("site/pages/0"), "utf8")).toBe("new");
+        expect(readFileSync(home("www/index.html"), "utf8")).toBe("my own page\n");
+        expect(readdirSync(home("site/empty"))).toEqual([]);
+        expect(["tool", "compose.yaml"].map(path => statSync(home(path)).mode & 0o777)).toEqual([0o755, 0o644]);
+        expect((await student.type("rm -r site .replaced")).code).toBe(0);
+        const dismiss = page.getByRole("button", { name: "Dismiss" });
+        await dismiss.evaluateAll(buttons => buttons.forEach(button => (button as HTMLElement).click()));
     });
 
     test("who goes to another folder is told which one the editor shows", async () => {

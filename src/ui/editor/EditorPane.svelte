@@ -7,14 +7,16 @@
     import FileTree from "./FileTree.svelte";
     import type { OpenFile } from "./open-file.svelte";
     import type { Surface } from "./surface";
+    import TransferMenu from "./transfer/TransferMenu.svelte";
 
     const workbench = getWorkbench();
-    const { editor, code, settings } = workbench;
+    const { editor, code, settings, transfer } = workbench;
     /** Below this width, the tree covers the text instead of being beside it, and is hidden by default. */
     const ROOM_FOR_TREE = 470;
     const WAY_OUT = "editor-way-out";
     let width = $state(1_000);
     let wanted = $state<boolean>();
+    let menu = $state<{ chooseFolder(): void; chooseZip(): void }>();
     const roomy = $derived(width >= ROOM_FOR_TREE);
     const treeShown = $derived(wanted ?? roomy);
 
@@ -63,9 +65,10 @@
             aria-label="Files"
             title="Files"
             aria-pressed={treeShown}
-            aria-controls="files"
+            aria-controls={treeShown ? "files" : undefined}
             onclick={() => (wanted = !treeShown)}><Files size={16} /></button
         >
+        <TransferMenu bind:this={menu} />
         <div class="tabs" role="tablist" aria-label="Open files" {@attach tabKeys}>
             {#each editor.open as file (file)}
                 {@const active = file === editor.active}
@@ -99,6 +102,13 @@
             {/each}
         </div>
     </div>
+    {#if transfer.progress}
+        {@const { label, done, total } = transfer.progress}
+        <label class="transfer"
+            >{label}{#if total > 0}<progress value={done} max={total}></progress>{:else}<progress
+                ></progress>{/if}</label
+        >
+    {/if}
     <div class="body">
         {#if treeShown}<div class="tree" class:over={!roomy} id="files"><FileTree /></div>{/if}
         <div class="panel" id="editor-panel" role="tabpanel" aria-label={editor.active?.path ?? "No file open"}>
@@ -135,6 +145,12 @@
                             {:else}Create one, or add yours from this computer. Files that you make in the terminal
                                 appear here too, if they are in <code>{WORKSPACE}</code>.{/if}
                         </p>
+                        {#if workbench.playground && editor.entries.length === 0}
+                            <div class="add">
+                                <button class="button" onclick={() => menu?.chooseFolder()}>Add a folder</button>
+                                <button class="button" onclick={() => menu?.chooseZip()}>Add a zip</button>
+                            </div>
+                        {/if}
                     </div>
                 {/if}
             </div>
@@ -290,6 +306,27 @@
     }
     .conflict span {
         flex: 1 1 180px;
+    }
+    .transfer {
+        display: flex;
+        align-items: center;
+        gap: 12px;
+        padding: 5px 12px;
+        border-bottom: 1px solid var(--line);
+        color: var(--ink-2);
+        font-size: var(--text-s);
+    }
+    .transfer progress {
+        flex: 1;
+        min-width: 0;
+        accent-color: var(--accent);
+    }
+    .add {
+        display: flex;
+        flex-wrap: wrap;
+        justify-content: center;
+        gap: 8px;
+        margin-top: 8px;
     }
     .tree.over {
         position: absolute;

@@ -16,7 +16,7 @@
     /** What the tree's name field is used for. */
     type Naming = { kind: "file" | "folder"; folder: string } | { kind: "rename"; path: string };
 
-    const { editor } = getWorkbench();
+    const { editor, transfer } = getWorkbench();
     const closed = new SvelteSet<string>();
     const rows = $derived(treeRows(editor.entries, closed));
     let focused = $state("");
@@ -122,12 +122,6 @@
         }
     }
 
-    function drop(event: DragEvent) {
-        if (!event.dataTransfer?.files.length) return;
-        event.preventDefault();
-        void editor.bring(event.dataTransfer.files, "");
-    }
-
     const take = (input: HTMLInputElement) => {
         input.focus();
         const dot = input.value.lastIndexOf(".");
@@ -157,7 +151,7 @@
     </div>
 {/snippet}
 
-<nav class="files" aria-label="Files" ondragover={event => event.preventDefault()} ondrop={drop}>
+<nav class="files" aria-label="Files">
     <input
         bind:this={chooser}
         type="file"
@@ -165,7 +159,7 @@
         hidden
         aria-label="Files of your computer"
         onchange={() => {
-            void editor.bring([...(chooser.files ?? [])], folderAt(focusedRow));
+            void transfer.add([...(chooser.files ?? [])], folderAt(focusedRow));
             chooser.value = "";
         }}
     />

@@ -191,16 +191,9 @@ export class Editor {
         });
     }
 
-    /** Files of the student's own computer. Where one would replace another text, the student is asked. */
-    async bring(files: Iterable<File>, folder: string): Promise<void> {
-        await this.#guarded(async () => {
-            for (const file of files) {
-                const path = folder === "" ? file.name : `${folder}/${file.name}`;
-                const bytes = new Uint8Array(await file.arrayBuffer());
-                if (this.has(path)) await this.propose(path, textOf(path, bytes), `Replace ${path}`);
-                else await this.workspace.write(path, bytes);
-            }
-        });
+    /** The page has written to the workspace, but not through the editor. Unsaved text is not lost. */
+    async refresh(): Promise<void> {
+        for (const { path } of this.#open) await this.#guarded(() => this.#changed(path, false));
     }
 
     async makeFolder(path: string): Promise<void> {

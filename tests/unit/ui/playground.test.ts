@@ -7,7 +7,7 @@ import Keyboard from "../../../src/ui/Keyboard.svelte";
 import Layout from "../../../src/ui/Layout.svelte";
 import { titleOf } from "../../../src/ui/kept/titles";
 import Bench from "./Bench.svelte";
-import { makeLesson, makeStep, makeWorkbench } from "./fakes";
+import { makeWorkbench } from "./fakes";
 
 let wide: boolean;
 beforeEach(() => {
@@ -87,14 +87,4 @@ describe("the playground", () => {
         notice!.action!.run();
         await waitFor(() => expect(workspace.files.state.map(({ path }) => path)).toEqual(["compose.yaml"]));
     });
-});
-
-test("files of the student's computer go to the workspace; a text that would be replaced is shown first", async () => {
-    const { workbench, workspace } = await makeWorkbench(makeLesson([makeStep("one")], { "app.py": "mine" }));
-    const { editor } = workbench;
-    await workspace.write("app.py", "changed");
-    await editor.bring([new File(["FROM busybox"], "Dockerfile"), new File(["theirs"], "app.py")], "");
-    await editor.bring([new File([new Uint8Array([0, 255])], "logo.png")], "www");
-    expect([...workspace.contents()].map(([path]) => path).sort()).toEqual(["Dockerfile", "app.py", "www/logo.png"]);
-    expect(editor.proposal).toMatchObject({ path: "app.py", before: "changed", after: "theirs" });
 });
