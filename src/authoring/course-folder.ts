@@ -31,7 +31,7 @@ export function locate(named: string): string {
 
 /**
  * Reads the course in a folder. Rejects with "course.missing" if there is no such folder, and with "course.no-parts" if
- * no part of a course is in it.
+ * no part of a course is in it, and as `readLessons` does.
  */
 export async function readCourse(named: string): Promise<CourseFolder> {
     const shown = named.replace(/(?<=.)\/+$/, "");
@@ -48,10 +48,11 @@ export async function readCourse(named: string): Promise<CourseFolder> {
             `${shown} is a file.`,
             "Name the folder of a course after --course. A packed course is opened in the page itself.",
         );
-    const files = await readLessons(folder);
+    const files = await readLessons(folder, shown);
     if (!hasParts(files)) throw noParts(shown, folder, files);
-    const problems: Problem[] = [];
-    const about = readCourseFile(files, problems) ?? aboutFolder(folder);
+    const found = files.problems.filter(({ file }) => file === files.savedAs(COURSE_FILE));
+    const about = readCourseFile(files, found) ?? aboutFolder(folder);
+    const problems = found.filter(({ note }) => !note).map(problem => files.located(problem));
     return { shown, folder, about, problems, files };
 }
 
@@ -93,10 +94,21 @@ export function refuseBroken({ shown, problems }: CourseFolder): void {
         );
 }
 
+/** Throws "course.no-lessons": a command that has looked at no lesson must not report success. */
+export function refuseEmpty({ shown, files }: CourseFolder): void {
+    if (lessonFolders(files).size > 0) return;
+    const near = [...files.keys()].find(path => /^lessons\/.+\/[^/]*lesson[^/]*$/i.test(path));
+    throw new DrydockError(
+        "course.no-lessons",
+        `${shown} has no lesson${near === undefined ? "" : `: ${shown}${near.slice("lessons".length)} has the wrong name or place`}.`,
+        `A lesson is a folder in a part, such as 01-basics/01-first/lesson.md. \`npm run drydock -- new lesson PART/NAME --course ${shown}\` adds one.`,
+    );
+}
+
 /** The problem with its file as the person would name it. */
 export function inCourse(shown: string, problem: Problem): Problem {
     const named = (text: string) => text.replace(/(^|[\s"'(])lessons\/(?=\d\d-|course\.yaml)/g, `$1${shown}/`);
-    return { ...problem, file: problem.file.replace(/^lessons/, shown), message: named(problem.message) };
+    return { ...problem, file: problem.file.replace(/^lessons/, () => shown), message: named(problem.message) };
 }
 
 /** What lint tells of a course without course.yaml. */
@@ -114,14 +126,17 @@ export function remarkOnAbout({ shown, about, files }: CourseFolder): Problem[] 
     ];
 }
 
-/** The lessons that the words name by id or folder, of each course; no words mean all. Throws "cli.usage". */
+/** The lessons that the words name by id or folder, of each course; no words mean all. Throws "cli.usage", and as `refuseEmpty` does. */
 export function chooseFrom(
     command: string,
     words: readonly string[],
     courses: readonly CourseFolder[],
 ): Map<CourseFolder, Map<string, string>> {
     const folders = new Map(courses.map(course => [course, lessonFolders(course.files)]));
-    if (words.length === 0) return folders;
+    if (words.length === 0) {
+        courses.forEach(refuseEmpty);
+        return folders;
+    }
     const chosen = new Map(courses.map(course => [course, new Map<string, string>()]));
     for (const word of words) {
         let found = false;

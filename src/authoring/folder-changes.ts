@@ -1,7 +1,8 @@
 /** Notices that an author has saved something below a folder. */
-import { readdir, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { delay } from "../base/abort";
+import { listCourse } from "./list-course";
 
 /**
  * Milliseconds between two looks. The file system's own notices miss files that an editor replaces instead of writing,
@@ -11,10 +12,11 @@ const LOOK_EVERY = 300;
 
 /** Another text when a file has come, gone or been written. */
 export async function stateOf(folder: string): Promise<string> {
-    const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-    const files = entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name));
+    const files = (await listCourse(folder))
+        .filter(({ kind }) => kind !== "link")
+        .map(({ path }) => join(folder, path));
     const states = await Promise.all(
-        files.sort().map(async path => {
+        files.map(async path => {
             const { mtimeMs, size } = await stat(path);
             return `${path} ${mtimeMs} ${size}`;
         }),

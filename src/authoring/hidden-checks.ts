@@ -1,20 +1,25 @@
-import { HIDDEN_FILE, withHidden } from "../lesson/hidden";
+import { withHidden } from "../lesson/hidden";
+import { BAD_ENCODING } from "../lesson/read/decode";
+import { plainName } from "../lesson/read/names";
 import { lessonFolders } from "./read-lessons";
-import { inCourse, readCourses } from "./course-folder";
+import { readCourses } from "./course-folder";
 import { chooseLessons, type Choice } from "./solve-choice";
 
 /**
  * As `chooseLessons`, with hidden checks as each step's own, so that `solve` proves them too. A lesson with a mistake in
- * its hidden.yaml is unreadable: it would pass without the checks that could not be read.
+ * its checks or its encoding is unreadable: it would pass without the checks that could not be read, or by an answer
+ * that no student can give.
  */
 export async function chooseWithHidden(courses: readonly string[], words: readonly string[]): Promise<Choice> {
     const { lessons, unreadable, problems } = await chooseLessons(courses, words);
-    const broken = problems.filter(({ file, note }) => !note && file.endsWith(`/${HIDDEN_FILE}`));
+    const broken = problems.filter(
+        ({ file, code, note }) => !note && (code === BAD_ENCODING || plainName(file).endsWith(".yaml")),
+    );
     const folders = broken.length === 0 ? [] : await readCourses(courses);
     const isBroken = (course: string, id: string): boolean =>
         folders.some(({ folder, shown, files }) => {
-            const file = `${lessonFolders(files).get(id)}/${HIDDEN_FILE}`;
-            return folder === course && broken.some(one => one.file === inCourse(shown, { ...one, file }).file);
+            const place = `${shown}${lessonFolders(files).get(id)?.slice("lessons".length)}/`;
+            return folder === course && broken.some(({ file }) => file.startsWith(place));
         });
     return {
         lessons: lessons.map(({ lesson, course, variants, classmate }) => ({

@@ -1,16 +1,19 @@
 /** The linter: reports what the parser finds, and images that lessons require but the bundle lacks. */
 import type { ExpectationParser } from "../lesson/kinds";
 import { closest } from "../base/closest";
-import type { FileContent } from "../lesson/file-tree";
+import { textOf, type FileContent } from "../lesson/file-tree";
 import { canonicalImage, parseImage } from "../base/image-reference";
 import { adviceOn, spelled, type Shelf } from "../internet/hub/image-families";
 import type { Course, Problem } from "../lesson/lesson";
 import { COURSE_FILE } from "../lesson/course-file";
 import { parseCourse } from "../lesson/parse";
 import type { ImageUse } from "../lesson/image-uses";
+import { CourseFiles } from "../lesson/read/course-files";
+import { choiceProblems } from "./lint-choices";
 import { placeholderProblems } from "./lint-placeholders";
 import { usedImages } from "./lint-images";
 import { lineProblem, typedLines } from "./lint-typed";
+import { lessonFolders } from "./read-lessons";
 
 /** A container image that lessons can count on. */
 export interface BundledImage {
@@ -24,21 +27,24 @@ export interface LintResult {
 }
 
 export function lintCourse(
-    files: ReadonlyMap<string, FileContent>,
+    saved: ReadonlyMap<string, FileContent>,
     kinds: ExpectationParser,
     bundled: readonly BundledImage[],
 ): LintResult {
+    const files = CourseFiles.from(saved);
     const { course, problems, images, folders } = parseCourse(files, kinds, { seed: "lint" });
     const shelf = shelfOf(bundled);
     for (const image of images) problems.push(...imageProblems(image, bundled, shelf));
     const lessons = new Map(course.parts.flatMap(part => part.lessons).map(one => [folders.get(one.id), one]));
-    for (const folder of lessonPlaces(files)) {
+    for (const folder of lessonFolders(files).values()) {
         const file = `${folder}/solve.sh`;
         const script = files.get(file);
         const typed = typedLines(file, typeof script === "string" ? script : undefined);
         problems.push(...typed.flatMap(line => lineProblem(line) ?? []));
+        const [lesson, checks] = [lessons.get(folder), `${folder}/checks.yaml`];
+        if (lesson) problems.push(...choiceProblems(lesson, checks, textOf(files.get(checks))));
         // a lesson with mistakes is looked at too, so that its author learns of everything at once
-        const standIns = lessons.get(folder)?.requires.standIns ?? mentionsStandIns(folder, files);
+        const standIns = lesson?.requires.standIns ?? mentionsStandIns(folder, files);
         const told = new Set(
             images.flatMap(use => (use.file === `${folder}/lesson.md` ? canonicalImage(use.ref) : [])),
         );
@@ -48,18 +54,15 @@ export function lintCourse(
                     problems.push(use.needed ? problem : { ...problem, note: true });
     }
     problems.push(...placeholderProblems(files));
+    const located = problems.map(problem => files.located(problem));
     // "add it to requires.images" is no help where the image is not here
-    const lacking = new Set(problems.flatMap(one => (one.code === "lesson.image-not-bundled" ? placeOf(one) : [])));
-    const wanted = problems.filter(one => one.code !== "lesson.image-not-required" || !lacking.has(placeOf(one)));
+    const lacking = new Set(located.flatMap(one => (one.code === "lesson.image-not-bundled" ? placeOf(one) : [])));
+    const wanted = located.filter(one => one.code !== "lesson.image-not-required" || !lacking.has(placeOf(one)));
     wanted.sort((one, other) => (one.file < other.file ? -1 : one.file > other.file ? 1 : one.line - other.line));
     return { course, problems: wanted };
 }
 
 const placeOf = ({ file, line }: Problem): string => `${file}:${line}`;
-
-/** "lessons/02-images/01-small" */
-const lessonPlaces = (files: ReadonlyMap<string, FileContent>): Set<string> =>
-    new Set([...files.keys()].flatMap(path => /^(.*)\/(?:lesson\.md|checks\.yaml|solve\.sh)$/.exec(path)?.[1] ?? []));
 
 /** For a lesson that cannot be read: whether it, its part or its course may let images stand in. */
 const mentionsStandIns = (folder: string, files: ReadonlyMap<string, FileContent>): boolean =>

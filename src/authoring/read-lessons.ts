@@ -1,39 +1,70 @@
 /** Reads lessons from disk, in the form that the parser takes. */
-import { readdir, readFile } from "node:fs/promises";
-import { join, relative } from "node:path";
-import { asText, type FileContent } from "../lesson/file-tree";
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
 import { root } from "../host/project";
+import { parseDocument } from "../lesson/document";
+import { textOf, type FileContent } from "../lesson/file-tree";
+import type { Problem } from "../lesson/lesson";
+import { CourseFiles } from "../lesson/read/course-files";
+import { SizeLimits } from "../lesson/read/limits";
+import { isParsedName, lessonFolderOf } from "../lesson/read/names";
+import { YamlFile } from "../lesson/yaml-file";
+import { isFields } from "../lesson/yaml-shape";
+import { listCourse, unreadable } from "./list-course";
 
 /** The course that comes with Drydock. */
 export const lessonsFolder = join(root, "lessons");
 
-/** What stands beside the parts and is no part: an editor's or Git's own folders, packages, recorded passes. */
-const isForeign = (path: string): boolean => /^(\.|node_modules\/|passes\.json$)/.test(path);
-
 /**
- * Every file of the course in `folder` (default: the project's lessons), by its path below it with "lessons/" in front,
- * whatever the folder's own name is.
+ * The files of the course in `folder` (default: the project's lessons), by their path below it with "lessons/" in front,
+ * whatever the folder's own name is. A file that no lesson can use is listed as empty. `shown`: the folder for messages.
+ * Rejects with "course.too-large" and "course.unreadable".
  */
-export async function readLessons(folder = lessonsFolder): Promise<Map<string, FileContent>> {
-    const files = new Map<string, FileContent>();
-    for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-        if (!entry.isFile()) continue;
-        const path = join(entry.parentPath, entry.name);
-        const below = relative(folder, path).replaceAll("\\", "/");
-        if (isForeign(below)) continue;
-        const bytes = new Uint8Array(await readFile(path));
-        files.set(`lessons/${below}`, asText(bytes) ?? bytes);
+export async function readLessons(folder = lessonsFolder, shown = folder): Promise<CourseFiles> {
+    const listed = await listCourse(folder, shown);
+    const refuse = (path: string) => (cause: unknown) => Promise.reject(unreadable(`${shown}/${path}`, cause));
+    const limits = new SizeLimits(`${shown}/`);
+    const usable = listed.filter(({ kind }) => kind === "usable");
+    const sizes = await Promise.all(usable.map(({ path }) => stat(join(folder, path)).catch(refuse(path))));
+    usable.forEach(({ path }, index) => limits.add(path, sizes[index]!.size));
+
+    const saved = new Map<string, FileContent>();
+    for (const { path, kind } of listed) {
+        if (kind === "link") continue;
+        const content = kind === "other" ? "" : new Uint8Array(await readFile(join(folder, path)).catch(refuse(path)));
+        saved.set(`lessons/${path}`, content);
     }
+    const files = CourseFiles.from(saved);
+    for (const { path, kind } of listed)
+        if (kind === "link" && (/^\d\d-/.test(path) || isParsedName(path))) files.problems.push(notFollowed(path));
     return files;
 }
 
-/** The folder of each lesson by the id in its front matter, also for lessons with mistakes. */
+/** A course may come from anybody, and a link could publish any file of this computer. */
+const notFollowed = (path: string): Problem => ({
+    file: `lessons/${path}`,
+    line: 1,
+    code: "lesson.symbolic-link",
+    message: "This is a symbolic link, so it is left out.",
+    advice: "Put a copy of what it leads to in its place.",
+    note: true,
+});
+
+/** The folder of each lesson by the id in its front matter; by the folder itself if it has none. Also for lessons with mistakes. */
 export function lessonFolders(files: ReadonlyMap<string, FileContent>): Map<string, string> {
+    const places = new Set([...files.keys()].flatMap(path => lessonFolderOf(path.slice("lessons/".length)) ?? []));
     const folders = new Map<string, string>();
-    for (const [path, content] of files) {
-        if (!path.endsWith("/lesson.md") || typeof content !== "string") continue;
-        const folder = path.slice(0, -"/lesson.md".length);
-        folders.set(/^id:\s*(\S+)\s*$/m.exec(content)?.[1] ?? folder, folder);
+    for (const place of places) {
+        const folder = `lessons/${place}`;
+        const { header } = parseDocument(textOf(files.get(`${folder}/lesson.md`)));
+        const id = idIn(header?.text ?? "");
+        folders.set(id === undefined || folders.has(id) ? folder : id, folder);
     }
     return folders;
+}
+
+/** The field `id` of YAML, which may have mistakes in other lines. */
+export function idIn(yaml: string): string | undefined {
+    const { value } = new YamlFile("", yaml);
+    return isFields(value) && typeof value.id === "string" ? value.id : /^id: +["']?([^\s"']+)/m.exec(yaml)?.[1];
 }

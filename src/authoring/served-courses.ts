@@ -92,7 +92,9 @@ export class ServedCourses {
             if (state === course.state) return;
             course.state = state;
             const { published } = await course.packed;
-            const packed = readLessons(course.folder).then(files => pack(files, course.shown, this.tell, published));
+            const packed = readLessons(course.folder, course.shown).then(files =>
+                pack(files, course.shown, this.tell, published),
+            );
             packed.catch(() => undefined); // awaited below
             await packed;
             course.packed = packed;

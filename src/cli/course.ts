@@ -1,6 +1,6 @@
 /** `course pack FOLDER`: a course as one file, which the page opens without a server's help. */
 import { parseArgs } from "node:util";
-import { inCourse, readCourse, refuseBroken } from "../authoring/course-folder";
+import { inCourse, readCourse, refuseBroken, refuseEmpty } from "../authoring/course-folder";
 import { formatProblems, lintCourse } from "../authoring/lint";
 import { PLACEHOLDER } from "../authoring/lint-placeholders";
 import { bundledImages } from "../authoring/bundled-images";
@@ -10,6 +10,7 @@ import { checkKinds } from "../checks/registry";
 import { COURSE_FILE } from "../lesson/course-file";
 import { PACKAGE_ENDING, writePackage } from "../lesson/course-package";
 import { packCourse } from "../lesson/pack";
+import { BAD_ENCODING } from "../lesson/read/decode";
 import { DrydockError, messageOf } from "../base/errors";
 import { writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
@@ -36,6 +37,7 @@ course.yaml has "withholdSolutions: true".
             throw usage("course", "write `course pack FOLDER`");
         const read = await readCourse(folder);
         refuseBroken(read);
+        refuseEmpty(read);
         if (!read.files.has(COURSE_FILE))
             throw new DrydockError(
                 "course.unnamed",
@@ -54,6 +56,8 @@ course.yaml has "withholdSolutions: true".
             );
             return 1;
         }
+        const guessed = problems.filter(({ code }) => code === BAD_ENCODING);
+        if (guessed.length > 0) console.error(formatProblems(guessed.map(problem => inCourse(read.shown, problem))));
         console.error(describePublication(read.shown, publication));
         const packed = await writePackage(publication.files);
         const file = await writeOutput(values.output ?? `${read.about.id}${PACKAGE_ENDING}`, packed);

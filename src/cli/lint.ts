@@ -16,7 +16,8 @@ export const lint: Command = {
 Checks lessons without a machine: fields, ids, needs, checks, hints, solutions, links, pictures, fences, images. Name a lesson by
 its id (images/flask) or its folder; without names it checks all.
 
-Exits with status 0 if there are no problems (notes do not count), and with 1 if there are some or if called with wrong arguments.
+Exits with status 0 if there are no problems (notes do not count), and with 1 if there are some, if a course has no lesson, or if
+called with wrong arguments.
 
   --course FOLDER check the course in this folder (anywhere, laid out like lessons/) instead of Drydock's own; may be repeated
   --images LIST   the available container images, instead of those in the built VM image: "busybox:latest,nginx:1.29=amd64",

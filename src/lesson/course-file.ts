@@ -1,6 +1,6 @@
 /** Reads course.yaml. */
 import { courseSchema, type CourseAbout } from "./course-schema";
-import type { FileContent } from "./file-tree";
+import { textOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
 import type { Problem } from "./lesson";
 import { YamlFile } from "./yaml-file";
@@ -12,7 +12,7 @@ export const COURSE_FILE = "lessons/course.yaml";
 export function readCourseFile(files: ReadonlyMap<string, FileContent>, problems: Problem[]): CourseAbout | undefined {
     const content = files.get(COURSE_FILE);
     if (content === undefined) return undefined;
-    const yaml = new YamlFile(COURSE_FILE, typeof content === "string" ? content : new TextDecoder().decode(content));
+    const yaml = new YamlFile(COURSE_FILE, textOf(content)).noteSurprises();
     const about = yaml.value === undefined || isNewerFormat(yaml) ? undefined : yaml.check(courseSchema);
     problems.push(...yaml.problems);
     return about;

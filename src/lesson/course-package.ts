@@ -4,11 +4,15 @@
  */
 import * as v from "valibot";
 import { DrydockError } from "../base/errors";
-import { readCourseFile } from "./course-file";
+import { COURSE_FILE, readCourseFile } from "./course-file";
 import type { CourseAbout } from "./course-schema";
 import type { FileContent } from "./file-tree";
 import { NEWER_FORMAT } from "./format";
+import { CourseFiles } from "./read/course-files";
+import { SizeLimits } from "./read/limits";
+import { isIgnored } from "./read/names";
 import { readBack, written } from "./written-content";
+import { isFields } from "./yaml-shape";
 
 /** How a packed course's name ends. */
 export const PACKAGE_ENDING = ".drydock";
@@ -18,10 +22,12 @@ export const PACKAGE_LIMIT = 20_000_000;
 export const UNPACKED_LIMIT = 60_000_000;
 
 const MEGABYTE = 1_000_000;
+const LONGEST_PATH = 300;
 
 /** Below the course's folder, in it, and not too long; no part of it is "." or "..". */
 const isPath = (path: string): boolean =>
-    path.length <= 300 && path.split("/").every(part => !["", ".", ".."].includes(part) && !part.includes("\\"));
+    path.length <= LONGEST_PATH &&
+    path.split("/").every(part => !["", ".", ".."].includes(part) && !part.includes("\\"));
 
 /** Whether no file stands where another one's folder does. */
 function isTree(paths: readonly string[]): boolean {
@@ -31,6 +37,9 @@ function isTree(paths: readonly string[]): boolean {
         return parts.every((_, index) => index === 0 || !files.has(parts.slice(0, index).join("/")));
     });
 }
+
+/** Not `v.base64`: its expression overflows the stack on a few megabytes. */
+const isBase64 = (text: string): boolean => text.length % 4 === 0 && !/[^A-Za-z0-9+/]/.test(text.replace(/==?$/, ""));
 
 const PACKAGE_VERSION = 1;
 
@@ -44,7 +53,7 @@ const packageSchema = v.object({
     format: v.literal("drydock-course"),
     version: v.literal(PACKAGE_VERSION),
     files: v.pipe(
-        v.record(v.string(), v.union([v.string(), v.object({ base64: v.pipe(v.string(), v.base64()) })])),
+        v.record(v.string(), v.union([v.string(), v.object({ base64: v.pipe(v.string(), v.check(isBase64)) })])),
         v.check(files => Object.keys(files).every(isPath) && isTree(Object.keys(files))),
     ),
 });
@@ -52,12 +61,22 @@ const packageSchema = v.object({
 export interface OpenedPackage {
     about: CourseAbout;
     /** As `parseCourse` takes them. */
-    files: Map<string, FileContent>;
+    files: CourseFiles;
 }
 
-/** `files`: those of a `Publication`. Rejects with "course.too-large". */
+/** `files`: those of a `Publication`. Rejects with "course.too-large" and "course.bad-name". */
 export async function writePackage(files: ReadonlyMap<string, FileContent>): Promise<Uint8Array<ArrayBuffer>> {
     const named = [...files].map(([path, content]) => [path.replace(/^lessons\//, ""), written(content)] as const);
+    // what could not be opened is not written
+    const limits = new SizeLimits();
+    for (const [path, content] of files) limits.add(path.slice("lessons/".length), content.length);
+    const odd = named.find(([path]) => !isPath(path));
+    if (odd)
+        throw new DrydockError(
+            "course.bad-name",
+            `${odd[0]} cannot be packed.`,
+            `Rename it: a path has at most ${LONGEST_PATH} characters, and no backslash.`,
+        );
     const text = JSON.stringify({
         format: "drydock-course",
         version: PACKAGE_VERSION,
@@ -83,17 +102,20 @@ export async function readPackage(packed: Blob): Promise<OpenedPackage> {
     try {
         const value: unknown = JSON.parse(text);
         if (v.is(newerSchema, value)) throw newerCourse();
+        if (isFields(value) && isFields(value.files)) checkSizes(value.files);
         content = v.parse(packageSchema, value);
     } catch (thrown) {
         throw thrown instanceof DrydockError ? thrown : damaged(thrown);
     }
-    const files = new Map(
-        Object.entries(content.files).map(([path, one]) => [`lessons/${path}`, readBack(one)] as const),
+    const files = CourseFiles.from(
+        new Map(Object.entries(content.files).map(([path, one]) => [`lessons/${path}`, readBack(one)] as const)),
     );
     const problems: Parameters<typeof readCourseFile>[1] = [];
     const about = readCourseFile(files, problems);
     if (about) return { about, files };
-    const [first] = problems;
+    const first = [...files.problems.filter(({ file }) => file === files.savedAs(COURSE_FILE)), ...problems].find(
+        ({ note }) => !note,
+    );
     if (first?.code === NEWER_FORMAT) throw newerCourse();
     throw new DrydockError(
         "course.broken",
@@ -102,6 +124,17 @@ export async function readPackage(packed: Blob): Promise<OpenedPackage> {
             : "This course has no course.yaml.",
         "Tell its author, who can check it with `npm run drydock -- lint --course`.",
     );
+}
+
+/** Before anything is decoded. Throws "course.too-large". */
+function checkSizes(files: Record<string, unknown>): void {
+    const limits = new SizeLimits();
+    for (const path of Object.keys(files)) {
+        const content = files[path];
+        const base64 = isFields(content) && typeof content.base64 === "string" ? content.base64 : "";
+        const size = typeof content === "string" ? content.length : Math.floor(base64.length * 0.75) - 2;
+        limits.add(path.slice(0, LONGEST_PATH), isIgnored(path.slice(0, LONGEST_PATH)) ? 0 : Math.max(size, 0));
+    }
 }
 
 /** Stops as soon as there is too much of it: a small file may unpack to a very large one. */

@@ -11,13 +11,19 @@ export function treeOf(files: ReadonlyMap<string, FileContent>): FileSystemTree 
         const name = parts.pop()!;
         let folder = tree;
         for (const part of parts) {
-            const entry = (folder[part] ??= { directory: {} });
+            if (!Object.hasOwn(folder, part)) put(folder, part, { directory: {} });
+            const entry = folder[part]!;
             if (!("directory" in entry)) throw new TypeError(`${path}: ${part} is a file and a folder`);
             folder = entry.directory;
         }
-        folder[name] = { file: { contents: typeof content === "string" ? content : (asText(content) ?? content) } };
+        put(folder, name, { file: { contents: typeof content === "string" ? content : (asText(content) ?? content) } });
     }
     return tree;
+}
+
+/** Not an assignment: a file may be called __proto__. */
+function put(folder: FileSystemTree, name: string, value: FileSystemTree[string]): void {
+    Object.defineProperty(folder, name, { value, enumerable: true, writable: true, configurable: true });
 }
 
 /** The files of a tree by path, without links, which have no content. */
@@ -32,6 +38,10 @@ export function filesOf(tree: FileSystemTree): Map<string, FileContent> {
     walk(tree, "");
     return files;
 }
+
+/** For a file that the parser reads, which `CourseFiles` has decoded. "" if there is none. */
+export const textOf = (content: FileContent = ""): string =>
+    typeof content === "string" ? content : new TextDecoder().decode(content);
 
 /** undefined if the bytes are not UTF-8. */
 export function asText(bytes: Uint8Array): string | undefined {

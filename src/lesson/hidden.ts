@@ -1,7 +1,6 @@
 /** hidden.yaml: further checks for a challenge's steps, which only `grades --verify` and `solve` run. */
 import * as v from "valibot";
 import { suggestion } from "../base/closest";
-import { asText, type FileContent } from "./file-tree";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
 import { parseExpectations } from "./parse-step";
@@ -21,20 +20,6 @@ interface HiddenContext {
     kinds: ExpectationParser;
     solution: ReadonlyMap<string, unknown>;
 }
-
-/** What would make `grades --verify` miss a challenge's hidden checks, or run altered ones. `files`: by path in `folder`. */
-export const hiddenFileProblems = (folder: string, files: ReadonlyMap<string, FileContent>): Problem[] =>
-    [...files].flatMap(([name, content]): Problem[] => {
-        const place = { file: `${folder}/${name}`, line: 1 };
-        if (name === HIDDEN_FILE) {
-            if (typeof content === "string" || asText(content) !== undefined) return [];
-            const message = "This file is not in UTF-8.";
-            return [{ ...place, code: "lesson.bad-yaml", message, advice: "Save it as UTF-8." }];
-        }
-        if (!/^hidden\.ya?ml(\.txt)?$/i.test(name)) return [];
-        const message = "The checks in this file are never run.";
-        return [{ ...place, code: "lesson.unused-file", message, advice: `Rename it to ${HIDDEN_FILE}.`, note: true }];
-    });
 
 /** Sets `hidden` in the steps that the file names, and returns the file's problems. */
 export function addHidden(

@@ -7,6 +7,9 @@ const CLOSE = "-->";
 /** Private-use characters around the number of an opener: Markdown gives them no meaning. */
 const numbered = /\uE000(\d+)\uE001/g;
 
+/** Characters that are parsed again after comments with code in them; a text full of those would take minutes. */
+const EFFORT = 2_000_000;
+
 export interface Uncommented {
     text: string;
     /** For each line of `text`, the line that it was before. Both count from 0. */
@@ -21,6 +24,7 @@ export function withoutComments(markdown: string, parser: MarkdownIt): Uncomment
     let opener = 0;
     let line = 0;
     let counted = 0;
+    let effort = 0;
     for (let at = text.indexOf(OPEN); at >= 0; at = text.indexOf(OPEN, at)) {
         // `<!-->` is a whole comment in HTML
         const close = text.indexOf(CLOSE, at + 2);
@@ -39,7 +43,8 @@ export function withoutComments(markdown: string, parser: MarkdownIt): Uncomment
         lines.splice(wholeLines ? line : line + 1, breaksIn(removed));
         opener += removed.split(OPEN).length - 2;
         // a backtick or a fence in the comment has misled the parser about what follows
-        if (/`|~~~/.test(removed) || /^[ \t]*\n|^(?: {4}|\t)/m.test(removed)) inCode = undefined;
+        const misleads = /`|~~~/.test(removed) || /^[ \t]*\n|^(?: {4}|\t)/m.test(removed);
+        if (misleads && (effort += text.length) < EFFORT) inCode = undefined;
         text = text.slice(0, from) + text.slice(to);
         at = counted = from;
     }

@@ -46,7 +46,7 @@ export const searchPath = (course: string | undefined): string => `${folderOf(co
 export const indexPath = (course: string | undefined): string => `${folderOf(course)}/index.json`;
 /** `id`: within the page. */
 export const lessonPath = (id: string): string => `${pathOf(id)}.json`;
-/** A picture in a lesson's prose; `path` as the prose writes it. */
+/** A picture or a handout of a lesson; `path` as `publishedName` gives it. */
 export const picturePath = (id: string, path: string): string => `${pathOf(id)}/${path}`;
 
 const folderOf = (course: string | undefined): string => (course === undefined ? "lessons" : `courses/${course}`);

@@ -93,7 +93,7 @@ export interface Step {
     questions: Question[];
     /** Sentences that replace a check's own, by failure code ("container.exited"). */
     why: Record<string, string>;
-    /** Three, from vague to exact. */
+    /** Up to three, from vague to exact. */
     hints: string[];
     /** What a machine types to pass, in order; `solveActions` in solve-script.ts separates commands, saves and answers. */
     solve: string[];

@@ -1,5 +1,6 @@
 /** The links that a lesson may contain. Everything else is a dead link. */
 import { isWorkspacePath } from "./fences";
+import { isInTree } from "./read/names";
 
 export type LessonLink =
     /** Opens the editor. `line` from 1. */
@@ -11,6 +12,8 @@ export type LessonLink =
     | { kind: "step"; step: string }
     /** Opens a view of the Inspector. `image`: the one to select in "layers". */
     | { kind: "inspector"; view: "graph" | "layers" | "calls"; image: string | undefined }
+    /** Downloads a PDF. `path`: in the lesson's folder. */
+    | { kind: "handout"; path: string }
     /** Opens a new tab and leaves the sandbox. */
     | { kind: "web"; address: string };
 
@@ -19,7 +22,7 @@ export function parseLink(address: string): LessonLink | undefined {
     const [, scheme, rest] = /^([a-z]+):(.*)$/s.exec(address) ?? [];
     if (address.startsWith("#"))
         return /^#[a-z0-9-]+$/.test(address) ? { kind: "step", step: address.slice(1) } : undefined;
-    if (scheme === undefined || rest === undefined) return undefined;
+    if (scheme === undefined || rest === undefined) return handoutLink(address);
     if (scheme === "file") {
         const [, path, line] = /^([^#]+)(?:#L(\d+))?$/.exec(rest) ?? [];
         if (path === undefined || !isWorkspacePath(path)) return undefined;
@@ -43,6 +46,28 @@ export function parseLink(address: string): LessonLink | undefined {
     if (scheme === "http" || scheme === "https") return isAddress(address) ? { kind: "web", address } : undefined;
     return undefined;
 }
+
+/** Markdown writes a space in an address as %20, or the whole address in angle brackets. */
+function handoutLink(address: string): LessonLink | undefined {
+    const path = percentDecoded(address.replace(/^\.\/|#page=\d+$/g, "")).normalize("NFC");
+    return isHandoutPath(path) ? { kind: "handout", path } : undefined;
+}
+
+function percentDecoded(text: string): string {
+    try {
+        return decodeURIComponent(text);
+    } catch {
+        return text; // the percent sign is part of the name
+    }
+}
+
+/** Handouts are in the lesson's folder, under any name: "handouts/Week 1.pdf". */
+export const isHandoutPath = (path: string): boolean =>
+    /\.pdf$/i.test(path) && !isInTree(path) && path.split("/").every(name => /^[^.:\\][^:\\]*$/.test(name));
+
+/** The name under which it is published. Hosts, archives and file systems disagree on all other characters. */
+export const publishedName = (path: string): string =>
+    path.replace(/[^\w./-]/gu, character => `_${character.codePointAt(0)!.toString(16)}_`);
 
 /** Not `URL.canParse`: browsers that lack it can still read lessons. */
 function isAddress(address: string): boolean {

@@ -7,15 +7,17 @@
  *   `<code>` within, exactly as written, without the last line end.
  * - `<a data-link="file" data-path="Dockerfile" data-line="3">`, `data-link="port" data-port="5000" data-path="/"`,
  *   `data-link="lesson" data-lesson="images/layers" data-step="…">`, `data-link="step" data-step="build"`,
- *   `data-link="inspector" data-view="layers" data-image="redis:7"`; web links have a real `href` and open a new tab.
+ *   `data-link="inspector" data-view="layers" data-image="redis:7"`; web links have a real `href` and open a new tab;
+ *   `data-link="handout"` has a real `href` and `download`.
  */
 import createMarkdownIt, { type Env, type MarkdownIt, type Token } from "markdown-it";
 import { parseFence } from "./fences";
 import { withoutComments, type Uncommented } from "./html-comments";
-import { parseLink, type LessonLink } from "./links";
+import { isHandoutPath, parseLink, publishedName, type LessonLink } from "./links";
+import { isInTree } from "./read/names";
 
 export interface MarkdownOptions {
-    /** Address of a picture in lesson.md's folder; undefined shows its alternative text instead. */
+    /** Address of a picture or a handout in lesson.md's folder; undefined shows its text instead. */
     picture?: ((path: string) => string | undefined) | undefined;
 }
 
@@ -66,8 +68,11 @@ function createParser(): MarkdownIt {
     parser.renderer.rules.link_open = (tokens, index, _options, key) => {
         const address = attribute(tokens[index]!, "href");
         const link = parseLink(address);
-        environmentOf(key).closers.push(link ? "</a>" : "</span>");
-        return link ? `<a${attributes(linkAttributes(link, address))}>` : '<span class="dead-link">';
+        const { closers, picture } = environmentOf(key);
+        const href = link?.kind === "handout" ? picture?.(publishedName(link.path)) : address;
+        const marks = link && href !== undefined ? linkAttributes(link, href) : undefined;
+        closers.push(marks ? "</a>" : "</span>");
+        return marks ? `<a${attributes(marks)}>` : '<span class="dead-link">';
     };
     parser.renderer.rules.link_close = (_tokens, _index, _options, key) => environmentOf(key).closers.pop() ?? "";
 
@@ -105,6 +110,8 @@ function linkAttributes(link: LessonLink, address: string): Record<string, strin
             return { href: address, "data-link": "step", "data-step": link.step };
         case "inspector":
             return { href: `#${address}`, "data-link": "inspector", "data-view": link.view, "data-image": link.image };
+        case "handout":
+            return { href: address, "data-link": "handout", download: link.path.split("/").at(-1) };
         case "web":
             return { href: address, "data-link": "web", target: "_blank", rel: "noopener noreferrer" };
     }
@@ -114,3 +121,7 @@ function linkAttributes(link: LessonLink, address: string): Record<string, strin
 export function isPicturePath(path: string): boolean {
     return /^[a-z0-9][\w./-]*\.(svg|png|jpg|webp)$/i.test(path) && !path.includes("..");
 }
+
+/** Whether the page gets this file of a lesson's folder from an address of its own. */
+export const isPublishedBeside = (path: string): boolean =>
+    (isPicturePath(path) && !isInTree(path)) || isHandoutPath(path);

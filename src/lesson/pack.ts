@@ -4,7 +4,8 @@ import { underRules, type CourseRules } from "./course-rules";
 import type { FileContent } from "./file-tree";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem } from "./lesson";
-import { isPicturePath } from "./markdown";
+import { publishedName } from "./links";
+import { isPublishedBeside } from "./markdown";
 import { parseCourse } from "./parse";
 import { parseLesson } from "./parse-lesson";
 import {
@@ -17,6 +18,7 @@ import {
 } from "./lesson-address";
 import type { CourseIndex, IndexedLesson, PackedLesson } from "./packed";
 import { publishCourse, type Publication } from "./publish/course-files";
+import { CourseFiles } from "./read/course-files";
 import { USUAL_MEMORY } from "./schema";
 import { searchTexts } from "./search-texts";
 import { shuffleChoices } from "./shuffle-choices";
@@ -35,14 +37,15 @@ export interface PackedCourse {
 /**
  * Packs only what students should get; see publish/.
  *
- * `files`: as `parseCourse` takes them, each path beginning with "lessons/". `prepared` names the state of a lesson whose
+ * `saved`: as `parseCourse` takes them, each path beginning with "lessons/". `prepared` names the state of a lesson whose
  * scene is set ahead of time; without it, none is.
  */
 export function packCourse(
-    files: ReadonlyMap<string, FileContent>,
+    saved: ReadonlyMap<string, FileContent>,
     kinds: ExpectationParser,
     prepared: (lesson: Lesson) => string | undefined = () => undefined,
 ): PackedCourse {
+    const files = CourseFiles.from(saved);
     const parsed = parseCourse(files, kinds);
     const { course, folders } = parsed;
     const publication = publishCourse(files, parsed);
@@ -61,8 +64,7 @@ export function packCourse(
         for (const [whole, content] of publication.files) {
             if (!whole.startsWith(folder)) continue;
             const path = whole.slice(folder.length);
-            const inTree = /^(start|solution|prepare)\//.test(path);
-            if (!inTree && isPicturePath(path)) packed.set(picturePath(lesson.id, path), content);
+            if (isPublishedBeside(path)) packed.set(picturePath(lesson.id, publishedName(path)), content);
             else own.set(path, content);
         }
         const neighbour = (at: number) => {
@@ -99,7 +101,7 @@ export function packCourse(
     packed.set(INDEX_PATH, JSON.stringify(index));
     const texts = lessons.flatMap(({ lesson }) => searchTexts(lesson, withheld.includes(lesson.id)));
     packed.set(SEARCH_PATH, JSON.stringify(texts));
-    const problems = [...parsed.problems, ...publication.problems];
+    const problems = [...parsed.problems, ...publication.problems.map(problem => files.located(problem))];
     return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems, publication };
 }
 

@@ -73,7 +73,7 @@ const packedSchema = v.object({
     /** The lessons before and after this one in the course. */
     previous: v.optional(name),
     next: v.optional(name),
-    /** By path in the lesson's folder; text, or bytes in base64. Pictures in the prose are separate files. */
+    /** By path in the lesson's folder; text, or bytes in base64. Pictures and handouts are separate files. */
     files: v.record(v.string(), v.union([v.string(), v.object({ base64: v.string() })])),
 });
 

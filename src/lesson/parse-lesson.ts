@@ -3,9 +3,9 @@ import { suggestion } from "../base/closest";
 import { isAhead } from "./ahead";
 import { checkChallenge } from "./challenge";
 import { parseDocument, type LessonDocument } from "./document";
-import { treeOf, type FileContent } from "./file-tree";
+import { textOf, treeOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
-import { addHidden, HIDDEN_FILE, hiddenFileProblems } from "./hidden";
+import { addHidden, HIDDEN_FILE } from "./hidden";
 import { imageUses, type ImageUse } from "./image-uses";
 import type { ExpectationParser } from "./kinds";
 import type { Lesson, Problem, Step } from "./lesson";
@@ -23,9 +23,10 @@ import { parseAccepts, parseWrong } from "./parse-wrong";
 import { checkMarkdown, type LessonFiles, type LessonReference } from "./references";
 import { parseScene, unusedSources, type SceneContext } from "./parse-scene";
 import { checkAnswers, readSolve } from "./parse-solve";
+import { LIMITS } from "./read/limits";
 import { checksSchema, headerSchema, stepSchema, type LessonHeader, type StepFields } from "./schema";
 import { savedPaths } from "./solve-script";
-import { chooseVariables, substitute, type Variables } from "./variables";
+import { chooseVariables, substitute, substitutedLength, type Variables } from "./variables";
 import { readWithheld, WITHHELD_FILE } from "./withheld";
 import { YamlFile } from "./yaml-file";
 import { isFields } from "./yaml-shape";
@@ -61,10 +62,7 @@ export function parseLesson(
             message: `The file ${name} is missing.`,
             advice,
         });
-    const raw = (name: string): string | undefined => {
-        const content = files.get(name);
-        return content === undefined || typeof content === "string" ? content : new TextDecoder().decode(content);
-    };
+    const raw = (name: string): string | undefined => (files.has(name) ? textOf(files.get(name)) : undefined);
 
     const headerYaml = readHeader(at("lesson.md"), raw("lesson.md"));
     if (headerYaml && isNewerFormat(headerYaml))
@@ -74,6 +72,15 @@ export function parseLesson(
     const header = headerYaml?.value === undefined ? undefined : headerYaml.check(headerSchema);
     if (header && partStandIns) header.requires.standIns = true;
     const variables = chooseVariables(header?.vars ?? {}, seed);
+    const added = [...base.values(), ...files.values()].reduce(
+        (sum: number, content) => sum + (typeof content === "string" ? substitutedLength(content, variables) : 0),
+        0,
+    );
+    if (headerYaml && added > LIMITS.substituted) {
+        const message = `The variables add more than ${LIMITS.substituted} characters to the lesson, which is the limit.`;
+        headerYaml.problem(["vars"], "lesson.too-large", message, "Use shorter values, or use them less often.");
+        return { lesson: undefined, problems: headerYaml.problems, images: [], references: [] };
+    }
     const text = (name: string) => {
         const content = raw(name);
         return content === undefined ? undefined : substitute(content, variables);
@@ -81,6 +88,14 @@ export function parseLesson(
 
     const document = parseDocument(text("lesson.md") ?? "");
     const start = new Map([...below(base, "", variables), ...below(files, "start/", variables)]);
+    for (const path of [...start.keys()].flatMap(foldersAbove))
+        if (start.delete(path))
+            headerYaml?.problem(
+                ["start", "from"],
+                "lesson.bad-value",
+                `"${path}" is a file in one of the two lessons and a folder in the other.`,
+                "Rename one of them.",
+            );
     const solution = below(files, "solution/", variables);
     const sources = below(files, "prepare/", variables);
     const sceneIn = (yaml: YamlFile, path: SceneContext["path"]): SceneContext => ({ sources, variables, yaml, path });
@@ -88,7 +103,7 @@ export function parseLesson(
 
     const checksText = text("checks.yaml");
     if (checksText === undefined) missing("checks.yaml", "Add it: each step's id with goal, expect and hints.");
-    const checks = new YamlFile(at("checks.yaml"), checksText ?? "{}");
+    const checks = new YamlFile(at("checks.yaml"), checksText ?? "{}").noteSurprises();
     const fields =
         checksText === undefined
             ? new Map<string, StepFields>()
@@ -172,10 +187,16 @@ export function parseLesson(
                 note: true,
             });
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
-    if (header?.challenge) problems.push(...hiddenFileProblems(folder, files));
     const hidden = text(HIDDEN_FILE);
     if (hidden !== undefined)
-        problems.push(...addHidden(new YamlFile(at(HIDDEN_FILE), hidden), steps, { header, stepIds, kinds, solution }));
+        problems.push(
+            ...addHidden(new YamlFile(at(HIDDEN_FILE), hidden).noteSurprises(), steps, {
+                header,
+                stepIds,
+                kinds,
+                solution,
+            }),
+        );
     checkHeldBefore(steps, checks);
     if (header && headerYaml) problems.push(...checkChallenge(header, steps, { header: headerYaml, checks, document }));
     const circle = findCircle(new Map(steps.map(step => [step.id, step.needs])));
@@ -270,7 +291,7 @@ export function parseLesson(
 function readHeader(file: string, text: string | undefined): YamlFile | undefined {
     if (text === undefined) return undefined;
     const { header } = parseDocument(text);
-    if (header) return new YamlFile(file, header.text, header.line);
+    if (header) return new YamlFile(file, header.text, header.line).noteSurprises();
     const none = new YamlFile(file, "%"); // not YAML: it has no value, so that not every field is reported as missing
     none.problems.length = 0;
     none.problem(
@@ -297,6 +318,8 @@ function below(
             );
     return found;
 }
+
+const foldersAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
 
 /** The ids of the steps, in order. */
 function checkHeadings(file: string, document: LessonDocument, problems: Problem[]): string[] {
@@ -349,7 +372,7 @@ function readSteps(
         if (step) steps.set(id, step);
     }
     for (const { id, line } of document.steps)
-        if (id !== undefined && !(id in value))
+        if (id !== undefined && !Object.hasOwn(value, id))
             problems.push({
                 file: lessonFile,
                 line,

@@ -1,6 +1,7 @@
 /** One step of checks.yaml: its checks by the kinds' own schemas, and what its fields refer to. */
 import type { ExpectationParser } from "./kinds";
 import { suggestion } from "../base/closest";
+import { checkChoices } from "./choices";
 import type { Expectation, Question, Step } from "./lesson";
 import type { StepFields } from "./schema";
 import type { YamlFile } from "./yaml-file";
@@ -25,7 +26,10 @@ export function readableChecks(step: unknown): Pick<StepFields, "expect"> {
     };
 }
 
-export function parseExpectations(fields: Pick<StepFields, "expect">, { id, kinds, yaml }: StepContext): Expectation[] {
+export function parseExpectations(
+    fields: Pick<StepFields, "expect"> & Partial<Pick<StepFields, "questions">>,
+    { id, kinds, yaml }: StepContext,
+): Expectation[] {
     const expectations: Expectation[] = [];
     fields.expect.forEach((check, index) => {
         const [[kind, spec] = []] = Object.entries(check);
@@ -44,6 +48,7 @@ export function parseExpectations(fields: Pick<StepFields, "expect">, { id, kind
         const parsed = yaml.check(known.schema, [id, "expect", index, kind], spec);
         if (yaml.problems.length > before) return;
         expectations.push({ kind, spec: parsed });
+        if (kind === "answer") checkChoices(parsed, fields.questions ?? {}, [id, "expect", index, kind], yaml);
         for (const { path, ...remark } of known.remarks?.(spec, parsed) ?? [])
             yaml.remark([id, "expect", index, kind, ...path], remark);
     });
@@ -92,12 +97,10 @@ export function checkStepReferences(fields: StepFields, { id, stepIds, kinds, ya
             );
 
     const answered = new Map<string, number>();
-    fields.expect.forEach((check, index) => {
-        const spec = check.answer;
-        if (typeof spec === "object" && spec !== null && "question" in spec && typeof spec.question === "string")
-            answered.set(spec.question, index);
+    fields.expect.forEach(({ answer }, index) => {
+        const question = isFields(answer) ? answer.question : undefined;
+        if (typeof question === "string" || typeof question === "number") answered.set(String(question), index);
     });
-    checkSeveral(fields, id, yaml);
     const asked = Object.keys(fields.questions);
     for (const question of asked)
         if (!answered.has(question))
@@ -136,39 +139,5 @@ export function checkHeldBefore(steps: readonly Step[], yaml: YamlFile): void {
             `All that the step "${id}" checks holds already when "${before.id}" has passed.`,
             "Check something that only this step brings about: what is there afterwards, or a command or an event, which count only in their step.",
         );
-    });
-}
-
-/** A question with several right answers and its check must agree, and each right answer must be among the choices. */
-function checkSeveral({ expect, questions }: StepFields, id: string, yaml: YamlFile): void {
-    expect.forEach((check, index) => {
-        const spec = check.answer as { question?: unknown; all?: unknown } | undefined;
-        const question = typeof spec?.question === "string" ? questions[spec.question] : undefined;
-        if (!spec || !question) return;
-        const path = [id, "expect", index, "answer"];
-        if (question.several && spec.all === undefined)
-            yaml.problem(
-                path,
-                "lesson.several-answers",
-                `The question "${String(spec.question)}" may have several answers, but its check looks for one.`,
-                'List the right choices below "all:", or remove "several: true" from the question.',
-            );
-        if (!question.several && spec.all !== undefined)
-            yaml.problem(
-                [...path, "all"],
-                "lesson.several-answers",
-                `The check looks for several answers, but the question "${String(spec.question)}" takes one.`,
-                'Add "several: true" to the question.',
-            );
-        if (!Array.isArray(spec.all)) return;
-        spec.all.forEach((right: unknown, at) => {
-            if (typeof right === "string" && question.choices.length > 0 && !question.choices.includes(right))
-                yaml.problem(
-                    [...path, "all", at],
-                    "lesson.unknown-choice",
-                    `The question "${String(spec.question)}" has no choice "${right}".`,
-                    suggestion(right, question.choices),
-                );
-        });
     });
 }

@@ -2,13 +2,15 @@
 import type * as v from "valibot";
 import { suggestion } from "../base/closest";
 import { readCourseFile } from "./course-file";
-import type { FileContent } from "./file-tree";
+import { textOf, type FileContent } from "./file-tree";
 import type { ExpectationParser } from "./kinds";
 import type { Course, Lesson, Part, Problem } from "./lesson";
 import { findCircle } from "./needs";
 import { startFiles, type StartFiles } from "./start-from";
 import type { ImageUse } from "./image-uses";
 import { parseLesson, type ParsedLesson } from "./parse-lesson";
+import { CourseFiles } from "./read/course-files";
+import { lessonFolderOf, plainName } from "./read/names";
 import { partSchema } from "./schema";
 import { YamlFile } from "./yaml-file";
 
@@ -31,15 +33,16 @@ export interface ParseOptions {
 }
 
 /**
- * `files`: path -> content, with paths below a folder `lessons/` ("lessons/02-images/part.yaml", "../../lessons/…" too).
+ * `saved`: path -> content, with paths below a folder `lessons/` ("lessons/02-images/part.yaml", "../../lessons/…" too).
  * `kinds`: the registry of checks. Never throws because of the files' content.
  */
 export function parseCourse(
-    files: ReadonlyMap<string, FileContent>,
+    saved: ReadonlyMap<string, FileContent>,
     kinds: ExpectationParser,
     { seed = "" }: ParseOptions = {},
 ): ParsedCourse {
-    const problems: Problem[] = [];
+    const files = CourseFiles.from(saved);
+    const problems = [...files.problems];
     const about = readCourseFile(files, problems);
     const folders = sortIntoFolders(files, problems);
     const parts: Part[] = [];
@@ -129,8 +132,9 @@ export function parseCourse(
             advice: "Remove one of these from requires.lessons.",
         });
 
-    problems.sort((one, other) => (one.file < other.file ? -1 : one.file > other.file ? 1 : one.line - other.line));
-    return { course: { about, parts }, problems, images, folders: lessonFolders, bases: starts.bases };
+    const located = problems.map(problem => files.located(problem));
+    located.sort((one, other) => byText(one.file, other.file) || one.line - other.line);
+    return { course: { about, parts }, problems: located, images, folders: lessonFolders, bases: starts.bases };
 }
 
 interface PartFolder {
@@ -157,32 +161,35 @@ function sortIntoFolders(files: ReadonlyMap<string, FileContent>, problems: Prob
             problem(`The folders "${other}" and "${folder}" have the same number.`, "Give each folder its own number.");
         else numbers.set(`${above}${number}`, folder);
     };
-    const namesOf = (path: string) =>
-        path
-            .replace(/^(?:.*?\/)?lessons\//, "")
-            .replace(/^\.?\//, "")
-            .split("/");
+    const paths = [...files.keys()].map(path => path.slice("lessons/".length)).sort(byText);
     const ofCourse = new Set(
-        [...files.keys()].map(namesOf).flatMap(([part, second, third]) => {
-            if (second === "part.yaml") return [part];
-            return /^(lesson\.md|checks\.yaml|solve\.sh)$/.test(third ?? "") ? [part, `${part}/${second}`] : [];
+        paths.flatMap(path => {
+            const [part, second] = path.split("/");
+            const lesson = lessonFolderOf(path);
+            return lesson !== undefined ? [part, lesson] : second === "part.yaml" ? [part] : [];
         }),
     );
-    /** Such as slides/: it has neither a number nor a file of a part or a lesson. */
-    const isOther = (...names: string[]) => !/^\d\d-/.test(names.at(-1)!) && !ofCourse.has(names.join("/"));
-    for (const path of [...files.keys()].sort(byText)) {
-        const [partFolder, second, ...rest] = namesOf(path);
+    const leftOut = new Map<string, Problem>();
+    for (const path of paths) {
+        const [partFolder, second, ...rest] = path.split("/");
         if (partFolder === undefined || second === undefined) continue; // a note beside the parts
-        if (isOther(partFolder) || (rest.length > 0 && isOther(partFolder, second))) continue;
+        // such as slides/: it has no file of a part or a lesson
+        const other = [partFolder, ...(rest.length > 0 ? [`${partFolder}/${second}`] : [])].find(
+            folder => !ofCourse.has(folder),
+        );
+        if (other !== undefined || rest.length === 0) {
+            const remark = remarkOnLeftOut(path, other);
+            if (remark) leftOut.set(remark.file, remark);
+            if (other !== undefined) continue;
+        }
         if (!parts.has(partFolder)) {
             numbered(partFolder, "lessons/");
             parts.set(partFolder, { yaml: undefined, lessons: new Map() });
         }
         const part = parts.get(partFolder)!;
-        const content = files.get(path)!;
+        const content = files.get(`lessons/${path}`)!;
         if (rest.length === 0) {
-            if (second === "part.yaml")
-                part.yaml = typeof content === "string" ? content : new TextDecoder().decode(content);
+            if (second === "part.yaml") part.yaml = textOf(content);
             continue;
         }
         if (!part.lessons.has(second)) {
@@ -191,8 +198,30 @@ function sortIntoFolders(files: ReadonlyMap<string, FileContent>, problems: Prob
         }
         part.lessons.get(second)!.set(rest.join("/"), content);
     }
+    problems.push(...leftOut.values());
     return parts;
 }
+
+/** For a file outside of any lesson that may be meant as one. `folder`: the one above it that is no part or lesson. */
+function remarkOnLeftOut(path: string, folder: string | undefined): Problem | undefined {
+    const remark = {
+        line: 1,
+        code: "lesson.left-out",
+        advice: "A lesson is a folder in a part: 01-basics/01-first/lesson.md.",
+    };
+    if (/^\d\d-/.test(path) && plainName(path.split("/").at(-1)!) === "lesson.md") {
+        const message = "This lesson is left out, because it is not two folders below the course.";
+        // where its folder has a number, the releases refused it, too
+        const isNew = folder === undefined || !hasNumber(folder);
+        return { ...remark, file: `lessons/${path}`, message, ...(isNew && { note: true }) };
+    }
+    if (folder === undefined || !hasNumber(folder) || !/\.(md|ya?ml|sh|docx?|rtf)$|\/start\//i.test(path))
+        return undefined;
+    const message = "This folder has a number, but no file of a part or a lesson, so it is left out.";
+    return { ...remark, file: `lessons/${folder}`, message, note: true };
+}
+
+const hasNumber = (folder: string): boolean => /(^|\/)\d\d-[^/]*$/.test(folder);
 
 function readPart(
     file: string,
@@ -209,7 +238,7 @@ function readPart(
         });
         return undefined;
     }
-    const yaml = new YamlFile(file, text);
+    const yaml = new YamlFile(file, text).noteSurprises();
     const part = yaml.value === undefined ? undefined : yaml.check(partSchema);
     problems.push(...yaml.problems);
     return part;

@@ -34,7 +34,7 @@ export function lessonReference(): string {
         "",
         "## Links",
         "",
-        "`file:Dockerfile#L3` opens the editor, `port:5000/path` the preview, `inspector:graph`, `inspector:calls` and `inspector:layers` a view of the Inspector (`inspector:layers/redis:7` selects that image), `lesson:images/layers#step` another lesson, `#step` a step of this one, and `https://` a new tab.",
+        "`file:Dockerfile#L3` opens the editor, `port:5000/path` the preview, `inspector:graph`, `inspector:calls` and `inspector:layers` a view of the Inspector (`inspector:layers/redis:7` selects that image), `lesson:images/layers#step` another lesson, `#step` a step of this one, `https://` a new tab, and `handout.pdf` downloads that file of the lesson's folder.",
         "",
         "## Places",
         "",

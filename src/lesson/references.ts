@@ -1,9 +1,10 @@
 /** Checks what a lesson's Markdown refers to: fences, links, pictures. */
-import { suggestion } from "../base/closest";
+import { decodeText } from "../base/bytes";
+import { closest, suggestion } from "../base/closest";
 import type { LessonDocument } from "./document";
 import type { FileContent } from "./file-tree";
 import type { Problem } from "./lesson";
-import { parseLink } from "./links";
+import { isHandoutPath, parseLink } from "./links";
 import { isPicturePath } from "./markdown";
 
 /** Another lesson, or a step of it, named in a file. */
@@ -61,6 +62,10 @@ export function checkMarkdown(
             );
     }
 
+    const meant = (path: string, isOfKind: (path: string) => boolean): string | undefined => {
+        const near = closest(path, [...files.folderFiles.keys()].filter(isOfKind));
+        return near && `Did you mean "${near}"?`;
+    };
     const references: LessonReference[] = [];
     for (const { address, line } of document.links) {
         const link = parseLink(address);
@@ -69,7 +74,7 @@ export function checkMarkdown(
                 line,
                 "lesson.dead-link",
                 `The link "${address}" is not one that lessons can use.`,
-                "Use file:Dockerfile#L3, port:5000, inspector:graph, lesson:images/layers, #step-id or https://.",
+                "Use file:Dockerfile#L3, port:5000, inspector:graph, lesson:images/layers, #step-id, https://, or a PDF beside lesson.md: handout.pdf.",
             );
         } else if (link.kind === "file") {
             const content = files.solution.get(link.path) ?? files.start.get(link.path);
@@ -86,6 +91,22 @@ export function checkMarkdown(
                     "lesson.dead-link",
                     `${link.path} has no line ${link.line}.`,
                     "Correct the number after #L.",
+                );
+        } else if (link.kind === "handout") {
+            const content = files.folderFiles.get(link.path);
+            if (content === undefined)
+                problem(
+                    line,
+                    "lesson.dead-link",
+                    `There is no handout "${link.path}" in the lesson's folder.`,
+                    meant(link.path, isHandoutPath) ?? "Put the file beside lesson.md and use its relative path.",
+                );
+            else if (!isPdf(content))
+                problem(
+                    line,
+                    "lesson.bad-handout",
+                    `"${link.path}" is not a PDF.`,
+                    "Export it as a PDF again. If Git LFS holds it, run `git lfs pull`.",
                 );
         } else if (link.kind === "step" && !files.stepIds.includes(link.step)) {
             problem(
@@ -112,7 +133,8 @@ export function checkMarkdown(
                 line,
                 "lesson.dead-link",
                 `There is no picture "${path}" in the lesson's folder.`,
-                "Put the file (svg, png, jpg or webp) beside lesson.md and use its relative path.",
+                meant(path, isPicturePath) ??
+                    "Put the file (svg, png, jpg or webp) beside lesson.md and use its relative path.",
             );
     }
     // in the first release, {question: …} and {passed} were ordinary text
@@ -137,6 +159,10 @@ export function checkMarkdown(
     });
     return references;
 }
+
+/** Readers look for the signature in the first kilobyte. */
+const isPdf = (content: FileContent): boolean =>
+    (typeof content === "string" ? content.slice(0, 1_024) : decodeText(content.subarray(0, 1_024))).includes("%PDF-");
 
 function checkPlacedQuestions(
     { questions, steps }: LessonDocument,

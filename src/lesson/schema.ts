@@ -259,9 +259,8 @@ export const stepSchema = v.strictObject({
     accepts,
     observe,
     hints: v.pipe(
-        v.array(text),
-        v.length(3, "needs three hints, from vague to exact"),
-        v.description("Three hints, from vague to exact."),
+        v.optional(v.pipe(v.array(text), v.maxLength(3, "must have at most three hints")), []),
+        v.description("Up to three hints, from vague to exact. The solution is offered after the last."),
     ),
 });
 

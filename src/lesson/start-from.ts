@@ -1,6 +1,6 @@
 /** `start: { from: … }`: the files with which a lesson begins because another one ended with them. */
 import { parseDocument } from "./document";
-import type { FileContent } from "./file-tree";
+import { textOf, type FileContent } from "./file-tree";
 import type { Problem } from "./lesson";
 import { findCircle } from "./needs";
 import { solveActions, splitSolveScript } from "./solve-script";
@@ -75,7 +75,7 @@ export function startFiles(lessons: ReadonlyMap<string, Files>): StartFiles {
 }
 
 function sourceOf(folder: string, files: Files): Source {
-    const { header } = parseDocument(asText(files.get("lesson.md")) ?? "");
+    const { header } = parseDocument(textOf(files.get("lesson.md")));
     const yaml = header && new YamlFile(`${folder}/lesson.md`, header.text, header.line);
     const fields =
         typeof yaml?.value === "object" && yaml.value !== null ? (yaml.value as Record<string, unknown>) : {};
@@ -92,7 +92,7 @@ function sourceOf(folder: string, files: Files): Source {
 
 /** What the solution saves, in its order: solution/ may also hold versions that are replaced later, and wrong ones. */
 function saved(files: Files): Map<string, FileContent> {
-    const { sections } = splitSolveScript(asText(files.get("solve.sh")) ?? "");
+    const { sections } = splitSolveScript(textOf(files.get("solve.sh")));
     const found = new Map<string, FileContent>();
     for (const action of solveActions(sections.flatMap(({ lines }) => lines.map(line => line.text)))) {
         const content = action.kind === "save" ? files.get(`solution/${action.from}`) : undefined;
@@ -107,6 +107,3 @@ const below = (files: Files, folder: string): [string, FileContent][] =>
             ? [[path.slice(folder.length), content] as [string, FileContent]]
             : [],
     );
-
-const asText = (content: FileContent | undefined) =>
-    content === undefined || typeof content === "string" ? content : new TextDecoder().decode(content);

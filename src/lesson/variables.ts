@@ -34,11 +34,18 @@ export function draw(seed: string, name: string, count: number): number {
     return ((value ^ (value >>> 16)) >>> 0) % count;
 }
 
+const PLACE = /\{\{([a-z0-9-]+)\}\}/g;
+
 /** Replaces `{{name}}` for existing variables only: `{{.Names}}` belongs to Docker. */
 export function substitute(text: string, variables: Variables): string {
-    return variables.size === 0
-        ? text
-        : text.replace(/\{\{([a-z0-9-]+)\}\}/g, (whole, name: string) => variables.get(name) ?? whole);
+    return variables.size === 0 ? text : text.replace(PLACE, (whole, name: string) => variables.get(name) ?? whole);
+}
+
+/** How many characters `substitute` would put into the text. */
+export function substitutedLength(text: string, variables: Variables): number {
+    let length = 0;
+    if (variables.size > 0) for (const [, name] of text.matchAll(PLACE)) length += variables.get(name!)?.length ?? 0;
+    return length;
 }
 
 /** FNV-1a, 32 bits: spreads the seeds. Not for secrets. */

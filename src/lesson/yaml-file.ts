@@ -1,10 +1,15 @@
 /** YAML with the line of every value, and schema issues as sentences. */
 import * as v from "valibot";
-import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, type Document, type Node } from "yaml";
+import { isAlias, isMap, isNode, isPair, isScalar, isSeq, visit, type Node } from "yaml";
 import { suggestion } from "../base/closest";
+import { messageOf } from "../base/errors";
 import type { Problem } from "./lesson";
+import { levelsBelow, levelsOf } from "./schema-levels";
+import { asWritten } from "./yaml-as-written";
+import { parseYaml, type YamlDocument } from "./yaml-document";
 import { isFields, outdented, shapeAdvice } from "./yaml-shape";
 import { mendSlips } from "./yaml-slips";
+import { surprisesIn } from "./yaml-surprises";
 
 type Path = readonly (string | number)[];
 
@@ -15,8 +20,7 @@ export class YamlFile {
     readonly problems: Problem[] = [];
     /** Plain data; undefined if the text is not YAML. */
     readonly value: unknown;
-    readonly #document: Document;
-    #lines = new LineCounter();
+    readonly #parsed: YamlDocument;
     readonly #text: readonly string[];
 
     /** `firstLine`: the line of the file at which `text` begins, counted from 1. */
@@ -26,16 +30,20 @@ export class YamlFile {
         readonly firstLine = 1,
     ) {
         this.#text = text.split("\n");
-        this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, logLevel: "error" });
-        if (this.#document.errors.some(({ code }) => code !== "DUPLICATE_KEY")) {
+        this.#parsed = parseYaml(text);
+        if (this.#parsed.document.errors.some(({ code }) => code !== "DUPLICATE_KEY")) {
             const mended = mendSlips(text);
             for (const { line, ...slip } of mended.slips)
                 this.problems.push({ file, line: line + firstLine - 1, code: "lesson.bad-yaml", ...slip });
-            this.#lines = new LineCounter();
-            this.#document = parseDocument(mended.text, { lineCounter: this.#lines, prettyErrors: false });
+            if (mended.slips.length > 0) this.#parsed = parseYaml(mended.text);
+        }
+        const { document, refusal } = this.#parsed;
+        if (refusal) {
+            const { offset, ...said } = refusal;
+            this.problems.push({ file, ...this.#placeAt(offset), ...said });
         }
         let broken = false;
-        for (const error of this.#document.errors) {
+        for (const error of document.errors) {
             const repeated = error.code === "DUPLICATE_KEY";
             if (broken && !repeated) continue; // it follows from the first
             broken ||= !repeated;
@@ -52,7 +60,28 @@ export class YamlFile {
                       "Check indentation, colons and quotes; put text with a colon in double quotes."),
             });
         }
-        this.value = this.#document.errors.length === 0 ? (this.#document.toJS() as unknown) : undefined;
+        this.value = refusal || document.errors.length > 0 ? undefined : this.#plainData();
+    }
+
+    #plainData(): unknown {
+        const { document } = this.#parsed;
+        // a key is text: 1.10 is not 1.1
+        visit(document, { Pair: (_index, { key }) => void (isScalar(key) && (key.value = key.source ?? key.value)) });
+        try {
+            return document.toJS({ maxAliasCount: -1 }); // parseYaml has counted them
+        } catch (thrown) {
+            // the tags and merge keys of YAML 1.1 are checked only now
+            this.problem([], "lesson.bad-yaml", `This is not YAML: ${messageOf(thrown)}.`, "Write the values out.");
+            return undefined;
+        }
+    }
+
+    /** Adds a note for each value that is valid, but probably not what was meant. */
+    noteSurprises(): this {
+        if (this.value === undefined || this.problems.length > 0) return this;
+        for (const { offset, ...said } of surprisesIn(this.#parsed.document, this.#text.join("\n")))
+            this.problems.push({ file: this.file, ...this.#placeAt(offset), ...said, note: true });
+        return this;
     }
 
     /** Line of the value at `path`, or of the nearest value above it. */
@@ -61,7 +90,7 @@ export class YamlFile {
     }
 
     #placeOf(path: Path): Place {
-        let at: unknown = this.#document.contents;
+        let at: unknown = this.#parsed.document.contents;
         let place = this.#placeOfNode(at) ?? { line: this.firstLine };
         for (const key of path) {
             let next: unknown;
@@ -83,13 +112,23 @@ export class YamlFile {
         return place;
     }
 
+    #nodeAt(path: Path): unknown {
+        return path.reduce<unknown>((at, key) => {
+            const node = isAlias(at) ? this.#parsed.targets.get(at) : at;
+            return isMap(node) || isSeq(node) ? node.get(key, true) : undefined;
+        }, this.#parsed.document.contents);
+    }
+
     /** Parses `value` (by default the whole file), which is at `path`; each issue becomes a problem with its line. */
     check<Output>(
         schema: v.GenericSchema<unknown, Output>,
         path: Path = [],
         value: unknown = this.value,
     ): Output | undefined {
-        const result = v.safeParse(schema, value);
+        const result = v.safeParse(
+            schema,
+            asWritten(value, levelsOf(schema), this.#nodeAt(path), this.#parsed.targets),
+        );
         if (result.success) return result.output;
         for (const issue of result.issues) this.#report(schema, path, issue);
         return undefined;
@@ -161,7 +200,7 @@ export class YamlFile {
     }
 
     #placeAt(offset: number): Place {
-        const { line, col } = this.#lines.linePos(offset);
+        const { line, col } = this.#parsed.lines.linePos(offset);
         return { line: line + this.firstLine - 1, column: col };
     }
 }
@@ -175,28 +214,9 @@ function outdentedAdvice(input: unknown): string | undefined {
     return found && `Indent the fields of "${found.name}" by two more spaces: ${Object.keys(found.fields).join(", ")}.`;
 }
 
-interface AnySchema {
-    type: string;
-    entries?: Record<string, AnySchema>;
-    wrapped?: AnySchema;
-    item?: AnySchema;
-    value?: AnySchema;
-    options?: AnySchema[];
-}
-
 /** The names of the fields that the schema has at `path`. */
-function fieldsAt(schema: v.GenericSchema, path: Path): string[] {
-    const open = (level: AnySchema): AnySchema[] => {
-        if (level.wrapped) return open(level.wrapped);
-        return level.type === "union" || level.type === "intersect" ? (level.options ?? []).flatMap(open) : [level];
-    };
-    let levels = open(schema as unknown as AnySchema);
-    for (const key of path)
-        levels = levels
-            .flatMap(level => [level.entries?.[String(key)] ?? level.item ?? level.value ?? []].flat())
-            .flatMap(open);
-    return levels.flatMap(level => Object.keys(level.entries ?? {}));
-}
+const fieldsAt = (schema: v.GenericSchema, path: Path): string[] =>
+    path.reduce(levelsBelow, levelsOf(schema)).flatMap(level => Object.keys(level.entries ?? {}));
 
 function wanted(expected: string): string {
     const words: Record<string, string> = {

@@ -18,8 +18,8 @@ export function shapeAdvice(expected: string | null, input: unknown, line: strin
     }
     if (expected === "string" && fields?.length === 1)
         return `YAML takes "${first}:" for the name of a field. Put the whole text in quotes.`;
-    if (expected === "string" && ["number", "boolean"].includes(typeof input))
-        return `Put it in quotes: "${String(input)}".`;
+    if (expected === "number" && typeof input === "string" && /^\d+,\d+$/.test(input))
+        return `Write it with a decimal point: ${input.replace(",", ".")}.`;
     return undefined;
 }
 

@@ -3,7 +3,7 @@
  * none of which names the cause. Here the line is found and mended, so that one message is enough, and the rest of the file
  * can still be checked.
  */
-import { parseDocument } from "yaml";
+import { parseYaml } from "./yaml-document";
 
 export interface YamlSlip {
     /** From 1. */
@@ -23,13 +23,22 @@ interface Mended {
 /** How many slips are looked for in one file. */
 const MOST = 20;
 
+/** Characters that are parsed in search of them: each line that might be one costs a parse of the whole file. */
+const EFFORT = 600_000;
+
 /** The text with its slips mended, line by line, and what they were. */
 export function mendSlips(text: string): { text: string; slips: YamlSlip[] } {
     const lines = text.split("\n");
     const slips: YamlSlip[] = [];
+    let effort = 0;
+    const errorsIn = (tried: readonly string[]): number => {
+        if ((effort += text.length) > EFFORT) return Infinity;
+        const { document, refusal } = parseYaml(tried.join("\n"));
+        return refusal ? Infinity : document.errors.filter(({ code }) => code !== "DUPLICATE_KEY").length;
+    };
     let errors = errorsIn(lines);
-    while (errors.length > 0 && slips.length < MOST) {
-        const found = findSlip(lines, errors.length);
+    while (errors > 0 && effort <= EFFORT && slips.length < MOST) {
+        const found = findSlip(lines, tried => errorsIn(tried) < errors);
         if (!found) break;
         lines[found.slip.line - 1] = found.text;
         slips.push(found.slip);
@@ -38,14 +47,14 @@ export function mendSlips(text: string): { text: string; slips: YamlSlip[] } {
     return { text: lines.join("\n"), slips };
 }
 
-const errorsIn = (lines: readonly string[]) =>
-    parseDocument(lines.join("\n"), { prettyErrors: false }).errors.filter(({ code }) => code !== "DUPLICATE_KEY");
-
 /** The first line that leaves fewer errors when it is mended; so text in which the same signs are right stays as it is. */
-function findSlip(lines: readonly string[], errors: number): { slip: YamlSlip; text: string } | undefined {
+function findSlip(
+    lines: readonly string[],
+    isBetter: (lines: readonly string[]) => boolean,
+): { slip: YamlSlip; text: string } | undefined {
     for (const [index, line] of lines.entries()) {
         const mended = quotedComment(line) ?? quotedColon(line);
-        if (!mended || errorsIn(lines.with(index, mended.text)).length >= errors) continue;
+        if (!mended || !isBetter(lines.with(index, mended.text))) continue;
         const { text, ...said } = mended;
         return { slip: { line: index + 1, ...said }, text };
     }

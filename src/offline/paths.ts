@@ -36,7 +36,7 @@ export const isImmutable = (path: string): boolean => path.startsWith("vm/") && 
 export const isDownloadable = (path: string): boolean =>
     FIXED.has(path) ||
     /^vm\/(image\.json$|(bases|files|disk|internet|prepared)\/)/.test(path) ||
-    /^(lessons|courses\/[a-z0-9-]+)\/.+\.(json|svg|png|jpg|webp)$/i.test(path);
+    /^(lessons|courses\/[a-z0-9-]+)\/.+\.(json|svg|png|jpg|webp|pdf)$/i.test(path);
 
 export const urlOf = (site: URL, path: string): string =>
     // not encodeURIComponent: the page asks for "@v/" and "+deb13" as they are

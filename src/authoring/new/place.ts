@@ -6,10 +6,11 @@ import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
 import { requireCheckout } from "../../host/project";
 import { COURSE_FILE } from "../../lesson/course-file";
-import type { FileContent } from "../../lesson/file-tree";
+import { textOf, type FileContent } from "../../lesson/file-tree";
+import type { CourseFiles } from "../../lesson/read/course-files";
 import { name } from "../../lesson/schema";
 import { locate } from "../course-folder";
-import { lessonsFolder, readLessons } from "../read-lessons";
+import { idIn, lessonsFolder, readLessons } from "../read-lessons";
 
 export interface OpenCourse {
     /** As the person named it. */
@@ -17,7 +18,7 @@ export interface OpenCourse {
     /** Absolute. */
     folder: string;
     /** By path with "lessons/" in front, as the parser takes them. */
-    files: Map<string, FileContent>;
+    files: CourseFiles;
 }
 
 /** `named`: undefined for Drydock's own course. Rejects with "course.missing". A course may still be without parts. */
@@ -33,7 +34,7 @@ export async function openCourse(named: string | undefined): Promise<OpenCourse>
             `Name the folder of a course after --course, or make one: npm run drydock -- new course ${shown}`,
         );
     if (!existsSync(folder) || !statSync(folder).isDirectory()) throw missing(`There is no folder ${shown}.`);
-    const files = await readLessons(folder);
+    const files = await readLessons(folder, shown);
     if (!files.has(COURSE_FILE) && partFolders(files).size === 0)
         throw missing(`The folder ${shown} is not a course: it has neither course.yaml nor a part.`);
     return { shown, folder, files };
@@ -44,7 +45,7 @@ export function partFolders(files: ReadonlyMap<string, FileContent>): Map<string
     const folders = new Map<string, string>();
     for (const [path, content] of files) {
         const folder = /^lessons\/([^/]+)\/part\.yaml$/.exec(path)?.[1];
-        const id = typeof content === "string" ? /^id:\s*["']?([^\s"']+)["']?\s*$/m.exec(content)?.[1] : undefined;
+        const id = folder === undefined ? undefined : idIn(textOf(content));
         if (folder !== undefined && id !== undefined) folders.set(id, folder);
     }
     return folders;

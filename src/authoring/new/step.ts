@@ -1,10 +1,12 @@
 /** `new step`: appends a step to the three files of a lesson. */
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { suggestion } from "../../base/closest";
 import { DrydockError } from "../../base/errors";
 import { parseDocument } from "../../lesson/document";
-import type { FileContent } from "../../lesson/file-tree";
+import { decodeFile } from "../../lesson/read/decode";
+import { LESSON_FILES } from "../../lesson/read/names";
+import { tidy } from "../../lesson/read/tidy";
 import { splitSolveScript } from "../../lesson/solve-script";
 import { YamlFile } from "../../lesson/yaml-file";
 import { lessonFolders } from "../read-lessons";
@@ -31,30 +33,34 @@ export async function newStep(
             `The course in ${shown} has no lesson "${lesson}".`,
             suggestion(lesson, [...lessons.keys()]),
         );
+    const onDisk = (name: string) => files.savedAs(`${place}/${name}`).slice("lessons/".length);
+    // as they are on disk, so that nothing changes but their end
+    const saved = new Map<string, string>();
+    for (const name of LESSON_FILES.filter(one => files.has(`${place}/${one}`))) {
+        const { text, remark } = decodeFile(await readFile(join(folder, onDisk(name))));
+        if (remark)
+            throw new DrydockError(
+                "new.unreadable",
+                `${shown}/${onDisk(name)}:${remark.line}: ${remark.message}`,
+                remark.advice,
+            );
+        saved.set(name, text);
+    }
     const changed = appended(
-        name => files.get(`${place}/${name}`),
+        name => saved.get(name) ?? "",
         id,
         options.title ?? titleOf(id),
         place.replace(/^lessons/, shown),
     );
-    for (const [name, text] of Object.entries(changed))
-        await writeFile(join(folder, place.replace(/^lessons\//, ""), name), text);
-    return { folder: place.replace(/^lessons/, shown), files: Object.keys(changed), lesson };
+    for (const [name, text] of Object.entries(changed)) await writeFile(join(folder, onDisk(name)), text);
+    const names = Object.keys(changed).map(name => basename(onDisk(name)));
+    return { folder: place.replace(/^lessons/, shown), files: names, lesson };
 }
 
 /** The three files with the step at their end, read back with the parser's own eyes before anything is written. */
-function appended(
-    contentOf: (name: string) => FileContent | undefined,
-    id: string,
-    title: string,
-    shown: string,
-): Record<string, string> {
-    const text = (name: string) => {
-        const content = contentOf(name) ?? "";
-        return typeof content === "string" ? content : new TextDecoder().decode(content);
-    };
+function appended(text: (name: string) => string, id: string, title: string, shown: string): Record<string, string> {
     const before = { lesson: text("lesson.md"), checks: text("checks.yaml"), solve: text("solve.sh") };
-    const steps = parseDocument(before.lesson).steps.flatMap(step => step.id ?? []);
+    const steps = parseDocument(tidy("lesson.md", before.lesson)).steps.flatMap(step => step.id ?? []);
     if (steps.includes(id) || stepsIn(before.checks)?.includes(id))
         throw taken(`The lesson has a step "${id}" already.`, "Choose another id.");
 
@@ -66,7 +72,7 @@ function appended(
     };
     const unreadable = (name: string, advice: string) =>
         new DrydockError("new.unreadable", `No step can be appended to ${shown}/${name}.`, advice);
-    const found = parseDocument(after.lesson).steps.at(-1);
+    const found = parseDocument(tidy("lesson.md", after.lesson)).steps.at(-1);
     if (found?.id !== id) throw unreadable("lesson.md", "Close the code block with which it ends.");
     if (!stepsIn(after.checks)?.includes(id))
         throw unreadable("checks.yaml", "Mend it first: npm run drydock -- lint says what is wrong with it.");
@@ -77,7 +83,7 @@ function appended(
 
 /** undefined: not a map of steps. */
 function stepsIn(checks: string): string[] | undefined {
-    const { value } = new YamlFile("checks.yaml", checks);
+    const { value } = new YamlFile("checks.yaml", tidy("checks.yaml", checks));
     if (value === null) return []; // empty
     return typeof value === "object" && !Array.isArray(value) ? Object.keys(value) : undefined;
 }

@@ -3,10 +3,10 @@
  * lesson uses it, and without its author's comments.
  */
 import { COURSE_FILE } from "../course-file";
-import type { FileContent } from "../file-tree";
+import { textOf, type FileContent } from "../file-tree";
 import type { Problem } from "../lesson";
 import type { ParsedCourse } from "../parse";
-import { publishLesson, textOf } from "./lesson-files";
+import { publishLesson } from "./lesson-files";
 import { YamlTemplate } from "./yaml-template";
 
 type Files = ReadonlyMap<string, FileContent>;

@@ -1,9 +1,8 @@
 /** The files of one lesson as students get them. */
-import * as v from "valibot";
 import { parseDocument } from "../document";
-import type { FileContent } from "../file-tree";
+import { textOf, type FileContent } from "../file-tree";
 import type { Lesson } from "../lesson";
-import { isPicturePath, uncommented } from "../markdown";
+import { isPublishedBeside, uncommented } from "../markdown";
 import { headerSchema } from "../schema";
 import { usesCompose } from "../uses-compose";
 import { usesFiles } from "../uses-files";
@@ -15,9 +14,6 @@ import { namedFiles } from "./named-files";
 import { YamlTemplate } from "./yaml-template";
 
 type Files = ReadonlyMap<string, FileContent>;
-
-/** What file managers and editors leave beside an author's files. */
-const LITTER = /(^|\/)(\.DS_Store|Thumbs\.db|desktop\.ini|\._[^/]*|\.[^/]+\.sw[op]|[^/]+~)$/;
 
 export interface PublishedLesson {
     /** By path in the lesson's folder. */
@@ -38,7 +34,7 @@ export function publishLesson(
 ): PublishedLesson | undefined {
     const source = textOf(files.get("lesson.md"));
     const headerText = parseDocument(source).header!.text;
-    const vars = v.parse(headerSchema, new YamlFile("lesson.md", headerText).value).vars;
+    const vars = new YamlFile("lesson.md", headerText).check(headerSchema)!.vars;
     const body = uncommented(
         source
             .split(/\r?\n/)
@@ -54,11 +50,10 @@ export function publishLesson(
     const solve = withoutRemarks(textOf(files.get("solve.sh")));
     const isNamed = header && checks ? namedFiles({ markdown: body, header, checks, solve }, vars) : () => true;
     const isUsed = (path: string): boolean =>
-        !LITTER.test(path) &&
-        (path.startsWith("start/") || ((/^(solution|prepare)\//.test(path) || isPicturePath(path)) && isNamed(path)));
+        path.startsWith("start/") || ((/^(solution|prepare)\//.test(path) || isPublishedBeside(path)) && isNamed(path));
 
     const published = new Map<string, FileContent>();
-    for (const [path, content] of base) if (!LITTER.test(path)) published.set(`start/${path}`, content);
+    for (const [path, content] of base) published.set(`start/${path}`, content);
     const isWithheld = (path: string): boolean => withhold && path.startsWith("solution/");
     for (const [path, content] of files) if (isUsed(path) && !isWithheld(path)) published.set(path, content);
     if (withhold) removeSolving(checks!);
@@ -104,6 +99,3 @@ function removeUnusedFields(
             texts.every(text => !text.includes(`{{${name}-${field}}}`)),
         );
 }
-
-export const textOf = (content: FileContent = ""): string =>
-    typeof content === "string" ? content : new TextDecoder().decode(content);

@@ -1,4 +1,4 @@
-/** Which of a lesson's pictures, setup files and solution files it names, for any student's variables. */
+/** Which of a lesson's pictures, handouts, setup files and solution files it names, for any student's variables. */
 import { parseDocument } from "../document";
 import { parseLink } from "../links";
 import { parseSolveLine } from "../solve-script";
@@ -26,12 +26,12 @@ export function namedFiles(
         .flatMap(text => text.split(/\r?\n/))
         .map(parseSolveLine)
         .flatMap(action => (action?.kind === "save" ? [action.from] : []));
-    const linked = documents
-        .flatMap(({ links }) => links.map(({ address }) => parseLink(address)))
-        .flatMap(link => (link?.kind === "file" ? [link.path] : []));
+    const links = documents.flatMap(document => document.links.map(({ address }) => parseLink(address)));
+    const linked = links.flatMap(link => (link?.kind === "file" ? [link.path] : []));
     const sources = [...header.textsAt(["prepare", "files", "*"]), ...checks.textsAt(["*", "prepare", "files", "*"])];
     const patterns = [
         ...documents.flatMap(({ pictures }) => pictures.map(({ path }) => path)),
+        ...links.flatMap(link => (link?.kind === "handout" ? [link.path] : [])),
         ...sources.map(path => `prepare/${path}`),
         ...[...saved, ...linked, ...header.textsAt(["open", "file"])].map(path => `solution/${path}`),
     ].map(path => patternOf(path, vars));

@@ -1,5 +1,6 @@
 /** A lesson's YAML before `{{name}}` is replaced. It is edited in that state, because each student gets other values. */
-import { isAlias, isMap, isNode, isScalar, parseDocument, visit, type Document, type Node } from "yaml";
+import { isAlias, isMap, isNode, isScalar, visit, type Document, type Node } from "yaml";
+import { parseYaml, type YamlDocument } from "../yaml-document";
 
 /** Between private-use characters a variable is part of a scalar; between braces it would be a map. */
 const mask = (text: string): string => text.replace(/\{\{([a-z0-9-]+)\}\}/g, "\uE000$1\uE001");
@@ -15,16 +16,14 @@ export class YamlTemplate {
 
     /** undefined if the text is YAML only after its variables are replaced, or not at all. */
     static read(text: string): YamlTemplate | undefined {
-        const document = parseDocument(mask(text), { logLevel: "silent" });
-        return document.errors.length === 0 ? new YamlTemplate(text, document) : undefined;
+        const parsed = parseYaml(mask(text));
+        return parsed.refusal || parsed.document.errors.length > 0 ? undefined : new YamlTemplate(text, parsed);
     }
 
-    private constructor(text: string, document: Document) {
+    private constructor(text: string, { document, targets }: YamlDocument) {
         this.#text = text;
         this.#document = document;
         // An alias may lead into what is removed, and an edit in one place must not change another.
-        const targets = new Map<Node, Node | undefined>();
-        visit(document, { Alias: (_key, alias) => void targets.set(alias, alias.resolve(document)) });
         visit(document, {
             Alias: (_key, alias) => {
                 this.#dropComments(alias);

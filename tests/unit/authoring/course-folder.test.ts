@@ -161,7 +161,7 @@ describe("served courses", () => {
 
     test.each([
         ["the id of the page's own course", "id: drydock\ntitle: T\nsummary: S\n", "course.duplicate-id"],
-        ["a course.yaml with mistakes", "id: 7\ntitle: T\nsummary: S\n", "course.broken"],
+        ["a course.yaml with mistakes", "id: Lab 7\ntitle: T\nsummary: S\n", "course.broken"],
     ])("with %s are refused", async (_name, about, code) => {
         await expect(open(onDisk("lab", { "course.yaml": about }))).rejects.toMatchObject({ code });
     });

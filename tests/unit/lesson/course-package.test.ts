@@ -15,7 +15,7 @@ describe("a packed course", () => {
             .set("lessons/02-images/01-small/start/logo.png", bytes)
             .set("lessons/02-images/01-small/start/ü.txt", "ünïcode 🚢");
         const opened = await readPackage(new Blob([await writePackage(files)]));
-        expect(opened.files).toEqual(files);
+        expect(new Map(opened.files)).toEqual(files);
         expect(opened.about).toMatchObject({ id: "lab", title: "The lab" });
     });
 

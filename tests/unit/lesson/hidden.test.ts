@@ -44,17 +44,12 @@ test("a byte order mark and CRLF change nothing", () => {
 test.each([
     ["Windows-1252", Buffer.from(ACCENTED, "latin1")],
     ["UTF-16", Buffer.from(`\ufeff${ACCENTED}`, "utf16le")],
-])("%s is a mistake, since the checks would expect other text", (_, bytes) => {
-    expect(parsed({ [HIDDEN]: bytes }).problems).toContainEqual(
-        expect.objectContaining({ file: `lessons/${HIDDEN}`, message: "This file is not in UTF-8." }),
-    );
+])("it may be saved in %s", (_, bytes) => {
+    expect(parsed({ [HIDDEN]: bytes }).lesson).toEqual(parsed({ [HIDDEN]: ACCENTED }).lesson);
 });
 
-test.each(["hidden.yml", "Hidden.yaml", "hidden.yaml.txt"])("%s gets a note", name => {
-    const { problems } = parsed({ [HIDDEN]: undefined, [`${FOLDER}/${name}`]: tinyCourse[HIDDEN] });
-    expect(problems.filter(({ file }) => file.endsWith(name))).toMatchObject([
-        { advice: "Rename it to hidden.yaml.", note: true },
-    ]);
+test.each(["hidden.yml", "Hidden.yaml", "hidden.yaml.txt"])("it may be called %s", name => {
+    expect(parsed({ [HIDDEN]: undefined, [`${FOLDER}/${name}`]: tinyCourse[HIDDEN] }).lesson).toEqual(parsed().lesson);
 });
 
 test("outside a challenge the file is only a note, whatever it holds", () => {

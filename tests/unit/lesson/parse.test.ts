@@ -116,7 +116,7 @@ const mistakes: [string, Parameters<typeof broken>][] = [
         ],
     ],
     ["dead link in a hint", ["checks.yaml", "[one, two, three]", '[one, two, "[here](file:ap.py)"]']],
-    ["two hints", ["checks.yaml", "[one, two, three]", "[one, two]"]],
+    ["four hints", ["checks.yaml", "[one, two, three]", "[one, two, three, four]"]],
     ["no checks", ["checks.yaml", /expect:\n {4}- file.*\n/, "expect: []\n"]],
     ["step without check", ["checks.yaml", /^write:[^]*three\]\n(?=build)/, ""]],
     ["check of no step", ["checks.yaml", /^build:/m, "bulid:"]],

@@ -32,14 +32,17 @@ const lessonOf = ({ files }: PackedCourse, id = "images/small", seed = ""): Less
 const withHeader = (fields: string, text = lessonMd): string => text.replace("minutes: 8", `minutes: 8\n${fields}`);
 
 describe("any course", () => {
-    test("files that no lesson uses are left out and named; hidden checks are left out silently", () => {
+    test("files that no lesson uses are left out and named; hidden checks and litter are left out silently", () => {
         const strays = [
             ...["grades.csv", "private/marks.csv", "02-images/notes.md", "02-images/exams/2025.md"],
-            ...["TA-notes.md", "key.png", "lesson.md~", "old/checks.yaml", "prepare/unused", "solution/marking.md"]
-                .concat(["start/.DS_Store", "start/.app.py.swp"])
-                .map(path => `${SMALL}/${path}`),
+            ...["TA-notes.md", "key.png", "old/checks.yaml", "prepare/unused", "solution/marking.md"].map(
+                path => `${SMALL}/${path}`,
+            ),
         ];
-        const packed = pack(Object.fromEntries([...strays, `${SMALL}/hidden.yaml`].map(path => [path, "SECRET"])));
+        const silent = ["hidden.yaml", "lesson.md~", "start/.DS_Store", "start/.app.py.swp"].map(
+            path => `${SMALL}/${path}`,
+        );
+        const packed = pack(Object.fromEntries([...strays, ...silent].map(path => [path, "SECRET"])));
         expect(packed.problems.filter(({ note }) => !note)).toEqual([]);
         expect(everything(packed)).toEqual(everything(pack({})));
         expect(packed.publication.unused).toEqual(strays.map(path => `lessons/${path}`).sort());

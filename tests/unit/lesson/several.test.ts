@@ -34,7 +34,7 @@ test.each([
         "a right answer that is no choice",
         asked,
         "all: [this, those]",
-        'lesson.unknown-choice The question "order" has no choice "those".',
+        'lesson.unknown-choice "those" is not one of the choices of the question "order".',
     ],
     [
         "no choices",
