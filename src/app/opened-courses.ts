@@ -1,5 +1,5 @@
 /** Courses from files that the student opened: kept by the browser, and served to the page as if from its server. */
-import { toBase64 } from "../base/bytes";
+import { toBase64, type Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
 import { checkKinds } from "../checks/registry";
 import { newerCourse, readPackage } from "../lesson/course-package";
@@ -24,8 +24,10 @@ export class OpenedCourses {
     readonly #options: OpenedCoursesOptions;
     /** Ids of the courses; with their files if the browser does not keep them. */
     readonly #courses = new Map<string, Files | undefined>();
-    /** Pictures of the lessons that were asked for, by address. */
+    /** Pictures and handouts of the lessons that were asked for, by address. */
     readonly #pictures = new Map<string, string | Uint8Array>();
+    /** The blob: addresses of handouts, by course and then by address. Browsers do not download long data: addresses. */
+    readonly #handouts = new Map<string, Map<string, string>>();
     /** Ids of stored courses that this version cannot read. */
     readonly #unreadable = new Set<string>();
     #reading: Promise<void> | undefined;
@@ -60,6 +62,7 @@ export class OpenedCourses {
                 "Use that one, or ask the file's author for another id.",
             );
         this.#courses.set(id, files);
+        this.#forgetHandouts(id);
         if (this.#unreadable.has(id)) await this.#options.kept.setAside(id);
         this.#unreadable.delete(id);
         await this.#keep(id, packed, files);
@@ -71,6 +74,7 @@ export class OpenedCourses {
     async remove(id: string): Promise<void> {
         await this.#options.kept.remove(id);
         this.#courses.delete(id);
+        this.#forgetHandouts(id);
         this.#note();
     }
 
@@ -82,12 +86,22 @@ export class OpenedCourses {
         };
     }
 
-    /** A picture as a data: address, if it is one of a lesson of an opened course that the page has asked for. */
+    /** A picture as a data: address or a handout as a blob: address, if it is one of a lesson of an opened course that the page has asked for. */
     picture(path: string): string | undefined {
         const content = this.#pictures.get(path);
         if (content === undefined) return undefined;
         const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
-        return `data:${pictureType(path)};base64,${toBase64(bytes)}`;
+        if (!/\.pdf$/i.test(path)) return `data:${pictureType(path)};base64,${toBase64(bytes)}`;
+        const id = parts(path)[1]!;
+        const known = this.#handouts.get(id) ?? new Map<string, string>();
+        const address = known.get(path) ?? URL.createObjectURL(new Blob([bytes as Bytes], { type: "application/pdf" }));
+        this.#handouts.set(id, known.set(path, address));
+        return address;
+    }
+
+    #forgetHandouts(id: string): void {
+        for (const address of this.#handouts.get(id)?.values() ?? []) URL.revokeObjectURL(address);
+        this.#handouts.delete(id);
     }
 
     async #find(path: string): Promise<string | Uint8Array | undefined> {

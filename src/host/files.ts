@@ -21,6 +21,7 @@ const types: Record<string, string> = {
     ".png": "image/png",
     ".ico": "image/x-icon",
     ".webp": "image/webp",
+    ".pdf": "application/pdf",
     ".woff2": "font/woff2",
     ".ttf": "font/ttf",
     ".wasm": "application/wasm",

@@ -272,13 +272,14 @@ async function sendConfig(response: ServerResponse, origins: Origins, options: S
     });
 }
 
-/** By the ending of a course's files: what `packCourse` writes, and its pictures. */
+/** By the ending of a course's files: what `packCourse` writes, and its pictures and handouts. */
 const courseTypes: Record<string, string> = {
     json: "application/json; charset=utf-8",
     svg: "image/svg+xml",
     png: "image/png",
     jpg: "image/jpeg",
     webp: "image/webp",
+    pdf: "application/pdf",
 };
 
 async function sendCourseFile(
@@ -290,5 +291,7 @@ async function sendCourseFile(
     const content = type === undefined ? undefined : await read(path);
     if (content === undefined) return plain(response, 404, "There is no such file of a course.");
     response.setHeader("Content-Security-Policy", PICTURE_POLICY);
+    // some browsers' viewers show nothing under this policy
+    if (type === courseTypes.pdf) response.setHeader("Content-Disposition", "attachment");
     response.writeHead(200, { "Content-Type": type!, "Cache-Control": "no-cache" }).end(content);
 }

@@ -11,7 +11,7 @@ import type { Content, SiteOptions } from "./site-options";
 const NOT_PUBLISHED = /\.(map|br)$|^\.|^preview\//;
 
 /** What `packCourse` writes. Any other kind of file might run as a page of the site. */
-const COURSE_FILE = /\.(json|svg|png|jpe?g|webp)$/i;
+const COURSE_FILE = /\.(json|svg|png|jpe?g|webp|pdf)$/i;
 
 type Options = Pick<SiteOptions, "dist" | "courses" | "version" | "config" | "previewOrigins" | "scorm">;
 

@@ -23,6 +23,7 @@ import type { LessonView } from "./lesson/lesson-view.svelte";
 import { Arrival } from "./lesson/arrival";
 import { openLaptopTab } from "./lesson/laptop-tab";
 import type { ProseActions } from "./lesson/prose";
+import { saveHandout } from "./lesson/save-handout";
 import { tellImages } from "./network/image-notices";
 import { LabView } from "./lab/lab-view.svelte";
 import { NetworkView } from "./network/network-view.svelte";
@@ -127,6 +128,8 @@ export class Workbench {
             },
             openLesson: (lesson, step) => this.openLesson(inCourse(courseOf(this.lesson.lesson.id), lesson), step),
             openStep: step => this.openStep(step),
+            saveHandout: (address, name) =>
+                void saveHandout(address, name).catch((thrown: unknown) => explain(this.notices, thrown)),
         };
     }
 

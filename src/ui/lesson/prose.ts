@@ -18,6 +18,7 @@ export interface ProseActions {
     openInspector(view: "graph" | "layers" | "calls", image: string | undefined): void;
     openLesson(lesson: string, step: string | undefined): void;
     openStep(step: string): void;
+    saveHandout(address: string, name: string): void;
 }
 
 /**
@@ -25,11 +26,13 @@ export interface ProseActions {
  */
 export type Colour = (code: string, language: string) => Promise<string | undefined>;
 
-/** Markdown as HTML that is safe to put into the page. `picture`: the address of a picture in the lesson's folder. */
+/** Markdown as HTML that is safe to put into the page. `picture`: the address of a picture or a handout in the lesson's folder. */
 export function proseHtml(markdown: string, picture?: (path: string) => string | undefined): string {
     return DOMPurify.sanitize(renderMarkdown(markdown, { picture }), {
         USE_PROFILES: { html: true },
         ALLOW_DATA_ATTR: true,
+        // the default, with blob: for the handouts of an opened course, and without the schemes that no lesson can use
+        ALLOWED_URI_REGEXP: /^(?:https?:|blob:|[^a-z]|[^:]*$)/i,
         ADD_ATTR: ["target"],
         FORBID_TAGS: ["style", "form", "input", "button", "textarea", "select"],
         FORBID_ATTR: ["style", "id", "name"],
@@ -148,11 +151,12 @@ async function colourIn(figure: HTMLElement, colour: Colour): Promise<void> {
     if (figure.classList.contains("wraps")) keepWords(code);
 }
 
-function follow(link: HTMLElement, actions: ProseActions): void {
+function follow(link: HTMLAnchorElement, actions: ProseActions): void {
     const { link: kind, path, line, port, lesson, step, view, image } = link.dataset;
     if (kind === "file" && path) actions.openFile(path, line ? Number(line) : undefined);
     else if (kind === "port" && port) actions.openPort(Number(port), path ?? "/");
     else if (kind === "lesson" && lesson) actions.openLesson(lesson, step);
+    else if (kind === "handout") actions.saveHandout(link.href, link.download);
     else if (kind === "step" && step) actions.openStep(step);
     else if (kind === "inspector" && (view === "graph" || view === "layers" || view === "calls"))
         actions.openInspector(view, image);
@@ -170,8 +174,8 @@ export const activate = (actions: ProseActions, colour: Colour | undefined) => (
     for (const code of holder.querySelectorAll<HTMLElement>(":not(pre) > code, .wraps code"))
         if (!code.querySelector(".word")) keepWords(code);
     const onClick = (event: MouseEvent) => {
-        const link = (event.target as Element).closest<HTMLElement>("a[data-link]");
-        if (!link || link.dataset.link === "web") return;
+        const link = (event.target as Element).closest<HTMLAnchorElement>("a[data-link]");
+        if (!link || link.dataset.link === "web" || link.protocol === "blob:") return;
         event.preventDefault();
         follow(link, actions);
     };

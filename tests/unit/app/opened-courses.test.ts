@@ -1,3 +1,4 @@
+import { resolveObjectURL } from "node:buffer";
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { beforeEach, describe, expect, test, vi } from "vitest";
@@ -9,7 +10,7 @@ import { keptCourses } from "../../../src/storage/kept-courses";
 import { Lessons } from "../../../src/app/lessons";
 import { markdownParser } from "../../../src/lesson/markdown";
 import { PACKED_FORMAT } from "../../../src/lesson/packed";
-import { course } from "../lesson/fixture";
+import { broken, course } from "../lesson/fixture";
 import { generatedCourse, generatedId } from "../lesson/generated";
 
 const about = (id: string, title = "The lab") => `id: ${id}\ntitle: ${title}\nsummary: What it is.\n`;
@@ -52,6 +53,21 @@ describe("a course from a file", () => {
             );
         }
         expect(keptCourseIds()).toEqual(["lab"]);
+    });
+
+    test("has its handouts, also after a reload, until it is removed", async () => {
+        const files = broken("lesson.md", "Welcome.", "[Read](a.pdf)").set(
+            "lessons/02-images/01-small/a.pdf",
+            "%PDF-1.7",
+        );
+        await page().opened.add(await packed("lab", "The lab", files));
+        const { opened, read } = page();
+        await read("courses/lab/images/small.json");
+        const address = opened.picture("courses/lab/images/small/a.pdf")!;
+        const handout = resolveObjectURL(address)!;
+        expect([handout.type, await handout.text()]).toEqual(["application/pdf", "%PDF-1.7"]);
+        await opened.remove("lab");
+        expect(resolveObjectURL(address)).toBeUndefined();
     });
 
     test("of fifty lessons: the next visit parses the lesson that is opened, and no other", async () => {

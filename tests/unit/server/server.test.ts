@@ -18,6 +18,7 @@ const blob = Buffer.from(Array.from({ length: 1000 }, (_, index) => index % 256)
 const served = new Map<string, string | Uint8Array>([
     ["index.json", "{}"],
     ["images/small/parts.svg", "<svg/>"],
+    ["images/small/notes.pdf", "%PDF-1.7"],
     ["images/small/page.html", "<script>1</script>"],
 ]);
 
@@ -185,6 +186,12 @@ describe("the page's origin", () => {
             "/courses/mine/%2e%2e/secret.json",
         ])
             expect((await get(path)).status, path).toBe(404);
+    });
+
+    test("serves a course's handout as a download", async () => {
+        const { headers, body } = await get("/courses/mine/images/small/notes.pdf");
+        expect(headers).toMatchObject({ "content-type": "application/pdf", "content-disposition": "attachment" });
+        expect(body.toString()).toBe("%PDF-1.7");
     });
 
     test("a page of the guest in its own tab gets the same frame as in the pane", async () => {

@@ -30,7 +30,7 @@ beforeAll(async () => {
         writeFileSync(join(dist, path), text);
     }
     const courses = new Map([
-        ["mine", new Map(Object.entries({ "index.json": "{}", "a.SVG": SCRIPTED, "a.html": "" }))],
+        ["mine", new Map(Object.entries({ "index.json": "{}", "a.SVG": SCRIPTED, "a.html": "", "b.pdf": "%PDF-1.7" }))],
     ]);
     for (const [path, content] of (await pageFiles({ dist, courses, version: "1" }, "image")).files)
         site.set(path, Buffer.from(await bytesOf(content)).toString());
@@ -42,6 +42,7 @@ describe("the page of a site", () => {
     test("has no file that a static host cannot use, and none of a course that could run", () => {
         expect([...site.keys()].sort()).toEqual([
             ...[".htaccess", ".nojekyll", "404.html", "_headers", WORKER, "config.json", "courses/mine/a.SVG"],
+            "courses/mine/b.pdf",
             ...["courses/mine/index.json", "index.html", "laptop.html", "lessons/a/b.svg", "preview-runner.html"],
         ]);
         for (const path of ["courses/mine/a.SVG", "lessons/a/b.svg"]) expect(site.get(path)).not.toContain("<script");

@@ -237,6 +237,42 @@ describe("lesson pane", () => {
         expect(document.querySelector(".prose img")).toBeNull();
     });
 
+    async function withHandout(address: string): Promise<Made> {
+        const linking = makeLesson([
+            makeStep("read", { prose: "See [the notes](Week%201.pdf).", hints: [], solve: ["ls"] }),
+        ]);
+        const made = await makeWorkbench(linking, { picture: () => address });
+        made.workbench.start();
+        render(Bench, { workbench: made.workbench, show: LessonPane });
+        return made;
+    }
+
+    test("a handout of an opened course is a download", async () => {
+        await withHandout("blob:http://localhost/1");
+        const link = screen.getByRole("link", { name: "the notes" });
+        expect([link.getAttribute("href"), link.getAttribute("download")]).toEqual([
+            "blob:http://localhost/1",
+            "Week 1.pdf",
+        ]);
+    });
+
+    test("a handout of the site is fetched, and a failure is told", async () => {
+        const { workbench } = await withHandout("/lessons/a.pdf");
+        const fetched = vi.spyOn(globalThis, "fetch").mockResolvedValue(new Response("", { status: 404 }));
+        const told = vi.spyOn(workbench.notices, "problem");
+        screen.getByRole("link", { name: "the notes" }).click();
+        await waitFor(() => expect(told.mock.lastCall?.[0]).toBe("Could not download Week 1.pdf."));
+        expect(fetched).toHaveBeenCalledWith(expect.stringMatching(/\/lessons\/a\.pdf$/));
+        fetched.mockRestore();
+    });
+
+    test("a step without hints offers its solution at once", async () => {
+        await withHandout("/lessons/a.pdf");
+        expect(screen.queryByRole("button", { name: "Hint" })).toBeNull();
+        press("Solution");
+        await screen.findByRole("button", { name: "Apply for me" });
+    });
+
     test("an answer is kept", async () => {
         const { workbench } = await shown();
         screen.getByLabelText("Because").click();
