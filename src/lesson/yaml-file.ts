@@ -56,7 +56,7 @@ export class YamlFile {
                     : `This is not YAML: ${error.message.replace(/ at line \d+.*$/s, "")}.`,
                 advice: repeated
                     ? "Rename or remove one of them."
-                    : (errorAdvice[error.code] ??
+                    : (errorAdvice[/^\s*```/.test(text) ? "FENCE" : error.code] ??
                       "Check indentation, colons and quotes; put text with a colon in double quotes."),
             });
         }
@@ -206,6 +206,7 @@ export class YamlFile {
 }
 
 const errorAdvice: Partial<Record<string, string>> = {
+    FENCE: "Remove the lines of ``` around it: they belong to the page that it was copied from.",
     TAB_AS_INDENT: "Indent with spaces: YAML takes no tabs.",
 };
 

@@ -16,6 +16,7 @@ export function surprisesIn(document: Document, text: string): YamlRefusal[] {
             const after = /^[ \t]+#.{0,40}/.exec(text.slice(end, end + 200))?.[0] ?? "";
             const said =
                 droppedTag(node) ??
+                invisible(node, fields) ??
                 (node.type === "PLAIN"
                     ? (curlyQuotes(node, fields) ?? cutOff(node, fields, after) ?? composeNumber(node, fields))
                     : undefined);
@@ -32,6 +33,20 @@ function droppedTag({ tag }: Scalar): Said | undefined {
         code: "lesson.yaml-tag",
         message: `YAML takes "${tag}" for a tag and drops it from the text.`,
         advice: "Put text that begins with ! in quotes.",
+    };
+}
+
+/** What a check compares must be what students can type. */
+function invisible({ source = "" }: Scalar, fields: readonly string[]): Said | undefined {
+    if (fields[1] !== "expect" || fields.some(field => SENTENCES.has(field)) || fields.at(-1) === "accept")
+        return undefined;
+    const [character] = /[\u00a0\u200b\u202f\ufeff]|[\u0300-\u036f]/.exec(source) ?? [];
+    if (character === undefined) return undefined;
+    const code = character.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
+    return {
+        code: "lesson.invisible-character",
+        message: `This value has U+${code}, a special space or a separate accent, which students will not type.`,
+        advice: "Type the value again instead of pasting it.",
     };
 }
 

@@ -44,6 +44,8 @@ describe("notes", () => {
     test.each([
         ["file: { path: a, contains: “a b” }", "curly-quotes"],
         ["file: { path: ‘a’ }", "curly-quotes"],
+        ["file: { path: a, contains: a\u00a0b }", "invisible-character"],
+        ['file: { path: "cafe\u0301" }', "invisible-character"],
         ["script:\n        { name: a, run: echo „a“ }", "curly-quotes", 15],
         ["script:\n        name: a\n        run: ! grep -q a b", "yaml-tag", 16],
         ["file:\n        path: a\n        contains: color #fff", "cut-by-comment", 16],
@@ -60,6 +62,11 @@ describe("notes", () => {
         "none for the hint %s",
         hint => expect(said(withHints(`  hints:\n    - ${hint}\n`))).toEqual([]),
     );
+});
+
+test("YAML that was copied with its code fence", () => {
+    const files = realCourse().set("lessons/course.yaml", "```yaml\nid: lab\n```\n");
+    expect(packCourse(files, checkKinds).problems[0]!.advice).toContain("Remove the lines of ```");
 });
 
 describe("limits", () => {
