@@ -1,12 +1,16 @@
 /** Questions whose choices an expression or a number must accept. The parser compares only `accept` and `all` with them. */
-import * as re2 from "re2js";
-import { DrydockError } from "../base/errors";
 import { normalised, type AnswerSpec } from "../checks/kinds/answer/answer";
 import { typedNumber } from "../checks/kinds/answer/typed-number";
-import { compilePattern } from "../checks/patterns/patterns";
+import { Matcher } from "../checks/patterns/matcher";
 import { UNKNOWN_CHOICE } from "../lesson/choices";
 import type { Lesson, Problem } from "../lesson/lesson";
 import { YamlFile } from "../lesson/yaml-file";
+
+/** Syntax that means something else to `Matcher`, which reads JavaScript's. */
+const ONLY_RE2 = /\[:\^?[a-z]+:\]|\\[pPAzQC]|\\x\{|\(\?[a-zA-Z-]/;
+
+/** Far more than an ordinary expression takes on one line. */
+const STEPS = 100_000;
 
 /** `file`, `text`: the lesson's checks.yaml. */
 export function choiceProblems({ steps }: Lesson, file: string, text: string): Problem[] {
@@ -32,10 +36,11 @@ function mayPass({ accept = [], matches, number, tolerance = 0 }: AnswerSpec, ch
     // with room for what binary fractions add
     const isNear = (value: number) => number !== undefined && Math.abs(value - number) <= tolerance + 1e-6;
     if (typedNumber(choice)?.values.some(isNear)) return true;
+    if (matches === undefined) return false;
     try {
-        return matches !== undefined && compilePattern(re2, matches).test(choice);
+        return ONLY_RE2.test(matches) || new Matcher(matches, STEPS).test(choice) !== false;
     } catch (thrown) {
-        if (thrown instanceof DrydockError) return true; // the expression has a problem of its own
+        if (thrown instanceof SyntaxError) return true; // the expression has a problem of its own
         throw thrown;
     }
 }

@@ -1,4 +1,3 @@
-import { resolveObjectURL } from "node:buffer";
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { beforeEach, describe, expect, test, vi } from "vitest";
@@ -64,10 +63,10 @@ describe("a course from a file", () => {
         const { opened, read } = page();
         await read("courses/lab/images/small.json");
         const address = opened.picture("courses/lab/images/small/a.pdf")!;
-        const handout = resolveObjectURL(address)!;
+        const handout = await (await fetch(address)).blob();
         expect([handout.type, await handout.text()]).toEqual(["application/pdf", "%PDF-1.7"]);
         await opened.remove("lab");
-        expect(resolveObjectURL(address)).toBeUndefined();
+        await expect(fetch(address)).rejects.toThrow();
     });
 
     test("of fifty lessons: the next visit parses the lesson that is opened, and no other", async () => {

@@ -78,6 +78,8 @@ describe("an answer that no choice gives", () => {
     test.each([
         ["accept: ' THAT '", "no problems. 0"],
         ["matches: ^th.t$", "no problems. 0"],
+        ["matches: '(?i)THAT'", "no problems. 0"],
+        ["matches: '^[[:alpha:]]+$'", "no problems. 0"],
         ["accept: [that, those]", "no problems, 1 note. 0"],
     ])("%s can be given", async (fields, end) => expect(await linted(accepting(fields))).toContain(end));
 });
