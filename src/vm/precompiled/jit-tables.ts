@@ -164,6 +164,13 @@ export class JitTables {
         this.#memory.set(underWay, COMPILING.at);
     }
 
+    /** A view of the table indexes that v86 has left for its own modules. */
+    freeIndexes(): Uint16Array {
+        const memory = this.#memory;
+        const [data = 0, length = 0] = [memory[FREE_INDEXES + VECTOR.data], memory[FREE_INDEXES + VECTOR.length]];
+        return new Uint16Array(memory.buffer, data, length);
+    }
+
     /** Call it from `jit_clear_func`: v86 must not use the index that it has just freed for a module of its own. */
     withholdFreed(): void {
         this.#memory[FREE_INDEXES + VECTOR.length]!--;

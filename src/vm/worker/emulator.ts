@@ -11,6 +11,7 @@ import type { SavedCode } from "../machine";
 import { PAGE_BYTES, packState, type SavedState } from "../image/saved-state";
 import type { GuestMemory } from "../kept/point-maker";
 import { hotModule, shippedModules } from "../tuning/tuned-modules";
+import { correctFreeIndexes } from "./free-indexes";
 import { keepSharedInterrupts } from "./interrupts";
 import { InstructionCounter, SAMPLE_MILLISECONDS } from "./instruction-counter";
 import { RawPorts, type PortListener } from "./ports";
@@ -69,6 +70,7 @@ export class Emulator {
     #compiling = 0;
     readonly #instructions: InstructionCounter;
     readonly #sampler: ReturnType<typeof setInterval>;
+    #hasRun = false;
     #held: ReturnType<typeof setTimeout> | undefined;
 
     /** Resolves when the devices exist; the CPU is not running yet. Rejects with "vm.no-memory". */
@@ -146,6 +148,8 @@ export class Emulator {
     }
 
     async run(): Promise<void> {
+        if (!this.#hasRun) correctFreeIndexes(this.cpu);
+        this.#hasRun = true;
         await this.#emulator.run();
     }
 

@@ -11,12 +11,14 @@ import { PageHasher } from "../../../src/vm/kept/page-hasher";
 import { writePatchedEmulator } from "../../../src/vm/node/patch-emulator";
 import { FIRST_INDEX, readPages, writeModule, type RecordedPage } from "../../../src/vm/precompiled/code-module";
 import { Installer, type CodeSource } from "../../../src/vm/precompiled/installer";
+import { JitTables } from "../../../src/vm/precompiled/jit-tables";
 import { Recorder } from "../../../src/vm/precompiled/recorder";
 import { withIndex } from "../../../src/vm/precompiled/renumber";
 import { withBranchHints } from "../../../src/vm/tuning/branch-hints";
 import { functionImports, sectionsOf } from "../../../src/vm/tuning/module-parts";
 import { withSharedLookups } from "../../../src/vm/tuning/shared-lookups";
 import type { V86, V86Cpu } from "../../../src/vm/v86";
+import { correctFreeIndexes } from "../../../src/vm/worker/free-indexes";
 
 const DATA = 0x3000;
 const [HERE, THERE] = [0x101000, 0x150000];
@@ -188,6 +190,16 @@ describe("precompiled code", () => {
     test("is not made from a module that has another index than the one given", () => {
         expect(() => withIndex(recorded.module, recorded.index + 1, FIRST_INDEX)).toThrow("without its index");
     });
+});
+
+test("each index of v86's table is handed out once, also after it has compiled a page", async () => {
+    const { cpu } = await open();
+    cpu.write_blob(program(7), HERE);
+    const compile = vi.spyOn(cpu, "codegen_finalize");
+    await run(cpu, HERE);
+    correctFreeIndexes(cpu);
+    const indexes = [...new JitTables(cpu).freeIndexes(), ...compile.mock.calls.map(([index]) => index)];
+    expect(indexes.sort((one, other) => one - other)).toEqual(Array.from({ length: 4067 }, (_, at) => at + 1));
 });
 
 describe("tuning", () => {
