@@ -22,7 +22,7 @@ export interface StartFigures {
 const FIRST_VISIT = 15_000;
 
 /** Adds up the bytes that go over the network, workers included. */
-function countBytes(page: Page): () => Promise<number> {
+export function countBytes(page: Page): () => Promise<number> {
     const sizes: Promise<number>[] = [];
     page.on("requestfinished", (request: Request) => {
         sizes.push(

@@ -16,6 +16,7 @@ import { setUp } from "../../src/cli/set-up";
 import { takeLongTasks, openBench } from "./browser";
 import { measureDownload } from "./download";
 import { measureClass } from "./class/measure-class";
+import { benchLessons } from "./lessons/command";
 import { measureAll, median, succeed, type Measurement } from "./measure";
 import { findQemu, startQemu } from "./qemu";
 import { bar, type Bar } from "./bars";
@@ -43,6 +44,7 @@ export const bench: Command = {
     summary: "measure start, bytes, docker commands; Chromium, Node and QEMU side by side",
     help: `npm run drydock -- bench [--no-browser] [--no-node] [--no-qemu] [--json FILE]
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
+npm run drydock -- bench --lessons all [--against URL] [--reading SECONDS] [--no-return] [--no-qemu] [--json FILE]
 npm run drydock -- bench --download
 npm run drydock -- bench --class visits,results,kills
 
@@ -55,6 +57,10 @@ Measures, in one run on this machine:
 
   --scenes NAMES   instead of all this, in Chromium: the Flask image, pulls of large images, compose, five labstore nodes, a
                    reload of a kept machine, the lab; "all" for all
+  --lessons IDS    instead of all this: the wait over these lessons' solutions, in Chromium on a first and a return visit, and
+                   under QEMU; "all" for containers/lifecycle, images/flask, compose/counter and distributed/cap
+  --against URL    with --lessons: also on the Drydock that is served there, such as a release
+  --reading N      with --lessons: seconds of reading before the first step (60), and an eighth of that before each other
   --download       instead of all this: the bytes that a first visit to the Flask lesson takes from a plain static server
   --class NAMES    instead, the class server: 60 replays of a recorded first visit, the time from a result to the board with
                    300 students, 100 kills during writes; "all" for all. It only prints its figures
@@ -68,6 +74,10 @@ Measures, in one run on this machine:
                 "no-node": { type: "boolean" },
                 "no-qemu": { type: "boolean" },
                 scenes: { type: "string" },
+                lessons: { type: "string" },
+                against: { type: "string" },
+                reading: { type: "string" },
+                "no-return": { type: "boolean" },
                 download: { type: "boolean" },
                 class: { type: "string" },
                 json: { type: "string" },
@@ -78,6 +88,12 @@ Measures, in one run on this machine:
             const measured = await measureClass(values.class);
             console.log(`\n${bars(measured)}\n`);
             return measured.every(bar => bar.value <= bar.limit) ? 0 : 1;
+        }
+        if (values.lessons !== undefined) {
+            const measured = await benchLessons({ ...values, lessons: values.lessons });
+            console.log(`${bars(measured.bars)}\n`);
+            if (values.json) await writeOutput(values.json, JSON.stringify(measured, undefined, 2));
+            return measured.bars.every(bar => bar.value <= bar.limit) ? 0 : 1;
         }
         const names = sceneNames(values.scenes);
         const isWhole = values.scenes === undefined && !values.download;

@@ -51,7 +51,7 @@ export function bars(list: Bar[]): string {
     ]);
 }
 
-function table(rows: string[][]): string {
+export function table(rows: string[][]): string {
     const widths = rows[0]!.map((_, column) => Math.max(...rows.map(row => row[column]?.length ?? 0)));
     return rows
         .map(row =>
