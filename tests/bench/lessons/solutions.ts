@@ -32,7 +32,7 @@ const CHOSEN: Record<string, { ready?: string; without?: string }> = {
     "containers/lifecycle": {},
     "images/flask": {},
     "compose/counter": {},
-    // etcd's elections depend on timers more than on the VM's speed
+    // without its last step, so that the other version needs no etcd image
     "distributed/cap": {
         ready: "until docker exec anna true && docker exec ben true; do sleep 3; done",
         without: "etcd",
