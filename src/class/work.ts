@@ -10,7 +10,7 @@ const byId = <T extends v.GenericSchema>(value: T) => v.record(shortId, value);
 
 const versionEntries = {
     version: count,
-    points: v.exactOptional(byId(count)),
+    points: v.exactOptional(byId(v.pipe(v.number(), v.finite(), v.minValue(0)))),
     scoring: v.exactOptional(v.object({ hint: count, solution: count, wrongGuess: count })),
     passed: byId(
         v.object({

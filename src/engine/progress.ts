@@ -10,6 +10,7 @@ import type { ScoredLesson } from "./scoring/score";
 const PROGRESS_FORMAT = 1;
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
+const stepPoints = v.pipe(v.number(), v.finite(), v.minValue(0));
 
 const passedSchema = v.object({ at: v.number(), attempts: count, workedAt: v.exactOptional(v.number()) });
 
@@ -68,7 +69,7 @@ function readVersion(fields: StoredFields, onDamage: () => void): VersionProgres
         solutionShown: entriesOf(fields.solutionShown, v.boolean(), onDamage),
         answers: entriesOf(fields.answers, v.string(), onDamage),
     };
-    if (fields.points !== undefined) progress.points = entriesOf(fields.points, count, onDamage);
+    if (fields.points !== undefined) progress.points = entriesOf(fields.points, stepPoints, onDamage);
     if (fields.scenes !== undefined) progress.scenes = entriesOf(fields.scenes, v.boolean(), onDamage);
     if (fields.help !== undefined) progress.help = entriesOf(fields.help, helpSchema, onDamage);
     if (fields.predictions !== undefined) progress.predictions = entriesOf(fields.predictions, v.string(), onDamage);

@@ -209,9 +209,17 @@ const questionSchema = v.pipe(
     ),
 );
 
+/** Quarters add up exactly in binary, and have the two decimals that scores are rounded to. */
+const points = v.pipe(
+    v.number(),
+    v.multipleOf(0.25, "must be a whole number, a half or a quarter"),
+    v.minValue(0, "must be 0 or more"),
+    v.maxValue(100, "must be 100 or less"),
+);
+
 export const stepSchema = v.strictObject({
     goal: v.pipe(line, v.description("What to do, in one line.")),
-    points: v.pipe(v.optional(wholeNumber(0, 100), 1), v.description("Points for passing.")),
+    points: v.pipe(v.optional(points, 1), v.description("Points for passing; halves and quarters too: 0.5.")),
     memory: v.pipe(
         v.optional(wholeNumber(128, 2000)),
         v.description(

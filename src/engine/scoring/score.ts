@@ -26,16 +26,16 @@ export interface Score {
     steps: Record<string, StepScore>;
 }
 
-/** Whole points less whole percentages have two decimals; this drops what binary fractions add. */
+/** Scores have two decimals; this drops what binary fractions add. */
 export const sumPoints = (points: readonly number[]): number =>
     Math.round(100 * points.reduce((sum, one) => sum + one, 0)) / 100;
 
-/** A step's points after the deductions for its help; never below 0. */
+/** A step's points after the deductions for its help, to two decimals; never below 0. */
 function worthOf(points: number, help: HelpUsed, scoring: Scoring | undefined): number {
     if (!scoring) return points;
     const percent =
         help.hints * scoring.hint + help.solutionsShown * scoring.solution + help.wrongGuesses * scoring.wrongGuess;
-    return (points * Math.max(0, 100 - percent)) / 100;
+    return Math.round(points * Math.max(0, 100 - percent)) / 100;
 }
 
 export function scoreOf({ steps, scoring }: ScoredLesson, progress: HelpSource): Score {

@@ -1,4 +1,6 @@
+import * as v from "valibot";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { progressSchema } from "../../../src/class/work";
 import { isMisprediction } from "../../../src/engine/answers/predictions";
 import type { LiveEngine } from "../../../src/engine/engine";
 import { passedLines } from "../../../src/engine/lost-work";
@@ -30,6 +32,15 @@ async function withHelp(engine: LiveEngine): Promise<void> {
     await engine.idle();
 }
 const used = { hints: 2, solutionsShown: 1, solutionsApplied: 1, wrongGuesses: 1 };
+
+test("half points are rounded after deductions, survive a reload, and can be sent to a class", async () => {
+    const graded = new GradedLesson([{ ...quiz, points: 0.5 }, stepOf("more", { points: 1.25 })], { scoring });
+    await withHelp(await graded.open());
+    const { state, memory } = await graded.open();
+    expect([state.points, state.score.steps.quiz!.earned]).toEqual([{ earned: 0.18, possible: 1.75 }, 0.18]);
+    expect(readProgress(memory.progress, graded.lesson).unreadable).toBeUndefined();
+    expect(v.parse(progressSchema, memory.progress).points).toEqual({ quiz: 0.5, more: 1.25 });
+});
 
 describe("the record of help", () => {
     test("costs nothing by default, and survives a reload", async () => {

@@ -36,6 +36,14 @@ const zoe: Work = { name: "Zoë Müller", seed: 1 };
 const alex: Work = { name: "Alex Kim", seed: 2 };
 const file = await fileOf(zoe);
 
+test("half points reach the total", async () => {
+    const halves = Object.entries(tinyCourse).map(([path, text]) => [path, text.replace("points: 2", "points: 0.5")]);
+    const lessons = await readCatalog([temporary(Object.fromEntries(halves) as Files)]);
+    const work = { ...zoe, passed: ["tidy", "greet"], progress: { points: { tidy: 0.5, greet: 3 } } };
+    const { students } = gradeClass(await read({ "zoe.drydock-hand-in": await fileOf(work) }), lessons, {});
+    expect(students.map(totalOf)).toEqual([3.5]);
+});
+
 describe("finding hand-ins", () => {
     test("reads an LMS's zip, names what is damaged, and skips litter", async () => {
         const all = zipSync({

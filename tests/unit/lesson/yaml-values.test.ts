@@ -106,6 +106,19 @@ describe("limits", () => {
 });
 
 test.each([
+    ["0.5", 0.5],
+    ["1.25", 1.25],
+    ["0.3", "a half or a quarter"],
+    ["-0.5", "0 or more"],
+    ["0,5", "with a decimal point: 0.5"],
+])("points: %s", (written, result) => {
+    const files = edit(realCourse(), "checks.yaml", "points: 2", `points: ${written}`);
+    const told = packCourse(files, checkKinds).problems.map(({ message, advice }) => `${message} ${advice}`);
+    if (typeof result === "number") expect([inPage(files)!.steps[1]!.points, told]).toEqual([result, []]);
+    else expect(told.join()).toContain(result);
+});
+
+test.each([
     ["", []],
     ["  hints: []\n", []],
     ["  hints: [one]\n", ["one"]],
