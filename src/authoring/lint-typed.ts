@@ -3,7 +3,7 @@
  * machine. They are notes: students can do such a lesson all the same.
  */
 import type { Problem } from "../lesson/lesson";
-import { parseSolveLine, splitSolveScript } from "../lesson/solve-script";
+import { isUnfinished, parseSolveLine, splitSolveScript } from "../lesson/solve-script";
 import { parseCommand, splitLine, type Command } from "../checks/shell/command-line";
 
 /** Where a typed line stands. */
@@ -32,8 +32,20 @@ export function lineProblem({ text, file, line }: TypedLine): Problem | undefine
     if (isUnfinished(text))
         return problem(
             "lesson.unfinished-line",
-            "The command does not end in this line, but each line is typed by itself.",
-            'Write the command in one line. A longer text belongs into a file of solution/, which "#: save" saves.',
+            "This command does not end before its step does.",
+            "Close its quotes, end its here-document with the delimiter alone in a line, or remove the sign at its end.",
+        );
+    if (/[^\\]\\[ \t]+$/.test(text))
+        return problem(
+            "lesson.unfinished-line",
+            "A space follows the backslash, so the command does not continue in the next line.",
+            "Remove the space.",
+        );
+    if (text.includes("\t"))
+        return problem(
+            "lesson.typed-tab",
+            "This command has a tab. Typed at a prompt, it completes a word and is lost.",
+            'Use spaces, or put the text into a file of solution/, which "#: save" saves.',
         );
     const endless = endlessCommand(text);
     if (endless === undefined) return undefined;
@@ -42,22 +54,6 @@ export function lineProblem({ text, file, line }: TypedLine): Problem | undefine
         `\`${endless}\` does not end by itself, so \`solve\` would wait for it in vain.`,
         `Type a command that ends, such as \`timeout 5 ${endless}\`, or run it in the background.`,
     );
-}
-
-/** The shell waits for more: a quote is open, the line ends with a backslash, or a here-document begins. */
-function isUnfinished(line: string): boolean {
-    let quote = "";
-    for (let at = 0; at < line.length; at++) {
-        const sign = line[at]!;
-        if (sign === "\\" && quote !== "'") {
-            if (++at === line.length) return true;
-        } else if (quote !== "") {
-            if (sign === quote) quote = "";
-        } else if (sign === "'" || sign === '"') quote = sign;
-        else if (sign === "#" && /^$|\s/.test(line[at - 1] ?? "")) return false;
-        else if (/^<<-?\s*["'\\]?[A-Za-z_]/.test(line.slice(at)) && line[at - 1] !== "<") return true;
-    }
-    return quote !== "";
 }
 
 const shells = ["sh", "bash", "ash", "/bin/sh", "/bin/bash"];

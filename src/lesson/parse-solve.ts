@@ -3,7 +3,7 @@ import { suggestion } from "../base/closest";
 import { isWorkspacePath } from "./fences";
 import type { FileContent } from "./file-tree";
 import type { Problem } from "./lesson";
-import { parseSolveLine, splitSolveScript, type SolveSection } from "./solve-script";
+import { continuedLines, parseSolveLine, splitSolveScript, type SolveSection } from "./solve-script";
 
 /** The sections of solve.sh by step. What is wrong with them is added to `problems`. */
 export function readSolve(
@@ -77,11 +77,12 @@ export function readSolve(
  */
 function withHeadings(file: string, text: string, stepIds: readonly string[], problems: Problem[]): string {
     const written = splitSolveScript(text).sections.map(section => section.step);
+    const continued = continuedLines(text);
     return text
         .split("\n")
         .map((line, index) => {
             const [, word, id] = /^\s*##+\s*(steps?\b[\s:.=-]*)?([a-z0-9-]+):?\s*$/i.exec(line) ?? [];
-            if (id === undefined || /^##\s*step:\s*\S/.test(line)) return line;
+            if (id === undefined || continued.has(index + 1) || /^##\s*step:\s*\S/.test(line)) return line;
             const isComment = !stepIds.includes(id) || written.includes(id);
             if (word === undefined && isComment) return line;
             const right = `## step: ${id}`;

@@ -42,7 +42,7 @@ export function lessonReference(): string {
         "",
         "## solve.sh",
         "",
-        "`## step: <id>` begins a step's section. `#: save <path>` copies that file from solution/ to the workspace, `#: save <path> as <path>` saves it under another path, `#: answer <question> = <text>` answers a question, and every other line is typed into a terminal.",
+        "`## step: <id>` begins a step's section. `#: save <path>` copies that file from solution/ to the workspace, `#: save <path> as <path>` saves it under another path, `#: answer <question> = <text>` answers a question, and every other line is typed into a terminal. A command may continue after a backslash, `|`, `&&` or `||`, inside quotes, and in here-documents.",
         "",
     ].join("\n");
 }

@@ -4,6 +4,7 @@ import { textOf, type FileContent } from "../file-tree";
 import type { Lesson } from "../lesson";
 import { isPublishedBeside, uncommented } from "../markdown";
 import { headerSchema } from "../schema";
+import { continuedLines } from "../solve-script";
 import { usesCompose } from "../uses-compose";
 import { usesFiles } from "../uses-files";
 import { indexesUsedBy } from "../uses-packages";
@@ -73,11 +74,14 @@ export function publishLesson(
 }
 
 /** solve.sh without its comments. Misspelled headings stay: the parser corrects them. */
-const withoutRemarks = (script: string): string =>
-    script
+function withoutRemarks(script: string): string {
+    const continued = continuedLines(script);
+    const isRemark = (line: string) => /^\s*#/.test(line) && !/^#:|^\s*##+\s*(steps?\b[\s:.=-]*)?\S+\s*$/i.test(line);
+    return script
         .split("\n")
-        .filter(line => !/^\s*#/.test(line) || /^#:|^\s*##+\s*(steps?\b[\s:.=-]*)?\S+\s*$/i.test(line))
+        .filter((line, index) => continued.has(index + 1) || !isRemark(line))
         .join("\n");
+}
 
 /** What `solve` types, and what it expects to see, tells what passes or nearly does. */
 function removeSolving(checks: YamlTemplate): void {

@@ -13,6 +13,8 @@ test.each([
     'docker exec web sh -c "echo',
     "cat > app.py <<EOF",
     'cat <<-"END" > x',
+    "docker ps |",
+    "docker run -d \\ ",
 ])("a line for which the shell waits for more: %s", line => expect(codeOf(line)).toBe("lesson.unfinished-line"));
 
 test.each([
@@ -34,8 +36,11 @@ test.each([
     "echo it\\'s # it's",
     "cat <<< words",
     "docker stats &",
+    "cat > notes <<EOF\ntop\nEOF",
     'docker ps --format "{{.Names}}" | head -n 1',
 ])("a line that ends: %s", line => expect(codeOf(line)).toBeUndefined());
+
+test("a tab would not arrive", () => expect(codeOf("cat > Makefile <<EOF\n\tls\nEOF")).toBe("lesson.typed-tab"));
 
 test("problems name the line of solve.sh", () => {
     const { problems } = lintCourse(broken("solve.sh", "docker build -t small .", "docker build \\"), kinds, bundled);

@@ -60,7 +60,6 @@ describe("a lesson that breaks every rule made after 99c6034", () => {
             "pattern-on-spelling",
             "pattern-without-words",
             "slow-pattern",
-            "unfinished-line",
             "unknown-fence",
             "unknown-question",
             "unused-file",
@@ -77,6 +76,7 @@ describe("a lesson that breaks every rule made after 99c6034", () => {
     test("keeps its solution, and opens with editor and terminal as it did", async () => {
         const lesson = (await loaded(folder, "old/rules"))!;
         expect(lesson.steps[0]!.solve).toEqual(["echo hi hi", "#: answer why = layer cache"]);
+        expect(lesson.steps[1]!.solve).toEqual(["docker run -d --name web busybox:latest \\\n  sleep 1000"]);
         expect(lesson.open.panes).toEqual(["editor", "terminal", "preview"]);
         expect(lesson.steps[1]!.expect.map(({ spec }) => spec)).toMatchObject([
             { header: { "Content-Length": "12" } },
