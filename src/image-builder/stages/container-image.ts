@@ -19,6 +19,7 @@ import {
 } from "./container-images";
 import { ICU_PACKAGE, icuStage } from "./icu";
 import type { Inputs } from "./inputs";
+import { kubernetesProgramsStage } from "./kubernetes";
 
 const HUB = join(root, "vm-images/hub");
 
@@ -43,13 +44,23 @@ export interface ContainerNeeds {
 export async function containerImageStages(inputs: Inputs, needs: ContainerNeeds): Promise<Map<ContainerImage, Stage>> {
     const common = await hashPath(join(HUB, "common"));
     const icu = icuStage(inputs);
+    const kubernetes = await kubernetesProgramsStage(inputs.workshop);
     const stages = new Map<ContainerImage, Stage>();
     const byFolder = new Map<string, Stage>();
     for (const image of containerImages) {
         const files = await hashPath(join(HUB, image.folder), GO_TESTS);
         const [debian, busybox] = [byFolder.get("debian"), byFolder.get("busybox")];
         const on = image.on === undefined ? undefined : byFolder.get(image.on);
-        const stage = containerImageStage(inputs, image, { files, common, debian, busybox, on, icu, ...needs });
+        const stage = containerImageStage(inputs, image, {
+            files,
+            common,
+            debian,
+            busybox,
+            on,
+            icu,
+            kubernetes,
+            ...needs,
+        });
         byFolder.set(image.folder, stage);
         stages.set(image, stage);
     }
@@ -95,6 +106,7 @@ interface Parts extends ContainerNeeds {
     /** The image below, where that is not the base. */
     on: Stage | undefined;
     icu: Stage;
+    kubernetes: Stage;
 }
 
 function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts): Stage {
@@ -133,6 +145,7 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             ...parents.map(({ stage }) => stage),
             ...(parts.on && parts.debian ? [parts.debian] : []),
             ...(withIcu ? [parts.icu] : []),
+            ...(folder === "kubernetes" ? [parts.kubernetes] : []),
         ],
         turn,
         async run(context) {
@@ -141,7 +154,8 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             const source = join(work, "source");
             await cp(join(HUB, folder), source, { recursive: true });
             progress("collecting what goes in");
-            if (folder === "hello-world") await compileHello(source, context);
+            if (folder === "hello-world") await compileC(source, "hello", context);
+            else if (folder === "kubernetes") await addKubernetes(source, parts, context);
             else if (compiled) await addSource(source, lock.debian.busybox, inputs);
             else if (folder === "dockerfile") await compileFrontEnd(source, context);
             else if (folder === "labstore") await compileLabstore(source, context);
@@ -210,7 +224,8 @@ async function addPackages(source: string, versions: Versions, { debian }: Input
     await addFolder(source, "packages", async folder => (await debian()).download(versions, folder));
 }
 
-async function compileHello(source: string, context: StageContext): Promise<void> {
+/** A program without a C library. */
+async function compileC(source: string, name: string, context: StageContext): Promise<void> {
     await run(
         "gcc",
         [
@@ -224,11 +239,19 @@ async function compileHello(source: string, context: StageContext): Promise<void
             "-fno-asynchronous-unwind-tables",
             "-Wl,--build-id=none",
             "-o",
-            join(source, "hello"),
-            join(source, "hello.c"),
+            join(source, name),
+            join(source, `${name}.c`),
         ],
         context,
     );
+}
+
+async function addKubernetes(source: string, { kubernetes }: Parts, context: StageContext): Promise<void> {
+    await compileC(source, "pause", context);
+    await addFolder(source, "programs", async folder => {
+        for (const name of ["kube", "kubectl", "cni"])
+            await cp(join(kubernetes.folder, name), join(folder, name), { recursive: true });
+    });
 }
 
 async function compileFrontEnd(source: string, context: StageContext): Promise<void> {

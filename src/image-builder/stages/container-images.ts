@@ -1,6 +1,8 @@
 /** What the sandbox's Docker Hub offers: the list from which the images are built. */
 import { DrydockError } from "../../base/errors";
 
+export const KUBERNETES_VERSION = "1.34.2";
+
 export interface ContainerImage {
     /** The name that students type. Its tag, and the other tags, say what it contains. */
     ref: string;
@@ -240,6 +242,13 @@ export const containerImages: readonly ContainerImage[] = [
         tags: ["latest"],
         contents: "a key-value store, MapReduce and a message broker to read and to break, Drydock's own",
         preloaded: "layers",
+    },
+    {
+        ref: "kubernetes:1.34",
+        folder: "kubernetes",
+        version: KUBERNETES_VERSION,
+        contents: "the programs of a Kubernetes cluster, which a lesson's setup installs in the VM",
+        preloaded: "nothing",
     },
     {
         ref: "docker/dockerfile:1",

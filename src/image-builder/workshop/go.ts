@@ -5,15 +5,11 @@ import type { StageContext } from "./stage";
 /** Files of a program's folder that are not in the program. */
 export const GO_TESTS = /_test\.go$|^testdata$/;
 
-/** Builds the static program in `folder` for the guest. */
-export async function buildGo(
-    folder: string,
-    program: string,
-    { log, signal }: Pick<StageContext, "log" | "signal">,
-): Promise<void> {
-    // -buildvcs=false: git refuses to tell root about a user's clone, and the commit is no input of the program
-    const flags = ["-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="];
-    await run(await ensureGo({ log, signal }), ["build", ...flags, "-o", program, "."], {
+type Context = Pick<StageContext, "log" | "signal">;
+
+/** Runs `go` in `folder`, with the guest as its target. */
+export async function runGo(folder: string, argv: readonly string[], { log, signal }: Context): Promise<void> {
+    await run(await ensureGo({ log, signal }), argv, {
         log,
         signal,
         cwd: folder,
@@ -21,3 +17,15 @@ export async function buildGo(
         env: { GOOS: "linux", GOARCH: "386", GO386: "sse2", CGO_ENABLED: "0", GOROOT: "" },
     });
 }
+
+/** Flags of `go build`. `variables` are strings to set, by their full names. */
+export const buildFlags = (variables: Record<string, string> = {}): string[] => [
+    "-trimpath",
+    // git refuses to tell root about a user's clone, and the commit is no input of the program
+    "-buildvcs=false",
+    ["-ldflags=-s -w -buildid=", ...Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`)].join(" "),
+];
+
+/** Builds the static program in `folder` for the guest. */
+export const buildGo = (folder: string, program: string, context: Context): Promise<void> =>
+    runGo(folder, ["build", ...buildFlags(), "-o", program, "."], context);

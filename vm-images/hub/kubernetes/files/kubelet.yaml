@@ -1,0 +1,20 @@
+apiVersion: kubelet.config.k8s.io/v1beta1
+kind: KubeletConfiguration
+containerRuntimeEndpoint: unix:///run/kubernetes-containerd/containerd.sock
+cgroupDriver: cgroupfs
+failSwapOn: false
+clusterDNS: [10.96.0.10]
+clusterDomain: cluster.local
+tlsCertFile: /etc/kubernetes/tls.crt
+tlsPrivateKeyFile: /etc/kubernetes/tls.key
+authentication: { x509: { clientCAFile: /etc/kubernetes/tls.crt } }
+podPidsLimit: 512
+nodeStatusUpdateFrequency: 60s
+nodeLeaseDurationSeconds: 1200
+syncFrequency: 1m
+volumeStatsAggPeriod: 1h
+containerLogMonitorInterval: 10m
+localStorageCapacityIsolation: false
+evictionHard: {}
+imageGCHighThresholdPercent: 100
+makeIPTablesUtilChains: false
