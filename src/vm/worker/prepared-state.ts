@@ -1,8 +1,9 @@
 /**
- * The state that was prepared for a lesson: a point of a machine that has started from the snapshot, in one file beside
- * the image. A machine that cannot use it starts from the snapshot all the same.
+ * The state that was prepared for a lesson: a point in one file beside the image. A machine that cannot use it starts
+ * as it would without.
  */
 import { within } from "../../base/abort";
+import type { Bytes } from "../../base/bytes";
 import { pointDamaged, pointOfOtherImage } from "../errors";
 import { ImageLoader } from "../image/loader";
 import { importFiles } from "../kept/exported";
@@ -14,9 +15,17 @@ import { valueOf, type Settled } from "./settled";
 export async function loadPrepared(
     { base, fetchFile }: Pick<ImageLoader, "base" | "fetchFile">,
     path: string,
+    onBytes: () => void = () => undefined,
 ): Promise<OpenPoint> {
     // the name stays when the base changes, and release 318b8ed served it as immutable
-    const response = new Response(await new ImageLoader(base, fetchFile).open(path, "no-cache"));
+    const body = await new ImageLoader(base, fetchFile).open(path, "no-cache");
+    const watching = new TransformStream<Bytes, Bytes>({
+        transform(bytes, next) {
+            onBytes();
+            next.enqueue(bytes);
+        },
+    });
+    const response = new Response(body.pipeThrough(watching));
     const files = new Map(await importFiles(await response.blob()));
     const record = [...files.keys()].find(name => name.endsWith(RECORD)) ?? "";
     return openPoint(record.slice(0, -RECORD.length), async name => files.get(name));
@@ -24,16 +33,17 @@ export async function loadPrepared(
 
 /**
  * The state, if a machine that stands as `basis` says can go on from it. By this point everything else is there: if the
- * state does not arrive within another `patience` milliseconds, it is given up. `imageId`: what a version 1
+ * state is silent for `patience` milliseconds, it is given up. `heardAt`: when its last bytes came. `imageId`: what a version 1
  * checkpoint names instead of the base.
  */
 export async function preparedFor(
     basis: PointBasis & { imageId: string },
     loading: Promise<Settled<OpenPoint>>,
     patience: number,
+    heardAt: () => number = () => 0,
 ): Promise<OpenPoint | undefined> {
     try {
-        const point = valueOf(await within(loading, patience, "The lesson's prepared state"));
+        const point = valueOf(await whileHeard(loading, patience, heardAt));
         const { image, memory, onSnapshot } = point.record;
         if (image !== basis.image && image !== basis.imageId) throw pointOfOtherImage(image);
         if (memory !== basis.memory || onSnapshot !== basis.onSnapshot)
@@ -42,5 +52,17 @@ export async function preparedFor(
     } catch (thrown) {
         console.warn("The lesson's prepared state could not be used, so its scene is set now.", thrown);
         return undefined;
+    }
+}
+
+/** A cluster's checkpoint takes minutes on a classroom's network, and its setup takes longer still. */
+async function whileHeard<T>(loading: Promise<T>, patience: number, heardAt: () => number): Promise<T> {
+    for (;;) {
+        const before = heardAt();
+        try {
+            return await within(loading, patience, "The lesson's prepared state");
+        } catch (thrown) {
+            if (heardAt() === before) throw thrown;
+        }
     }
 }

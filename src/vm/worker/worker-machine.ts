@@ -196,8 +196,10 @@ export class WorkerMachine {
         const snapshot = wanted
             ? settled(loadState(this.#scope.states, loader, manifest.snapshot, progress))
             : undefined;
-        const path = !point && wanted ? options.prepared : undefined;
-        const preparing = path === undefined ? undefined : settled(loadPrepared(loader, path));
+        const path = !point && options.boot !== "cold" ? options.prepared : undefined;
+        let heardAt = 0;
+        const preparing =
+            path === undefined ? undefined : settled(loadPrepared(loader, path, () => (heardAt = Date.now())));
         const code = wanted && manifest.snapshot.code ? settled(loadCode(loader, manifest.snapshot.code)) : undefined;
         const [module, wasm, table] = await Promise.all([
             loadModule(loader, manifest.emulator.module),
@@ -247,16 +249,17 @@ export class WorkerMachine {
             }
         }
         const onSnapshot = wanted && !fallback;
-        if (point && !this.#emulator) this.#emulator = await this.#create(machine);
+        const basis = { image: baseIdOf(manifest), memory, onSnapshot };
+        if (preparing && !snapshot) progress.enter("snapshot");
+        const prepared =
+            preparing &&
+            (await preparedFor({ ...basis, imageId: manifest.id }, preparing, loader.silenceLimit, () => heardAt));
+        if (prepared) fallback = undefined;
+        if ((point || prepared) && !this.#emulator) this.#emulator = await this.#create(machine);
         if (!this.#emulator) {
             progress.enter("kernel");
             await this.#bootCold(machine, loader, progress);
         }
-        const basis = { image: baseIdOf(manifest), memory, onSnapshot };
-        const prepared =
-            preparing &&
-            onSnapshot &&
-            (await preparedFor({ ...basis, imageId: manifest.id }, preparing, loader.silenceLimit));
         if (keeping || prepared) {
             const parts = { emulator: this.#emulator!, disk: this.#disk!, chunks: this.#chunks };
             this.#points = await MachinePoints.create(keeping ?? nowhere, parts, basis, pages);
