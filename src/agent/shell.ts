@@ -46,7 +46,7 @@ const KEPT_OUTPUT = 1 << 20;
 /** Bytes from which `printed` makes text. */
 const PRINTED = 4 << 10;
 
-export async function openShell(agent: Agent, options: ShellOptions): Promise<Shell> {
+export async function openShell(agent: Pick<Agent, "pty">, options: ShellOptions): Promise<Shell> {
     const nonce = toHex(crypto.getRandomValues(new Uint8Array(16)));
     const { columns, rows, cwd = "/workspace", env, keep } = options;
     const pty = await agent.pty({

@@ -5,6 +5,7 @@
 import { toJsonSchema, type ConversionConfig, type JsonSchema } from "@valibot/to-json-schema";
 import * as v from "valibot";
 import { checkKinds } from "../checks/registry";
+import { placeField } from "../lesson/cluster/cluster";
 import { courseSchema } from "../lesson/course-schema";
 import { checksSchema, headerSchema, partSchema } from "../lesson/schema";
 
@@ -75,9 +76,10 @@ function checks(): JsonSchema {
 
 /** One object with a property for each kind: editors complete that better than a choice of objects. */
 function oneCheck(): JsonSchema {
+    const { $schema: _draft, ...on } = convert(placeField);
     const kinds = [...checkKinds.values()].map(({ name, summary, schema }): [string, JsonSchema] => {
         const { $schema: _, ...fields } = convert(schema);
-        return [name, { ...fields, description: summary }];
+        return [name, { ...fields, properties: { ...fields.properties, on }, description: summary }];
     });
     return {
         type: "object",

@@ -9,7 +9,7 @@ import type { SceneFailure } from "../engine/scene";
 import { filesOf, type FileContent } from "../lesson/file-tree";
 import type { Lesson, Step } from "../lesson/lesson";
 import type { Scene } from "../lesson/scene";
-import { solveActions } from "../lesson/solve-script";
+import { solveActions, terminalOf } from "../lesson/solve-script";
 import { tryWrongAnswers } from "./solve-wrong";
 
 /** What the run acts on: a real machine, or a fake one in tests. */
@@ -20,8 +20,8 @@ export interface SolveTarget {
     write(path: string, content: FileContent): Promise<void>;
     /** Sets a scene as the page would; resolves to what went wrong. */
     prepare(scene: Scene): Promise<SceneFailure | undefined>;
-    /** Types a line into a terminal and waits until the command has ended. */
-    type(line: string): Promise<{ code: number; output: string }>;
+    /** Types a line into a terminal, by default the first, and waits until the command has ended. */
+    type(line: string, terminal?: number): Promise<{ code: number; output: string }>;
     /** Guest instructions since the start. */
     instructions(): Promise<number>;
     /**
@@ -117,13 +117,13 @@ export async function runSolution(
                 else {
                     onWork?.(step.id, action.line);
                     const [start, from] = [performance.now(), await target.instructions()];
-                    const { code, output } = await target.type(action.line);
+                    const { code, output } = await target.type(action.line, terminalOf(action));
                     lastCode = code;
                     commands.push({
                         command: action.line,
                         code,
                         at: Date.now(),
-                        terminal: 1,
+                        terminal: terminalOf(action),
                         printed: plainText(output),
                     });
                     report.commands.push({

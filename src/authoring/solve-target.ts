@@ -14,6 +14,9 @@ import { createStepChecker } from "../engine/step-checker";
 import { memoryStorage } from "../internet/hub/storage";
 import { createMemoryStorage } from "../storage/memory";
 import type { Guest } from "../guest/guest";
+import { terminalsOn } from "../guest/cluster/on-host";
+import { hostOfTerminal } from "../lesson/cluster/cluster";
+import { sharesCheckpoint } from "../lesson/cluster/on-cluster";
 import type { Lesson } from "../lesson/lesson";
 import { preparedPath, startedFrom, type MachineOptions } from "../vm/machine";
 import { currentImage } from "../host/current-image";
@@ -105,49 +108,59 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
     };
     const forget = () => rm(pointsFolder, { recursive: true, force: true });
 
+    const open = ({ agent }: Guest, number: number, keep?: string): Promise<Shell> =>
+        openShell(terminalsOn(agent, hostOfTerminal(lesson.cluster, number)), { ...SIZE, keep });
+
     let now: Joined;
     try {
         const prepared = native ? undefined : await presentState(lesson);
-        now = await joined({ leastMemory, prepared }, guest => openShell(guest.agent, { ...SIZE, keep: "1" }));
+        now = await joined({ leastMemory, prepared }, guest => open(guest, 1, "1"));
     } catch (thrown) {
         await forget();
         throw thrown;
     }
-    read(now.shell);
-    const terminals = new Map<number, ProseTerminal>([[1, proseTerminal(now.shell, TEXT_TIMEOUT_MILLISECONDS)]]);
+    const terminals = new Map<number, { shell: Shell; terminal: ProseTerminal }>();
+    const adopt = (number: number, shell: Shell) => {
+        read(shell);
+        const opened = { shell, terminal: proseTerminal(shell, TEXT_TIMEOUT_MILLISECONDS) };
+        terminals.set(number, opened);
+        return opened;
+    };
+    /** A shell ends with its host, and the page then opens another. */
+    const terminalAt = async (number: number) => {
+        const known = terminals.get(number);
+        if (known && (!lesson.cluster || known.shell.state.state.kind !== "ended")) return known;
+        const shell = await open(now.guest, number, number === 1 ? "1" : undefined);
+        now.lifetime.add(() => shell.close());
+        return adopt(number, shell);
+    };
+    adopt(1, now.shell);
     return {
         check: (step, observed, stopAtFailure = false) =>
             checker.check(step, observed, { signal: signal ?? new AbortController().signal, stopAtFailure }),
         write: (path, content) => workspace.write(path, content),
         prepare: async scene => {
-            if (scene === lesson.prepare && startedFrom(now.guest.machine, "prepared")) return undefined;
+            if (scene === lesson.prepare && startedFrom(now.guest.machine, "prepared") && !sharesCheckpoint(lesson))
+                return undefined;
             const write: typeof workspace.write = (path, content) => workspace.write(path, content);
             return setScene(scene, { agent: now.guest.agent, write }, signal ? { signal } : {});
         },
-        type: line => within(now.shell.run(line, signal), LINE_TIMEOUT_MILLISECONDS, `"${line}"`),
-        terminal: async number => {
-            let known = terminals.get(number);
-            if (!known) {
-                const opened = await openShell(now.guest.agent, SIZE);
-                now.lifetime.add(() => opened.close());
-                read(opened);
-                known = proseTerminal(opened, TEXT_TIMEOUT_MILLISECONDS);
-                terminals.set(number, known);
-            }
-            return known;
-        },
+        type: async (line, number = 1) =>
+            within((await terminalAt(number)).shell.run(line, signal), LINE_TIMEOUT_MILLISECONDS, `"${line}"`),
+        terminal: async number => (await terminalAt(number)).terminal,
         async pause(seconds) {
             if (!native) now.guest.machine.skipTime(seconds * 1_000);
             await delay(native ? seconds * 1_000 : Math.min(seconds * 1_000, AFTER_SKIP_MILLISECONDS), signal);
         },
         async reload(step) {
-            const { memory } = now.shell;
+            const { memory } = (await terminalAt(1)).shell;
             const point = await now.guest.machine.keep({ lesson: id, step, reason: "step" });
             await leave(now);
             now = await joined({ boot: { point: point.id } }, guest =>
                 resumeShell(guest.agent, { ...SIZE, keep: "1" }, memory),
             );
-            read(now.shell);
+            terminals.clear();
+            adopt(1, now.shell);
             return point.bytes;
         },
         isLost: () =>

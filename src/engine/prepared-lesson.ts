@@ -1,4 +1,5 @@
 import { encodeText } from "../base/bytes";
+import { sharesCheckpoint } from "../lesson/cluster/on-cluster";
 import { filesOf, type FileContent } from "../lesson/file-tree";
 import type { Lesson } from "../lesson/lesson";
 import type { Workspace } from "../workspace/workspace";
@@ -13,10 +14,13 @@ export function takePrepared({
     engine,
     workspace,
 }: {
-    engine: { state: Pick<Engine["state"], "scenesSet"> & { lesson: Pick<Lesson, "start" | "prepare"> } };
+    engine: {
+        state: Pick<Engine["state"], "scenesSet"> & { lesson: Pick<Lesson, "start" | "prepare" | "cluster" | "ahead"> };
+    };
     workspace: Workspace;
 }): void {
     const { lesson, scenesSet } = engine.state;
+    if (sharesCheckpoint(lesson)) return; // it has no files
     const files = filesOf(lesson.start);
     // before that, the student has not had the scene's files, and cannot have removed them
     const scene = (scenesSet[LESSON_SCENE] && lesson.prepare?.files) || [];

@@ -20,6 +20,7 @@ export function noted(sources: CheckSources, seen: Seen[]): CheckSources {
     };
     const list = <T extends object>(name: string, target: T): T =>
         onFirstUse(target, () => (note(name).answer = shown(target)));
+    const { onHost } = sources;
     return {
         docker: asking(sources.docker, "docker", note),
         workspace: asking(sources.workspace, "workspace", note),
@@ -35,6 +36,12 @@ export function noted(sources: CheckSources, seen: Seen[]): CheckSources {
         running: list("commands that are still running", sources.running),
         events: list("events of the engine", sources.events),
         began: sources.began,
+        ...(onHost && {
+            onHost: host => {
+                const { docker, exec, http } = noted({ ...sources, ...onHost(host) }, seen);
+                return { docker, exec, http };
+            },
+        }),
         missedImages: list("images that are not here", sources.missedImages),
         answers: list("answers to questions", sources.answers),
     };

@@ -6,7 +6,9 @@ import type { MissedImage } from "../base/missing-image";
 import type { Feed } from "../base/store";
 import type { ExpectationResult, RunningCommand } from "../checks/check";
 import { runChecks, type CheckSources } from "../checks/runner/run";
+import { createDocker } from "../docker/client";
 import type { Docker, DockerEvent } from "../docker/docker";
+import { onHost } from "../guest/cluster/on-host";
 import type { Expectation } from "../lesson/lesson";
 import type { Tried } from "./author";
 import type { CheckStep, Observed } from "./engine";
@@ -58,6 +60,10 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
             workspace: below(agent.files),
             exec: agent.exec.bind(agent),
             http: agent.http.bind(agent),
+            onHost: host => {
+                const there = onHost(agent, host);
+                return { ...there, docker: createDocker(there) };
+            },
             commands,
             answers,
             running: running(),

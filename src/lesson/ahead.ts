@@ -1,6 +1,6 @@
 /** `prepare: { ahead: true }`: the lesson's scene is set once for everybody, when Drydock is set up. */
 import type { FileContent } from "./file-tree";
-import { USUAL_MEMORY, type LessonHeader } from "./schema";
+import type { LessonHeader } from "./schema";
 import { substitute, type Variables } from "./variables";
 import type { YamlFile } from "./yaml-file";
 
@@ -8,7 +8,7 @@ type Files = ReadonlyMap<string, FileContent>;
 
 /** Whether the scene is set ahead; if its author asks for it in vain, a problem says why. `files` and `base` as written. */
 export function isAhead(
-    { prepare, requires }: LessonHeader,
+    { prepare }: LessonHeader,
     yaml: YamlFile,
     { files, base, variables }: { files: Files; base: Files; variables: Variables },
 ): boolean {
@@ -25,11 +25,6 @@ export function isAhead(
         return problem(
             "The setup differs from student to student, so it cannot be prebuilt.",
             "Remove `ahead`, or use no `vars` in its commands, in prepare/ and in start/.",
-        );
-    if (requires.memory > USUAL_MEMORY)
-        return problem(
-            `The lesson needs ${requires.memory} MB of memory, and a checkpoint can be prebuilt only for a VM with ${USUAL_MEMORY} MB.`,
-            "Remove `ahead`, or ask for less memory.",
         );
     return true;
 }

@@ -1,5 +1,6 @@
 /** Parses a fence's info string: ```bash run terminal=2 interrupt, ```python save=app.py, ```text copy. */
 import { suggestion } from "../base/closest";
+import { isPlace, PLACES, terminalOn, type Place } from "../base/hosts";
 
 export type FenceAction =
     /**
@@ -7,7 +8,15 @@ export type FenceAction =
      * says that it is meant to end with an error, `stays` that it goes on until it is interrupted, and `observe`
      * names what it prints.
      */
-    | { kind: "run"; /** from 1 */ terminal: number; interrupt: boolean; fails?: true; stays?: true; observe?: string }
+    | {
+          kind: "run";
+          /** from 1 */ terminal: number;
+          /** That the terminal is on. */ on?: Place;
+          interrupt: boolean;
+          fails?: true;
+          stays?: true;
+          observe?: string;
+      }
     /** A click saves it as `path` in the workspace, after showing the changes. */
     | { kind: "save"; path: string }
     /** A click runs it with the browser's own Node.js, in a new tab, if the student agrees to load that. */
@@ -82,6 +91,7 @@ const words = [
     "copy",
     "save=<path>",
     "terminal=<number>",
+    "on=<host>",
     "interrupt",
     "fails",
     "stays",
@@ -105,6 +115,7 @@ export function parseFence(info: string): Fence {
 
     const actions: FenceAction[] = [];
     let terminal: number | undefined;
+    let on: Place | undefined;
     let interrupt = false;
     let fails = false;
     let stays = false;
@@ -124,6 +135,10 @@ export function parseFence(info: string): Fence {
                     `"${path}" is not a path in the workspace.`,
                     "Write it relative to the workspace, without ./ or ..: save=app.py.",
                 );
+        } else if (part.startsWith("on=")) {
+            const place = part.slice("on=".length);
+            if (isPlace(place)) on = place;
+            else mistake(`"${part}" does not name a host.`, suggestion(place, PLACES));
         } else if (part.startsWith("terminal=")) {
             const number = Number(part.slice("terminal=".length));
             if (Number.isInteger(number) && number >= 1 && number <= 9) terminal = number;
@@ -138,7 +153,8 @@ export function parseFence(info: string): Fence {
             "Keep one of run, browser, save= and copy.",
         );
     if (action?.kind === "run") {
-        fence.action = { kind: "run", terminal: terminal ?? 1, interrupt };
+        fence.action = { kind: "run", terminal: on ? terminalOn(on) : (terminal ?? 1), interrupt, ...(on && { on }) };
+        if (on && terminal !== undefined) mistake("Each host has its own terminal.", "Keep one of on= and terminal=.");
         if (fails) fence.action.fails = true;
         if (stays) fence.action.stays = true;
         if (observe !== undefined) fence.action.observe = observe;
@@ -152,6 +168,7 @@ export function parseFence(info: string): Fence {
             );
         if (fails || stays)
             mistake("fails and stays work only with run.", 'Add the word "run", or remove fails and stays.');
+        if (on) mistake("on= works only with run.", 'Add the word "run", or remove on=.');
         if (observe !== undefined) mistake("observe= works only with run.", 'Add the word "run", or remove observe=.');
     }
     return fence;

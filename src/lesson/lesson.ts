@@ -1,5 +1,7 @@
 /** A lesson as the parser returns it: everything is checked, and defaults are filled in. The schema is in schema.ts. */
 import type { FileSystemTree } from "@webcontainer/api";
+import type { Place } from "../base/hosts";
+import type { LessonCluster } from "./cluster/cluster";
 import type { Scene } from "./scene";
 import type { CourseAbout, Scoring } from "./course-schema";
 
@@ -50,6 +52,8 @@ export interface Lesson {
         lab?: "graph" | "layers" | "calls" | undefined;
         file: string | undefined;
     };
+    /** Its setup is the beginning of `prepare`. */
+    cluster?: LessonCluster | undefined;
     /** Set before the student begins. */
     prepare?: Scene;
     /** This scene is set ahead of time, once for everybody. */
@@ -153,6 +157,8 @@ export interface Question {
 export interface Expectation {
     kind: string;
     spec: unknown;
+    /** Where it looks; in the VM if left out. */
+    on?: Place;
 }
 
 /** A mistake in a lesson's files. `line` and `column` count from 1. */

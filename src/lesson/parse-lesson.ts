@@ -2,6 +2,8 @@
 import { suggestion } from "../base/closest";
 import { isAhead } from "./ahead";
 import { checkChallenge } from "./challenge";
+import { onCluster } from "./cluster/on-cluster";
+import { unknownHosts } from "./cluster/unknown-hosts";
 import { parseDocument, type LessonDocument } from "./document";
 import { textOf, treeOf, type FileContent } from "./file-tree";
 import { isNewerFormat } from "./format";
@@ -285,7 +287,8 @@ export function parseLesson(
               solution: treeOf(solution),
           }
         : undefined;
-    return { lesson, problems, images, references };
+    if (lesson && headerYaml) problems.push(...unknownHosts(lesson, headerYaml));
+    return { lesson: lesson && onCluster(lesson), problems, images, references };
 }
 
 function readHeader(file: string, text: string | undefined): YamlFile | undefined {

@@ -42,7 +42,7 @@ export function readSolve(
                     number,
                     "lesson.bad-solve-line",
                     `"${line}" is neither a command nor a known "#:" line.`,
-                    'Write "#: save <path>", "#: save <path> as <path>" or "#: answer <question> = <text>".',
+                    'Write "#: save <path>", "#: save <path> as <path>", "#: on <host>: <command>" or "#: answer <question> = <text>".',
                 );
             else if (action.kind === "save" && !solution.has(action.from))
                 problem(

@@ -2,6 +2,7 @@
 import type { ExpectationParser } from "./kinds";
 import { suggestion } from "../base/closest";
 import { checkChoices } from "./choices";
+import { placeField } from "./cluster/cluster";
 import type { Expectation, Question, Step } from "./lesson";
 import type { StepFields } from "./schema";
 import type { YamlFile } from "./yaml-file";
@@ -32,7 +33,7 @@ export function parseExpectations(
 ): Expectation[] {
     const expectations: Expectation[] = [];
     fields.expect.forEach((check, index) => {
-        const [[kind, spec] = []] = Object.entries(check);
+        const [[kind, written] = []] = Object.entries(check);
         if (kind === undefined) return;
         const known = kinds.get(kind);
         if (!known) {
@@ -45,14 +46,23 @@ export function parseExpectations(
             return;
         }
         const before = yaml.problems.length;
+        const { on, spec } = withoutPlace(written);
+        const place = on === undefined ? undefined : yaml.check(placeField, [id, "expect", index, kind, "on"], on);
         const parsed = yaml.check(known.schema, [id, "expect", index, kind], spec);
         if (yaml.problems.length > before) return;
-        expectations.push({ kind, spec: parsed });
+        expectations.push({ kind, spec: parsed, ...(place && { on: place }) });
         if (kind === "answer") checkChoices(parsed, fields.questions ?? {}, [id, "expect", index, kind], yaml);
         for (const { path, ...remark } of known.remarks?.(spec, parsed) ?? [])
             yaml.remark([id, "expect", index, kind, ...path], remark);
     });
     return expectations;
+}
+
+/** `on` is a field of every kind, and no kind's schema knows it. */
+function withoutPlace(written: unknown): { on?: unknown; spec: unknown } {
+    if (!isFields(written)) return { spec: written };
+    const { on, ...spec } = written;
+    return { on, spec };
 }
 
 export function parseQuestions(fields: StepFields, predictions: readonly string[]): Question[] {

@@ -4,6 +4,7 @@
  */
 import * as v from "valibot";
 import { SEPARATOR } from "../base/several-choices";
+import { clusterField } from "./cluster/cluster";
 import { formatField } from "./format";
 import { observe } from "./observations/schema";
 import { prepareLesson, prepareStep } from "./scene-schema";
@@ -175,6 +176,7 @@ export const headerSchema = v.strictObject({
         ),
         v.description("What the workspace begins with, beside the lesson's own start/."),
     ),
+    cluster: clusterField,
     prepare: prepareLesson,
     vars: v.pipe(
         v.optional(v.record(name, variableSchema), {}),

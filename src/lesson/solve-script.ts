@@ -11,10 +11,12 @@
  * another path, so that a lesson may save several versions of one file; `#: answer` answers a question with the rest of the
  * line, unchanged. Every other line that is not empty and not a comment is typed into a terminal, and the next one waits
  * until the command has ended. A command goes on in the next line as in a shell: after a backslash, `|`, `&&` or `||`, inside
- * quotes, and through its here-documents.
+ * quotes, and through its here-documents. `#: on node2: <command>` types the command into that host's terminal.
  */
+import { isPlace, terminalOn, type Place } from "../base/hosts";
+
 export type SolveAction =
-    | { kind: "type"; line: string }
+    | { kind: "type"; line: string; on?: Place }
     | { kind: "save"; /** below solution/ */ from: string; /** in the workspace */ path: string }
     | { kind: "answer"; question: string; text: string };
 
@@ -134,9 +136,14 @@ function scan(line: string, { quote, chained }: LineEnd, documents: HereDocument
     return { quote, escaped: false, chained };
 }
 
-/** undefined for a `#:` line that is neither save nor answer. */
+/** The number of the terminal that a line is typed into. */
+export const terminalOf = ({ on }: { on?: Place }): number => (on ? terminalOn(on) : 1);
+
+/** undefined for a `#:` line that is not known. */
 export function parseSolveLine(line: string): SolveAction | undefined {
     if (!line.startsWith("#:")) return { kind: "type", line };
+    const [, on = "", command] = /^#:\s*on\s+(\w+):\s*(\S[^]*)$/.exec(line) ?? [];
+    if (isPlace(on)) return { kind: "type", line: command!, on };
     const [, from, path = from] = /^#:\s*save\s+(\S+)(?:\s+as\s+(\S+))?\s*$/.exec(line) ?? [];
     if (from !== undefined && path !== undefined) return { kind: "save", from, path };
     const [, question, text] = /^#:\s*answer\s+([a-z0-9-]+)\s*=\s*(.+?)\s*$/.exec(line) ?? [];

@@ -19,9 +19,10 @@ import { sceneProblem } from "../solve-run";
 /** One file, from which a machine can start. Rejects with "prepared.scene-failed". */
 export async function makeState(lesson: Lesson, image?: BuiltImage, signal?: AbortSignal): Promise<Blob> {
     const { id, start, prepare, requires } = lesson;
+    const { standIns, memory: leastMemory } = requires;
     const folder = await mkdtemp(join(tmpdir(), "drydock-prepared-"));
     try {
-        const guest = await openHeadless({ image, signal, standIns: requires.standIns, pointsFolder: folder });
+        const guest = await openHeadless({ image, signal, standIns, leastMemory, pointsFolder: folder });
         try {
             await guest.engineReady(signal);
             const { agent, machine } = guest;

@@ -1,13 +1,30 @@
 import { createHash } from "node:crypto";
+import { setupOf } from "../../lesson/cluster/cluster";
+import { sharesCheckpoint } from "../../lesson/cluster/on-cluster";
 import type { Lesson } from "../../lesson/lesson";
+import { playground } from "../../lesson/playground";
 import { solvedPart } from "../passes/solved-part";
 
 /** Raise it when the same scene gives another state, or one in another form: page and builder then look for new files. */
 const FORM = 2;
 
-/** Names the state of a lesson whose scene is set ahead, by all that goes into it but the image; undefined for others. */
-export function preparedName(lesson: Lesson): string | undefined {
-    if (!lesson.ahead) return undefined;
+/** The lesson whose setup the prebuilt checkpoint of this one holds; undefined if it has none. */
+export function prebuiltLesson(lesson: Lesson): Lesson | undefined {
+    if (!sharesCheckpoint(lesson)) return lesson.ahead && lesson;
+    const { cluster, requires } = lesson;
+    const { scene, images } = setupOf(cluster!, requires.images);
+    return {
+        ...playground,
+        id: `cluster/${cluster!.kubernetes ? "kubernetes" : cluster!.managers ? "swarm" : "hosts"}`,
+        requires: { ...requires, lessons: [], images },
+        prepare: scene,
+    };
+}
+
+/** Names a lesson's prebuilt checkpoint by all that goes into it but the image; undefined if it has none. */
+export function preparedName(wanting: Lesson): string | undefined {
+    const lesson = prebuiltLesson(wanting);
+    if (!lesson) return undefined;
     const { id, version } = lesson;
     const scene = solvedPart({ ...lesson, solution: {}, steps: [] });
     const hash = createHash("sha256").update(JSON.stringify([FORM, id, version, scene]));

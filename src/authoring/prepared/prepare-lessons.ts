@@ -17,7 +17,7 @@ import { baseIdOf } from "../../vm/image/base";
 import { preparedPath } from "../../vm/machine";
 import { packsOfLesson } from "../lesson-packs";
 import { makeState } from "./make-state";
-import { preparedName } from "./name";
+import { prebuiltLesson, preparedName } from "./name";
 
 const FILE = "checkpoint.point";
 
@@ -39,9 +39,11 @@ interface Wanted {
 /** The checkpoints that are not in the image. */
 function wantedIn(image: BuiltImage, lessons: readonly Lesson[], workshop: Workshop, make = makeState): Wanted[] {
     const { packs } = image.manifest;
-    return lessons.flatMap(lesson => {
-        const name = preparedName(lesson);
-        if (name === undefined) return [];
+    const named = new Set<string>();
+    return lessons.flatMap(wanting => {
+        const [lesson, name] = [prebuiltLesson(wanting), preparedName(wanting)];
+        if (!lesson || name === undefined || named.has(name)) return [];
+        named.add(name);
         const file = join(image.folder, preparedPath(name));
         if (existsSync(file)) return [];
         const needed = withNeeds(packsOfLesson(lesson));
@@ -56,7 +58,7 @@ function wantedIn(image: BuiltImage, lessons: readonly Lesson[], workshop: Works
                 await writeFile(join(out, FILE), (await make(lesson, image, signal)).stream());
             },
         });
-        return [{ lesson, stage, file, lacking: needed.filter(pack => idOf(pack) === undefined) }];
+        return [{ lesson: wanting, stage, file, lacking: needed.filter(pack => idOf(pack) === undefined) }];
     });
 }
 

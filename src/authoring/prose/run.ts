@@ -9,7 +9,7 @@ import type { CommandRecord } from "../../checks/check";
 import { beganAt, StepRecord } from "../../engine/attempt";
 import { filesOf } from "../../lesson/file-tree";
 import type { Lesson, Observation, Step } from "../../lesson/lesson";
-import { solveActions } from "../../lesson/solve-script";
+import { solveActions, terminalOf } from "../../lesson/solve-script";
 import { contentOf, failures, sceneProblem, type RunOptions, type SolveTarget } from "../solve-run";
 import { blocksOf, type Block } from "./blocks";
 import { lostLinesProblem, outputProblem, statusProblem } from "./claims";
@@ -221,7 +221,8 @@ class StepWalk {
                 await target.write(action.path, contentOf(filesOf(lesson.solution), action.from));
             else {
                 onWork?.(this.step.id, action.line);
-                this.#note({ command: action.line, ...(await target.type(action.line)) }, 1);
+                const terminal = terminalOf(action);
+                this.#note({ command: action.line, ...(await target.type(action.line, terminal)) }, terminal);
             }
         }
     }

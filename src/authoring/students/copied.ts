@@ -3,7 +3,7 @@ import { plainText } from "../../base/plain-text";
 import type { CommandRecord } from "../../checks/check";
 import { filesOf } from "../../lesson/file-tree";
 import type { Lesson } from "../../lesson/lesson";
-import { solveActions } from "../../lesson/solve-script";
+import { solveActions, terminalOf } from "../../lesson/solve-script";
 import type { ProseTarget } from "../prose/run";
 import { contentOf, sceneProblem } from "../solve-run";
 
@@ -24,7 +24,6 @@ export async function runCopied(
     const commands: CommandRecord[] = [];
     const answers = new Map<string, string>();
     const passed: string[] = [];
-    const terminal = await target.terminal(1);
     for (const [index, step] of lesson.steps.entries()) {
         const problem =
             (index === 0 ? await sceneProblem("lesson", lesson.prepare, target) : undefined) ??
@@ -34,9 +33,12 @@ export async function runCopied(
             if (action.kind === "answer") answers.set(action.question, action.text);
             else if (action.kind === "save")
                 await target.write(action.path, contentOf(filesOf(classmate.solution), action.from));
-            else
-                for (const { command, code, output } of await terminal.attempt(action.line, patience))
-                    commands.push({ command, code, at: Date.now(), terminal: 1, printed: plainText(output) });
+            else {
+                const terminal = terminalOf(action);
+                const typed = await (await target.terminal(terminal)).attempt(action.line, patience);
+                for (const { command, code, output } of typed)
+                    commands.push({ command, code, at: Date.now(), terminal, printed: plainText(output) });
+            }
         }
         const results = await target.check(step, { commands, answers, began: 0 }, true);
         if (results.every(({ result }) => result.status === "pass")) passed.push(step.id);

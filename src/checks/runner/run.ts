@@ -2,6 +2,7 @@
 import { adviceFor } from "../../base/advice";
 import { limited } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
+import { isHost, type Host, type Place } from "../../base/hosts";
 import type { CheckContext, CheckKind, CheckResult, ExpectationResult } from "../check";
 import { hindranceOf } from "../explain/hindrance";
 import { CHECK_LIMIT, STEP_MARGIN } from "../limits";
@@ -29,10 +30,13 @@ export interface RunOptions {
 }
 
 /** What a run looks at. The runner adds memo and signal. */
-export type CheckSources = Omit<CheckContext, "memo" | "signal">;
+export interface CheckSources extends Omit<CheckContext, "memo" | "signal"> {
+    /** What a check on one of the lesson's hosts looks at in place of the VM's. */
+    onHost?: (host: Host) => Pick<CheckContext, "docker" | "exec" | "http">;
+}
 
 /** The checks to run; `spec` is what the kind's own schema parsed. */
-type Expectations = readonly { kind: string; spec: unknown }[];
+type Expectations = readonly { kind: string; spec: unknown; on?: Place }[];
 
 const limitOf = (kind: CheckKind | undefined, spec: unknown): number => kind?.limit?.(spec) ?? CHECK_LIMIT;
 
@@ -54,20 +58,20 @@ export async function runChecks(
 ): Promise<ExpectationResult[]> {
     const memo = createMemo();
     const results: ExpectationResult[] = [];
-    for (const { kind: name, spec } of expectations) {
+    for (const { kind: name, spec, on } of expectations) {
         options.signal?.throwIfAborted();
         const kind = checkKinds.get(name);
         const describes = kind?.describe(spec) ?? name;
         options.onStart?.({ number: results.length + 1, of: expectations.length, describes });
         const began = performance.now();
         const result = kind
-            ? await runOne(kind, spec, { ...sources, memo }, options)
+            ? await runOne(kind, spec, contextOn(on, { ...sources, memo }), options)
             : ({ status: "error", code: "checks.unknown-kind", message: `There is no check kind "${name}".` } as const);
         const milliseconds = Math.round(performance.now() - began);
         results.push({
             kind: name,
             describes,
-            about: kind?.about?.(spec),
+            about: kind?.about && `${kind.about(spec)}${on ? ` on ${on}` : ""}`,
             result: withReason(result, options.why),
             milliseconds,
         });
@@ -76,15 +80,17 @@ export async function runChecks(
     return results;
 }
 
+type Context = CheckSources & Pick<CheckContext, "memo">;
+
+function contextOn(on: Place | undefined, context: Context): Context {
+    if (on === undefined || !isHost(on) || !context.onHost) return context;
+    return { ...context, ...context.onHost(on), memo: (key, ask) => context.memo(`${on} ${key}`, ask) };
+}
+
 /** Kinds that look at nothing which a command of the terminal makes. */
 const unhindered = ["answer", "file"];
 
-async function runOne(
-    kind: CheckKind,
-    spec: unknown,
-    context: CheckSources & Pick<CheckContext, "memo">,
-    options: RunOptions,
-): Promise<CheckResult> {
+async function runOne(kind: CheckKind, spec: unknown, context: Context, options: RunOptions): Promise<CheckResult> {
     if (options.readsOnly && kind.acts?.with(spec))
         return {
             status: "waiting",

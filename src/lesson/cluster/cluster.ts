@@ -1,0 +1,111 @@
+/** The field `cluster`: a lesson runs on several Docker hosts, or on Kubernetes. */
+import * as v from "valibot";
+import { HOSTS, PLACES, type Host } from "../../base/hosts";
+import { shellWord } from "../../base/shell-word";
+import type { Scene } from "../scene";
+import { hostScripts, SCRIPTS } from "./host-scripts";
+
+const count = (least: number) =>
+    v.pipe(
+        v.number(),
+        v.integer("must be a whole number"),
+        v.minValue(least, `must be ${least} or more`),
+        v.maxValue(HOSTS.length, `must be ${HOSTS.length} or less`),
+    );
+
+export const clusterField = v.pipe(
+    v.optional(
+        v.pipe(
+            v.strictObject({
+                hosts: v.pipe(
+                    v.optional(count(2)),
+                    v.description("So many Docker hosts, named node1, node2 and node3, each with the lesson's images."),
+                ),
+                managers: v.pipe(
+                    v.optional(count(1)),
+                    v.description("The hosts start as a swarm, and the first so many are its managers."),
+                ),
+                kubernetes: v.pipe(
+                    v.optional(v.literal(true)),
+                    v.description("true: a Kubernetes cluster of one node runs in the VM, which gets 1024 MB."),
+                ),
+            }),
+            v.check(
+                ({ hosts, kubernetes }) => (hosts === undefined) !== (kubernetes === undefined),
+                "needs either `hosts` or `kubernetes`",
+            ),
+            v.check(({ hosts = 0, managers = 0 }) => managers <= hosts, "has more `managers` than `hosts`"),
+        ),
+    ),
+    v.description("The cluster that the lesson runs on. Such a lesson always gets a VM of its own."),
+);
+
+export type LessonCluster = NonNullable<v.InferOutput<typeof clusterField>>;
+
+/** The field `on` of a check. */
+export const placeField = v.pipe(
+    v.picklist(PLACES),
+    v.description("In a lesson with hosts: where the check looks. Default: node1."),
+);
+
+export const hostsOf = (cluster: LessonCluster | undefined): readonly Host[] => HOSTS.slice(0, cluster?.hosts ?? 0);
+
+/** undefined: the terminal is on the VM. `terminal` counts from 1. */
+export const hostOfTerminal = (cluster: LessonCluster | undefined, terminal: number): Host | undefined =>
+    hostsOf(cluster)[terminal - 1];
+
+/** MB */
+const KUBERNETES_MEMORY = 1024;
+const KUBERNETES_IMAGE = "kubernetes:1.34";
+
+/** Pods start from these without a pull. Any other image takes a few seconds more, once. */
+const POD_IMAGES = ["busybox:latest", "nginx:latest", "python:3.13-slim"];
+
+/** The VM's engine has these from the start, so naming them must not make another checkpoint. */
+const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$|^python:3\.13-slim$/;
+
+/** The pull's temporary file goes to memory: on the disk it would stay in every checkpoint. */
+const startKubernetes = `set -eu
+[ ! -e /run/kubernetes-started ] || exit 0
+if [ ! -d /opt/kubernetes ]; then
+    mount -t tmpfs tmpfs /var/lib/docker/tmp
+    trap 'umount /var/lib/docker/tmp' EXIT
+    docker pull -q ${KUBERNETES_IMAGE}
+    umount /var/lib/docker/tmp
+    trap - EXIT
+    cp -al "$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}' ${KUBERNETES_IMAGE})/opt/kubernetes" /opt/
+    docker rmi ${KUBERNETES_IMAGE}
+fi
+exec /opt/kubernetes/install.sh ${POD_IMAGES.join(" ")}
+`;
+
+export interface ClusterSetup {
+    /** Starts the cluster, and ends at once in a VM that has it. */
+    scene: Scene;
+    /** That the scene pulls. */
+    images: string[];
+    /** MB, at least. */
+    memory: number;
+}
+
+/** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
+export function setupOf({ hosts, managers = 0 }: LessonCluster, images: readonly string[]): ClusterSetup {
+    if (hosts === undefined) {
+        const path = "/usr/local/lib/start-kubernetes";
+        return {
+            scene: { files: [{ path, content: startKubernetes }], run: [`sh ${path}`], hidden: false },
+            images: [KUBERNETES_IMAGE, "etcd:3.5", ...POD_IMAGES],
+            memory: KUBERNETES_MEMORY,
+        };
+    }
+    const pulled = images.filter(image => !PRESENT.test(image)).sort();
+    return {
+        scene: {
+            files: Object.entries(hostScripts).map(([name, content]) => ({ path: `${SCRIPTS}/${name}`, content })),
+            run: [["bash", `${SCRIPTS}/start`, hosts, managers, ...pulled.map(shellWord)].join(" ")],
+            hidden: false,
+        },
+        images: pulled,
+        memory: 0,
+    };
+}

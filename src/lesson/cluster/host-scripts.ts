@@ -1,0 +1,101 @@
+/** The scripts that make hosts. A lesson's setup writes them into the VM, so they work with every base. */
+import { HOST_LABEL, HOST_NETWORK, runFolderOf } from "../../base/hosts";
+
+const { name: NETWORK, prefix: PREFIX } = HOST_NETWORK;
+
+export const SCRIPTS = "/usr/local/lib/hosts";
+
+/** nsenter costs a hundredth of `docker exec`. */
+const on = `#!/bin/bash
+# on HOST [COMMAND...]: runs a command on a host, or opens a shell there.
+if [ ! -d /var/lib/hosts ]; then
+    echo "on: this terminal is on $HOSTNAME. Use the terminal of the other host, or that of the VM." >&2
+    exit 125
+fi
+if ! read -r id 2>/dev/null <"/var/lib/hosts/$1/id" && [ -z "$id" ]; then
+    echo "on: there is no host '$1'. Usage: on node1 [COMMAND...]" >&2
+    exit 125
+fi
+if ! read -r pid 2>/dev/null <"/sys/fs/cgroup/docker/$id/init/cgroup.procs"; then
+    echo "on: $1 is not running. Start it: docker start $1" >&2
+    exit 125
+fi
+shift
+[ $# -gt 0 ] || set -- bash --login
+[ -d "/proc/$pid/root$PWD" ] || cd /
+exec nsenter --target "$pid" --mount --uts --ipc --net --pid --wdns="$PWD" -- "$@"
+`;
+
+const init = `#!/bin/sh
+# A host's first process. /run is a folder of the VM, so it still has what the last start left.
+rm -rf /run/*
+echo 'nameserver 198.18.0.2' >/etc/resolv.conf
+export GODEBUG=asyncpreemptoff=1
+mount --make-rshared /
+# a control group that hands controllers down cannot have processes of its own
+cd /sys/fs/cgroup
+mkdir -p init
+echo $$ >init/cgroup.procs
+for controller in $(cat cgroup.controllers); do echo "+$controller" >cgroup.subtree_control; done
+cd /
+/usr/libexec/drydock/start-containerd &
+/usr/libexec/drydock/start-dockerd &
+trap 'kill $!; wait $!; exit' TERM
+wait $!
+`;
+
+const start = `#!/bin/bash
+# start HOSTS MANAGERS [IMAGE...]: makes the hosts, and a swarm of them unless MANAGERS is 0.
+set -euo pipefail
+[ ! -e /run/hosts/started ] || exit 0
+hosts=$(seq -f 'node%g' "$1") managers=$2
+shift 2
+install -m 755 ${SCRIPTS}/on /usr/local/bin/on
+for image; do docker image inspect "$image" >/dev/null 2>&1 || docker pull -q "$image"; done
+# what an interrupted attempt has left
+if [ -d /var/lib/hosts ]; then docker rm -f $hosts; docker network rm -f ${NETWORK}; rm -rf /var/lib/hosts; fi
+
+# Each host gets the records of the VM's images, and links to their layers: nothing is unpacked, and the page cache is shared.
+mkdir -p /var/lib/hosts/store/image
+cd /var/lib/docker
+cp -a image/overlay2 /var/lib/hosts/store/image/
+tar -c --no-recursion $(ls -d overlay2 overlay2/*/ overlay2/l/* overlay2/*/link overlay2/*/lower) | tar -x -C /var/lib/hosts/store
+cd /var/lib/hosts/store
+rm -rf image/overlay2/layerdb/mounts
+for layer in overlay2/*/link; do layer=\${layer%/link}; ln -s "/var/lib/vm/$layer/diff" "$layer/diff"; done
+
+docker network create --subnet ${PREFIX}.0/24 --gateway ${PREFIX}.254 ${NETWORK}
+shared=()
+for path in /usr /etc/alternatives /etc/containerd /etc/docker/daemon.json /etc/drydock /etc/profile.d /root/.bashrc; do
+    shared+=(-v "$path:$path:ro")
+done
+for host in $hosts; do shared+=(--add-host "$host:${PREFIX}.\${host#node}"); done
+for host in $hosts; do
+    mkdir -p "/var/lib/hosts/$host/containerd"
+    cp -a /var/lib/hosts/store "/var/lib/hosts/$host/docker"
+    docker run -d --privileged --name "$host" --hostname "$host" --label ${HOST_LABEL} --cidfile "/var/lib/hosts/$host/id" \\
+        --network ${NETWORK} --ip "${PREFIX}.\${host#node}" "\${shared[@]}" -v /workspace:/workspace -v "${runFolderOf("$host")}:/run" \\
+        -v /var/lib/docker/overlay2:/var/lib/vm/overlay2:ro -v "/var/lib/hosts/$host/docker:/var/lib/docker" \\
+        -v "/var/lib/hosts/$host/containerd:/var/lib/containerd" debian:trixie-slim sh ${SCRIPTS}/init
+done
+for host in $hosts; do
+    until curl -sf -o /dev/null --unix-socket "${runFolderOf("$host")}/docker.sock" http://engine/_ping; do sleep 2; done
+done
+
+if [ "$managers" -gt 0 ]; then
+    # Certificates are valid from their making. Those of a prebuilt checkpoint must also hold on a clock that is behind.
+    date -s '-30 days' >/dev/null
+    trap "date -s '+30 days' >/dev/null" EXIT
+    on node1 docker swarm init --advertise-addr ${PREFIX}.1 --cert-expiry 175000h --dispatcher-heartbeat 8s >/dev/null
+    for host in $hosts; do
+        [ "$host" != node1 ] || continue
+        role=worker
+        [ "\${host#node}" -gt "$managers" ] || role=manager
+        on "$host" docker swarm join --token "$(on node1 docker swarm join-token -q $role)" ${PREFIX}.1:2377
+    done
+    while on node1 docker node ls --format '{{.Status}}' | grep -qv Ready; do sleep 2; done
+fi
+touch /run/hosts/started
+`;
+
+export const hostScripts: Readonly<Record<string, string>> = { on, init, start };
