@@ -26,9 +26,13 @@ test("the editor is as large as its pane in the next lesson, too", async () => {
         await page.goto(`${server().url}#/distributed/cap`);
         const [before, panel] = await heights();
         expect(before).toBeGreaterThan(0.8 * panel!);
-        for (const lesson of ["distributed/consistent-hashing", "distributed/cap"]) {
+        for (const [lesson, name] of [
+            ["distributed/consistent-hashing", "Consistent hashing"],
+            ["distributed/cap", "The CAP theorem"],
+        ]) {
             await page.evaluate(hash => void (location.hash = hash), `#/${lesson}`);
-            await page.getByRole("heading", { level: 1 }).waitFor();
+            // by its name: the last lesson has a heading and a compose.yaml, too
+            await page.getByRole("heading", { level: 1, name }).waitFor();
             await page.getByRole("treeitem", { name: "compose.yaml" }).click();
             expect((await heights())[0]).toBe(before);
         }
