@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { openShell, resumeShell, type Shell } from "../agent/shell";
 import { delay, within } from "../base/abort";
 import { toHex } from "../base/bytes";
+import { DrydockError } from "../base/errors";
 import { Lifetime } from "../base/lifetime";
 import { createWorkspace } from "../workspace/create-workspace";
 import { takePrepared } from "../engine/prepared-lesson";
@@ -66,6 +67,12 @@ async function presentState(lesson: Lesson): Promise<string | undefined> {
  * if that was done.
  */
 export async function openTarget(lesson: Lesson, { native = false, signal }: TargetOptions = {}): Promise<OpenTarget> {
+    if (native && lesson.cluster)
+        throw new DrydockError(
+            "solve.not-native",
+            `${lesson.id} runs a cluster, which changes the kernel's settings and clock.`,
+            "Solve it in the VM: leave out --native.",
+        );
     const { memory: leastMemory, standIns } = lesson.requires;
     const { id } = lesson;
     const workspace = await createWorkspace({

@@ -172,7 +172,7 @@ async function solveAll(
                     classmate,
                     signal: stop.signal,
                 });
-            return quick ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
+            return quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
         });
         recorded?.(solved.passed ? proofOf(solved) : undefined);
         return solved;

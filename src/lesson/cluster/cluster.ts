@@ -64,20 +64,27 @@ const POD_IMAGES = ["busybox:latest", "nginx:latest", "python:3.13-slim"];
 /** The VM's engine has these from the start, so naming them must not make another checkpoint. */
 const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$|^python:3\.13-slim$/;
 
-/** The pull's temporary file goes to memory: on the disk it would stay in every checkpoint. */
-const startKubernetes = `set -eu
-[ ! -e /run/kubernetes-started ] || exit 0
-if [ ! -d /opt/kubernetes ]; then
-    mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
-    docker pull -q ${KUBERNETES_IMAGE}
-    umount /var/lib/docker/tmp
-    trap - EXIT
-    cp -al "$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}' ${KUBERNETES_IMAGE})/opt/kubernetes" /opt/
-    docker rmi ${KUBERNETES_IMAGE}
-fi
-exec /opt/kubernetes/install.sh ${POD_IMAGES.join(" ")}
+/**
+ * The pull's temporary file goes to memory: on the disk it would stay in every checkpoint. The programs stay below
+ * /var/lib/docker, which is a mount that hard links cannot leave.
+ */
+const unpackKubernetes = `set -eu
+[ ! -d /opt/kubernetes ] || exit 0
+mount -t tmpfs tmpfs /var/lib/docker/tmp
+trap 'umount /var/lib/docker/tmp' EXIT
+docker pull -q ${KUBERNETES_IMAGE}
+cp -alf "$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}' ${KUBERNETES_IMAGE})/opt/kubernetes" /var/lib/docker/
+docker rmi ${KUBERNETES_IMAGE}
+ln -s /var/lib/docker/kubernetes /opt/
 `;
+
+/** Separate commands, because each has a time limit of its own. */
+const installKubernetes = [
+    `configure ${POD_IMAGES.join(" ")}`,
+    "control-plane",
+    "node",
+    `first-pods ${POD_IMAGES.join(" ")}`,
+].map(phase => `/opt/kubernetes/install.sh ${phase}`);
 
 export interface ClusterSetup {
     /** Starts the cluster, and ends at once in a VM that has it. */
@@ -91,9 +98,9 @@ export interface ClusterSetup {
 /** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
 export function setupOf({ hosts, managers = 0 }: LessonCluster, images: readonly string[]): ClusterSetup {
     if (hosts === undefined) {
-        const path = "/usr/local/lib/start-kubernetes";
+        const path = "/usr/local/lib/unpack-kubernetes";
         return {
-            scene: { files: [{ path, content: startKubernetes }], run: [`sh ${path}`], hidden: false },
+            scene: { files: [{ path, content: unpackKubernetes }], run: [`sh ${path}`, ...installKubernetes], hidden: false },
             images: [KUBERNETES_IMAGE, "etcd:3.5", ...POD_IMAGES],
             memory: KUBERNETES_MEMORY,
         };

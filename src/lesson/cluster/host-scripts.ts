@@ -91,9 +91,12 @@ if [ "$managers" -gt 0 ]; then
         [ "$host" != node1 ] || continue
         role=worker
         [ "\${host#node}" -gt "$managers" ] || role=manager
-        on "$host" docker swarm join --token "$(on node1 docker swarm join-token -q $role)" ${PREFIX}.1:2377
+        token=$(on node1 docker swarm join-token -q $role)
+        # on a busy computer the command gives up waiting, and the host goes on joining
+        said=$(on "$host" docker swarm join --token "$token" ${PREFIX}.1:2377 2>&1) || [[ $said == *background* ]] ||
+            { echo "$said" && exit 1; }
+        until [ "$(on node1 docker node inspect -f '{{.Status.State}}' "$host" 2>/dev/null)" = ready ]; do sleep 3; done
     done
-    while on node1 docker node ls --format '{{.Status}}' | grep -qv Ready; do sleep 2; done
 fi
 touch /run/hosts/started
 `;

@@ -16,10 +16,11 @@ const STATUS = "var/lib/dpkg/status";
 /** By the image's folder in vm-images/hub. */
 const REMARKS: Partial<Record<string, string>> = {
     busybox: "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config.",
+    kubernetes: "Apache-2.0. Compiled by Drydock, with the changes in vm-images/hub/kubernetes/edits.json.",
     node: "npm (Artistic-2.0) is changed by vm-images/hub/node/install.sh. ICU's data is cut to fewer languages.",
     openjdk: "GPL-2.0 with the Classpath exception. Its modules are chosen with jlink.",
 };
-const WITH_GO_PROGRAM = ["labstore", "dockerfile"];
+const WITH_GO_PROGRAM = ["labstore", "dockerfile", "kubernetes"];
 /** Bytes: no Go program is smaller. */
 const SMALLEST_PROGRAM = 1_000_000;
 
@@ -78,7 +79,7 @@ export class ContainerReader {
                 components: unrecorded,
             },
             ...[...files].flatMap(([path, content]) =>
-                path === STATUS ? [] : ownProgram(`${title}: /${path}`, content),
+                path === STATUS ? [] : ownProgram(`${title}: /${path}`, content, REMARKS[folder]),
             ),
         ].filter(section => section.components.length > 0);
     }

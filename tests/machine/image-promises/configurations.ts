@@ -235,5 +235,6 @@ export const configurations: readonly PromisedConfiguration[] = [
         variables: { NATS_SERVER: "$VERSION" },
     },
     { ref: "labstore:1", entrypoint: ["labstore"], folder: "/usr/src/labstore", ports: tcp(7000) },
+    { ref: "kubernetes:1.34", command: ["/opt/kubernetes/kubectl", "version", "--client"] },
     { ref: "docker/dockerfile:1", entrypoint: ["/bin/dockerfile-frontend"] },
 ];

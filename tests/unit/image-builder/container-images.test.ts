@@ -60,6 +60,7 @@ describe("tags", () => {
 /** Docker Hub has no image of these names, so they say something else of themselves. */
 const ownNames: Record<string, string> = {
     etcd: "Upstream's own images are at quay.io/coreos/etcd",
+    kubernetes: "compiled by Drydock",
     labstore: "Drydock's own",
 };
 

@@ -1,28 +1,46 @@
 #!/bin/bash
-# Installs and starts a cluster of one node in the VM. Arguments: images that Pods can use without a pull.
+# install.sh PHASE [IMAGE...]: one phase of starting a cluster of one node in the VM. A phase that is done ends at once,
+# and one that was interrupted can run again. The images are those that Pods can use without a pull.
 set -euo pipefail
+phase=$1
+shift
+[ ! -e "/run/kubernetes/$phase" ] || exit 0
 cd /opt/kubernetes
-mkdir -p /etc/kubernetes /var/log/kubernetes /var/lib/kubernetes/volumes ~/.kube
-for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet coredns docker-images; do
-    ln -sf kube "$name"
-done
-ln -sf "$PWD/kubectl" /usr/local/bin/kubectl
-ln -sf "$PWD/completion.sh" /etc/profile.d/kubectl.sh
-# the built-in provisioner has this path in its code, and /tmp is a small tmpfs
-ln -sfn /var/lib/kubernetes/volumes /tmp/hostpath_pv
-[ -s /etc/machine-id ] || openssl rand -hex 16 >/etc/machine-id
+mkdir -p /run/kubernetes
 
-for image in etcd:3.5 "$@"; do docker image inspect "$image" >/dev/null 2>&1 || docker pull -q "$image"; done
-ln -f "$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}' etcd:3.5)/usr/bin/etcd" etcd
-tar -c pause | docker import -c 'ENTRYPOINT ["/pause"]' - drydock.lab/pause:1
+# There is no deadline but the setup's own, because a busy host can be many times slower.
+wait_for() { until "$@" >/dev/null 2>&1; do sleep 3; done; }
 
-# One certificate for every component, valid for every date that the guest's clock accepts.
-openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /etc/kubernetes/tls.key \
-    -out /etc/kubernetes/tls.crt -not_before 20200101000000Z -not_after 20371231000000Z -subj /O=system:masters/CN=drydock \
-    -addext subjectAltName=IP:127.0.0.1,IP:198.18.0.1,IP:10.96.0.1,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc,DNS:kubernetes.default.svc.cluster.local
-token=$(openssl rand -hex 16)
-echo "$token,admin,admin,system:masters" >/etc/kubernetes/tokens.csv
-cat >/etc/kubernetes/admin.conf <<END
+start() {
+    for component; do
+        setsid -f flock -n "/run/kubernetes/$component.lock" ./component.sh "$component" \
+            >>"/var/log/kubernetes/$component.log" 2>&1 </dev/null
+    done
+}
+
+case $phase in
+configure)
+    mkdir -p /etc/kubernetes /var/log/kubernetes /var/lib/kubernetes/volumes ~/.kube
+    for name in kube-apiserver kube-controller-manager kube-scheduler kube-proxy kubelet coredns docker-images; do
+        ln -sf kube "$name"
+    done
+    ln -sf "$PWD/kubectl" /usr/local/bin/kubectl
+    ln -sf "$PWD/completion.sh" /etc/profile.d/kubectl.sh
+    # the built-in provisioner has this path in its code, and /tmp is a small tmpfs
+    ln -sfn /var/lib/kubernetes/volumes /tmp/hostpath_pv
+    [ -s /etc/machine-id ] || openssl rand -hex 16 >/etc/machine-id
+
+    for image in etcd:3.5 "$@"; do docker image inspect "$image" >/dev/null 2>&1 || docker pull -q "$image"; done
+    ln -f "$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}' etcd:3.5)/usr/bin/etcd" etcd
+    tar -c pause | docker import -c 'ENTRYPOINT ["/pause"]' - drydock.lab/pause:1
+
+    # One certificate for every component, valid for every date that the guest's clock accepts.
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /etc/kubernetes/tls.key \
+        -out /etc/kubernetes/tls.crt -not_before 20200101000000Z -not_after 20371231000000Z -subj /O=system:masters/CN=drydock \
+        -addext subjectAltName=IP:127.0.0.1,IP:198.18.0.1,IP:10.96.0.1,DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc,DNS:kubernetes.default.svc.cluster.local
+    token=$(openssl rand -hex 16)
+    echo "$token,admin,admin,system:masters" >/etc/kubernetes/tokens.csv
+    cat >/etc/kubernetes/admin.conf <<END
 apiVersion: v1
 kind: Config
 current-context: drydock
@@ -32,35 +50,39 @@ clusters:
 users: [{ name: admin, user: { token: "$token" } }]
 contexts: [{ name: drydock, context: { cluster: drydock, user: admin } }]
 END
-# a copy, so that a student's change of context does not reach the components
-cp /etc/kubernetes/admin.conf ~/.kube/config
+    # a copy, so that a student's change of context does not reach the components
+    cp /etc/kubernetes/admin.conf ~/.kube/config
 
-mount --make-rshared /
-iptables -t nat -A POSTROUTING -s 10.244.0.0/24 ! -d 10.244.0.0/24 -j MASQUERADE
-iptables -A FORWARD -i cni0 -j ACCEPT
-iptables -A FORWARD -o cni0 -j ACCEPT
-
-# wait_for WHAT COMMAND...: there is no deadline but the setup's own, because a busy host can be many times slower.
-wait_for() {
-    echo "Waiting for $1"
-    until "${@:2}" >/dev/null 2>&1; do sleep 3; done
-}
-start() { for component; do setsid -f ./component.sh "$component" >>"/var/log/kubernetes/$component.log" 2>&1 </dev/null; done; }
-
-start etcd containerd
-wait_for etcd curl -sf http://127.0.0.1:2379/health
-start kube-apiserver
-wait_for "the API server" curl -sf -m 60 --cacert /etc/kubernetes/tls.crt https://127.0.0.1:6443/readyz
-start docker-images kubelet kube-controller-manager kube-scheduler kube-proxy coredns api-proxy
-wait_for "the cluster's own objects" kubectl apply -f objects.yaml
-wait_for "the node" kubectl wait --for=condition=Ready node/drydock --timeout=60s
-wait_for "the default service account" kubectl get serviceaccount default
-
-# A first Pod links its image's layers and reads the code that every later Pod needs.
-for image in "$@"; do
-    kubectl run first --image="$image" --restart=Never --command -- true
-    kubectl wait --for=jsonpath='{.status.phase}'=Succeeded pod/first --timeout=300s
+    # as for Docker's containers: a fork bomb in a Pod must not stop the VM
+    mkdir -p /sys/fs/cgroup/k8s.io
+    echo 1024 >/sys/fs/cgroup/k8s.io/pids.max
+    mount --make-rshared /
+    iptables -t nat -A POSTROUTING -s 10.244.0.0/24 ! -d 10.244.0.0/24 -j MASQUERADE
+    iptables -A FORWARD -i cni0 -j ACCEPT
+    iptables -A FORWARD -o cni0 -j ACCEPT
+    ;;
+control-plane)
+    start etcd containerd
+    wait_for curl -sf http://127.0.0.1:2379/health
+    start kube-apiserver
+    until curl -sf -m 60 -o /dev/null --cacert /etc/kubernetes/tls.crt https://127.0.0.1:6443/readyz; do sleep 10; done
+    ;;
+node)
+    start docker-images kubelet kube-controller-manager kube-scheduler kube-proxy coredns api-proxy
+    wait_for kubectl apply -f objects.yaml
+    wait_for kubectl wait --for=condition=Ready node/drydock --timeout=60s
+    wait_for kubectl get serviceaccount default
+    ;;
+first-pods)
+    # A first Pod links its image's layers, and reads the code that every later Pod needs.
+    for image; do
+        kubectl delete pod first --ignore-not-found
+        kubectl run first --image="$image" --restart=Never --command -- true
+        kubectl wait --for=jsonpath='{.status.phase}'=Succeeded pod/first --timeout=300s
+    done
     kubectl delete pod first
-done
-kubectl delete events --all >/dev/null
-touch /run/kubernetes-started
+    kubectl delete --raw /api/v1/namespaces/default/events >/dev/null
+    ;;
+*) echo "There is no phase $phase." >&2 && exit 2 ;;
+esac
+touch "/run/kubernetes/$phase"

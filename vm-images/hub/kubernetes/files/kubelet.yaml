@@ -8,7 +8,9 @@ clusterDomain: cluster.local
 tlsCertFile: /etc/kubernetes/tls.crt
 tlsPrivateKeyFile: /etc/kubernetes/tls.key
 authentication: { x509: { clientCAFile: /etc/kubernetes/tls.crt } }
-podPidsLimit: 512
+# the kernel has no cpuset controller, which the groups of Pods would need; containers keep their own limits
+cgroupsPerQOS: false
+enforceNodeAllocatable: []
 nodeStatusUpdateFrequency: 60s
 nodeLeaseDurationSeconds: 1200
 syncFrequency: 1m
