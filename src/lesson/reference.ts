@@ -1,5 +1,6 @@
 /** The reference of a lesson's fields, as Markdown, generated from the schema. */
 import * as v from "valibot";
+import { PLACES } from "../base/hosts";
 import { courseSchema } from "./course-schema";
 import { fenceLanguages } from "./fences";
 import { headerSchema, partSchema, stepSchema } from "./schema";
@@ -26,9 +27,13 @@ export function lessonReference(): string {
         ...table(headerSchema as AnySchema),
         "## checks.yaml, each step by its id",
         ...table(stepSchema as AnySchema),
+        "With hosts (`cluster.hosts`), every check also takes `on`: where it looks. Default: node1.",
+        "",
+        `Values of \`on\`: ${PLACES.join(", ")}.`,
+        "",
         "## Fences",
         "",
-        "The first word is the language. The words after it say what the student can do: `run` (with `terminal=2`, `interrupt`, and for `solve --prose`: `fails`, `stays`), `save=<path>`, `copy`, or nothing.",
+        "The first word is the language. The words after it say what the student can do: `run` (with `terminal=2`, or `on=node2` for the terminal of a host, `interrupt`, and for `solve --prose`: `fails`, `stays`), `save=<path>`, `copy`, or nothing.",
         "",
         `Languages: ${fenceLanguages.join(", ")}.`,
         "",
@@ -42,7 +47,7 @@ export function lessonReference(): string {
         "",
         "## solve.sh",
         "",
-        "`## step: <id>` begins a step's section. `#: save <path>` copies that file from solution/ to the workspace, `#: save <path> as <path>` saves it under another path, `#: answer <question> = <text>` answers a question, and every other line is typed into a terminal. A command may continue after a backslash, `|`, `&&` or `||`, inside quotes, and in here-documents.",
+        "`## step: <id>` begins a step's section. `#: save <path>` copies that file from solution/ to the workspace, `#: save <path> as <path>` saves it under another path, `#: answer <question> = <text>` answers a question, `#: on <host>: <command>` types the command into the terminal of that host (or of `vm`), and every other line is typed into the first terminal. A command may continue after a backslash, `|`, `&&` or `||`, inside quotes, and in here-documents.",
         "",
     ].join("\n");
 }
