@@ -18,7 +18,7 @@ const allowed: Record<string, readonly string[]> = {
     faults: ["docker", "agent", "base"],
     cluster: ["faults", "docker", "agent", "base"],
     lab: ["docker", "agent", "base"],
-    checks: ["faults", "docker", "agent", "base"],
+    checks: ["faults", "guest", "docker", "agent", "base"],
     laptop: ["base"],
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
     backup: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],

@@ -10,10 +10,13 @@ import { file } from "./kinds/file/file";
 import { history } from "./kinds/history/history";
 import { http } from "./kinds/http/http";
 import { image } from "./kinds/image/image";
+import { kubernetes } from "./kinds/kubernetes/kubernetes";
 import { link } from "./kinds/link/link";
 import { network } from "./kinds/network/network";
+import { node } from "./kinds/node/node";
 import { script } from "./kinds/script/script";
 import { service } from "./kinds/service/service";
+import { stack } from "./kinds/stack/stack";
 import { volume } from "./kinds/volume/volume";
 
 const all: readonly CheckKind[] = [
@@ -22,7 +25,10 @@ const all: readonly CheckKind[] = [
     network,
     volume,
     compose,
+    node,
     service,
+    stack,
+    kubernetes,
     http,
     file,
     exec,

@@ -106,6 +106,7 @@ export function createDocker(agent: EngineSocket, options: { backoff?: Backoff }
         },
         swarm: {
             role: async signal => swarm.toRole(await ask(swarm.info, "/info", signal)),
+            nodes: async signal => (await ask(swarm.nodeList, "/nodes", signal)).map(swarm.toNode),
             services: async signal => (await ask(swarm.serviceList, "/services", signal)).map(swarm.toService),
             tasks: async (serviceId, signal) => {
                 const filters = encodeURIComponent(JSON.stringify({ service: [serviceId] }));

@@ -134,12 +134,41 @@ export interface SwarmService {
     /** How many tasks it shall keep running; undefined for a global service, which has one on every machine. */
     replicas: number | undefined;
     ports: PortBinding[];
+    /** The stack that made it, if one did. */
+    stack: string | undefined;
+    env: Record<string, string>;
+    /** By name. */
+    secrets: string[];
+    /** "node.role==worker" */
+    constraints: string[];
+    /** Of the last update: "updating", "paused", "completed", "rollback_completed"...; "" if there was none. */
+    update: string;
+}
+
+export interface SwarmNode {
+    id: string;
+    /** Its host name. A host that has left and joined again is listed twice. */
+    name: string;
+    /** "manager" or "worker". */
+    role: string;
+    /** "ready", "down", "unknown" or "disconnected". */
+    state: string;
+    /** "active", "pause" or "drain". */
+    availability: string;
+    labels: Record<string, string>;
 }
 
 /** One container that a service shall run; a failed task stays in the list beside the one that replaces it. */
 export interface SwarmTask {
     id: string;
+    /** 0 in a global service. */
     slot: number;
+    /** "" before it is placed. */
+    nodeId: string;
+    /** Without the digest. */
+    image: string;
+    /** Equal for tasks that were made from the same settings of their service. */
+    template: string;
     /** "pending", "preparing", "running", "failed", "rejected", "shutdown"... */
     state: string;
     /** What the swarm wants it to be: "running", "shutdown"... */
@@ -191,6 +220,7 @@ export interface Docker {
     };
     readonly swarm: {
         role(signal?: AbortSignal): Promise<SwarmRole>;
+        nodes(signal?: AbortSignal): Promise<SwarmNode[]>;
         services(signal?: AbortSignal): Promise<SwarmService[]>;
         tasks(serviceId: string, signal?: AbortSignal): Promise<SwarmTask[]>;
     };

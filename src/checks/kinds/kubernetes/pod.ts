@@ -1,0 +1,155 @@
+/** Why a Pod is not ready, from its conditions, its containers' statuses and its events. */
+import { adviceFromLog } from "../../explain/app-log";
+import { lastLines } from "../../outcome";
+import { transient, type Problem } from "../../within";
+import type { Api } from "./api";
+import { fail } from "./failures";
+import { conditionOf, containersOf, type ApiObject, type ContainerStatus } from "./objects";
+
+/** Milliseconds in which a failing probe may only mean that the app is still starting, in an emulated processor. */
+const youth = 60_000;
+
+/** Restarts after which a container that runs again is no longer given the benefit of the doubt. */
+const fewRestarts = 2;
+
+const expected = "a ready Pod";
+
+export const isReady = (pod: ApiObject): boolean => conditionOf(pod, "Ready") !== undefined;
+
+const statusesOf = ({ status }: ApiObject): ContainerStatus[] => [
+    ...(status?.initContainerStatuses ?? []),
+    ...(status?.containerStatuses ?? []),
+];
+
+/** Stops at the first problem that needs the student, because each Pod costs requests. */
+export async function podsProblem(pods: readonly ApiObject[], api: Api): Promise<Problem | undefined> {
+    const problems: Problem[] = [];
+    for (const pod of pods.filter(one => !isReady(one))) {
+        const problem = await podProblem(pod, api);
+        if (!problem.transient) return problem;
+        problems.push(problem);
+    }
+    return problems.find(one => one.code !== "kubernetes.starting") ?? problems[0];
+}
+
+async function podProblem(pod: ApiObject, api: Api): Promise<Problem> {
+    const { name } = pod.metadata;
+    const describe = api.kubectl("describe", "pod", name);
+    const unscheduled = conditionOf(pod, "PodScheduled", "False");
+    if (unscheduled)
+        return transient(
+            fail("kubernetes.pending", {
+                message: `The Pod ${name} is Pending: the scheduler finds no node for it. Its reason is below; compare it with the Pod's requests, node selector and volumes in ${describe}.`,
+                expected,
+                found: "Pending",
+                excerpt: unscheduled.message,
+            }),
+            /unbound immediate|not-ready/.test(unscheduled.message ?? ""),
+        );
+    for (const container of statusesOf(pod).filter(one => !one.ready)) {
+        const problem = (await waitingProblem(pod, container, api)) ?? (await crashProblem(pod, container, api));
+        if (problem) return problem;
+    }
+    const phase = pod.status?.phase ?? "Pending";
+    if (phase === "Succeeded" || phase === "Failed")
+        return fail("kubernetes.not-ready", {
+            message: `The Pod ${name} has finished, and will not run again. Look at ${describe}, then delete it and create one that keeps running.`,
+            expected,
+            found: phase,
+            excerpt: pod.status?.message,
+        });
+    const events = await api.events(pod);
+    const mount = events.find(one => one.reason === "FailedMount" && /not found|non-existent/.test(one.message ?? ""));
+    if (mount && phase === "Pending")
+        // the event stays when the student has made what was missing, and the kubelet tries again by itself
+        return transient(
+            configError(pod, "FailedMount", mount.message, api),
+            await isThereNow(mount.message ?? "", api),
+        );
+    const probe = events.find(one => one.reason === "Unhealthy" && /^(Readiness|Startup)/.test(one.message ?? ""));
+    const unready = statusesOf(pod).find(one => !one.ready && one.state?.running);
+    if (probe && unready) {
+        const young = api.now - Date.parse(unready.state?.running?.startedAt ?? "") < youth;
+        return transient(
+            fail("kubernetes.not-ready", {
+                message: `The Pod ${name} runs, but is not ready: its ${probe.message?.startsWith("Startup") ? "startup" : "readiness"} probe fails, as shown below. ${young ? "The app may still be starting. If it stays so, compare" : "Compare"} the probe in ${describe} with the port and path on which the app answers.`,
+                expected,
+                found: "a failing probe",
+                excerpt: probe.message,
+            }),
+            young,
+        );
+    }
+    return transient(
+        fail("kubernetes.starting", {
+            message: `The Pod ${name} is still starting. Wait a little; ${api.kubectl("get", "pods")} shows how far it is.`,
+            expected,
+            found: phase,
+        }),
+    );
+}
+
+async function isThereNow(complaint: string, api: Api): Promise<boolean> {
+    const [, kind, name] = /(configmap|secret) "([^"]+)" not found/.exec(complaint) ?? [];
+    return name !== undefined && (await api.get(kind === "secret" ? "Secret" : "ConfigMap", name)) !== undefined;
+}
+
+const configError = ({ metadata: { name } }: ApiObject, found: string, excerpt: string | undefined, api: Api) =>
+    fail("kubernetes.config-error", {
+        message: `The Pod ${name} cannot be set up; the reason is below. Often it names a ConfigMap, a Secret or a key that does not exist: create that, or correct the name. ${api.kubectl("describe", "pod", name)} shows what the Pod refers to.`,
+        expected,
+        found,
+        excerpt,
+    });
+
+async function waitingProblem(pod: ApiObject, container: ContainerStatus, api: Api): Promise<Problem | undefined> {
+    const { reason = "", message } = container.state?.waiting ?? {};
+    if (/^CreateContainer(Config)?Error$/.test(reason))
+        return transient(configError(pod, reason, message, api), await isThereNow(message ?? "", api));
+    if (!["ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull"].includes(reason))
+        return undefined;
+    const image = containersOf(pod).find(one => one.name === container.name)?.image ?? container.image;
+    return fail("kubernetes.image-pull", {
+        message: `The Pod ${pod.metadata.name} cannot get the image ${image ?? "of its container"} (${reason}). Check its name and tag; if it is your own, \`docker image ls\` shows whether you have built it.`,
+        expected,
+        found: reason,
+        excerpt: message,
+    });
+}
+
+async function crashProblem(pod: ApiObject, container: ContainerStatus, api: Api): Promise<Problem | undefined> {
+    const { state, lastState, restartCount = 0 } = container;
+    const end = state?.terminated ?? lastState?.terminated;
+    const backingOff = state?.waiting?.reason === "CrashLoopBackOff";
+    if (!end || (end.exitCode === 0 && !backingOff)) return undefined;
+    const { name } = pod.metadata;
+    const previous = state?.running !== undefined;
+    const log = await api.log(pod, container.name, previous);
+    const liveness = (await api.events(pod)).find(one => one.reason === "Killing" && /probe/.test(one.message ?? ""));
+    const advice =
+        end.reason === "OOMKilled"
+            ? "It used more memory than its limit allows."
+            : liveness
+              ? "Kubernetes stops it because a probe fails: compare the probe with what the app answers."
+              : end.exitCode === 0
+                ? "Its program must keep running; work that ends belongs in a Job."
+                : adviceFromLog(log);
+    const logs = api.kubectl("logs", name, "-c", container.name, ...(previous ? ["--previous"] : []));
+    return transient(
+        fail("kubernetes.crash-loop", {
+            message:
+                `The container ${container.name} of the Pod ${name} exited with code ${end.exitCode}${pod.spec?.restartPolicy === "Never" ? "" : ", and Kubernetes starts it again"}. ${logs} shows what it printed. ${advice}`.trim(),
+            expected,
+            found: `exit code ${end.exitCode}`,
+            excerpt: lastLines(`${log}\n${end.message ?? ""}`.trim()),
+        }),
+        // it may have been killed once, or have started before its database
+        restartCount <= fewRestarts && !backingOff && pod.spec?.restartPolicy !== "Never",
+    );
+}
+
+/** The end of what the failed container of a Pod printed. */
+export async function failedLog(pod: ApiObject, api: Api): Promise<string> {
+    const failed = statusesOf(pod).find(one => one.state?.terminated?.exitCode);
+    return failed ? api.log(pod, failed.name, false) : "";
+}
