@@ -1,0 +1,163 @@
+unplug:
+  goal: node3 is down, and three tasks run without it
+  points: 2
+  open: cluster
+  questions:
+    lost:
+      ask: "node3 loses power. What does the swarm do about its task?"
+      choices:
+        - "It waits until node3 is back"
+        - "It moves the container, with its files, to another node"
+        - "It starts a new task on another node"
+  expect:
+    - node: { name: node3, state: down }
+    - service: { name: timetable, replicas: 3, not-on: [node3], within: 90 }
+    - answer:
+        question: lost
+        accept: "It starts a new task on another node"
+        explain: "The service asks for three tasks now, and nothing can be copied from a host without power. Compare the IDs in `docker service ps timetable`."
+  observe:
+    spread: { prints: ["node1 ... Running ... Running", "node2 ... Running ... Running", "node3 ... Running ... Running"] }
+    down: { prints: "node3 ... Down", within: 120 }
+    moved:
+      prints:
+        - "node3 ... Shutdown ... Running"
+        - "timetable.1 ... Running ... Running"
+        - "timetable.2 ... Running ... Running"
+        - "timetable.3 ... Running ... Running"
+      within: 120
+      proves: { lost: "It starts a new task on another node" }
+  hints:
+    - "Unplug node3, and give the manager time to notice."
+    - "`docker node ls` on node1 shows when node3 is `Down`. Only then does the manager act."
+    - |
+      ```bash run on=vm
+      docker kill node3
+      ```
+
+      Then repeat `docker service ps timetable` on node1. For the question: a new task starts on another node.
+
+drain:
+  goal: node3 is back, and node2 runs no tasks
+  points: 2
+  needs: [unplug]
+  questions:
+    back:
+      ask: "node3 is Ready again, while another node runs two tasks. How many of the three tasks does node3 get?"
+      choices: ["None", "One", "All three"]
+  expect:
+    - node: { name: node3, state: ready }
+    - node: { name: node2, state: ready, availability: drain }
+    - service: { name: timetable, replicas: 3, not-on: [node2], within: 90 }
+    - answer:
+        question: back
+        accept: "None"
+        explain: "Three tasks run, so the desired state is met and the manager has nothing to do. Only a new task can be placed on node3."
+  observe:
+    stays-empty:
+      prints: ["node3 ... Ready ... Active", "timetable.1"]
+      lacks: "timetable. ... node3"
+      within: 120
+      proves: { back: "None" }
+    drained: { prints: "node3 ... Running ... Running", lacks: node2 }
+  hints:
+    - "Plug in node3 first. Then choose the row of the table in which the tasks do not stay."
+    - "`docker node update` has the option `--availability`. Run it on the manager, and name the node last."
+    - |
+      When node3 is `Ready`:
+
+      ```bash run
+      docker node update --availability drain node2
+      ```
+
+      For the question: none.
+
+managers:
+  goal: three managers, node2 unplugged, and timetable scaled to two
+  points: 2
+  needs: [drain]
+  questions:
+    change:
+      ask: "One of three managers is gone. Can you still change a service?"
+      choices: ["Yes, at once", "Only after node2 is removed from the swarm", "Only when node2 is back"]
+  expect:
+    - node: { name: node3, role: manager, state: ready }
+    - node: { name: node2, role: manager, state: down }
+    - service: { name: timetable, replicas: 2, within: 90 }
+    - answer:
+        question: change
+        accept: "Yes, at once"
+        explain: "A change needs more than half of the managers, not all of them. Two of three are enough."
+  wrong:
+    - name: scaled with the only manager
+      run: ["docker service scale -d timetable=2", "#: answer change = Yes, at once"]
+      code: node.wrong-role
+  observe:
+    three-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable", "node3 ... Reachable"], within: 120 }
+    unreachable: { prints: "node2 ... Down ... Unreachable", within: 120 }
+    accepted: { prints: "timetable scaled to 2", proves: { change: "Yes, at once" } }
+  hints:
+    - "The order matters: promote both workers, wait, unplug node2, scale."
+    - "If commands fail for lack of a leader, node2 was unplugged before node3 had become a manager. Plug it in, and wait until both are `Reachable`."
+    - "Run the commands of the text from top to bottom. Two of three managers are a quorum, so the change works at once."
+
+quorum:
+  goal: take away the quorum, and see what still works
+  points: 2
+  needs: [managers]
+  questions:
+    alone:
+      ask: "Two of three managers are gone. What still works on node1?"
+      choices:
+        - "Everything: node1 leads alone"
+        - "Its tasks respond, but the swarm cannot be managed"
+        - "Nothing: node1 stops its tasks"
+  expect:
+    - node: { quorum: false }
+    - answer:
+        question: alone
+        accept: "Its tasks respond, but the swarm cannot be managed"
+        explain: "One of three is no majority, so there is no leader to decide anything. But does a running container need a decision? Try both commands."
+  observe:
+    no-leader: { prints: "does not have a leader", within: 120 }
+    still-serves:
+      prints: "Next ferry 14:30, says node1"
+      within: 90
+      proves: { alone: "Its tasks respond, but the swarm cannot be managed" }
+  hints:
+    - "Leave node2 unplugged, and unplug node3 too."
+    - "Compare a command that needs a leader, `docker node ls`, with a request that needs only a container."
+    - |
+      ```bash run on=vm
+      docker kill node3
+      ```
+
+      Then repeat `docker node ls` on node1 until it fails. For the question: the tasks respond, but the swarm cannot be managed.
+
+recover:
+  goal: three ready nodes, node2 active, and three running tasks
+  points: 3
+  needs: [quorum]
+  expect:
+    - node: { quorum: true }
+    - node: { ready: 3, within: 90 }
+    - node: { name: node2, availability: active }
+    - service: { name: timetable, replicas: 3, within: 90 }
+  wrong:
+    - name: tried to demote the lost managers, which needs a quorum too
+      run: ["docker node demote node2 node3"]
+      code: node.no-quorum
+  hints:
+    - "Every change needs a quorum, so the hosts come first."
+    - "Plug in both hosts, and repeat `docker node ls` until they are `Ready`. A node stays drained after a restart: set its availability, then scale."
+    - |
+      ```bash run on=vm
+      docker start node2 node3
+      ```
+
+      When `docker node ls` on node1 shows three `Ready` nodes:
+
+      ```bash run
+      docker node update --availability active node2
+      docker service scale -d timetable=3
+      ```
