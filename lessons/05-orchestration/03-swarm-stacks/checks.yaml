@@ -1,0 +1,199 @@
+deploy:
+  goal: the stack shop runs web and payments
+  points: 2
+  questions:
+    name:
+      ask: "The swarm calls the service shop_web, and at least one of its tasks is on another host. Does `payments` reach it as `web`?"
+      choices: ["Yes, as with Compose", "No, only as shop_web", "No, only by a node's address and port 8000"]
+  expect:
+    - stack: { name: shop, services: [web, payments], within: 120 }
+    - answer:
+        question: name
+        accept: "Yes, as with Compose"
+        explain: "On the stack's network each service also has its name from the file. The name leads to a virtual IP address, and from there to a task on any host."
+  wrong:
+    - name: only checked the file
+      run: ["docker stack config -c compose.yaml"]
+      code: stack.missing
+  observe:
+    created: { prints: ["Creating network shop_default", "Creating service shop_web", "Creating service shop_payments"] }
+    running: { prints: ["shop_web ... 2/2", "shop_payments ... 1/1"], within: 120 }
+    by-name: { prints: "Ticket shop, version 1", within: 60, proves: { name: "Yes, as with Compose" } }
+  hints:
+    - "`docker compose up` would start containers on this host only. A swarm needs `docker stack deploy`."
+    - "`-c` names the file, and the last word is the name of the stack. Then wait until all replicas run."
+    - |
+      ```bash run
+      docker stack deploy -d --resolve-image never -c compose.yaml shop
+      ```
+
+      For the question: yes, as with Compose.
+
+secret:
+  goal: payments gets its key as a secret, and no longer as a variable
+  points: 3
+  needs: [deploy]
+  expect:
+    - service: { name: shop_payments, secrets: [payment_key], within: 90 }
+    - script:
+        name: no key among the variables of payments
+        reads: true
+        run: |
+          if docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' shop_payments | grep -q PAYMENT_KEY; then
+              echo "payments still has the variable PAYMENT_KEY. Remove it from compose.yaml, save, and deploy again."; exit 1
+          fi
+  wrong:
+    - name: changed the file, but did not deploy it
+      run: ["#: save compose.yaml"]
+      code: service.no-secret
+  observe:
+    leaked: { prints: "PAYMENT_KEY=not-a-real-key" }
+    no-value: { run: docker secret inspect payment_key, prints: '"Name": "payment_key"', lacks: '"Data"' }
+    in-a-file: { prints: payment_key, within: 60 }
+  hints:
+    - "The file needs `secrets` twice: at the top level to declare the secret, and in the service that uses it."
+    - "In `payments`, a list called `secrets` takes the place of `environment`. The swarm learns of a change only when you deploy."
+    - |
+      Create the secret and declare it as the text shows. In `payments`, replace `environment` and the line below it with `secrets: [payment_key]`. Save, then:
+
+      ```bash run
+      docker stack deploy -d --resolve-image never -c compose.yaml shop
+      ```
+
+update:
+  goal: both tasks of web serve version 2
+  points: 2
+  needs: [secret]
+  questions:
+    during:
+      ask: "What does the customer see during the update?"
+      choices:
+        - "Only errors, until both tasks are new"
+        - "Version 1 until both tasks are new, then only version 2"
+        - "Both versions, mixed for a while"
+  expect:
+    - service: { name: shop_web, env: { VERSION: "2" }, replicas: 2, within: 90 }
+    - script:
+        name: four responses of version 2 in a row
+        reads: true
+        timeout: 90
+        run: |
+          row=0
+          for try in $(seq 12); do
+              if curl -s -m 5 node1:8000 | grep -q 'version 2'; then row=$((row + 1)); else row=0; fi
+              [ "$row" -lt 4 ] || exit 0
+          done
+          echo "Not every response on port 8000 comes from version 2 yet. Deploy it, and wait until the update has completed."
+          exit 1
+    - answer:
+        question: during
+        accept: "Both versions, mixed for a while"
+        explain: "The routing mesh uses every running task. During the delay one of them is new and one is old."
+  observe:
+    customer: { prints: "Ticket shop, version 1", within: 60 }
+    updating:
+      first: ["sed -i 's/VERSION: .*/VERSION: \"2\"/' compose.yaml"]
+      prints: "Updating service shop_web"
+    completed: { prints: completed, within: 180 }
+    mixed:
+      run: awk '/version 2/ { new = 1 } new && /version 1/ { print "old after new"; exit }' requests.log
+      prints: "old after new"
+      proves: { during: "Both versions, mixed for a while" }
+    both: { prints: ["version 1", "version 2"] }
+  hints:
+    - "Change the file, and deploy it again. Swarm works out what differs."
+    - "`VERSION` is under `environment` of `web`. Save before you deploy, and wait for both tasks."
+    - |
+      ```bash run
+      sed -i 's/VERSION: .*/VERSION: "2"/' compose.yaml
+      docker stack deploy -d --resolve-image never -c compose.yaml shop
+      ```
+
+      For the question: both versions, mixed.
+
+bad:
+  goal: release version 3, and find out why it fails
+  points: 2
+  needs: [update]
+  questions:
+    broken:
+      ask: "The first task of version 3 exits. What does Swarm do with this Compose file?"
+      choices:
+        - "It replaces the second task too, and the shop is down"
+        - "It pauses the update, and one old task keeps serving"
+        - "It returns to version 2 by itself"
+    variable:
+      ask: "Which variable does version 3 miss?"
+  expect:
+    - script:
+        name: an update of web that has paused
+        reads: true
+        run: |
+          case $(docker service inspect -f '{{json .UpdateStatus}}' shop_web) in
+              *'"paused"'*) ;;
+              *'"updating"'*) echo "The update is still running. Wait until its first task has failed."; exit 1 ;;
+              *) echo "No update of shop_web is paused. Set VERSION to 3 in compose.yaml, save, and deploy."; exit 1 ;;
+          esac
+    - answer:
+        question: broken
+        accept: "It pauses the update, and one old task keeps serving"
+        explain: "Swarm watches each new task, and by default does not continue after a failure. Read the state of the update, and the version in the response."
+    - answer:
+        question: variable
+        accept: [CURRENCY, $CURRENCY]
+        explain: "Each failed task printed the name before it exited. `docker service logs shop_web` shows it."
+  wrong:
+    - name: blamed the variable that was changed
+      run: ["#: answer broken = It pauses the update, and one old task keeps serving", "#: answer variable = VERSION"]
+      code: answer.wrong
+  observe:
+    released:
+      first: ["sed -i 's/VERSION: .*/VERSION: \"3\"/' compose.yaml"]
+      prints: "Updating service shop_web"
+    paused: { prints: "paused: update paused due to failure", within: 120 }
+    still-open:
+      prints: "Ticket shop, version 2"
+      within: 60
+      proves: { broken: "It pauses the update, and one old task keeps serving" }
+    reason: { prints: "CURRENCY is not set", within: 60, proves: { variable: CURRENCY } }
+  hints:
+    - "Release it as you released version 2. Then look at the state of the update and at the logs."
+    - "The state says what Swarm did. The logs say why the task exited."
+    - |
+      ```bash run
+      sed -i 's/VERSION: .*/VERSION: "3"/' compose.yaml
+      docker stack deploy -d --resolve-image never -c compose.yaml shop
+      ```
+
+      The update pauses, and the logs name `CURRENCY`.
+
+rollback:
+  goal: two tasks of version 2, and a Compose file that says so
+  points: 3
+  needs: [bad]
+  expect:
+    - script:
+        name: version 2 in compose.yaml
+        reads: true
+        run: |
+          config=$(docker stack config -c compose.yaml) ||
+              { echo "Docker cannot read compose.yaml. Run docker stack config -c compose.yaml to see why."; exit 1; }
+          echo "$config" | grep -q 'VERSION: "2"' ||
+              { echo "compose.yaml does not ask for version 2, so the next deploy would undo a rollback. Change VERSION there, and save."; exit 1; }
+    - service: { name: shop_web, env: { VERSION: "2" }, replicas: 2, within: 90 }
+  accepts:
+    - name: deployed the corrected file instead of rolling back
+      run:
+        - "sed -i 's/VERSION: .*/VERSION: \"2\"/' compose.yaml"
+        - "docker stack deploy -d --resolve-image never -c compose.yaml shop"
+        - "until docker service inspect -f '{{.UpdateStatus.State}}' shop_web | grep completed; do sleep 5; done"
+  observe:
+    removed: { prints: ["Removing service shop_web", payment_key] }
+  hints:
+    - "Two things still say version 3: the service in the swarm, and the file."
+    - "`docker service rollback` takes the name of the service, and does not touch the file. If you deployed version 3 twice, the previous definition is broken too: correct the file and deploy that."
+    - |
+      ```bash run
+      docker service rollback -d shop_web
+      sed -i 's/VERSION: .*/VERSION: "2"/' compose.yaml
+      ```
