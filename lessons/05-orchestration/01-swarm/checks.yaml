@@ -67,7 +67,7 @@ scale:
     - name: updated the number of replicas
       run: ["docker service update -d --replicas 3 timetable"]
   observe:
-    three: { first: ["docker service scale -d timetable=3"], prints: "timetable ... 3/3", within: 90 }
+    three: { run: docker service ls, prints: "timetable ... 3/3" }
     balanced: { prints: ["says node1", "says node2", "says node3"], within: 60 }
   hints:
     - "Do not start containers. Change the number that the service asks for."

@@ -48,11 +48,16 @@ drain:
   expect:
     - node: { name: node3, state: ready }
     - node: { name: node2, state: ready, availability: drain }
-    - service: { name: timetable, replicas: 3, not-on: [node2], within: 90 }
+    - service: { name: timetable, replicas: 3, not-on: [node2] }
     - answer:
         question: back
         accept: "None"
         explain: "Three tasks run, so the desired state is met and the manager has nothing to do. Only a new task can be placed on node3."
+  wrong:
+    - name: paused the node, which keeps its tasks
+      run: ["docker node update --availability pause node2"]
+      code: node.wrong-availability
+      undo: ["docker node update --availability active node2"]
   observe:
     stays-empty:
       prints: ["node3 ... Ready ... Active", "timetable.1"]
@@ -140,9 +145,9 @@ recover:
   needs: [quorum]
   expect:
     - node: { quorum: true }
-    - node: { ready: 3, within: 90 }
+    - node: { ready: 3 }
     - node: { name: node2, availability: active }
-    - service: { name: timetable, replicas: 3, within: 90 }
+    - service: { name: timetable, replicas: 3 }
   wrong:
     - name: tried to demote the lost managers, which needs a quorum too
       run: ["docker node demote node2 node3"]

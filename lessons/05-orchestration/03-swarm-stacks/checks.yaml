@@ -180,7 +180,11 @@ rollback:
               { echo "Docker cannot read compose.yaml. Run docker stack config -c compose.yaml to see why."; exit 1; }
           echo "$config" | grep -q 'VERSION: "2"' ||
               { echo "compose.yaml does not ask for version 2, so the next deploy would undo a rollback. Change VERSION there, and save."; exit 1; }
-    - service: { name: shop_web, env: { VERSION: "2" }, replicas: 2, within: 90 }
+    - service: { name: shop_web, env: { VERSION: "2" }, replicas: 2 }
+  wrong:
+    - name: went back one version too far in the file
+      run: ["sed -i 's/VERSION: .*/VERSION: \"1\"/' compose.yaml"]
+      code: script.failed
   accepts:
     - name: deployed the corrected file instead of rolling back
       run:
