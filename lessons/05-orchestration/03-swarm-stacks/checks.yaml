@@ -179,12 +179,12 @@ rollback:
           config=$(docker stack config -c compose.yaml) ||
               { echo "Docker cannot read compose.yaml. Run docker stack config -c compose.yaml to see why."; exit 1; }
           echo "$config" | grep -q 'VERSION: "2"' ||
-              { echo "compose.yaml does not ask for version 2, so the next deploy would undo a rollback. Change VERSION there, and save."; exit 1; }
+              { echo "compose.yaml does not ask for version 2, so the next deployment would undo a rollback. Change VERSION there, and save."; exit 1; }
     - service: { name: shop_web, env: { VERSION: "2" }, replicas: 2 }
   wrong:
-    - name: went back one version too far in the file
-      run: ["sed -i 's/VERSION: .*/VERSION: \"1\"/' compose.yaml"]
-      code: script.failed
+    - name: corrected the file, but left the service as it was
+      run: ["sed -i 's/VERSION: .*/VERSION: \"2\"/' compose.yaml"]
+      code: service.wrong-env
   accepts:
     - name: deployed the corrected file instead of rolling back
       run:
