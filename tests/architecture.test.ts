@@ -120,6 +120,8 @@ const allowed: Record<string, readonly string[]> = {
         "checks",
         "workspace",
         "storage",
+        "guest",
+        "docker",
         "agent",
         "vm",
         "lesson",

@@ -3,8 +3,11 @@ import type { Agent } from "../agent/agent";
 import { openShell, resumeShell, type Shell, type ShellMemory, type ShellOptions } from "../agent/shell";
 import { abortable } from "../base/abort";
 import { DrydockError } from "../base/errors";
+import type { Host } from "../base/hosts";
+import { overriding } from "../base/overriding";
 import type { CommandRecord } from "../checks/check";
 import type { RunningCommands } from "../engine/running-commands";
+import { onHost, terminalsOn } from "../guest/cluster/on-host";
 import type { Guest } from "../guest/guest";
 import type { TerminalShell } from "../ui/sandbox";
 import { timeCommand, type TimedCommand } from "./marks";
@@ -36,6 +39,8 @@ export interface ShellsListener {
     guest(): Promise<Guest>;
     /** No prompt appears before the student's files are there. */
     filesReady(): Promise<void>;
+    /** undefined: the terminal is on the VM. */
+    hostOf(terminal: number): Host | undefined;
     prompted(): void;
     /** `running`: a command gets the input, not the shell. */
     typed(running: boolean): void;
@@ -82,7 +87,9 @@ export class SessionShells {
     ): Promise<TerminalShell> {
         const { listener } = this;
         const { agent, machine } = await abortable(listener.guest(), signal);
-        const opening = open(agent);
+        const host = listener.hostOf(terminal);
+        // not only the shell: the recorder looks up the ids in a command in the engine of that host
+        const opening = open(host ? overriding(agent, { ...onHost(agent, host), ...terminalsOn(agent, host) }) : agent);
         let shell: SessionShell;
         try {
             [shell] = await Promise.all([abortable(opening, signal), abortable(listener.filesReady(), signal)]);

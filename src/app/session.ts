@@ -11,6 +11,7 @@ import { Signal, Store } from "../base/store";
 import { ClusterWatch } from "../cluster/cluster-watch";
 import { openGuest, type Guest } from "../guest/guest";
 import { LabWatch } from "../lab/lab-watch";
+import { hostOfTerminal } from "../lesson/cluster/cluster";
 import { usesCompose } from "../lesson/uses-compose";
 import type { MachineNeeds } from "../lesson/lesson-address";
 import { ownPythonHost } from "../internet/own-host";
@@ -101,6 +102,7 @@ export class Session implements Sandbox {
         this.#shells = new SessionShells(options, {
             guest: () => this.#guest.promise,
             filesReady: () => this.#filesReady.promise,
+            hostOf: terminal => hostOfTerminal(this.#needs.cluster, terminal),
             prompted: () => this.#seePrompt(),
             typed: running => this.typed.emit({ running }),
             started: command => {
@@ -189,7 +191,8 @@ export class Session implements Sandbox {
             machine.prefetch();
             lifetime.add(this.#watch.start(guest));
             await abortable(this.#lesson.lesson.scenes.calm(abort.signal), abort.signal);
-            lifetime.add(this.#warmUp.start(guest));
+            // a cluster needs the CPU and the memory itself
+            if (!this.#needs.cluster) lifetime.add(this.#warmUp.start(guest));
             this.#lesson.lesson.engine.checkSoon();
         } catch (thrown) {
             if (abort.signal.aborted || isAbort(thrown)) return;

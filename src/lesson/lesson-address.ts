@@ -2,6 +2,7 @@
  * Where a page finds its courses, and what its first script must know about them. Small, because it is loaded before
  * everything else.
  */
+import type { LessonCluster } from "./cluster/cluster";
 
 /** What a lesson needs from its machine, if that differs from the usual machine; {} for most. */
 export interface MachineNeeds {
@@ -9,6 +10,8 @@ export interface MachineNeeds {
     memory?: number;
     /** Name of the state that was prepared for the lesson. */
     prepared?: string;
+    /** The VM runs this cluster, and belongs to one lesson. Known only once that lesson is loaded. */
+    cluster?: LessonCluster;
 }
 
 /**

@@ -3,6 +3,7 @@ import { Lifetime, type Stop } from "../base/lifetime";
 import { passedLines } from "../engine/lost-work";
 import type { Transcript } from "../engine/transcript";
 import type { SaveState } from "../workspace/workspace";
+import { hostsOf } from "../lesson/cluster/cluster";
 import type { Step } from "../lesson/lesson";
 import { courseOf, inCourse, PLAYGROUND } from "../lesson/lesson-address";
 import type { CourseIndex, LessonName } from "../lesson/packed";
@@ -17,7 +18,8 @@ import { Desks, type Desk } from "./desks.svelte";
 import { Code } from "./editor/code.svelte";
 import type { Editor } from "./editor/editor.svelte";
 import { Transfer } from "./editor/transfer/transfer.svelte";
-import { applySolution, type ApplyOptions, type SolutionHands } from "./lesson/apply-solution";
+import { applySolution, runOptionsOf, type ApplyOptions, type SolutionHands } from "./lesson/apply-solution";
+import { placedLines } from "./lesson/placed-lines";
 import { KeptView } from "./kept/kept-view.svelte";
 import type { LessonView } from "./lesson/lesson-view.svelte";
 import { Arrival } from "./lesson/arrival";
@@ -34,6 +36,7 @@ import type { OpenLesson } from "./open-lesson";
 import type { Sandbox } from "./sandbox";
 import { tellEngineEnd, tellFallback, tellNotStored } from "./status/troubles";
 import { TranscriptView } from "./transcript/transcript-view.svelte";
+import { placeOfTerminal } from "./terminal/places";
 import type { RecalledTerminal } from "./terminal/terminal-tab.svelte";
 import { Terminals } from "./terminal/terminals.svelte";
 import type { CourseMenu, WorkbenchOptions } from "./workbench-options";
@@ -78,6 +81,8 @@ export class Workbench {
     readonly #finished: Watched<ReadonlySet<string>>;
     readonly #desks: Desks;
     readonly #lifetime = new Lifetime();
+    /** Aborts when the student leaves the lesson. */
+    #visit = new AbortController();
 
     constructor(options: WorkbenchOptions) {
         const { lesson, course, sandbox, settings, navigate, notices } = options;
@@ -106,6 +111,7 @@ export class Workbench {
             sandbox,
             settings,
             notices: this.notices,
+            cluster: () => this.lesson.lesson.cluster,
             onLink: address => this.#follow(address),
             onCopy: text => void this.#copy(text),
             makeScreen: options.makeScreen,
@@ -117,6 +123,7 @@ export class Workbench {
         this.cluster = new ClusterView(sandbox.cluster, this.notices);
         this.proseActions = {
             run: (command, options) => void this.run(command, options),
+            placeOf: terminal => placeOfTerminal(this.lesson.lesson.cluster, terminal),
             runInBrowser: command => void this.#runInBrowser(command),
             save: (path, text) => void this.editor.propose(path, text),
             copy: text => this.#copy(text),
@@ -209,6 +216,8 @@ export class Workbench {
 
     /** Replaces the current lesson with another. Terminals and network stay. */
     change(opened: OpenLesson, step?: string): void {
+        this.#visit.abort();
+        this.#visit = new AbortController();
         this.#desks.go(opened);
         this.#openPanes();
         this.preview.close();
@@ -330,8 +339,8 @@ export class Workbench {
         const { editor, lesson, commands } = this;
         const hands: SolutionHands = {
             save: (path, text) => editor.offer(path, text, `The solution's ${path}`),
-            run: async (command, signal) => {
-                await this.run(command);
+            run: async (command, signal, where) => {
+                await this.run(command, where);
                 await commands.next(signal);
             },
             answer: (question, text) => lesson.answer(question, text),
@@ -343,10 +352,22 @@ export class Workbench {
     #offerPassedSteps(): NoticeAction | undefined {
         const lines = passedLines(this.#desk.opened.engine.state);
         if (lines.length === 0) return undefined;
-        const run = async () => {
-            for (const line of lines) await this.run(line);
-        };
-        return { label: "Do the passed steps again", run: () => void run() };
+        return { label: "Do the passed steps again", run: () => void this.runAgain(lines) };
+    }
+
+    /** Types lines of the lesson's solution, each on its host. */
+    async runAgain(lines: readonly string[]): Promise<void> {
+        const { lesson } = this.lesson;
+        const { signal } = this.#visit;
+        try {
+            for (const placed of placedLines(lesson, lines)) {
+                await this.run(placed.line, runOptionsOf(placed));
+                // a terminal's queue keeps the order only within that terminal
+                if (hostsOf(lesson.cluster).length > 0) await this.commands.next(signal);
+            }
+        } catch (thrown) {
+            explain(this.notices, thrown);
+        }
     }
 
     openLesson(lesson: string, step?: string): void {

@@ -18,12 +18,13 @@ export interface ReplayVm {
     /** Aborts with the reason when the VM is lost or a limit is reached. */
     readonly signal: AbortSignal;
     readonly workspace: Pick<Workspace, "write" | "create" | "rename" | "remove" | "idle">;
-    readonly docker: DockerLists;
+    /** The engine that `docker` reaches in this terminal. */
+    dockerIn(terminal: number): DockerLists;
     /** For the checks to see. */
     readonly running: RunningCommands;
-    /** It started from the lesson's prebuilt checkpoint, so the lesson's own setup is done. */
+    /** It started from a prebuilt checkpoint that holds the lesson's own setup, and not only its cluster. */
     readonly prepared: boolean;
-    openShell(size: { columns: number; rows: number }): Promise<ReplayShell>;
+    openShell(size: { columns: number; rows: number }, terminal: number): Promise<ReplayShell>;
     setUp(scene: Scene, keepFiles: boolean): Promise<SceneFailure | undefined>;
     check(step: Step, observed: Observed, readsOnly: boolean): Promise<ExpectationResult[]>;
     /** Whether the guest computes. Takes a second. */

@@ -5,7 +5,9 @@ import type { CommandRecord, ExpectationResult } from "../checks/check";
 import { beganAt, StepRecord } from "../engine/attempt";
 import { LESSON_SCENE } from "../engine/lesson-scenes";
 import type { RecordedEvent, Recording } from "../hand-in/recording";
+import { setupOf } from "../lesson/cluster/cluster";
 import type { Lesson, Step } from "../lesson/lesson";
+import type { Scene } from "../lesson/scene";
 import { readBack } from "../lesson/written-content";
 import type { ReplayVm } from "./replay-vm";
 import { ReplayTerminal } from "./terminal";
@@ -75,6 +77,9 @@ class Replay {
 
     async run(): Promise<void> {
         const { events } = this.options.recording;
+        const { cluster, requires } = this.#lesson();
+        // with a prebuilt checkpoint, the student could use the cluster before the lesson's setup had ended
+        if (cluster) await this.#set(setupOf(cluster, requires.images).scene, false);
         for (const [place, event] of events.entries()) {
             if (this.#due.size === 0) return;
             this.vm.signal.throwIfAborted();
@@ -170,7 +175,11 @@ class Replay {
         this.#setUp.add(place);
         const lesson = this.#lesson(seed);
         const scene = place === LESSON_SCENE ? lesson.prepare : lesson.steps.find(({ id }) => id === place)?.prepare;
-        const failure = scene && (await this.vm.setUp(scene, keepFiles));
+        if (scene) await this.#set(scene, keepFiles);
+    }
+
+    async #set(scene: Scene, keepFiles: boolean): Promise<void> {
+        const failure = await this.vm.setUp(scene, keepFiles);
         if (failure)
             throw new DrydockError(
                 "verify.setup-failed",

@@ -56,7 +56,7 @@ export class ReplayTerminal {
         const ahead = this.#unclaimed.shift();
         if (ahead && !event.references) return void (this.#current = { event, started: ahead, gotInput: false });
         if (ahead) await this.#within(ahead.exit.promise, SHELL_MILLISECONDS);
-        const text = await resolveReferences(event.text, event.references ?? [], this.vm.docker);
+        const text = await resolveReferences(event.text, event.references ?? [], this.vm.dockerIn(this.terminal));
         const shell = await this.#prompt(event.size ?? SIZE);
         if (event.size) shell.resize(event.size.columns, event.size.rows);
         this.#unclaimed = [];
@@ -109,7 +109,7 @@ export class ReplayTerminal {
         if (old) await this.#reaches(old, () => isReady(old));
         if (old && isReady(old)) return old;
         this.close();
-        const shell = await abortable(this.vm.openShell(size), this.vm.signal);
+        const shell = await abortable(this.vm.openShell(size, this.terminal), this.vm.signal);
         this.#shell = shell;
         this.#follow(shell);
         await this.#reaches(shell, () => isReady(shell));

@@ -10,14 +10,18 @@ import { delay } from "../base/abort";
 import { DrydockError } from "../base/errors";
 import { Lifetime } from "../base/lifetime";
 import { overriding } from "../base/overriding";
+import { createDocker } from "../docker/client";
 import { checkInTime } from "../engine/check-in-time";
 import { takePrepared } from "../engine/prepared-lesson";
 import { RunningCommands } from "../engine/running-commands";
 import { setScene } from "../engine/scene";
 import { createStepChecker } from "../engine/step-checker";
+import { onHost, terminalsOn } from "../guest/cluster/on-host";
 import { currentImage } from "../host/current-image";
 import { openHeadless } from "../host/headless";
 import { memoryStorage, type HubStorage } from "../internet/hub/storage";
+import { hostOfTerminal } from "../lesson/cluster/cluster";
+import { sharesCheckpoint } from "../lesson/cluster/on-cluster";
 import type { Lesson } from "../lesson/lesson";
 import { createMemoryStorage } from "../storage/memory";
 import { isBusy } from "../vm/busy";
@@ -68,7 +72,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
         throw tooMuch("writes", DISK_LIMIT);
     };
     watch().catch((thrown: unknown) => ended.abort(thrown));
-    const prepared = startedFrom(machine, "prepared");
+    const prepared = startedFrom(machine, "prepared") && !sharesCheckpoint(lesson);
     try {
         await guest.engineReady(signal);
         if (prepared) takePrepared({ engine: { state: { lesson, scenesSet: {} } }, workspace });
@@ -81,10 +85,13 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
     return {
         signal,
         workspace,
-        docker,
+        dockerIn(terminal) {
+            const host = hostOfTerminal(lesson.cluster, terminal);
+            return host ? createDocker(onHost(agent, host)) : docker;
+        },
         running,
         prepared,
-        openShell: size => openShell(agent, size),
+        openShell: (size, terminal) => openShell(terminalsOn(agent, hostOfTerminal(lesson.cluster, terminal)), size),
         setUp: (scene, keepFiles) =>
             setScene(scene, { agent, write: (path, content) => workspace.write(path, content) }, { signal, keepFiles }),
         check: (step, observed, readsOnly) =>

@@ -1,13 +1,12 @@
 <script lang="ts">
     import { getWorkbench } from "../context";
+    import { placedLines } from "./placed-lines";
+    import PlaceTag from "./PlaceTag.svelte";
 
     /** In a fresh machine: what to run again before the step can be done. */
     let { commands }: { commands: readonly string[] } = $props();
     const workbench = getWorkbench();
-
-    async function runAll() {
-        for (const command of commands) await workbench.run(command);
-    }
+    const lines = $derived(placedLines(workbench.lesson.lesson, commands));
 </script>
 
 <div class="lost">
@@ -16,9 +15,11 @@
         step needs them: run {commands.length === 1 ? "this" : "these"} again first.
     </p>
     <ol>
-        {#each commands as command, index (index)}<li><code>{command}</code></li>{/each}
+        {#each lines as line, index (index)}<li><PlaceTag {line} /><code>{line.line}</code></li>{/each}
     </ol>
-    <button class="button" onclick={() => void runAll()}>{commands.length === 1 ? "Run it" : "Run them all"}</button>
+    <button class="button" onclick={() => void workbench.runAgain(commands)}
+        >{commands.length === 1 ? "Run it" : "Run them all"}</button
+    >
 </div>
 
 <style>

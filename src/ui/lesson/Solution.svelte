@@ -5,6 +5,9 @@
     import { onDestroy } from "svelte";
     import { explain } from "../common/explain";
     import { getWorkbench } from "../context";
+    import { runOptionsOf } from "./apply-solution";
+    import type { PlacedLine } from "./placed-lines";
+    import PlaceTag from "./PlaceTag.svelte";
 
     let { lesson, step }: { lesson: Lesson; step: Step } = $props();
     const workbench = getWorkbench();
@@ -22,9 +25,9 @@
 
     const noteApplied = () => workbench.lesson.showSolution(step.id, "applied");
 
-    function run(line: string): void {
+    function run(action: PlacedLine): void {
         noteApplied();
-        void workbench.run(line);
+        void workbench.run(action.line, runOptionsOf(action));
     }
 
     function propose(path: string, text: string): void {
@@ -64,8 +67,9 @@
     {#each actions as action, index (index)}
         <li class:doing={doing === index}>
             {#if action.kind === "type"}
+                <PlaceTag line={action} />
                 <code>{action.line}</code>
-                <button class="button" onclick={() => run(action.line)}>Run</button>
+                <button class="button" onclick={() => run(action)}>Run</button>
             {:else if action.kind === "save"}
                 {@const text = textOf(action.from)}
                 <span>Write <code>{action.path}</code></span>

@@ -1,15 +1,20 @@
 /** Does a step's solution for the student: saves its files, types its commands, answers its questions. */
+import type { Place } from "../../base/hosts";
 import { asText, filesOf } from "../../lesson/file-tree";
 import type { Lesson, Step } from "../../lesson/lesson";
-import { solveActions } from "../../lesson/solve-script";
+import { solveActions, terminalOf } from "../../lesson/solve-script";
 
 export interface SolutionHands {
     /** Asks before it overwrites something of the student's. Resolves to whether the file has the text now. */
     save(path: string, text: string): Promise<boolean>;
     /** Types a command; resolves when it has ended. */
-    run(command: string, signal: AbortSignal): Promise<void>;
+    run(command: string, signal: AbortSignal, options: { terminal?: number }): Promise<void>;
     answer(question: string, text: string): void;
 }
+
+/** For `Terminals.run`. A line that names no host goes where a Run block without one goes. */
+export const runOptionsOf = (action: { on?: Place }): { terminal?: number } =>
+    action.on ? { terminal: terminalOf(action) } : {};
 
 export interface ApplyOptions {
     signal: AbortSignal;
@@ -28,7 +33,7 @@ export async function applySolution(
     for (const [index, action] of solveActions(step.solve).entries()) {
         signal.throwIfAborted();
         onAct?.(index);
-        if (action.kind === "type") await hands.run(action.line, signal);
+        if (action.kind === "type") await hands.run(action.line, signal, runOptionsOf(action));
         else if (action.kind === "answer") hands.answer(action.question, action.text);
         else {
             const content = files.get(action.from);

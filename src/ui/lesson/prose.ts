@@ -7,6 +7,8 @@ import { renderMarkdown } from "../../lesson/markdown";
 
 export interface ProseActions {
     run(command: string, options: { terminal: number | undefined; interrupt: boolean }): void;
+    /** The host that a terminal is on, or "VM"; undefined in a lesson without hosts. */
+    placeOf(terminal: number): string | undefined;
     /** With the browser's own Node.js, if the student agrees. */
     runInBrowser(command: string): void;
     save(path: string, text: string): void;
@@ -86,9 +88,7 @@ function furnish(figure: HTMLElement, actions: ProseActions): void {
         fence === "save"
             ? (path ?? "")
             : fence === "run"
-              ? inTerminal
-                  ? `Terminal ${inTerminal}`
-                  : "Terminal"
+              ? (actions.placeOf(inTerminal ?? 1) ?? (inTerminal ? `Terminal ${inTerminal}` : "Terminal"))
               : fence === "browser"
                 ? "This browser's own Node.js"
                 : language === "bash"

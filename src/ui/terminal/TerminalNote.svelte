@@ -26,7 +26,10 @@
             {:else}<code>{tab.holder}</code> is still running here. <code>{queued}</code> waits until it exits.{/if}
         </span>
         {#if tab.holder !== undefined}
-            <button class="button" onclick={() => void terminals.moveQueue(tab)}>Use another terminal</button>
+            <!-- another terminal would be on another host -->
+            {#if !tab.host}
+                <button class="button" onclick={() => void terminals.moveQueue(tab)}>Use another terminal</button>
+            {/if}
             {#if inside}
                 <button class="button" onclick={() => tab.leave()}>Leave</button>
                 <button class="button" onclick={() => tab.typeNow()}>Type it inside</button>

@@ -2,6 +2,8 @@
 import type { ShellMemory } from "../../agent/shell";
 import { DrydockError, isAbort, messageOf } from "../../base/errors";
 import { secureContext } from "../../base/secure-context";
+import type { Host } from "../../base/hosts";
+import { hostOfTerminal, type LessonCluster } from "../../lesson/cluster/cluster";
 import type { Notices } from "../common/notices.svelte";
 import { explain } from "../common/explain";
 import type { Settings } from "../common/settings.svelte";
@@ -10,6 +12,7 @@ import type { Found } from "./found";
 import { withControl, type TouchKey } from "./keys";
 import { newShell, TIDY, type NewShell } from "./new-shell";
 import { Outbox } from "./outbox";
+import { placeOfTerminal } from "./places";
 import { pump, type Sink } from "./pump";
 import { remarkOn, type Remark } from "./remark";
 import { entered, INTERRUPT, RunQueue, SET_ASIDE } from "./run-queue.svelte";
@@ -49,6 +52,8 @@ export interface TerminalParts {
     sandbox: Sandbox;
     settings: Settings;
     notices: Notices;
+    /** Of the lesson that is open. */
+    cluster(): LessonCluster | undefined;
     /** A link in a terminal was followed. */
     onLink(address: string): void;
     /** Text was copied in a terminal. */
@@ -120,7 +125,12 @@ export class TerminalTab {
     }
 
     get title(): string {
-        return `Terminal ${this.number}`;
+        return placeOfTerminal(this.parts.cluster(), this.number) ?? `Terminal ${this.number}`;
+    }
+
+    /** undefined: it is on the VM. */
+    get host(): Host | undefined {
+        return hostOfTerminal(this.parts.cluster(), this.number);
     }
 
     get phase(): TerminalPhase {
@@ -356,7 +366,7 @@ export class TerminalTab {
             dark: settings.dark,
             screenReader: settings.screenReader,
             fontSize: settings.codeSize,
-            label: this.title,
+            label: `Terminal ${this.number}`, // the screen outlasts the lesson and its hosts
             wayOut: WAY_OUT,
             onData: data => this.#typed(data),
             onResize: (columns, rows) => this.#shell?.resize(columns, rows),

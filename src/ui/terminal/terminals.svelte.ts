@@ -1,3 +1,4 @@
+import { hostsOf } from "../../lesson/cluster/cluster";
 import { TerminalTab, type RecalledTerminal, type TerminalMemory, type TerminalParts } from "./terminal-tab.svelte";
 
 /** The tabs. There is always at least one. */
@@ -15,8 +16,13 @@ export class Terminals {
         return this.#active;
     }
 
-    open(): TerminalTab {
-        let number = 1;
+    get #hosts(): number {
+        return hostsOf(this.parts.cluster()).length;
+    }
+
+    /** Opens the first terminal that is not open yet, counting from `from`. */
+    open(from = 1): TerminalTab {
+        let number = from;
         while (this.#tabs.some(tab => tab.number === number)) number++;
         const tab = new TerminalTab(number, this.parts);
         this.#tabs = [...this.#tabs, tab].sort((one, other) => one.number - other.number);
@@ -51,22 +57,24 @@ export class Terminals {
         else if (this.#active === tab) this.#active = this.#tabs[Math.max(0, at - 1)];
     }
 
-    /** Types a command in terminal `number` (default: the active one), and opens it if it does not exist. */
+    /**
+     * Types a command in terminal `number`, and opens it if it does not exist. Default: the active one; with hosts the
+     * first, since the command must not depend on which tab the student has looked at last.
+     */
     async run(text: string, options: { terminal?: number; interrupt?: boolean } = {}): Promise<void> {
-        let tab =
-            options.terminal === undefined
-                ? (this.#active ?? this.open())
-                : this.#tabs.find(other => other.number === options.terminal);
-        while (!tab || (options.terminal !== undefined && tab.number !== options.terminal)) tab = this.open();
+        const number = options.terminal ?? (this.#hosts > 0 ? 1 : this.#active?.number);
+        const tab = this.#tabs.find(other => other.number === number) ?? this.open(number);
         this.#active = tab;
         await tab.run(text, options);
     }
 
-    /** Runs what waits in a terminal in one that is free, and opens that if there is none. */
+    /** Runs what waits in a terminal in one that is free, and opens that if there is none. Not for a host's terminal. */
     async moveQueue(from: TerminalTab): Promise<void> {
         const queued = from.takeQueue();
-        const free = this.#tabs.find(tab => tab !== from && tab.phase === "open" && tab.holder === undefined);
-        const to = free ?? this.open();
+        const free = this.#tabs.find(
+            tab => tab !== from && !tab.host && tab.phase === "open" && tab.holder === undefined,
+        );
+        const to = free ?? this.open(this.#hosts + 1);
         this.#active = to;
         to.focus();
         for (const text of queued) await to.run(text);

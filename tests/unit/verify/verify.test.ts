@@ -62,7 +62,7 @@ function fakeVm(signal: AbortSignal, more: Partial<ReplayVm> = {}): ReplayVm {
         signal,
         openShell,
         workspace: { write: nothing, create: nothing, rename: nothing, remove: nothing, idle: nothing },
-        docker: { containers: none, images: none, networks: none },
+        dockerIn: () => ({ containers: none, images: none, networks: none }),
         running: new RunningCommands(),
         prepared: false,
         setUp: nothing,
@@ -126,6 +126,24 @@ describe("a step", () => {
             /^not-verified: .*no recording/,
         ],
     ])("%s", async (_, work, expected) => expect(await verdict(work)).toMatch(expected));
+});
+
+test("a cluster is started before the first command, which goes to its own terminal", async () => {
+    const lesson = `${FOLDER}/lesson.md`;
+    const header = tinyCourse[lesson]!.replace("minutes: 5", "minutes: 5\ncluster: { hosts: 3 }");
+    folders.push(folderWith({ ...tinyCourse, [lesson]: header }));
+    const happened: unknown[] = [];
+    const open = (signal: AbortSignal): ReplayVm => {
+        const vm = fakeVm(signal);
+        return {
+            ...vm,
+            setUp: async ({ run }) => void happened.push(run[0]),
+            openShell: (size, terminal) => (happened.push(terminal), vm.openShell(size, terminal)),
+        };
+    };
+    const events = [...ran("solve", 0, 2), ...ran("properly", 0, 2), ...checked("greet")];
+    expect(await verdict({ events }, open, { from: await readCatalog(folders.slice(-1)) })).toBe("verified");
+    expect(happened.slice(0, 2)).toEqual([expect.stringContaining("hosts/start 3 0"), 2]);
 });
 
 describe("a fault of ours is never a zero", () => {
