@@ -3,6 +3,7 @@
  * clock, nor on being written in time: a point that is kept after the note counts more than what the note says.
  */
 import { profileStorage } from "../base/profile";
+import type { Lesson } from "../lesson/lesson";
 import type { KeptPoint, KeptPoints } from "../vm/kept/points";
 
 const KEY = "drydock.machine:";
@@ -59,6 +60,10 @@ export async function lastPoint(lesson: string, open: () => Promise<KeptPoints>)
         return undefined;
     }
 }
+
+/** A note of an earlier release may name the checkpoint of another lesson, whose VM this one took over. */
+export const resumesIn = ({ id, cluster }: Pick<Lesson, "id" | "cluster">, point: Pick<KeptPoint, "lesson">): boolean =>
+    !cluster || point.lesson === id;
 
 /** `points`: newest first. */
 export function choosePoint(

@@ -3,15 +3,13 @@
  * lesson's text, progress and files are swapped. Only a lesson that does not fit the machine gets a fresh one, once the
  * student has agreed.
  */
-import type { Lesson } from "../lesson/lesson";
-import type { MachineNeeds } from "../lesson/lesson-address";
-import { USUAL_MEMORY } from "../lesson/schema";
 import { usesFiles } from "../lesson/uses-files";
 import type { Workbench } from "../ui/workbench.svelte";
 import { explain } from "../ui/common/explain";
 import { addressOf, parseAddress, type LessonAddress } from "../ui/address";
 import type { LessonTabs } from "./lesson-tabs";
 import type { Lessons, LoadedLesson } from "./lessons";
+import { canTakeOver, freshQuestion, needsOf } from "./machine-needs";
 import type { LessonInHand } from "./open-lesson";
 import type { Session } from "./session";
 
@@ -115,15 +113,15 @@ export class LessonChanges {
         await tabs?.claim(id); // before its files and progress are read
         const next = await open();
         const { lesson } = next.engine.state;
-        const fresh = !suffices(session.needs, { memory: lesson.requires.memory });
-        if (fresh && !(await workbench.question.ask(freshQuestion(lesson.title, lesson.requires.memory)))) return false;
+        const fresh = !canTakeOver(session.needs, needsOf(lesson));
+        if (fresh && !(await workbench.question.ask(freshQuestion(lesson, session.needs)))) return false;
         await workbench.editor.saveAll();
         const before = this.#present.engine.state.lesson;
         this.#present = next;
         this.#opened.set(id, next);
         workbench.change(next, step);
         if (fresh) {
-            const restarted = session.restart({ memory: lesson.requires.memory });
+            const restarted = session.restart(needsOf(lesson));
             workbench.terminals.restartAll();
             await Promise.all([session.change(next), restarted]);
         } else {
@@ -149,17 +147,3 @@ export class LessonChanges {
 }
 
 const idOf = ({ engine }: LessonInHand): string => engine.state.lesson.id;
-
-/** As the session takes them: only what differs from the usual machine. */
-export const needsOf = ({ requires: { memory } }: Lesson): MachineNeeds => (memory === USUAL_MEMORY ? {} : { memory });
-
-/** More memory than a lesson asks for does no harm, and the student's containers are worth more. */
-export const suffices = (has: MachineNeeds, needs: MachineNeeds): boolean =>
-    (has.memory ?? USUAL_MEMORY) >= (needs.memory ?? USUAL_MEMORY);
-
-const freshQuestion = (title: string, memory: number) => ({
-    title: "Start a fresh machine?",
-    text: `"${title}" needs a machine with ${memory} MB of memory, more than this one has. The fresh machine starts without the containers and images that you made; files and progress are kept.`,
-    yes: "Start a fresh machine",
-    no: "Stay here",
-});

@@ -296,6 +296,9 @@ export class MachineKeeper implements KeptMachines {
         tell({ kind: "keeping", at: last() });
         try {
             await this.#note(lesson.id);
+            // the next VM may be another lesson's, and must not be saved as this one's
+            if (machine !== this.#machines && present().engine !== engine)
+                throw new DOMException("The lesson has left this machine.", "AbortError");
             const { at } = await session.keep({ step: current, ...label, lesson: lesson.id }, life => {
                 if (!onTaken()) throw new DOMException("Commands have begun since.", "AbortError");
                 const now = { at: Date.now(), engine: engine.memory, files: workspace.contents() };

@@ -21,21 +21,24 @@ import App from "../ui/App.svelte";
 import { Notices } from "../ui/common/notices.svelte";
 import { Settings } from "../ui/common/settings.svelte";
 import NotDownloaded from "../ui/offline/NotDownloaded.svelte";
+import { memoryWarning } from "../ui/start/cluster-words";
 import NotHere from "../ui/status/NotHere.svelte";
 import { Workbench } from "../ui/workbench.svelte";
+import type { KeptPoint } from "../vm/kept/points";
 import type { StartFrom } from "../vm/machine";
 import { addressOf, addressOfPage, parsePageAddress, START_ADDRESS } from "../ui/address";
 import { chooseLesson } from "./choose-lesson";
 import { createCourseMenu } from "./course-menu";
 import { firstLesson } from "./first-lesson";
 import { handOver } from "./hand-over";
-import { LessonChanges, needsOf, suffices } from "./lesson-changes";
+import { LessonChanges } from "./lesson-changes";
 import { LessonTabs, startAnew } from "./lesson-tabs";
 import { noteLastLesson } from "./last-lesson";
-import { lastPoint } from "./last-machine";
+import { lastPoint, resumesIn } from "./last-machine";
 import type { LoadedLesson } from "./lessons";
 import { createNetwork } from "./network";
 import { MachineKeeper } from "./machine-keeper";
+import { needsOf, suffices } from "./machine-needs";
 import { mark } from "./marks";
 import { explainBundle, NOT_DOWNLOADED } from "./offline/not-downloaded";
 import { warnAboutStorage } from "./offline/persistence";
@@ -123,7 +126,13 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         read ?? (await firstLesson(lessons, { lesson: chosen?.lesson, content: undefined }, start.first, tell));
     const needs = needsOf(loaded.lesson);
     let { first } = opening;
-    if (!suffices(opening.needs, needs)) first = stopped(first);
+    // The first script's VM may be that of a lesson that is gone, or too small for a lesson of another course.
+    if (opening.lesson !== loaded.lesson.id || !suffices(opening.needs, needs)) first = stopped(first);
+    const mayResume = (point: KeptPoint | undefined) => !point || resumesIn(loaded.lesson, point);
+    const begunFirst = first;
+    first = begunFirst.then(starting => (mayResume(starting?.point) ? starting : stopped(begunFirst)));
+    const tooSmall = needs.cluster && memoryWarning(loaded.lesson.requires.memory);
+    if (tooSmall) notices.problem(tooSmall, "Close other tabs and programs, or use a device with more memory.");
     let keeper = undefined as MachineKeeper | undefined;
     const tabs = new LessonTabs({
         tab,
@@ -184,7 +193,8 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     };
     const present = await open(loaded);
     const begun = await first;
-    const point = begun ? begun.point : await lastPoint(loaded.lesson.id, openPoints);
+    const last = begun ? begun.point : await lastPoint(loaded.lesson.id, openPoints);
+    const point = mayResume(last) ? last : undefined;
     const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : undefined;
     const presentId = () => (changes?.present ?? present).engine.state.lesson.id;
     /** For the lesson that is open. */

@@ -1,4 +1,5 @@
 /** Packs a course for the page (see packed.ts), and unpacks a lesson there. Both use the linter's parser. */
+import { kindOf } from "./cluster/kinds";
 import type { CourseAbout } from "./course-schema";
 import { underRules, type CourseRules } from "./course-rules";
 import type { FileContent } from "./file-tree";
@@ -123,6 +124,7 @@ const indexed = ({ requires, steps, ...lesson }: Lesson): IndexedLesson => ({
     needs: requires.lessons,
     images: requires.images,
     memory: requires.memory,
+    ...(lesson.cluster && { cluster: kindOf(lesson.cluster) }),
     steps: steps.map(({ id, title, points }) => ({ id, title, points })),
 });
 

@@ -3,6 +3,7 @@
  * address follows from its id, so opening one needs no index.
  */
 import * as v from "valibot";
+import { CLUSTER_KINDS } from "./cluster/kinds";
 import { scoringSchema } from "./course-schema";
 import { USUAL_MEMORY } from "./schema";
 
@@ -47,6 +48,7 @@ const indexSchema = v.object({
                     images: v.optional(v.array(v.string()), []),
                     /** MB that its machine needs, at least. */
                     memory: v.optional(v.number(), USUAL_MEMORY),
+                    cluster: v.optional(v.picklist(CLUSTER_KINDS)),
                     /** In order. */
                     steps: v.array(v.object({ id: v.string(), title: v.string(), points: v.number() })),
                 }),

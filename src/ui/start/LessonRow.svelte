@@ -4,6 +4,7 @@
     import { addressOf } from "../address";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { helpWords, pointsWords } from "../common/score-words";
+    import ClusterNeeds from "./ClusterNeeds.svelte";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { lessonRecord } from "./record";
     import { passedIn, pathTo } from "./way";
@@ -50,6 +51,7 @@
             {#if lesson.finished}<span class="visually-hidden">(finished)</span>{/if}
         </h3>
         <p lang={course.language}>{lesson.summary}</p>
+        {#if lesson.cluster && lesson.memory}<ClusterNeeds kind={lesson.cluster} memory={lesson.memory} />{/if}
         {#if result}<p class="result">{result}</p>{/if}
         {#if left.length > 0}<p class="path"><span>First:</span> {@render way(shortened(left))}</p>
         {:else if before.length > 0 && !lesson.finished}<p class="path">

@@ -2,6 +2,7 @@
 import type { Readable } from "../../base/store";
 import type { EarlierResult } from "../../engine/earlier-results";
 import type { StepScore } from "../../engine/scoring/score";
+import type { ClusterKind } from "../../lesson/cluster/kinds";
 import type { SearchText } from "../../lesson/search-texts";
 import type { HandIns } from "../hand-in/hand-ins";
 
@@ -20,6 +21,9 @@ export interface LessonOnShow {
     summary: string;
     minutes: number;
     challenge?: boolean | undefined;
+    cluster?: ClusterKind | undefined;
+    /** MB of its VM. */
+    memory?: number;
     objectives: string[];
     /** Ids of the lessons that come before it. */
     needs: string[];

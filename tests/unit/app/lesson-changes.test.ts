@@ -9,6 +9,7 @@ import { DrydockError } from "../../../src/base/errors";
 import { deferred } from "../../../src/base/deferred";
 import { Feed } from "../../../src/base/store";
 import type { DockerEvent } from "../../../src/docker/docker";
+import type { Lesson } from "../../../src/lesson/lesson";
 import { createMemoryStorage } from "../../../src/storage/memory";
 import { makeLesson, makeStep } from "../ui/fakes";
 import { FakeGuestFiles } from "../workspace/fake-guest-files";
@@ -18,10 +19,10 @@ const alone = { previous: undefined, next: undefined };
 const storage = createMemoryStorage();
 const told: string[] = [];
 
-const made = (id: string, memory = 512): Promise<LessonInHand> => {
+const made = (id: string, memory = 512, more: Partial<Lesson> = {}): Promise<LessonInHand> => {
     const lesson = makeLesson([makeStep("one"), makeStep("two")], { [`${id.replace("/", "-")}.txt`]: id });
     return openLesson(
-        { lesson: { ...lesson, id, title: id, requires: { ...lesson.requires, memory } }, part, ...alone },
+        { lesson: { ...lesson, id, title: id, requires: { ...lesson.requires, memory }, ...more }, part, ...alone },
         storage,
         {},
         error => told.push(error.code),
@@ -30,7 +31,11 @@ const made = (id: string, memory = 512): Promise<LessonInHand> => {
 
 async function course(agrees = true) {
     const present = await made("images/a");
-    const lessons = { "images/b": await made("images/b"), "images/large": await made("images/large", 1024) };
+    const lessons = {
+        "images/b": await made("images/b"),
+        "images/large": await made("images/large", 1024),
+        "images/hosts": await made("images/hosts", 512, { cluster: { hosts: 3 } }),
+    };
     const happened: string[] = [];
     /** Lessons read from storage. */
     const opened: string[] = [];
@@ -75,7 +80,7 @@ async function course(agrees = true) {
         session: {
             needs: {},
             change: async ({ engine }) => void happened.push(`guest ${engine.state.lesson.id}`),
-            restart: async needs => void happened.push(`machine of ${needs?.memory}`),
+            restart: async needs => void happened.push(`machine of ${needs?.cluster ? "hosts" : needs?.memory}`),
         },
         address: {
             get hash() {
@@ -143,6 +148,17 @@ describe("following the address", () => {
             "machine of 1024",
             "terminals anew",
             "guest images/large",
+        ]);
+    });
+
+    test("a lesson with a cluster asks, then starts a fresh machine for it", async () => {
+        const { goTo, happened } = await course();
+        await goTo("#/images/hosts");
+        expect(happened.slice(0, 4)).toEqual([
+            "Start a fresh machine?",
+            "saved",
+            "shows images/hosts",
+            "machine of hosts",
         ]);
     });
 

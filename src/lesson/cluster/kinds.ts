@@ -1,0 +1,11 @@
+/** The kinds of cluster, as a list of lessons knows them. */
+import type { LessonCluster } from "./cluster";
+
+export const CLUSTER_KINDS = ["hosts", "swarm", "kubernetes"] as const;
+export type ClusterKind = (typeof CLUSTER_KINDS)[number];
+
+export const kindOf = ({ kubernetes, managers }: LessonCluster): ClusterKind =>
+    kubernetes ? "kubernetes" : managers ? "swarm" : "hosts";
+
+/** Roughly what the first start downloads, in MB. */
+export const DOWNLOAD_MEGABYTES: Readonly<Record<ClusterKind, number>> = { hosts: 50, swarm: 50, kubernetes: 150 };

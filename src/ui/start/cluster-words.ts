@@ -1,0 +1,24 @@
+/** What a lesson with a cluster asks of the student's device. */
+import { DOWNLOAD_MEGABYTES, type ClusterKind } from "../../lesson/cluster/kinds";
+
+const NAMES: Record<ClusterKind, string> = {
+    hosts: "Several Docker hosts",
+    swarm: "A swarm",
+    kubernetes: "Kubernetes",
+};
+
+/** `memory`: of the VM, in MB. */
+export const clusterWords = (kind: ClusterKind, memory: number): string =>
+    `${NAMES[kind]} in a VM with ${memory} MB of memory. The first start downloads about ${DOWNLOAD_MEGABYTES[kind]} MB.`;
+
+/** In GB, rounded. Only Chromium tells it, and only in a secure context. */
+const deviceMemory = (): number | undefined => (navigator as Navigator & { deviceMemory?: number }).deviceMemory;
+
+/**
+ * undefined if the device has enough, or does not say. The system, the browser and the VM's disk need at least as much
+ * again as the VM. Only a warning, because the figure is rounded.
+ */
+export const memoryWarning = (memory: number, gigabytes = deviceMemory()): string | undefined =>
+    gigabytes !== undefined && gigabytes * 1024 <= 2 * memory
+        ? `This device has about ${gigabytes} GB of memory, which is probably too little for a VM with ${memory} MB.`
+        : undefined;
