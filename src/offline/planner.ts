@@ -25,6 +25,8 @@ export interface LessonNeeds {
     images: readonly string[];
     /** Package indexes besides pip's, by their folders. */
     indexes: readonly string[];
+    /** The name of its prebuilt checkpoint, without the hash. */
+    prebuilt?: string | undefined;
     /** Those that its checkpoints name. */
     bases: readonly string[];
 }
@@ -34,6 +36,7 @@ const GENERAL_REPOSITORIES = ["library/alpine-like", "docker/dockerfile"];
 
 const IMAGE_FILE = "vm/image.json";
 const VM_GROUP = "vm";
+const PREBUILT = /^vm\/prepared\/(.+)-[0-9a-f]+\.point$/;
 
 export const manifestPath = (base: string): string => `vm/${basePath(base)}`;
 
@@ -71,15 +74,16 @@ export class Planner {
         const image = parseManifest(decodeText(await this.#read(IMAGE_FILE)));
         const catalogue = parseCatalogue(decodeText(await this.#read(`vm/${image.internet.hub.path}`)));
         const lists = [IMAGE_FILE, `vm/${UNBUILT_PATH}`, ...Object.values(image.internet).map(one => `vm/${one.path}`)];
-        this.#groups[VM_GROUP] = this.#matching(path => lists.includes(path) || path.startsWith("vm/prepared/"));
+        this.#groups[VM_GROUP] = this.#matching(path => lists.includes(path));
         plan.base = await this.#base(image, IMAGE_FILE);
         const current = [baseIdOf(image), image.id];
         const preloaded = image.preloaded.map(({ ref }) => ref);
-        for (const { id, images, indexes, bases } of lessons) {
+        for (const { id, images, indexes, prebuilt, bases } of lessons) {
             const groups = [
                 VM_GROUP,
                 plan.base,
                 this.#lesson(id),
+                ...(prebuilt === undefined ? [] : [this.#prebuilt(prebuilt)]),
                 ...["python", ...indexes].map(one => this.#index(one)),
             ];
             for (const repository of repositoriesFor([...preloaded, ...images], catalogue))
@@ -106,6 +110,13 @@ export class Planner {
         const pictures = picturePath(id, "");
         this.#groups[`lesson ${id}`] = this.#matching(path => path === lessonPath(id) || path.startsWith(pictures));
         return `lesson ${id}`;
+    }
+
+    /** A group of its own: a cluster's checkpoint is large, and several lessons share it. */
+    #prebuilt(stem: string): string {
+        const group = `checkpoint ${stem}`;
+        this.#groups[group] ??= this.#matching(path => PREBUILT.exec(path)?.[1] === stem);
+        return group;
     }
 
     #index(name: string): string {

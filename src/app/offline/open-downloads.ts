@@ -3,6 +3,7 @@ import { DrydockError } from "../../base/errors";
 import { secureContext } from "../../base/secure-context";
 import { siteUrl, storageName } from "../../base/site";
 import { createHttpBundle } from "../../internet/http-bundle";
+import { checkpointStem } from "../../lesson/cluster/checkpoint-stem";
 import { indexesUsedBy } from "../../lesson/uses-packages";
 import { Downloads, type Tabs } from "../../offline/downloads";
 import { FileStore } from "../../offline/file-store";
@@ -54,7 +55,8 @@ function lessonsFor({ lessons, openPoints }: Pick<OfflineOptions, "lessons" | "o
             });
             if (!loaded) return undefined;
             if (build) await packs.forLesson(loaded.lesson);
-            return { images: loaded.lesson.requires.images, indexes: indexesUsedBy(loaded.lesson) };
+            const { lesson } = loaded;
+            return { images: lesson.requires.images, indexes: indexesUsedBy(lesson), prebuilt: checkpointStem(lesson) };
         },
         async checkpoints(wanted) {
             const points = await (await openPoints()).list();

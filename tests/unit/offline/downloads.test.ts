@@ -14,9 +14,9 @@ import { startServer, type RunningServer } from "../../../src/server/server";
 import { FakeCaches } from "./fake-caches";
 import { chunkOf, layerOf, writeIn, writeTinyImage } from "./tiny-image";
 
-const NEEDS: Record<string, { images: string[]; indexes: string[] }> = {
+const NEEDS: Record<string, { images: string[]; indexes: string[]; prebuilt?: string }> = {
     "part/plain": { images: [], indexes: [] },
-    "part/redis": { images: ["redis:8"], indexes: ["debian"] },
+    "part/redis": { images: ["redis:8"], indexes: ["debian"], prebuilt: "cluster-swarm" },
     "@other/part/mysql": { images: ["mysql:8", "redis:8"], indexes: [] },
 };
 const COURSE = new Map([
@@ -137,6 +137,14 @@ describe("a download", () => {
         expect(await offline(layerOf("mariadb"))).toBe("mariadb");
         expect(await offline("vm/internet/debian/pool/curl_8+deb13.deb")).toBe("a package");
         expect(await offline("courses/other/part/mysql/picture.svg")).toBe("a picture");
+    });
+
+    test("has the lesson's prebuilt checkpoint, and no other", async () => {
+        const [own, other] = ["prepared/cluster-swarm-0a1b.point", "prepared/cluster-kubernetes-0a1b.point"];
+        for (const path of [own, other]) writeIn(image, path, path);
+        await visit().add(["part/redis"]);
+        expect(await offline(`vm/${own}`)).toBe(own);
+        expect(await offline(`vm/${other}`)).toBeUndefined();
     });
 
     test("keeps the security policies of its files", async () => {
