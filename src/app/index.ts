@@ -4,7 +4,7 @@
  */
 import start from "virtual:drydock-course";
 import { siteUrl } from "../base/site";
-import { courseOf, lessonPath, PLAYGROUND, type MachineNeeds } from "../lesson/lesson-address";
+import { courseOf, isPlayground, lessonPath, type MachineNeeds } from "../lesson/lesson-address";
 import { createBrowserMachine } from "../vm/browser-machine";
 import { parseAddress } from "../ui/address";
 import { preparedPath, type StartFrom } from "../vm/machine";
@@ -47,7 +47,7 @@ async function begin(lesson: string | undefined, needs: MachineNeeds) {
 }
 
 function request(lesson: string | undefined): Promise<Response> | undefined {
-    if (lesson === undefined || lesson === PLAYGROUND || keptCourseIds().includes(courseOf(lesson) ?? ""))
+    if (lesson === undefined || isPlayground(lesson) || keptCourseIds().includes(courseOf(lesson) ?? ""))
         return undefined;
     const content = fetchFile(lessonPath(lesson));
     content.catch(() => undefined); // whoever reads it reports the error

@@ -1,6 +1,6 @@
 /** The lesson that was open last in this browser. Small, because the first script asks for it. */
 import { profileStorage } from "../base/profile";
-import { PLAYGROUND } from "../lesson/lesson-address";
+import { isPlayground } from "../lesson/lesson-address";
 import { localKey } from "../storage/local-format";
 
 const KEY = "drydock.last";
@@ -16,7 +16,7 @@ export function lastLesson(): string | undefined {
 
 /** After a visit to the playground, the start page still leads back to the lesson. */
 export function noteLastLesson(id: string): void {
-    if (id === PLAYGROUND) return;
+    if (isPlayground(id)) return;
     try {
         profileStorage().setItem(localKey(profileStorage(), KEY), id);
     } catch (thrown) {

@@ -3,8 +3,8 @@ import { DrydockError, messageOf } from "../base/errors";
 import { checkKinds } from "../checks/registry";
 import type { Lesson } from "../lesson/lesson";
 import { unpackLesson } from "../lesson/pack";
-import { courseOf, inCourse, indexPath, lessonPath, PLAYGROUND, searchPath } from "../lesson/lesson-address";
-import { playground } from "../lesson/playground";
+import { courseOf, inCourse, indexPath, lessonPath, searchPath } from "../lesson/lesson-address";
+import { playgroundOf } from "../lesson/playground";
 import { readIndex, readPacked, type CourseIndex, type LessonName } from "../lesson/packed";
 import { readSearchTexts, type SearchText } from "../lesson/search-texts";
 
@@ -62,7 +62,8 @@ export class Lessons {
      * "lesson.unreachable" if the server does not deliver it, "lesson.outdated" if this page cannot read it.
      */
     async load(id: string, response?: Promise<Response>): Promise<LoadedLesson> {
-        if (id === PLAYGROUND) return { lesson: playground, part: undefined, previous: undefined, next: undefined };
+        const playground = playgroundOf(id);
+        if (playground) return { lesson: playground, part: undefined, previous: undefined, next: undefined };
         const path = lessonPath(id);
         return this.#read(path, response ?? this.fetchFile(path), `The lesson "${id}"`, value => {
             const packed = readPacked(value);

@@ -1,11 +1,12 @@
 /** Which courses and packs go into a site. */
-import { ownCourse, readCourses } from "../authoring/course-folder";
+import { readCourses } from "../authoring/course-folder";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import { CORE, packs as allPacks, withNeeds } from "../image-builder/packs/list";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
 import type { SiteOptions } from "../site/site-options";
+import { ownLessons } from "./build/own-lessons";
 
 const APT = "apt";
 
@@ -26,7 +27,7 @@ export const LARGE_WHEELS: readonly string[] = [
 ];
 
 export interface SiteContent extends Pick<SiteOptions, "packs" | "debs" | "withoutWheels" | "courses"> {
-    /** Ids of the lessons of Drydock's own course, for which checkpoints are prebuilt. */
+    /** Ids of the lessons of Drydock's own course and of the playgrounds, for which checkpoints are prebuilt. */
     ownLessons: string[];
 }
 
@@ -38,7 +39,7 @@ export async function siteContent(
 ): Promise<SiteContent> {
     const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
     const served = await ServedCourses.open(folders, tell);
-    const own = lessonsOf(await ownCourse());
+    const own = await ownLessons();
     const others = folders.length > 0 ? (await readCourses(folders)).flatMap(lessonsOf) : [];
     const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
     const beyondOwn = [...further, ...others.flatMap(packsOfLesson)];

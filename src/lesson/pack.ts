@@ -18,6 +18,7 @@ import {
     type MachineNeeds,
 } from "./lesson-address";
 import type { CourseIndex, IndexedLesson, PackedLesson } from "./packed";
+import { clusterPlaygrounds } from "./playground";
 import { publishCourse, type Publication } from "./publish/course-files";
 import { CourseFiles } from "./read/course-files";
 import { USUAL_MEMORY } from "./schema";
@@ -83,10 +84,13 @@ export function packCourse(
             files: Object.fromEntries([...own].map(([path, content]) => [path, written(content)])),
         };
         packed.set(lessonPath(lesson.id), JSON.stringify(content));
-        const { memory } = lesson.requires;
-        const state = prepared(lesson);
-        const needs = { ...(memory !== USUAL_MEMORY && { memory }), ...(state !== undefined && { prepared: state }) };
+        const needs = machineOf(lesson, prepared(lesson));
         if (Object.keys(needs).length > 0) machines[lesson.id] = needs;
+    }
+    // only the page's own course has prebuilt checkpoints, and the playgrounds go with that one
+    for (const playground of clusterPlaygrounds) {
+        const name = prepared(playground);
+        if (name !== undefined) machines[playground.id] = machineOf(playground, name);
     }
     const index: CourseIndex = {
         format: 2,
@@ -105,6 +109,11 @@ export function packCourse(
     const problems = [...parsed.problems, ...publication.problems.map(problem => files.located(problem))];
     return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems, publication };
 }
+
+const machineOf = ({ requires: { memory } }: Lesson, prepared: string | undefined): MachineNeeds => ({
+    ...(memory !== USUAL_MEMORY && { memory }),
+    ...(prepared !== undefined && { prepared }),
+});
 
 const rulesOf = ({ language, gate, practice, scoring }: CourseAbout): CourseRules => ({
     language,

@@ -1,5 +1,6 @@
+import { onCluster } from "./cluster/on-cluster";
 import type { Lesson } from "./lesson";
-import { PLAYGROUND } from "./lesson-address";
+import { KUBERNETES_PLAYGROUND, PLAYGROUND, SWARM_PLAYGROUND } from "./lesson-address";
 import { USUAL_MEMORY } from "./schema";
 
 /** A lesson without text, steps and files. */
@@ -18,3 +19,24 @@ export const playground: Lesson = {
     start: {},
     solution: {},
 };
+
+export const clusterPlaygrounds: readonly Lesson[] = [
+    onCluster({
+        ...playground,
+        id: SWARM_PLAYGROUND,
+        title: "Swarm playground",
+        summary: "Three Docker hosts in a swarm, with node1 as its manager.",
+        cluster: { hosts: 3, managers: 1 },
+    }),
+    onCluster({
+        ...playground,
+        id: KUBERNETES_PLAYGROUND,
+        title: "Kubernetes playground",
+        summary: "A Kubernetes cluster of one node, with kubectl.",
+        cluster: { kubernetes: true },
+    }),
+];
+
+export const playgrounds: readonly Lesson[] = [playground, ...clusterPlaygrounds];
+
+export const playgroundOf = (id: string): Lesson | undefined => playgrounds.find(one => one.id === id);

@@ -19,7 +19,7 @@ export const START_ADDRESS = "#/";
 
 /**
  * "#/images/flask", or "#/images/flask/build" for one of its steps; "#/@my-course/images/flask" in another course;
- * "#/playground".
+ * "#/playground", "#/playground/swarm".
  */
 export const addressOf = (lesson: string, step?: string): string =>
     `#/${lesson}${step === undefined ? "" : `/${step}`}`;

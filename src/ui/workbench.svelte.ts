@@ -5,7 +5,7 @@ import type { Transcript } from "../engine/transcript";
 import type { SaveState } from "../workspace/workspace";
 import { hostsOf } from "../lesson/cluster/cluster";
 import type { Step } from "../lesson/lesson";
-import { courseOf, inCourse, PLAYGROUND } from "../lesson/lesson-address";
+import { courseOf, inCourse, isPlayground } from "../lesson/lesson-address";
 import type { CourseIndex, LessonName } from "../lesson/packed";
 import { ClusterView } from "./cluster/cluster-view.svelte";
 import { copyText } from "./common/clipboard";
@@ -154,7 +154,7 @@ export class Workbench {
 
     /** The student works without a lesson. */
     get playground(): boolean {
-        return this.lesson.lesson.id === PLAYGROUND;
+        return isPlayground(this.lesson.lesson.id);
     }
 
     /** The part of the course that the lesson is in. */
@@ -181,7 +181,7 @@ export class Workbench {
 
     #openPanes(): void {
         this.#reached = undefined;
-        this.panes.open(this.lesson.lesson, this.editor.entries.length > 0);
+        this.panes.open(this.lesson.lesson, this.playground || this.editor.entries.length > 0);
         this.panes.showFirst();
     }
 

@@ -1,7 +1,5 @@
 /** Builds for the commands. Only the process that builds stages is root: the server and everything else are not. */
 import { join } from "node:path";
-import { ownCourse } from "../../authoring/course-folder";
-import { lessonsOf } from "../../authoring/lesson-packs";
 import { linkPrebuilt } from "../../authoring/prepared/prepare-lessons";
 import { asRoot } from "../../host/as-root";
 import { currentImage, type BuiltImage } from "../../host/current-image";
@@ -12,6 +10,7 @@ import { imageHostPackages } from "../../image-builder/workshop/host-packages";
 import { createReporter, type Reporter } from "../../image-builder/workshop/reporter";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
+import { ownLessons } from "./own-lessons";
 import { Worker } from "./worker";
 
 const WORKER = [
@@ -48,7 +47,7 @@ export class Builder {
 
     /** Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. */
     async checkpoints(ids: readonly string[] | "all", { report, background = false }: Building): Promise<void> {
-        const lessons = lessonsOf(await ownCourse()).filter(({ id }) => ids === "all" || ids.includes(id));
+        const lessons = (await ownLessons()).filter(({ id }) => ids === "all" || ids.includes(id));
         const lacking = await linkPrebuilt(await currentImage(), lessons);
         if (lacking.length > 0)
             await this.#plain.run({ kind: "checkpoints", lessons: lacking.map(({ id }) => id), background }, report);

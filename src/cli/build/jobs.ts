@@ -1,10 +1,9 @@
 /** What a build worker does, and the messages between it and its parent: one line of JSON each. */
-import { ownCourse } from "../../authoring/course-folder";
-import { lessonsOf } from "../../authoring/lesson-packs";
 import { linkPrebuilt, prepareLessons } from "../../authoring/prepared/prepare-lessons";
 import { currentImage } from "../../host/current-image";
 import { buildImage, type BuildRequest } from "../../image-builder/pipeline";
 import type { Reporter } from "../../image-builder/workshop/reporter";
+import { ownLessons } from "./own-lessons";
 
 export type Job = ({ kind: "image"; request: BuildRequest } | { kind: "checkpoints"; lessons: readonly string[] }) & {
     /** Lowers the worker's priority, for good. */
@@ -27,7 +26,7 @@ export type JobEvent =
 export type FromWorker = JobEvent & { id: number };
 
 export async function runJob(job: Job, report: Reporter, signal: AbortSignal): Promise<void> {
-    const lessons = lessonsOf(await ownCourse());
+    const lessons = await ownLessons();
     if (job.kind === "image")
         await buildImage({ ...job.request, report, signal, complete: image => linkPrebuilt(image, lessons) });
     else {

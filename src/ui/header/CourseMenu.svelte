@@ -9,6 +9,7 @@
     import Search from "@lucide/svelte/icons/search";
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import { PLAYGROUND } from "../../lesson/lesson-address";
+    import { clusterPlaygrounds } from "../../lesson/playground";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { getWorkbench } from "../context";
 
@@ -80,11 +81,19 @@
                 {/each}
             </div>
             <DropdownMenu.Separator class="menu-line" />
-            {#if !workbench.playground}
+            {#if current.id !== PLAYGROUND}
                 <DropdownMenu.Item class="menu-item" onSelect={() => workbench.openLesson(PLAYGROUND)}>
                     <SquareTerminal size={15} /><span>Playground<small>For exercises of your own</small></span>
                 </DropdownMenu.Item>
             {/if}
+            <!-- only from a playground: in a lesson, the menu's room belongs to the lessons -->
+            {#each workbench.playground ? clusterPlaygrounds : [] as { id, title, summary } (id)}
+                {#if id !== current.id}
+                    <DropdownMenu.Item class="menu-item" onSelect={() => workbench.openLesson(id)}>
+                        <SquareTerminal size={15} /><span>{title}<small>{summary}</small></span>
+                    </DropdownMenu.Item>
+                {/if}
+            {/each}
             {#if workbench.startPage}
                 <DropdownMenu.Item
                     class="menu-item"

@@ -1,13 +1,13 @@
 import type { CourseIndex } from "../../lesson/packed";
 import type { Lesson } from "../../lesson/lesson";
-import { PLAYGROUND } from "../../lesson/lesson-address";
-import { playground } from "../../lesson/playground";
+import { isPlayground } from "../../lesson/lesson-address";
+import { playgroundOf } from "../../lesson/playground";
 import type { KeptMachine } from "./kept";
 
 /** What a kept machine is called: as the student named it, else after its step. */
 export function titleOf({ name, reason, lesson, step }: KeptMachine, here: Lesson): string {
     if (name) return name;
-    if (lesson === PLAYGROUND) return "Latest";
+    if (isPlayground(lesson)) return "Latest";
     const number = lesson === here.id ? here.steps.findIndex(({ id }) => id === step) : -1;
     const place = number < 0 ? `step "${step}"` : `step ${number + 1}: ${here.steps[number]!.title}`;
     return reason === "step" ? `Start of ${place}` : `Latest, in ${place}`;
@@ -20,7 +20,8 @@ export function lessonOf(
     course?: CourseIndex,
 ): string | undefined {
     if (lesson === here.id) return undefined;
-    if (lesson === PLAYGROUND) return playground.title;
+    const playground = playgroundOf(lesson);
+    if (playground) return playground.title;
     return course?.parts.flatMap(part => part.lessons).find(({ id }) => id === lesson)?.title ?? lesson;
 }
 

@@ -1,7 +1,7 @@
 <script lang="ts">
     import { untrack } from "svelte";
     import { asDrydockError, type DrydockError } from "../../base/errors";
-    import { PLAYGROUND } from "../../lesson/lesson-address";
+    import { playgrounds } from "../../lesson/playground";
     import type { Plan } from "../../offline/plan";
     import { Watched } from "../common/watched.svelte";
     import type { CourseOnShow } from "../start/course-list";
@@ -35,7 +35,7 @@
     async function measure(lessons: string): Promise<void> {
         trouble = undefined;
         try {
-            plan = await downloads.survey([PLAYGROUND, ...lessons.split(" ")]);
+            plan = await downloads.survey([...idsOf(playgrounds), ...lessons.split(" ")]);
         } catch (thrown) {
             trouble = asDrydockError(thrown, "offline.failed", "The sizes could not be loaded.", "Try again.");
         }
@@ -90,7 +90,9 @@
             {/if}
         {/each}
     {/each}
-    <DownloadRow {...shared} level="course" title="Playground" lessons={[PLAYGROUND]} />
+    {#each playgrounds as { id, title } (id)}
+        <DownloadRow {...shared} level="course" {title} lessons={[id]} />
+    {/each}
 </div>
 
 <style>

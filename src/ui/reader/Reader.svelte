@@ -1,6 +1,6 @@
 <script lang="ts">
     import { DrydockError, messageOf } from "../../base/errors";
-    import { courseOf, inCourse, PLAYGROUND } from "../../lesson/lesson-address";
+    import { courseOf, inCourse, isPlayground } from "../../lesson/lesson-address";
     import { addressOf, parseAddress, START_ADDRESS } from "../address";
     import PrintedLesson from "../lesson/PrintedLesson.svelte";
     import type { Library } from "./library";
@@ -9,7 +9,7 @@
     let { missing, library }: { missing: readonly string[]; library: Library } = $props();
     const lessonInAddress = () => {
         const lesson = parseAddress(location.hash)?.lesson;
-        return lesson === PLAYGROUND ? undefined : lesson;
+        return lesson !== undefined && isPlayground(lesson) ? undefined : lesson;
     };
     let id = $state(lessonInAddress());
     let main: HTMLElement;

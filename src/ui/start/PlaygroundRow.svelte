@@ -1,7 +1,10 @@
 <script lang="ts">
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
+    import { kindOf } from "../../lesson/cluster/kinds";
     import { PLAYGROUND } from "../../lesson/lesson-address";
+    import { clusterPlaygrounds } from "../../lesson/playground";
     import { addressOf } from "../address";
+    import ClusterNeeds from "./ClusterNeeds.svelte";
 
     /** Leads to the machine without a lesson. */
 </script>
@@ -16,6 +19,14 @@
         </p>
     </div>
     <a class="button" href={addressOf(PLAYGROUND)}>Open the playground</a>
+    <ul>
+        {#each clusterPlaygrounds as { id, title, cluster, requires } (id)}
+            <li>
+                <a href={addressOf(id)}>{title}</a>
+                {#if cluster}<ClusterNeeds kind={kindOf(cluster)} memory={requires.memory} />{/if}
+            </li>
+        {/each}
+    </ul>
 </section>
 
 <style>
@@ -42,7 +53,15 @@
     p {
         color: var(--ink-2);
     }
-    a {
+    ul {
+        display: grid;
+        flex-basis: 100%;
+        gap: 6px;
+        margin: 0;
+        padding: 0 0 0 38px;
+        list-style: none;
+    }
+    .button {
         text-decoration: none;
     }
 </style>

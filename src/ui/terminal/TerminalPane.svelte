@@ -5,8 +5,10 @@
     import Plus from "@lucide/svelte/icons/plus";
     import X from "@lucide/svelte/icons/x";
     import Accessibility from "@lucide/svelte/icons/accessibility";
+    import { LESSON_SCENE } from "../../engine/lesson-scenes";
     import { getWorkbench } from "../context";
     import { tabKeys } from "../common/tab-keys";
+    import SceneNote from "../lesson/SceneNote.svelte";
     import BootProgress from "../status/BootProgress.svelte";
     import FindBar from "./FindBar.svelte";
     import type { NewShell } from "./new-shell";
@@ -17,6 +19,12 @@
     const workbench = getWorkbench();
     const { terminals, settings } = workbench;
     let finding = $state(false);
+    /** A playground has no lesson pane, so its setup shows here until it is done. */
+    const setup = $derived(
+        workbench.playground && workbench.lesson.scene(LESSON_SCENE)?.kind !== "set"
+            ? workbench.lesson.lesson.prepare
+            : undefined,
+    );
 
     const place = (tab: TerminalTab) => (node: HTMLElement) => {
         const { screen } = tab;
@@ -143,6 +151,9 @@
             <Accessibility size={16} />
         </button>
     </div>
+    {#if setup}
+        <div class="setup"><SceneNote view={workbench.lesson} place={LESSON_SCENE} scene={setup} /></div>
+    {/if}
     <div class="body">
         {#if finding && terminals.active}
             {#key terminals.active}<FindBar tab={terminals.active} onclose={() => find(false)} />{/key}
@@ -243,6 +254,12 @@
     .tab .close:hover {
         background: var(--hover);
         color: var(--ink);
+    }
+    .setup {
+        flex: none;
+        max-height: 60%;
+        padding: 6px 12px 0;
+        overflow-y: auto;
     }
     .body {
         position: relative;

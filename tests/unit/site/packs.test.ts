@@ -11,7 +11,7 @@ const content = (...asked: string[]) => siteContent([], asked, () => undefined);
 describe("the packs of a site", () => {
     test("are those that its lessons need, with a part of apt", async () => {
         const { packs, debs, withoutWheels } = await content();
-        expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis"]));
+        expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis", "kubernetes"]));
         expect(packs).not.toContain("postgres");
         expect(debs).toEqual(expect.arrayContaining(["bc", "less"]));
         expect(debs).not.toContain("gcc");

@@ -64,6 +64,9 @@ describe("start page", () => {
         shown({});
         const region = screen.getByRole("region", { name: "Playground" });
         expect(region.querySelector("a")?.getAttribute("href")).toBe("#/playground");
+        const link = screen.getByRole("link", { name: "Kubernetes playground" });
+        expect(link.getAttribute("href")).toBe("#/playground/kubernetes");
+        expect(link.parentElement?.textContent).toContain("1024 MB of memory");
     });
 
     test("leads back to the step where the student was", () => {

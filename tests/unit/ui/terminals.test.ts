@@ -2,6 +2,7 @@
 import { render, screen, waitFor } from "@testing-library/svelte";
 import { describe, expect, test } from "vitest";
 import type { ShellState } from "../../../src/agent/shell";
+import { clusterPlaygrounds } from "../../../src/lesson/playground";
 import TerminalPane from "../../../src/ui/terminal/TerminalPane.svelte";
 import type { TerminalMemory } from "../../../src/ui/terminal/terminal-tab.svelte";
 import { expectAccessible } from "./accessible";
@@ -303,6 +304,13 @@ describe("terminals", () => {
         await workbench.restartMachine();
         await waitFor(() => expect(sandbox.shells).toHaveLength(2));
         expect(shown).toEqual(["(reset)"]);
+    });
+
+    test("a playground with a cluster shows its setup, and keeps its editor", async () => {
+        const { workbench } = await makeWorkbench(clusterPlaygrounds[0]!);
+        render(Bench, { workbench, show: TerminalPane });
+        expect(screen.getByText("Setup runs when the machine is ready.")).toBeTruthy();
+        expect(workbench.panes.isOpen("editor")).toBe(true);
     });
 
     test("a named terminal is opened when it is not there", async () => {

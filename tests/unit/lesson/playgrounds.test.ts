@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { preparedName } from "../../../src/authoring/prepared/name";
+import { checkpointStem } from "../../../src/lesson/cluster/checkpoint-stem";
+import { isPlayground } from "../../../src/lesson/lesson-address";
+import { packCourse } from "../../../src/lesson/pack";
+import { readIndex } from "../../../src/lesson/packed";
+import { playground, playgrounds } from "../../../src/lesson/playground";
+import { addressOf, parseAddress } from "../../../src/ui/address";
+import { broken, kinds } from "./fixture";
+
+test.each(playgrounds)("$id has an address", ({ id }) => {
+    expect(parseAddress(addressOf(id))?.lesson).toBe(id);
+    expect(isPlayground(id)).toBe(true);
+});
+
+test.each([
+    ...playgrounds,
+    { ...playground, id: "a/hosts", cluster: { hosts: 2 } },
+    { ...playground, id: "a/ahead", ahead: true as const },
+])("the stem of $id is its checkpoint's name without the hash", lesson => {
+    expect(checkpointStem(lesson)).toBe(preparedName(lesson)?.replace(/-[0-9a-f]+$/, ""));
+});
+
+test("the first script knows the playgrounds' machines, and the index a lesson's cluster", () => {
+    const course = broken("lesson.md", "minutes: 8", "minutes: 8\ncluster: { kubernetes: true }");
+    const { start, files } = packCourse(course, kinds, preparedName);
+    expect(start.machines["playground/kubernetes"]).toEqual(start.machines["images/small"]);
+    expect(start.machines["playground/kubernetes"]?.memory).toBe(1024);
+    expect(start.machines["playground/swarm"]?.prepared).toMatch(/^cluster-swarm-/);
+    const { parts } = readIndex(JSON.parse(files.get("lessons/index.json") as string));
+    expect(parts.flatMap(part => part.lessons)).toContainEqual(expect.objectContaining({ cluster: "kubernetes" }));
+});
