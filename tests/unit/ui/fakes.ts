@@ -24,6 +24,7 @@ import type { PreviewBridge, PreviewLocation } from "../../../src/preview/bridge
 import { Settings } from "../../../src/ui/common/settings.svelte";
 import type { LayerChange } from "../../../src/agent/agent";
 import type { Calls, CallsState } from "../../../src/lab/calls";
+import { noObjects } from "../../../src/lab/kubernetes/objects";
 import type { Lab } from "../../../src/lab/lab";
 import type { Images, ImagesState, ImageStep, Layer, LayeredImage } from "../../../src/lab/layers";
 import { nothing } from "../../../src/lab/inventory";
@@ -154,11 +155,13 @@ export class FakeLab implements Lab {
     readonly inventory = new Store(nothing);
     readonly images = new FakeImages({ known: true, problem: undefined, images: [] });
     readonly calls = new FakeCalls({ recording: true, problem: undefined, calls: [], missed: 0 });
+    readonly kubernetes = new Store(noObjects);
     details = new Map<string, ContainerDetails>();
     printed = "";
 
     inspect = async (container: string) => this.details.get(container);
     log = async () => this.printed;
+    openApi = async () => undefined;
 }
 
 export class FakeSandbox extends Store<SandboxState> implements Sandbox {
