@@ -8,6 +8,8 @@
     const workbench = getWorkbench();
     const { lab } = workbench;
     const shown = $derived(views.find(({ tab }) => tab === lab.tab) ?? views[0]!);
+    const kubernetes = $derived(workbench.lesson.lesson.cluster?.kubernetes === true);
+    const load = $derived(kubernetes ? (shown.loadForKubernetes ?? shown.load) : shown.load);
 
     /** Percentages of the page: pictures like to be wide, and the terminal still has room for a line. */
     const WIDE = 48;
@@ -40,7 +42,7 @@
         {/if}
     </div>
     <div class="view" id="lab-view" role="tabpanel" aria-labelledby="lab-tab-{shown.tab}">
-        <Later load={shown.load} />
+        <Later {load} />
     </div>
 </section>
 

@@ -6,10 +6,17 @@ interface View {
     tab: LabTab;
     title: string;
     load: () => Promise<{ default: Component }>;
+    /** Used in place of `load` in a lesson with Kubernetes. */
+    loadForKubernetes?: View["load"];
 }
 
 export const views: readonly View[] = [
-    { tab: "graph", title: "Graph", load: () => import("./graph/GraphView.svelte") },
+    {
+        tab: "graph",
+        title: "Graph",
+        load: () => import("./graph/GraphView.svelte"),
+        loadForKubernetes: () => import("./kubernetes/KubernetesView.svelte"),
+    },
     { tab: "layers", title: "Layers", load: () => import("./layers/LayersView.svelte") },
     { tab: "calls", title: "Calls", load: () => import("./calls/CallsView.svelte") },
 ];
