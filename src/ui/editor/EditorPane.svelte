@@ -19,6 +19,7 @@
     let menu = $state<{ chooseFolder(): void; chooseZip(): void }>();
     const roomy = $derived(width >= ROOM_FOR_TREE);
     const treeShown = $derived(wanted ?? roomy);
+    const cluster = $derived(workbench.lesson.lesson.cluster?.kubernetes ? workbench.lab.lab : undefined);
 
     const place = (surface: Surface) => (node: HTMLElement) => surface.mount(node);
 
@@ -28,7 +29,7 @@
         surface.keepOnly(editor.open);
         for (const file of editor.open) if (file.path) surface.relabel(file);
         surface.show(editor.active);
-        surface.follow(editor.entries);
+        surface.follow(editor.entries, cluster);
     });
     $effect(() => {
         if (workbench.machine.state.kind !== "starting") code.surface?.help();

@@ -1,6 +1,7 @@
 import { Lifetime } from "../../base/lifetime";
 import type { WorkspaceEntry } from "../../workspace/workspace";
 import { serveFormatting } from "./formatting";
+import type { SchemaSource } from "./kubernetes/cluster-schemas";
 import { languageOf } from "./languages";
 import { colourise, monaco, useTheme } from "./monaco";
 import type { OpenFile } from "./open-file.svelte";
@@ -69,6 +70,7 @@ export class Surface {
     readonly #events: SurfaceEvents;
     #current: OpenFile | undefined;
     #entries: readonly WorkspaceEntry[] = [];
+    #cluster: SchemaSource | undefined;
     #helps = false;
     #yaml: Promise<YamlHelp> | undefined;
 
@@ -170,8 +172,12 @@ export class Surface {
         if (shown && shown.model.getLanguageId() !== id) monaco.editor.setModelLanguage(shown.model, id);
     }
 
-    /** Call it when the workspace's files have changed, or the name of an open one. */
-    follow(entries: readonly WorkspaceEntry[]): void {
+    /**
+     * Call it when the workspace's files have changed, or the name of an open one. `cluster`: where the schemas of
+     * manifests come from, in a lesson with Kubernetes.
+     */
+    follow(entries: readonly WorkspaceEntry[], cluster?: SchemaSource): void {
+        this.#cluster = cluster;
         this.#entries = entries;
         this.#followYaml();
     }
@@ -193,7 +199,7 @@ export class Surface {
         if (!this.#helps || (files.length === 0 && !this.#yaml)) return;
         this.#yaml ??= import("./yaml-language").then(module => new module.YamlHelp(monaco));
         this.#yaml.then(
-            help => help.follow(files, this.#entries),
+            help => help.follow(files, this.#entries, this.#cluster),
             (thrown: unknown) => {
                 this.#yaml = undefined; // the next file tries again
                 console.warn("The help for YAML could not be loaded.", thrown);
