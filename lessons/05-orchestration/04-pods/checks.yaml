@@ -21,6 +21,7 @@ pod:
       prints: ["tides ... 1/1 ... Running ... drydock"]
     events:
       prints: ["Scheduled ... default-scheduler", "Started ... kubelet"]
+      proves: { node: "default-scheduler" }
       within: 30
     inside:
       prints: ["tides: listening on port 8080", "High water at 06:42"]

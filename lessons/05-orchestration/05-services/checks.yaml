@@ -51,6 +51,7 @@ name:
     repaired:
       first: ["#: save selector.yaml as service.yaml"]
       prints: ["Today: no dish yet", "Served by: menu-"]
+      proves: { cause: "The Service's selector matches no Pod" }
       within: 60
   hints:
     - "The line Endpoints of the Service is empty. How does a Service choose its Pods?"
@@ -178,6 +179,7 @@ orders:
     - kubernetes: { kind: Deployment, name: menu, within: 120 }
     - script:
         name: an order that arrives on a persistent volume
+        reads: false
         timeout: 120
         run: |
           curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/menu | grep -Eq '"claimName": ?"orders"' ||

@@ -28,6 +28,7 @@ announcer:
     - kubernetes: { kind: Deployment, name: announcer, replicas: 1, within: 30 }
     - script:
         name: the radio key in RADIO_KEY, from a Secret
+        reads: false
         timeout: 120
         run: |
           deployment=$(curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/announcer)
@@ -80,6 +81,7 @@ lost-property:
         within: 20
     - script:
         name: a list on storage that outlives the Pod
+        reads: false
         timeout: 120
         run: |
           curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/lost-property | grep -q '"claimName"' ||
