@@ -1,4 +1,4 @@
-FROM busybox
+FROM busybox:latest
 COPY serve.sh /serve.sh
 ARG VERSION
 ENV VERSION=$VERSION
