@@ -3,6 +3,7 @@
  * with the commands that anybody would use (docker, iptables, tc), so what a student types in the terminal shows here
  * as well, and what is done here shows there.
  */
+import type { Host } from "../base/hosts";
 import type { ContainerState } from "../docker/docker";
 
 export interface FaultNode {
@@ -13,6 +14,8 @@ export interface FaultNode {
     /** The Compose service and project that it belongs to, if any. */
     service: string | undefined;
     project: string | undefined;
+    /** Set if the container is one of the lesson's hosts. */
+    host?: Host;
     state: ContainerState;
     /** Its first process, as the machine counts them; 0 while it is not running. */
     pid: number;

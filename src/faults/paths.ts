@@ -1,4 +1,5 @@
 /** The ways that packets take between containers, and what happens to them there. */
+import { HOST_LABEL, isHost } from "../base/hosts";
 import type { ContainerDetails } from "../docker/docker";
 import type { FaultState, LinkFault } from "./faults";
 import type { Drop, KernelFaults, Queue } from "./kernel-faults";
@@ -56,6 +57,7 @@ export function stateOf(seen: Snapshot): FaultState {
             command: [...entrypoint, ...command].join(" "),
             service: labels["com.docker.compose.service"],
             project: labels["com.docker.compose.project"],
+            ...(HOST_LABEL in labels && isHost(name) ? { host: name } : {}),
             state,
             pid,
             addresses: Object.fromEntries(
