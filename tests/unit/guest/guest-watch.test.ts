@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
+import type { Agent } from "../../../src/agent/agent";
 import type { ContainerSummary, DockerEvent } from "../../../src/docker/docker";
 import { Feed } from "../../../src/base/store";
 import { GuestWatch } from "../../../src/guest/guest-watch";
@@ -12,7 +13,11 @@ function fakeGuest() {
     return {
         guest: {
             events,
-            agent: { usage: async () => ({ processor: 0.5, memoryTotal: 100, memoryAvailable: 40 }) },
+            agent: {
+                usage: async () => ({ processor: 0.5, memoryTotal: 100, memoryAvailable: 40 }),
+                exec: vi.fn<Agent["exec"]>(),
+                http: vi.fn<Agent["http"]>(),
+            },
             docker: {
                 containers: {
                     list: async () => {
