@@ -9,9 +9,12 @@ import { asDrydockError, DrydockError, isAbort } from "../base/errors";
 import { Lifetime, type Stop } from "../base/lifetime";
 import { Signal, Store } from "../base/store";
 import { ClusterWatch } from "../cluster/cluster-watch";
+import type { ClusterShape } from "../guest/cluster/cluster-ports";
+import { onHost } from "../guest/cluster/on-host";
+import { previewAddress } from "../guest/cluster/preview-address";
 import { openGuest, type Guest } from "../guest/guest";
 import { LabWatch } from "../lab/lab-watch";
-import { hostOfTerminal } from "../lesson/cluster/cluster";
+import { hostOfTerminal, hostsOf } from "../lesson/cluster/cluster";
 import { usesCompose } from "../lesson/uses-compose";
 import type { MachineNeeds } from "../lesson/lesson-address";
 import { ownPythonHost } from "../internet/own-host";
@@ -63,9 +66,12 @@ export class Session implements Sandbox {
     readonly #state = new Store<SandboxState>({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
     readonly stall = new Store<Stall | undefined>(undefined);
     readonly commandsWait = new CommandsWait();
-    readonly cluster = new ClusterWatch(() => !document.hidden);
+    readonly cluster = new ClusterWatch(() => !document.hidden, onHost);
     readonly lab = new LabWatch(() => !document.hidden);
-    readonly #watch = new GuestWatch(() => !document.hidden);
+    readonly #watch = new GuestWatch(
+        () => !document.hidden,
+        () => this.#clusterShape(),
+    );
     readonly #warmUp = new WarmUpRounds({
         pythonHost: ownPythonHost,
         visible: () => !document.hidden,
@@ -94,7 +100,8 @@ export class Session implements Sandbox {
         this.#needs = options.needs;
         this.network = options.network;
         const agent = async (signal: AbortSignal) => (await abortable(this.#guest.promise, signal)).agent;
-        const address = (port: number) => ({ network: "tcp", host: "127.0.0.1", port }) as const;
+        const address = (port: number) =>
+            previewAddress(port, this.#clusterShape().hosts, this.cluster.previewOn.state);
         this.preview = options.openPreview({
             http: async (port, request) => (await agent(request.signal)).http(address(port), request),
             dial: async (port, signal) => (await agent(signal)).dial(address(port), signal),
@@ -118,6 +125,7 @@ export class Session implements Sandbox {
             },
             ended: command => {
                 this.cluster.commandEnded();
+                this.#watch.readCluster();
                 this.#lesson.lesson.engine.commandEnded(command);
                 this.worked.emit({ command: command.command, running: false });
             },
@@ -191,6 +199,7 @@ export class Session implements Sandbox {
             machine.prefetch();
             lifetime.add(this.#watch.start(guest));
             await abortable(this.#lesson.lesson.scenes.calm(abort.signal), abort.signal);
+            this.#watch.readCluster(); // the lesson's setup may have published ports
             // a cluster needs the CPU and the memory itself
             if (!this.#needs.cluster) lifetime.add(this.#warmUp.start(guest));
             this.#lesson.lesson.engine.checkSoon();
@@ -246,6 +255,11 @@ export class Session implements Sandbox {
         this.#renew(new DOMException("The machine is being restarted.", "AbortError"));
         this.#state.set({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
         await this.start(startMachine(this.#options.createMachine(needs)));
+    }
+
+    #clusterShape(): ClusterShape {
+        const { cluster } = this.#lesson.lesson.engine.state.lesson;
+        return { hosts: hostsOf(cluster), kubernetes: cluster?.kubernetes === true };
     }
 
     #follow(state: MachineState): void {

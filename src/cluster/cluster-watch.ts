@@ -1,11 +1,13 @@
 import type { Agent } from "../agent/agent";
 import { delay } from "../base/abort";
 import { asDrydockError, isAbort } from "../base/errors";
+import { HOSTS, type Host, type Place } from "../base/hosts";
 import { Lifetime, type Stop } from "../base/lifetime";
 import { Rereading } from "../base/rereading";
-import { Signal, type Feed } from "../base/store";
+import { Signal, Store, type Feed } from "../base/store";
 import { WhileWatched } from "../base/while-watched";
 import type { Docker, DockerEvent } from "../docker/docker";
+import type { EngineSocket } from "../docker/transport";
 import type { FaultChange, Faults } from "../faults/faults";
 import { createFaults } from "../faults/guest-faults";
 import type { Cluster, ClusterState } from "./cluster";
@@ -13,6 +15,7 @@ import { labmq } from "./labmq";
 import { labmr } from "./labmr";
 import { ProgramWatch } from "./program-watch";
 import { StoreWatch } from "./store-watch";
+import { SwarmWatch } from "./swarm/swarm-watch";
 
 /** Events come in bursts: `docker compose up` causes dozens, and each reading makes it slower. */
 const GATHER_MILLISECONDS = 1_000;
@@ -22,6 +25,9 @@ const AFTER_COMMAND_MILLISECONDS = 250;
 
 /** Containers are asked at most this often. */
 const ASK_MILLISECONDS = 2_000;
+
+/** The pause between two readings of the swarm. */
+const SWARM_MILLISECONDS = 3_000;
 
 /** While the machine is busy, answers take longer. Then it gets this many times as long to itself. */
 const REST_FACTOR = 4;
@@ -43,19 +49,24 @@ const nothing: ClusterState = {
     ring: undefined,
     brokers: [],
     masters: [],
+    swarm: undefined,
 };
 
 /** One for all machines of a session. It follows the machine while somebody subscribes. */
 export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> implements Cluster {
     /** The commands behind a change that has been made. */
     readonly ran = new Signal<readonly string[]>();
+    readonly previewOn = new Store<Place>(HOSTS[0]);
     #faults: Faults | undefined;
     /** Containers or their networks may have changed since they were read. */
     #changed = true;
     #rereading: Rereading | undefined;
 
-    /** `visible`: whether anybody can see the page now; a hidden one asks for nothing. */
-    constructor(private readonly visible: () => boolean) {
+    /** `visible`: whether anybody can see the page now; a hidden one asks for nothing. `onHost` reaches a host's engine. */
+    constructor(
+        private readonly visible: () => boolean,
+        private readonly onHost: (agent: ClusterGuest["agent"], host: Host) => EngineSocket,
+    ) {
         super(nothing);
     }
 
@@ -103,6 +114,7 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
         const brokers = new ProgramWatch(agent, labmq);
         const masters = new ProgramWatch(agent, labmr);
         const programs = [stores, brokers, masters];
+        const hosts = new SwarmWatch(host => this.onHost(agent, host));
         const tell = (news: Partial<ClusterState>) => {
             if (signal.aborted) return;
             const answers = { stores: stores.found, ring: stores.ring, brokers: brokers.found, masters: masters.found };
@@ -115,7 +127,9 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
             this.#changed = false;
             try {
                 const state = await faults.read(signal, !changed);
-                for (const program of programs) program.follow(state.nodes);
+                const others = state.nodes.filter(({ host }) => host === undefined);
+                for (const program of programs) program.follow(others);
+                hosts.follow(state.nodes);
                 tell({ faults: state, problem: undefined });
             } catch (thrown) {
                 this.#changed = true;
@@ -145,8 +159,9 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
 
         lifetime.add(engineLost.listen(() => void (this.#changed = true)));
 
+        const firstReading = rereading.now();
         const ask = async () => {
-            await rereading.now();
+            await firstReading;
             for (;;) {
                 const began = performance.now();
                 if (this.visible()) {
@@ -157,7 +172,18 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
                 await delay(Math.max(ASK_MILLISECONDS, rest), signal);
             }
         };
-        ask().catch((thrown: unknown) => {
+        // A loop of its own: a manager that times out must not delay the programs' answers.
+        const askSwarm = async () => {
+            await firstReading;
+            for (;;) {
+                if (this.visible()) {
+                    await hosts.ask(signal);
+                    if (hosts.swarm !== this.state.swarm) tell({ swarm: hosts.swarm });
+                }
+                await delay(SWARM_MILLISECONDS, signal);
+            }
+        };
+        Promise.all([ask(), askSwarm()]).catch((thrown: unknown) => {
             if (!signal.aborted) console.warn("The containers are no longer asked.", thrown);
         });
         return lifetime.end;

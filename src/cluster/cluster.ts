@@ -3,12 +3,14 @@
  * assumed: what does not answer is said not to answer.
  */
 import type { DrydockError } from "../base/errors";
-import type { Readable } from "../base/store";
+import type { Place } from "../base/hosts";
+import type { Readable, Store } from "../base/store";
 import type { FaultChange, FaultState } from "../faults/faults";
 import type { JobStatus } from "./labmr";
 import type { BrokerStatus } from "./labmq";
 import type { Ring, StoreAnswer } from "./labstore";
 import type { Answering } from "./program-watch";
+import type { Swarm } from "./swarm/swarm";
 
 export type StoreNode = Answering<StoreAnswer>;
 
@@ -25,10 +27,14 @@ export interface ClusterState {
     brokers: readonly Answering<BrokerStatus>[];
     /** Masters of labmr. */
     masters: readonly Answering<JobStatus>[];
+    /** undefined without hosts, and until they have been asked. */
+    swarm: Swarm | undefined;
 }
 
 /** The machine is asked only while somebody subscribes. */
 export interface Cluster extends Readable<ClusterState> {
+    /** In a lesson with hosts: whose ports the preview shows. */
+    readonly previewOn: Store<Place>;
     /** The shell commands that would make the change now. Empty if there is nothing to do or it cannot be done. */
     commands(change: FaultChange): readonly string[];
     /** Resolves when the containers have been read again. Rejects with a DrydockError. */

@@ -62,6 +62,7 @@ async function makeSession(options: Partial<SessionOptions> = {}) {
                 commandEnded: ({ command, code }) => void commands.push(`${command}: ${code}`),
                 checkSoon: () => undefined,
                 inMachine: () => undefined,
+                state: { lesson: makeLesson([makeStep("one")]) } as Engine["state"],
             } as Partial<Engine> as Engine,
         },
         openPreview: () => new FakePreview(),

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { Feed, Signal } from "../../../src/base/store";
 import { ClusterWatch } from "../../../src/cluster/cluster-watch";
 import type { ContainerDetails, ContainerSummary, DockerEvent } from "../../../src/docker/docker";
+import { onHost } from "../../../src/guest/cluster/on-host";
 import { addressOf, agentWith, names } from "./nodes";
 
 /** A guest with three nodes of labstore. `did` gets "read" for each look at the links, "ask" for each request. */
@@ -27,6 +28,7 @@ function guest() {
     );
     return {
         did,
+        containers,
         lists,
         tell: (type: string, action: string) => events.emit({ type, action, id: "", attributes: {}, time: 0 }),
         parts: {
@@ -61,7 +63,7 @@ describe("cluster watch", () => {
 
     test("asks nothing while nobody looks", async () => {
         const { parts, did, tell } = guest();
-        const watch = new ClusterWatch(() => true);
+        const watch = new ClusterWatch(() => true, onHost);
         const stop = watch.start(parts);
         tell("container", "start");
         watch.commandEnded();
@@ -80,9 +82,28 @@ describe("cluster watch", () => {
         expect(watch.state.faults).toBeUndefined();
     });
 
+    test("asks hosts about their swarm only while somebody looks, and about nothing else", async () => {
+        const { parts, containers } = guest();
+        Object.assign(containers[0]!, { name: "node1", labels: { "drydock.host": "" } });
+        containers.length = 1;
+        const asked: string[] = [];
+        parts.agent.http = async (_address, request) => {
+            asked.push(new URL(request.url).pathname);
+            return Response.json([]);
+        };
+        const watch = new ClusterWatch(() => true, onHost);
+        watch.start(parts);
+        const leave = watch.subscribe(() => undefined);
+        await vi.advanceTimersByTimeAsync(4_000);
+        expect(watch.state.swarm?.hosts.map(({ name }) => name)).toEqual(["node1"]);
+        leave();
+        await vi.advanceTimersByTimeAsync(10_000);
+        expect(asked).toEqual(["/v1.45/nodes", "/v1.45/tasks", "/v1.45/nodes", "/v1.45/tasks"]);
+    });
+
     test("a hidden page asks no container", async () => {
         const { parts, did } = guest();
-        const watch = new ClusterWatch(() => false);
+        const watch = new ClusterWatch(() => false, onHost);
         watch.start(parts);
         watch.subscribe(() => undefined);
         await vi.advanceTimersByTimeAsync(10_000);
@@ -91,7 +112,7 @@ describe("cluster watch", () => {
 
     test("reads the links again after events and commands, once for a burst of them", async () => {
         const { parts, did, tell } = guest();
-        const watch = new ClusterWatch(() => true);
+        const watch = new ClusterWatch(() => true, onHost);
         watch.start(parts);
         watch.subscribe(() => undefined);
         const reads = () => did.filter(what => what === "read").length;
@@ -109,7 +130,7 @@ describe("cluster watch", () => {
 
     test("asks the engine only when something may have happened there", async () => {
         const { parts, did, lists, tell } = guest();
-        const watch = new ClusterWatch(() => false);
+        const watch = new ClusterWatch(() => false, onHost);
         watch.start(parts);
         watch.subscribe(() => undefined);
         const after = async (happens: () => unknown) => {
@@ -130,7 +151,7 @@ describe("cluster watch", () => {
 
     test("a change resolves when its effect has been read", async () => {
         const { parts, did } = guest();
-        const watch = new ClusterWatch(() => false);
+        const watch = new ClusterWatch(() => false, onHost);
         watch.start(parts);
         watch.subscribe(() => undefined);
         await vi.advanceTimersByTimeAsync(100);

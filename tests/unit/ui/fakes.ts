@@ -5,6 +5,7 @@ import type { ShellEvent, ShellMemory, ShellState } from "../../../src/agent/she
 import { encodeText, type Bytes } from "../../../src/base/bytes";
 import { Signal, Store } from "../../../src/base/store";
 import type { ContainerDetails } from "../../../src/docker/docker";
+import type { Place } from "../../../src/base/hosts";
 import type { Cluster, ClusterState } from "../../../src/cluster/cluster";
 import type { FaultChange } from "../../../src/faults/faults";
 import { LessonScenes, type Scenes } from "../../../src/engine/lesson-scenes";
@@ -120,9 +121,18 @@ export class FakeNetwork implements Network {
 
 export class FakeCluster extends Store<ClusterState> implements Cluster {
     readonly made: FaultChange[] = [];
+    readonly previewOn = new Store<Place>("node1");
 
     constructor() {
-        super({ faults: undefined, problem: undefined, stores: [], ring: undefined, brokers: [], masters: [] });
+        super({
+            faults: undefined,
+            problem: undefined,
+            stores: [],
+            ring: undefined,
+            brokers: [],
+            masters: [],
+            swarm: undefined,
+        });
     }
 
     commands = (change: FaultChange) => [`do ${change.kind}`];
