@@ -3,6 +3,7 @@
     import CommandLine from "./CommandLine.svelte";
     import ContainerRows from "./ContainerRows.svelte";
     import CopyTable from "./CopyTable.svelte";
+    import Hosts from "./hosts/Hosts.svelte";
     import LinkControls from "./LinkControls.svelte";
     import LinkMap from "./LinkMap.svelte";
     import RingPicture from "./RingPicture.svelte";
@@ -33,7 +34,7 @@
                 {/each}
             </select>
         {:else}
-            <span class="project">{view.project || "Containers"}</span>
+            <span class="project">{view.project || (view.hosts.length > 0 ? "Hosts" : "Containers")}</span>
         {/if}
         <button
             class="button"
@@ -47,6 +48,7 @@
         {#if view.state.problem}
             <p class="problem" role="alert">{view.state.problem.message} {view.state.problem.advice}</p>
         {/if}
+        {#if view.hosts.length > 0}<div class="part"><Hosts /></div>{/if}
         {#if view.nodes.length > 0}
             <div class="part links">
                 <LinkMap />
@@ -63,7 +65,7 @@
             {/if}
             {#if view.brokers.length > 0}<div class="part"><Topics /></div>{/if}
             {#if view.masters.length > 0}<div class="part"><Tasks /></div>{/if}
-        {:else}
+        {:else if view.hosts.length === 0}
             <div class="nothing">
                 {#if view.state.faults}
                     <h2>No containers yet</h2>
@@ -80,7 +82,7 @@
             </div>
         {/if}
     </div>
-    {#if view.nodes.length > 0}<CommandLine />{/if}
+    {#if view.nodes.length > 0 || view.hosts.length > 0}<CommandLine />{/if}
 </section>
 
 <style>

@@ -41,11 +41,21 @@ export class ClusterView {
         return this.#state.state;
     }
 
+    /** The lesson's hosts, which get cards of their own. */
+    readonly hosts = $derived.by(
+        (): readonly FaultNode[] => this.state.faults?.nodes.filter(({ host }) => host !== undefined) ?? [],
+    );
+
+    readonly hostLinks = $derived.by((): readonly Link[] =>
+        this.state.faults ? linksOf(this.hosts, this.state.faults) : [],
+    );
+
+    readonly #others = $derived.by(() => this.state.faults?.nodes.filter(({ host }) => host === undefined) ?? []);
+
     /** Compose projects with containers, the largest first. */
     readonly projects = $derived.by((): readonly string[] => {
         const sizes = new Map<string, number>();
-        for (const { project = NO_PROJECT } of this.state.faults?.nodes ?? [])
-            sizes.set(project, (sizes.get(project) ?? 0) + 1);
+        for (const { project = NO_PROJECT } of this.#others) sizes.set(project, (sizes.get(project) ?? 0) + 1);
         return [...sizes].sort((one, other) => other[1] - one[1]).map(([project]) => project);
     });
 
@@ -61,7 +71,7 @@ export class ClusterView {
     }
 
     readonly nodes = $derived.by((): readonly FaultNode[] =>
-        (this.state.faults?.nodes ?? [])
+        this.#others
             .filter(({ project = NO_PROJECT }) => project === this.project)
             .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true })),
     );
@@ -128,7 +138,10 @@ export class ClusterView {
     }
 
     get hasFaults(): boolean {
-        return this.links.some(isFaulty) || this.nodes.some(({ state }) => state === "paused");
+        return (
+            [...this.links, ...this.hostLinks].some(isFaulty) ||
+            [...this.nodes, ...this.hosts].some(({ state }) => state === "paused")
+        );
     }
 
     isSelected(name: string): boolean {
@@ -164,7 +177,7 @@ export class ClusterView {
     }
 
     get commands(): readonly string[] {
-        return this.#commands?.project === this.project ? this.#commands!.lines : [];
+        return this.#commands && this.#commands.project === this.project ? this.#commands.lines : [];
     }
 
     #tell(lines: readonly string[]): void {

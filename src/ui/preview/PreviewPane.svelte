@@ -3,11 +3,15 @@
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
     import RotateCw from "@lucide/svelte/icons/rotate-cw";
     import ExternalLink from "@lucide/svelte/icons/external-link";
+    import { isPlace, VM } from "../../base/hosts";
+    import { hostsOf } from "../../lesson/cluster/cluster";
     import { getWorkbench } from "../context";
     import { parseTarget } from "./preview-view.svelte";
 
     const workbench = getWorkbench();
     const view = workbench.preview;
+    const cluster = $derived(workbench.lesson.lesson.cluster);
+    const hosts = $derived(hostsOf(cluster));
     const place = $derived(view.place);
     const address = $derived(place ? `localhost:${place.port}${place.path}` : "");
     const outside = $derived(place && view.bridge.url(place.port, place.path));
@@ -92,10 +96,14 @@
         {:else if place && view.ended}
             <div class="nothing" role="status">
                 <h2>Nothing responds on port {place.port} any more</h2>
-                <p>
-                    The container <code>{view.ended.container}</code> has exited. When another one publishes the port, its
-                    page appears here.
-                </p>
+                {#if view.ended.service}
+                    <p>The service <code>{view.ended.container}</code> no longer publishes it.</p>
+                {:else}
+                    <p>
+                        The container <code>{view.ended.container}</code> has exited. When another one publishes the port,
+                        its page appears here.
+                    </p>
+                {/if}
             </div>
         {:else if place}
             {#if view.loading}<div class="loading"></div>{/if}
@@ -109,6 +117,8 @@
                 <h2>Nothing to see yet</h2>
                 {#if view.ports.length > 0}
                     <p>Choose one of the ports below.</p>
+                {:else if cluster?.kubernetes}
+                    <p>Create a Service of type <code>NodePort</code>, and open its port here.</p>
                 {:else}
                     <p>
                         Publish a container's port, for example with <code>docker run -p 5000:5000</code>, and open it
@@ -119,6 +129,17 @@
         {/if}
     </div>
     <div class="ports" role="group" aria-label="Published ports">
+        {#if hosts.length > 0}
+            <select
+                aria-label="Host"
+                value={view.on}
+                onchange={({ currentTarget: { value } }) => {
+                    if (isPlace(value)) view.choose(value);
+                }}
+            >
+                {#each [...hosts, VM] as name (name)}<option value={name}>{name}</option>{/each}
+            </select>
+        {/if}
         <span>{view.ports.length > 0 ? "Ports" : "No published ports"}</span>
         {#each view.ports as { port, container } (port)}
             <button
@@ -190,7 +211,7 @@
         font-size: var(--text-s);
         overflow-x: auto;
     }
-    .ports button {
+    .ports :is(button, select) {
         padding: 2px 9px;
         border: 1px solid var(--line-strong);
         border-radius: 11px;

@@ -1,3 +1,4 @@
+import { HOSTS, type Place } from "../../base/hosts";
 import type { PreviewBridge, PreviewLocation } from "../../preview/bridge";
 import { loopbackOf } from "../../preview/route";
 import { Watched } from "../common/watched.svelte";
@@ -49,6 +50,7 @@ export class PreviewView {
     readonly #location: Watched<PreviewLocation | undefined>;
     readonly #loading: Watched<boolean>;
     readonly #ports: Watched<readonly PublishedPort[]>;
+    readonly #on: Watched<Place>;
 
     constructor(
         private readonly sandbox: Sandbox,
@@ -57,9 +59,10 @@ export class PreviewView {
         this.#location = new Watched(sandbox.preview.location);
         this.#loading = new Watched(sandbox.preview.loading);
         this.#ports = new Watched(sandbox.ports);
+        this.#on = new Watched(sandbox.cluster.previewOn);
         let before = sandbox.ports.state;
         sandbox.ports.subscribe(now => {
-            this.#follow(before, now);
+            this.#follow(this.#here(before), this.#here(now));
             before = now;
         });
         sandbox.preview.ready.catch((thrown: unknown) => {
@@ -88,7 +91,18 @@ export class PreviewView {
     }
 
     get ports(): readonly PublishedPort[] {
-        return this.#ports.state;
+        return this.#here(this.#ports.state);
+    }
+
+    /** In a lesson with hosts: whose ports are shown. */
+    get on(): Place {
+        return this.#on.state;
+    }
+
+    /** Shows the same address on another host. */
+    choose(on: Place): void {
+        this.sandbox.cluster.previewOn.set(on);
+        if (this.place) this.reload();
     }
 
     get problem(): { message: string; advice: string } | undefined {
@@ -99,7 +113,8 @@ export class PreviewView {
         return this.#ended;
     }
 
-    open(port: number, path = "/"): void {
+    open(port: number, path = "/", on = this.on): void {
+        this.sandbox.cluster.previewOn.set(on);
         this.#load({ port, path });
         this.onShown();
     }
@@ -111,8 +126,13 @@ export class PreviewView {
 
     /** Shows no page any more. */
     close(): void {
+        this.sandbox.cluster.previewOn.set(HOSTS[0]);
         this.#target = undefined;
         this.#ended = undefined;
+    }
+
+    #here(ports: readonly PublishedPort[]): readonly PublishedPort[] {
+        return ports.filter(({ on }) => on === undefined || on === this.on);
     }
 
     #load(target: Target): void {
