@@ -1,12 +1,13 @@
 /** The links that a lesson may contain. Everything else is a dead link. */
+import { isPlace, type Place } from "../base/hosts";
 import { isWorkspacePath } from "./fences";
 import { isInTree } from "./read/names";
 
 export type LessonLink =
     /** Opens the editor. `line` from 1. */
     | { kind: "file"; path: string; line: number | undefined }
-    /** Opens the preview. */
-    | { kind: "port"; port: number; path: string }
+    /** Opens the preview. `on`: the host that `port:node2:8080` names. */
+    | { kind: "port"; port: number; path: string; on?: Place }
     | { kind: "lesson"; lesson: string; step: string | undefined }
     /** A step of the same lesson. */
     | { kind: "step"; step: string }
@@ -29,9 +30,12 @@ export function parseLink(address: string): LessonLink | undefined {
         return { kind: "file", path, line: line === undefined ? undefined : Number(line) };
     }
     if (scheme === "port") {
-        const [, number, path] = /^(\d{1,5})(\/.*)?$/.exec(rest) ?? [];
+        const [, on, number, path] = /^(?:([a-z]\w*):)?(\d{1,5})(\/.*)?$/.exec(rest) ?? [];
         const port = Number(number);
-        return port >= 1 && port <= 65535 ? { kind: "port", port, path: path ?? "/" } : undefined;
+        if (!(port >= 1 && port <= 65535)) return undefined;
+        const link = { kind: "port", port, path: path ?? "/" } as const;
+        if (on === undefined) return link;
+        return isPlace(on) ? { ...link, on } : undefined;
     }
     if (scheme === "lesson") {
         const [, lesson, step] = /^([a-z0-9-]+\/[a-z0-9-]+)(?:#([a-z0-9-]+))?$/.exec(rest) ?? [];
