@@ -103,7 +103,13 @@ function linkAttributes(link: LessonLink, address: string): Record<string, strin
         case "file":
             return { href: `#${address}`, "data-link": "file", "data-path": link.path, "data-line": link.line };
         case "port":
-            return { href: `#${address}`, "data-link": "port", "data-port": link.port, "data-path": link.path };
+            return {
+                href: `#${address}`,
+                "data-link": "port",
+                "data-port": link.port,
+                "data-path": link.path,
+                "data-on": link.on,
+            };
         case "lesson":
             return { href: `#${address}`, "data-link": "lesson", "data-lesson": link.lesson, "data-step": link.step };
         case "step":

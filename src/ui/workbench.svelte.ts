@@ -128,7 +128,7 @@ export class Workbench {
             save: (path, text) => void this.editor.propose(path, text),
             copy: text => this.#copy(text),
             openFile: (path, line) => void this.editor.show(path, { line }),
-            openPort: (port, path) => this.preview.open(port, path),
+            openPort: (port, path, on) => this.preview.open(port, path, on),
             openInspector: (view, image) => {
                 this.lab.show(view, image);
                 void this.focusPane("lab");

@@ -1,6 +1,7 @@
 import { VM, type Place } from "../../base/hosts";
 import { parseDocument } from "../document";
 import type { Lesson, Problem, Step } from "../lesson";
+import { parseLink } from "../links";
 import { solveActions } from "../solve-script";
 import type { YamlFile } from "../yaml-file";
 import { hostsOf } from "./cluster";
@@ -28,11 +29,11 @@ function placesOf({ prose, after = "", expect, hidden, solve, wrong = [], accept
         ...wrong.flatMap(({ run, undo }) => [...run, ...undo]),
         ...accepts.flatMap(({ run }) => run),
     ];
+    const { fences, links } = parseDocument(`${prose}\n\n${after}`);
     return [
         ...[...expect, ...(hidden?.expect ?? [])].map(({ on }) => on),
-        ...parseDocument(`${prose}\n\n${after}`).fences.map(({ action }) =>
-            action.kind === "run" ? action.on : undefined,
-        ),
+        ...fences.map(({ action }) => (action.kind === "run" ? action.on : undefined)),
+        ...links.map(({ address }) => parseLink(address)).map(link => (link?.kind === "port" ? link.on : undefined)),
         ...solveActions(lines).map(action => (action.kind === "type" ? action.on : undefined)),
     ].filter(place => place !== undefined);
 }

@@ -3,6 +3,7 @@
  * links work. The fences and links carry data attributes (see lesson/markdown.ts).
  */
 import DOMPurify from "dompurify";
+import { HOSTS, isPlace, type Place } from "../../base/hosts";
 import { renderMarkdown } from "../../lesson/markdown";
 
 export interface ProseActions {
@@ -15,7 +16,8 @@ export interface ProseActions {
     /** Resolves to whether the text is on the clipboard; if not, the student has been told why. */
     copy(text: string): Promise<boolean>;
     openFile(path: string, line: number | undefined): void;
-    openPort(port: number, path: string): void;
+    /** `on` matters only in a lesson with hosts. */
+    openPort(port: number, path: string, on: Place): void;
     /** `image`: the one to select in "layers". */
     openInspector(view: "graph" | "layers" | "calls", image: string | undefined): void;
     openLesson(lesson: string, step: string | undefined): void;
@@ -152,9 +154,9 @@ async function colourIn(figure: HTMLElement, colour: Colour): Promise<void> {
 }
 
 function follow(link: HTMLAnchorElement, actions: ProseActions): void {
-    const { link: kind, path, line, port, lesson, step, view, image } = link.dataset;
+    const { link: kind, path, line, port, on = "", lesson, step, view, image } = link.dataset;
     if (kind === "file" && path) actions.openFile(path, line ? Number(line) : undefined);
-    else if (kind === "port" && port) actions.openPort(Number(port), path ?? "/");
+    else if (kind === "port" && port) actions.openPort(Number(port), path ?? "/", isPlace(on) ? on : HOSTS[0]);
     else if (kind === "lesson" && lesson) actions.openLesson(lesson, step);
     else if (kind === "handout") actions.saveHandout(link.href, link.download);
     else if (kind === "step" && step) actions.openStep(step);
