@@ -7,6 +7,7 @@ import type { CheckResult, CommandRecord } from "../../../src/checks/check";
 import { checkKinds } from "../../../src/checks/registry";
 import { runChecks, type CheckSources } from "../../../src/checks/runner/run";
 import { sameImage } from "../../../src/base/image-reference";
+import { kubernetesSocket } from "../../../src/guest/cluster/kubernetes-api";
 import type {
     ContainerDetails,
     ContainerSummary,
@@ -14,6 +15,7 @@ import type {
     DockerEvent,
     ImageDetails,
     NetworkDetails,
+    SwarmNode,
     SwarmRole,
     SwarmService,
     SwarmTask,
@@ -34,7 +36,16 @@ export interface World {
     history?: string[];
     networks?: NetworkDetails[];
     volumes?: VolumeDetails[];
-    swarm?: { role: SwarmRole; services?: SwarmService[]; tasks?: Record<string, SwarmTask[]> };
+    swarm?: {
+        role: SwarmRole;
+        nodes?: SwarmNode[];
+        /** What the manager says in place of listing the nodes. */
+        refusal?: string;
+        services?: SwarmService[];
+        tasks?: Record<string, SwarmTask[]>;
+    };
+    /** Answers for Kubernetes' API. */
+    kubernetes?: (url: URL) => Response;
     files?: Record<string, string>;
     commands?: [command: string, code: number, printed?: string][];
     /** What goes on in terminal 1. */
@@ -174,6 +185,11 @@ function fakeDocker(world: World): Docker {
         },
         swarm: {
             role: () => ask(() => world.swarm?.role ?? "none"),
+            nodes: () =>
+                ask(() => {
+                    if (world.swarm?.refusal) throw new DrydockError("docker.refused", world.swarm.refusal, "Read it.");
+                    return world.swarm?.nodes ?? [];
+                }),
             services: () => ask(() => world.swarm?.services ?? []),
             tasks: id => ask(() => world.swarm?.tasks?.[id] ?? []),
         },
@@ -210,6 +226,10 @@ export function sourcesOf(world: World): CheckSources {
         workspace: fakeWorkspace(world.files ?? {}),
         exec: async argv => ({ stdout: "", stderr: "", code: 0, ...world.exec?.(argv) }),
         http: async (address, request) => {
+            if (address.network === "unix" && address.path === kubernetesSocket.path) {
+                if (!world.kubernetes) throw new DrydockError("agent.refused", "Nothing listens there.", "");
+                return world.kubernetes(new URL(request.url));
+            }
             // the cleanup of a scratch run finds nothing
             if (address.network === "unix")
                 return Response.json(request.url.endsWith("/volumes") ? { Volumes: [] } : []);

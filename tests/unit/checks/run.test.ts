@@ -208,7 +208,10 @@ describe("the registry", () => {
             .join("\n");
         for (const kind of checkKinds.values())
             for (const code of Object.keys(kind.failures)) {
-                expect(code.startsWith(`${kind.name}.`), code).toBe(true);
+                // a stack also fails in the ways that its services do
+                const owner =
+                    kind.name === "stack" && code in checkKinds.get("service")!.failures ? "service" : kind.name;
+                expect(code.startsWith(`${owner}.`), code).toBe(true);
                 expect(sources.split(`"${code}"`).length - 1, `${code} is never said`).toBeGreaterThan(1);
             }
     });

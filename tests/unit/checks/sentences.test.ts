@@ -9,15 +9,19 @@ import { checkKinds } from "../../../src/checks/registry";
 import { historyCases, linkCases } from "./cluster-cases";
 import { composeFailing } from "./compose-cases";
 import { check } from "./fakes";
+import { kubernetesFailing } from "./kubernetes-cases";
 import { sentenceCases, type SentenceCase } from "./sentence-cases";
 import { serviceFailing } from "./service-cases";
 import { slipCases } from "./slip-cases";
+import { swarmFailing } from "./swarm-cases";
 
 const cases: SentenceCase[] = [
     ...sentenceCases,
     ...slipCases,
     ...composeFailing.map(([code, fields, world]): SentenceCase => [code, "compose", fields, world]),
     ...serviceFailing.map(([code, fields, world]): SentenceCase => [code, "service", fields, world]),
+    ...swarmFailing.map(([code, kind, fields, world]): SentenceCase => [code, kind, fields, world]),
+    ...kubernetesFailing.map(([code, fields, world]): SentenceCase => [code, "kubernetes", fields, world]),
     ...Object.entries({ history: historyCases, link: linkCases }).flatMap(([kind, all]) =>
         all.flatMap(([, fields, world, code]): SentenceCase[] =>
             code === undefined ? [] : [[code, kind, fields, world]],

@@ -1,10 +1,13 @@
 /** A swarm as the checks see it, and the ways in which a service can be wrong. */
-import type { SwarmTask } from "../../../src/docker/docker";
+import type { SwarmNode, SwarmService, SwarmTask } from "../../../src/docker/docker";
 import { port, type World } from "./fakes";
 
 export const task = (change: Partial<SwarmTask> = {}): SwarmTask => ({
     id: "t",
     slot: 1,
+    nodeId: "n1",
+    image: "nginx:1.29",
+    template: "first",
     state: "running",
     desired: "running",
     error: "",
@@ -13,12 +16,43 @@ export const task = (change: Partial<SwarmTask> = {}): SwarmTask => ({
     created: "2026-12-01T10:00:00Z",
     ...change,
 });
-export const web = { id: "s1", name: "web", image: "nginx:1.29", replicas: 2, ports: [port(8000, 80)] };
+export const web: SwarmService = {
+    id: "s1",
+    name: "web",
+    image: "nginx:1.29",
+    replicas: 2,
+    ports: [port(8000, 80)],
+    stack: undefined,
+    env: {},
+    secrets: [],
+    constraints: [],
+    update: "",
+};
 
-export const swarm = (tasks: SwarmTask[], change: Partial<typeof web> = {}): World => ({
-    swarm: { role: "manager", services: [{ ...web, ...change }], tasks: { s1: tasks } },
+/** node1 is the manager; `third` changes node3. */
+export const nodes = (third: Partial<SwarmNode> = {}): SwarmNode[] =>
+    [1, 2, 3].map(number => ({
+        id: `n${number}`,
+        name: `node${number}`,
+        role: number === 1 ? "manager" : "worker",
+        state: "ready",
+        availability: "active",
+        labels: {},
+        ...(number === 3 ? third : {}),
+    }));
+
+export const leaderless: World = {
+    swarm: { role: "manager", refusal: "rpc error: code = Unknown desc = The swarm does not have a leader." },
+};
+
+export const swarm = (
+    tasks: SwarmTask[],
+    change: Partial<SwarmService> = {},
+    third: Partial<SwarmNode> = {},
+): World => ({
+    swarm: { role: "manager", nodes: nodes(third), services: [{ ...web, ...change }], tasks: { s1: tasks } },
 });
-export const both = [task(), task({ slot: 2 })];
+export const both = [task(), task({ slot: 2, nodeId: "n3" })];
 
 /** `said`: a part of the sentence. */
 export const serviceFailing: [code: string, fields: object, world: World, said: string][] = [
@@ -69,6 +103,38 @@ export const serviceFailing: [code: string, fields: object, world: World, said: 
         swarm([task(), task({ state: "complete", desired: "shutdown" })]),
         "The latest exited with code 0",
     ],
+    ["service.no-quorum", { name: "web" }, leaderless, "More than half of them must be running"],
+    ["service.wrong-env", { name: "web", env: { A: "b c" } }, swarm(both, { env: { A: "x" } }), "has A=x"],
+    ["service.wrong-env", { name: "web", env: { A: 1 } }, swarm(both, { stack: "shop" }), "file of the stack shop"],
+    ["service.no-secret", { name: "web", secrets: ["key"] }, swarm(both), "--secret-add key web"],
+    ["service.no-constraint", { name: "web", constraint: true }, swarm(both), "--constraint-add"],
+    ["service.update-state", { name: "web", update: "completed" }, swarm(both), "knows of no update"],
+    [
+        "service.update-state",
+        { name: "web", update: "completed" },
+        swarm(both, { update: "updating" }),
+        "still going on",
+    ],
+    [
+        "service.update-state",
+        { name: "web", update: "rolled-back" },
+        swarm(both, { update: "paused" }),
+        "`docker service rollback web`",
+    ],
+    ["service.wrong-node", { name: "web", "only-on": ["node1"] }, swarm(both), "runs on node3"],
+    [
+        "service.wrong-node",
+        { name: "web", "not-on": ["node3"] },
+        swarm(both, {}, { availability: "drain" }),
+        "still replacing",
+    ],
+    [
+        "service.starting",
+        { name: "web" },
+        swarm(both, { image: "nginx:1.30", update: "updating" }),
+        "none is running nginx:1.30",
+    ],
+    ["service.too-few", { name: "web" }, swarm(both, {}, { state: "down" }), "only one is running"],
     ["service.too-few", { name: "web" }, swarm([task()]), "Look at `docker service ps web`."],
     [
         "service.not-published",

@@ -279,6 +279,49 @@ describe("the swarm", () => {
         ]);
     });
 
+    test("has nodes, and says what its services were told and where their tasks are", async () => {
+        const engine = new FakeEngine();
+        engine.answer("/nodes", [
+            {
+                ID: "n1",
+                Spec: { Role: "worker", Availability: "drain", Labels: { disk: "ssd" } },
+                Description: { Hostname: "node2" },
+                Status: { State: "down" },
+            },
+        ]);
+        const ContainerSpec = { Image: "a:1@sha256:0123", Env: ["A=b=c"], Secrets: [{ SecretName: "key" }] };
+        const TaskTemplate = { ContainerSpec, Placement: { Constraints: ["node.role==worker"] } };
+        engine.answer("/services", [
+            {
+                ID: "s1",
+                Spec: { Name: "shop_web", Labels: { "com.docker.stack.namespace": "shop" }, TaskTemplate },
+                UpdateStatus: { State: "paused" },
+            },
+        ]);
+        engine.answer(
+            `/tasks?filters=${encodeURIComponent('{"service":["s1"]}')}`,
+            [TaskTemplate, TaskTemplate, { ...TaskTemplate, ContainerSpec: { ...ContainerSpec, Env: [] } }].map(
+                Spec => ({ ID: "t", NodeID: "n1", Spec, DesiredState: "running", Status: { State: "running" } }),
+            ),
+        );
+        const { swarm } = createDocker(engine);
+        expect(await swarm.nodes()).toEqual([
+            { id: "n1", name: "node2", role: "worker", state: "down", availability: "drain", labels: { disk: "ssd" } },
+        ]);
+        expect(await swarm.services()).toMatchObject([
+            {
+                stack: "shop",
+                env: { A: "b=c" },
+                secrets: ["key"],
+                constraints: ["node.role==worker"],
+                update: "paused",
+            },
+        ]);
+        const tasks = await swarm.tasks("s1");
+        expect(tasks[0]).toMatchObject({ nodeId: "n1", image: "a:1" });
+        expect(tasks.map(one => one.template === tasks[0]!.template)).toEqual([true, true, false]);
+    });
+
     test.each([
         [{}, "none"],
         [{ Swarm: { LocalNodeState: "inactive", ControlAvailable: false } }, "none"],

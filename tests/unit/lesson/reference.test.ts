@@ -19,6 +19,8 @@ test("every field is in the reference, with a meaning", () => {
     ])
         expect(reference).toContain(`| \`${field}\` |`);
     expect(reference).toContain("`{question: <id>}`");
+    for (const words of ["also takes `on`", "`on=node2`", "`#: on <host>: <command>`"])
+        expect(reference).toContain(words);
     expect(reference).toContain("One of: level, edge.");
     const rows = reference.split("\n").filter(line => line.startsWith("| `"));
     expect(rows.length).toBeGreaterThan(20);
