@@ -74,12 +74,19 @@ node)
     wait_for kubectl get serviceaccount default
     ;;
 first-pods)
-    # A first Pod links its image's layers, and reads the code that every later Pod needs.
-    for image; do
-        kubectl delete pod first --ignore-not-found
-        kubectl run first --image="$image" --restart=Never --command -- true
-        kubectl wait --for=jsonpath='{.status.phase}'=Succeeded pod/first --timeout=300s
-    done
+    # A first Pod links the images' layers, and reads the code that every later Pod needs.
+    containers='' number=0
+    for image; do containers+="{name: c$((++number)), image: '$image', command: ['true']},"; done
+    kubectl delete pod first --ignore-not-found
+    kubectl create -f - <<END
+apiVersion: v1
+kind: Pod
+metadata: { name: first }
+spec: { restartPolicy: Never, containers: [$containers] }
+END
+    # the API server computes a schema when it is first asked for it, which would delay the first `kubectl apply`
+    wait_for kubectl explain deployment
+    kubectl wait --for=jsonpath='{.status.phase}'=Succeeded pod/first --timeout=500s
     kubectl delete pod first
     kubectl delete --raw /api/v1/namespaces/default/events >/dev/null
     ;;

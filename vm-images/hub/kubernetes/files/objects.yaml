@@ -10,8 +10,8 @@ apiVersion: v1
 kind: Service
 metadata: { name: kube-dns, namespace: kube-system, labels: { k8s-app: kube-dns } }
 spec:
-    clusterIP: 10.96.0.10
-    ports: [{ name: dns, port: 53, protocol: UDP }, { name: dns-tcp, port: 53 }]
+  clusterIP: 10.96.0.10
+  ports: [{ name: dns, port: 53, protocol: UDP }, { name: dns-tcp, port: 53 }]
 ---
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice

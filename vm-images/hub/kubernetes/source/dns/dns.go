@@ -2,6 +2,7 @@
 package dns
 
 import (
+	"log"
 	"os"
 
 	"github.com/coredns/caddy"
@@ -18,6 +19,8 @@ func NewCommand() *cobra.Command {
 		Use:  "coredns COREFILE",
 		Args: cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
+			// Kubernetes sends this log to klog, and CoreDNS sends klog here: the first line would deadlock.
+			log.SetOutput(os.Stderr)
 			corefile, err := os.ReadFile(args[0])
 			if err != nil {
 				return err
