@@ -2,7 +2,7 @@
 import { readCourses } from "../authoring/course-folder";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
-import { CORE, packs as allPacks, withNeeds } from "../image-builder/packs/list";
+import { CORE, KUBERNETES, packs as allPacks, withNeeds } from "../image-builder/packs/list";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
 import type { SiteOptions } from "../site/site-options";
@@ -39,7 +39,7 @@ export async function siteContent(
 ): Promise<SiteContent> {
     const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
     const served = await ServedCourses.open(folders, tell);
-    const own = await ownLessons();
+    const own = (await ownLessons()).filter(({ cluster }) => !cluster || further.includes(KUBERNETES));
     const others = folders.length > 0 ? (await readCourses(folders)).flatMap(lessonsOf) : [];
     const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
     const beyondOwn = [...further, ...others.flatMap(packsOfLesson)];

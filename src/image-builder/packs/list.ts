@@ -20,6 +20,9 @@ export const CORE = "core";
 /** The images of `bundle add image`. */
 export const ADDED_IMAGES = "added-images";
 
+/** A site has the prebuilt checkpoints of all clusters only with this pack, because they are large. */
+export const KUBERNETES = "kubernetes";
+
 const ALPINE_LIKE = "alpine-like";
 
 /** Small packs that any course may use without naming an image: `npm start` builds them after the lessons' own. */

@@ -33,6 +33,7 @@ export async function baseFiles(
     folder: string,
     manifest: ImageManifest,
     layers: ReadonlySet<string>,
+    withClusters: boolean,
 ): Promise<{ base: Base; files: Map<string, Content> }> {
     const { emulator, bios, vgaBios, kernel, snapshot, precompiled } = manifest;
     const files = new Map<string, Content>();
@@ -60,6 +61,7 @@ export async function baseFiles(
     const prefetch = manifest.disk.prefetch.slice(0, PREFETCHED);
     const pinned = new Set(prefetch);
     for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
+        if (!withClusters && /^cluster-(hosts|swarm|kubernetes)-/.test(path)) continue;
         copy(`prepared/${path}`);
         for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);
     }
