@@ -1,3 +1,3 @@
 id: orchestration
 title: Orchestration
-summary: Tell Docker Swarm and Kubernetes what should run, and watch them place it, repair it and update it.
+summary: Tell a swarm of three hosts what should run, and watch it place, repair and update it.
