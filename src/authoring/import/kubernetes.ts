@@ -1,4 +1,4 @@
-/** Lessons that need Kubernetes. The sandbox has none, so the report and the lesson itself say so. */
+/** Lessons that need Kubernetes. The importer gives them no cluster, so the report and the lesson itself say so. */
 import type { LessonDraft } from "./draft";
 import { atCommandStart } from "./outside";
 import type { Code } from "./prose";
@@ -32,9 +32,9 @@ export function warnOfKubernetes(draft: LessonDraft, report: ImportReport): void
     report.add(
         "import.needs-kubernetes",
         draft.kubernetes.place,
-        `"${draft.title}" needs Kubernetes: ${draft.kubernetes.because}. The sandbox has none, so the lesson cannot be completed.`,
-        "Remove the lesson's folder, or rewrite it for Docker and remove the warning from its summary and introduction.",
+        `"${draft.title}" needs Kubernetes: ${draft.kubernetes.because}. The importer sets up no cluster, so the lesson cannot be completed yet.`,
+        "If kubectl and one node are enough, add `cluster: { kubernetes: true }` to its front matter, and remove the warning from its summary and introduction.",
     );
     draft.summary = `Needs Kubernetes. ${draft.summary}`;
-    draft.introduction = `> **This lesson needs Kubernetes, which the sandbox does not have.** You can read it, but you cannot complete it here.\n\n${draft.introduction}`;
+    draft.introduction = `> **This lesson needs Kubernetes, and has no cluster yet.** You can read it, but you cannot complete it here.\n\n${draft.introduction}`;
 }

@@ -100,7 +100,11 @@ export function setupOf({ hosts, managers = 0 }: LessonCluster, images: readonly
     if (hosts === undefined) {
         const path = "/usr/local/lib/unpack-kubernetes";
         return {
-            scene: { files: [{ path, content: unpackKubernetes }], run: [`sh ${path}`, ...installKubernetes], hidden: false },
+            scene: {
+                files: [{ path, content: unpackKubernetes }],
+                run: [`sh ${path}`, ...installKubernetes],
+                hidden: false,
+            },
             images: [KUBERNETES_IMAGE, "etcd:3.5", ...POD_IMAGES],
             memory: KUBERNETES_MEMORY,
         };

@@ -1,49 +1,55 @@
 // @tests-packs kubernetes etcd nginx
 /** What lessons and students expect of the cluster. It starts from its prebuilt checkpoint if the image has one. */
+import * as v from "valibot";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { openTarget, type OpenTarget } from "../../../src/authoring/solve-target";
 import { plainText } from "../../../src/base/plain-text";
+import { checkKinds } from "../../../src/checks/registry";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import { onCluster } from "../../../src/lesson/cluster/on-cluster";
+import type { Step } from "../../../src/lesson/lesson";
 import { playground } from "../../../src/lesson/playground";
 import { describeFiles } from "./describe-files";
 
 describeFiles(packNamed("kubernetes"));
 
 const MANIFEST = `
+{ apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { colour: green } }
+---
+{ apiVersion: v1, kind: Secret, metadata: { name: login }, stringData: { password: sesame } }
+---
+{ apiVersion: v1, kind: ServiceAccount, metadata: { name: reader } }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: reader }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
+subjects: [{ kind: ServiceAccount, name: reader, namespace: default }]
+---
 apiVersion: v1
-kind: List
-items:
-  - { apiVersion: v1, kind: ConfigMap, metadata: { name: settings }, data: { colour: green } }
-  - { apiVersion: v1, kind: Secret, metadata: { name: login }, stringData: { password: sesame } }
-  - { apiVersion: v1, kind: ServiceAccount, metadata: { name: reader } }
-  - apiVersion: rbac.authorization.k8s.io/v1
-    kind: RoleBinding
-    metadata: { name: reader }
-    roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: view }
-    subjects: [{ kind: ServiceAccount, name: reader, namespace: default }]
-  - apiVersion: v1
-    kind: PersistentVolumeClaim
-    metadata: { name: data }
-    spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
-  - apiVersion: v1
-    kind: Service
-    metadata: { name: web }
-    spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80, nodePort: 30080 }] }
-  - apiVersion: v1
-    kind: Pod
-    metadata: { name: web, labels: { app: web } }
-    spec:
-      serviceAccountName: reader
-      containers:
-        - name: web
-          image: built:1
-          readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5, timeoutSeconds: 5 }
-          envFrom: [{ configMapRef: { name: settings } }]
-          volumeMounts: [{ name: login, mountPath: /login }, { name: data, mountPath: /data }]
-      volumes:
-        - { name: login, secret: { secretName: login } }
-        - { name: data, persistentVolumeClaim: { claimName: data } }
+kind: PersistentVolumeClaim
+metadata: { name: data }
+spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: web }
+spec: { type: NodePort, selector: { app: web }, ports: [{ port: 80, nodePort: 30080 }] }
+---
+apiVersion: v1
+kind: Pod
+metadata: { name: web, labels: { app: web } }
+spec:
+  serviceAccountName: reader
+  containers:
+    - name: web
+      image: built:1
+      readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5, timeoutSeconds: 5 }
+      envFrom: [{ configMapRef: { name: settings } }]
+      volumeMounts: [{ name: login, mountPath: /login }, { name: data, mountPath: /data }]
+  volumes:
+    - { name: login, secret: { secretName: login } }
+    - { name: data, persistentVolumeClaim: { claimName: data } }
 `;
 
 describe("the cluster", { timeout: 600_000 }, () => {
@@ -55,6 +61,13 @@ describe("the cluster", { timeout: 600_000 }, () => {
         return plainText(output).trim();
     };
     const fetched = (address: string) => sh(`curl -sf --retry 30 --retry-delay 2 --retry-all-errors -m 10 ${address}`);
+
+    const verdict = async (fields: object) => {
+        const spec = v.parse(checkKinds.get("kubernetes")!.schema, fields);
+        const step = { expect: [{ kind: "kubernetes", spec }], why: {} } as unknown as Step;
+        const { result } = (await target.check(step, { commands: [], answers: new Map(), began: 0 }))[0]!;
+        return "code" in result ? result.code : result.status;
+    };
 
     beforeAll(async () => {
         target = await openTarget(lesson);
@@ -73,7 +86,9 @@ describe("the cluster", { timeout: 600_000 }, () => {
 
     test("a Pod has its ConfigMap, Secret and volume, and finds a Service by name", async () => {
         const script = "echo $colour; cat /login/password; echo; echo kept >/data/file; wget -qO- web";
-        expect((await sh(`kubectl exec web -- sh -c '${script}'`)).split(/\s+/).join(" ")).toBe("green sesame built here");
+        expect((await sh(`kubectl exec web -- sh -c '${script}'`)).split(/\s+/).join(" ")).toBe(
+            "green sesame built here",
+        );
         expect(await sh("cat /var/lib/kubernetes/volumes/*/file")).toBe("kept");
     });
 
@@ -93,13 +108,27 @@ describe("the cluster", { timeout: 600_000 }, () => {
 
     test("the shell completes the names of objects", async () => {
         const line = "kubectl get pod w";
-        expect(await sh(`COMP_LINE='${line}' COMP_POINT=${line.length} __kubectl_complete; echo $COMPREPLY`)).toBe("web");
+        expect(await sh(`COMP_LINE='${line}' COMP_POINT=${line.length} __kubectl_complete; echo $COMPREPLY`)).toBe(
+            "web",
+        );
     });
 
     test("a missing image is not answered by another", async () => {
         await sh("kubectl run lost --image=busybox:0.0");
         await sh(`until kubectl get pod lost | grep -E 'ErrImagePull|ImagePullBackOff'; do sleep 3; done`);
+        expect(await verdict({ kind: "Pod", name: "lost" })).toBe("kubernetes.image-pull");
         expect(await sh("kubectl events --for pod/lost; kubectl delete pod lost")).toMatch(/busybox:0\.0.*not found/);
+    });
+
+    test("the check kind reads the cluster's objects", async () => {
+        await sh("kubectl create service clusterip nobody --tcp=80");
+        expect([
+            await verdict({ kind: "Pod", name: "web", image: "built:1" }),
+            await verdict({ kind: "Service", name: "web" }),
+            await verdict({ kind: "PersistentVolumeClaim", name: "data" }),
+            await verdict({ kind: "Service", name: "nobody" }),
+            await verdict({ kind: "Deployment", name: "web" }),
+        ]).toEqual(["pass", "pass", "pass", "kubernetes.no-match", "kubernetes.missing"]);
     });
 
     test.each([

@@ -31,19 +31,20 @@ test.each([
         "prepare: { run: [ls], files: { a: a }, ahead: true }\nvars: { name: { choose: [1, 2] } }",
         "The setup differs from student to student, so it cannot be prebuilt.",
     ],
-    [
-        "more memory than the snapshot has",
-        "prepare: { run: [ls], ahead: true }",
-        "The lesson needs 800 MB of memory, and a checkpoint can be prebuilt only for a VM with 512 MB.",
-    ],
-])("an author learns that it cannot be with %s", (what, yaml, message) => {
+])("an author learns that it cannot be with %s", (_what, yaml, message) => {
     const files = withHeader(yaml);
     if (yaml.includes("files:")) files.set(`${folder}/prepare/a`, "{{name}}");
-    if (what.includes("memory")) {
-        const checks = files.get(`${folder}/checks.yaml`) as string;
-        files.set(`${folder}/checks.yaml`, checks.replace("points: 2", "points: 2\n  memory: 800"));
-    }
     expect(told(files)).toEqual([`8 lesson.not-ahead ${message}`]);
+});
+
+test("a lesson with more memory than the snapshot can be set ahead", () => {
+    const files = withHeader("prepare: { run: [ls], ahead: true }");
+    const checks = files.get(`${folder}/checks.yaml`) as string;
+    files.set(`${folder}/checks.yaml`, checks.replace("points: 2", "points: 2\n  memory: 800"));
+    expect(packCourse(files, kinds, () => "state").start.machines["images/small"]).toEqual({
+        memory: 800,
+        prepared: "state",
+    });
 });
 
 test("values that only the text has do no harm", () => {

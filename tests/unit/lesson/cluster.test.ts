@@ -44,7 +44,9 @@ describe("the field cluster", () => {
         const name = (...given: Parameters<typeof parsed>) => preparedName(parsed(...given).lesson!);
         const swarm = "cluster: { hosts: 3, managers: 1 }";
         expect(name(swarm)).toMatch(/^cluster-swarm-/);
-        expect(name(`${swarm}\nprepare: { run: [echo own] }`, ["lesson.md", "version: 1", "version: 2"])).toBe(name(swarm));
+        expect(name(`${swarm}\nprepare: { run: [echo own] }`, ["lesson.md", "version: 1", "version: 2"])).toBe(
+            name(swarm),
+        );
         expect(name("cluster: { hosts: 3, managers: 3 }")).not.toBe(name(swarm));
         expect(name(swarm, ["lesson.md", '"busybox:latest"', '"busybox:latest", redis'])).not.toBe(name(swarm));
         expect(name(`${swarm}\nprepare: { ahead: true, run: [echo own] }`)).toMatch(/^images-small-/);
@@ -52,7 +54,11 @@ describe("the field cluster", () => {
 });
 
 describe("naming a host", () => {
-    const check = (host: string): [string, string, string] => ["checks.yaml", "{ ref: small }", `{ ref: small, on: ${host} }`];
+    const check = (host: string): [string, string, string] => [
+        "checks.yaml",
+        "{ ref: small }",
+        `{ ref: small, on: ${host} }`,
+    ];
 
     test("a check looks at node1 unless it names another, and its kind does not see the field", () => {
         const [first, second] = parsed("cluster: { hosts: 2 }", check("node2")).lesson!.steps;
@@ -73,7 +79,9 @@ describe("naming a host", () => {
         ["lesson.md", "terminal=2", "on=node3"],
         ["solve.sh", "docker build", "#: on node3: docker build"],
     ])("%s cannot name one that the lesson lacks", (file, from, to) => {
-        expect(parsed("cluster: { hosts: 2 }", [file, from, to]).said).toContain("names node3, but the lesson has 2 hosts");
+        expect(parsed("cluster: { hosts: 2 }", [file, from, to]).said).toContain(
+            "names node3, but the lesson has 2 hosts",
+        );
     });
 });
 

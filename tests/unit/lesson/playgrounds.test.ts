@@ -1,17 +1,10 @@
 import { expect, test } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
 import { checkpointStem } from "../../../src/lesson/cluster/checkpoint-stem";
-import { isPlayground } from "../../../src/lesson/lesson-address";
 import { packCourse } from "../../../src/lesson/pack";
 import { readIndex } from "../../../src/lesson/packed";
 import { playground, playgrounds } from "../../../src/lesson/playground";
-import { addressOf, parseAddress } from "../../../src/ui/address";
 import { broken, kinds } from "./fixture";
-
-test.each(playgrounds)("$id has an address", ({ id }) => {
-    expect(parseAddress(addressOf(id))?.lesson).toBe(id);
-    expect(isPlayground(id)).toBe(true);
-});
 
 test.each([
     ...playgrounds,

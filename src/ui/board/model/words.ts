@@ -1,3 +1,4 @@
+import { isPlayground } from "../../../lesson/lesson-address";
 import type { Board } from "../../../class/feed";
 import type { Lateness } from "../../../class/model";
 
@@ -17,7 +18,7 @@ export const latenessWords: Record<Lateness, string> = {
 export function placeWords({ lessons }: Board, lessonId: string | null, stepId: string | null): string {
     if (lessonId === null) return "In no lesson";
     const lesson = lessons.find(({ id }) => id === lessonId);
-    if (!lesson) return lessonId === "playground" ? "Playground" : "A lesson outside this class";
+    if (!lesson) return isPlayground(lessonId) ? "Playground" : "A lesson outside this class";
     const step = lesson.steps.find(({ id }) => id === stepId);
     return step ? `${lesson.title}: ${step.title}` : lesson.title;
 }
