@@ -60,11 +60,10 @@ function isOpen(lines: readonly string[]): boolean {
     return heredocs.length > 0 || quote !== "" || depth > 0 || parentheses > 0 || continued;
 }
 
-/** One line that does what the command's lines do. */
+/** One line that does what the command's lines do, without a tab, which a prompt would take for completion. */
 export function asOneLine(unit: string): string {
-    if (!unit.includes("\n")) return unit;
     const joined = unit.replace(/\s*\\\n\s*/g, " ");
-    if (!joined.includes("\n")) return joined;
+    if (!/[\n\t]/.test(joined)) return joined;
     const quoted = unit.replaceAll("\\", "\\\\").replaceAll("'", "\\'").replaceAll("\n", "\\n").replaceAll("\t", "\\t");
     return `eval $'${quoted}'`;
 }
