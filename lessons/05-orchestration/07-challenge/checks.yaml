@@ -2,7 +2,7 @@ departures:
   goal: the board answers on port {{port}} of the swarm
   points: 2
   expect:
-    - service: { name: station_departures, publishes: { {{port}}: {{app-port}} }, within: 90 }
+    - service: { name: station_departures, within: 90 }
     - script:
         name: the departure board on port {{port}}
         reads: true
@@ -12,12 +12,10 @@ departures:
             { echo "station_departures does not publish port {{port}}."; exit 1; }
           curl -fs -m 4 --retry 15 --retry-delay 2 --retry-all-errors http://10.9.0.1:{{port}}/ | grep -q 'Departures: line {{line}}' ||
             { echo "Port {{port}} does not show the board of line {{line}}."; exit 1; }
-  why:
-    service.not-published: "Port {{port}} of the swarm does not lead to the port that the board listens on."
   wrong:
     - name: changed the file, and did not deploy it
       run: ["sed -i 's/8000:80/{{port}}:{{app-port}}/' station.yaml"]
-      code: service.not-published
+      code: script.failed
   hints:
     - "Follow a request: to a port of the swarm, and from there to a port in the task."
     - "`docker service ls` shows what is published. The service's command shows where it listens."
