@@ -11,8 +11,9 @@ const content = (...asked: string[]) => siteContent([], asked, () => undefined);
 describe("the packs of a site", () => {
     test("are those that its lessons need, with a part of apt", async () => {
         const { packs, debs, withoutWheels } = await content();
-        expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis", "kubernetes"]));
+        expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis"]));
         expect(packs).not.toContain("postgres");
+        expect(packs).not.toContain("kubernetes");
         expect(debs).toEqual(expect.arrayContaining(["bc", "less"]));
         expect(debs).not.toContain("gcc");
         expect(withoutWheels).toContain("django");
@@ -28,6 +29,9 @@ describe("the packs of a site", () => {
     test("and those that are asked for, with what they need", async () => {
         expect((await content("wordpress")).packs).toEqual(expect.arrayContaining(["wordpress", "php"]));
         expect(await content("apt", "core")).toMatchObject({ debs: undefined, withoutWheels: undefined });
+        expect((await content("kubernetes")).ownLessons).toEqual(
+            expect.arrayContaining(["playground/kubernetes", "orchestration/swarm"]),
+        );
         expect((await content("all")).packs).toHaveLength(packs.length);
         await expect(content("postgress")).rejects.toMatchObject({ code: "pack.unknown" });
     });

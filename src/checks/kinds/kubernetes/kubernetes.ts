@@ -37,7 +37,7 @@ function noCluster(thrown: unknown): Problem {
     return transient(
         fail("kubernetes.no-cluster", {
             message:
-                "Kubernetes does not answer. Wait until `kubectl get nodes` works, because it may be starting. If it never does, restart the machine.",
+                "Kubernetes does not answer. Wait until `kubectl get nodes` works, because it may be starting. Its logs are in /var/log/kubernetes.",
             expected: "a running cluster",
             found: "no answer",
             excerpt: thrown.message,
