@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { setupOf } from "../../lesson/cluster/cluster";
+import { kindOf } from "../../lesson/cluster/kinds";
 import { sharesCheckpoint } from "../../lesson/cluster/on-cluster";
 import type { Lesson } from "../../lesson/lesson";
 import { playground } from "../../lesson/playground";
@@ -15,7 +16,7 @@ export function prebuiltLesson(lesson: Lesson): Lesson | undefined {
     const { scene, images } = setupOf(cluster!, requires.images);
     return {
         ...playground,
-        id: `cluster/${cluster!.kubernetes ? "kubernetes" : cluster!.managers ? "swarm" : "hosts"}`,
+        id: `cluster/${kindOf(cluster!)}`,
         requires: { ...requires, lessons: [], images },
         prepare: scene,
     };
