@@ -23,6 +23,7 @@ until docker inspect -f '{{.RestartCount}} {{.State.Status}}' gallery | grep '^[
 
 ## step: give-up
 docker run -d --name stubborn --restart on-failure:3 -m 32m -v ./photos:/srv:ro busybox sh /srv/resize.sh
+until [ "$(docker logs stubborn | grep -c resize)" = 4 ]; do sleep 3; done
 until docker inspect -f '{{.RestartCount}} {{.State.Status}}' stubborn | grep '^3 exited'; do sleep 3; done
 docker logs stubborn
 docker rm -f resize upload gallery stubborn
