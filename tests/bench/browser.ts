@@ -21,10 +21,11 @@ export interface StartFigures {
 /** A first visit goes on for some seconds: the page stores things for the next one. Milliseconds. */
 const FIRST_VISIT = 15_000;
 
-/** Adds up the bytes that go over the network, workers included. */
-export function countBytes(page: Page): () => Promise<number> {
+/** Adds up the bytes that go over the network, workers included. `counts` chooses requests by their address. */
+export function countBytes(page: Page, counts: (url: string) => boolean = () => true): () => Promise<number> {
     const sizes: Promise<number>[] = [];
     page.on("requestfinished", (request: Request) => {
+        if (!counts(request.url())) return;
         sizes.push(
             request
                 .sizes()

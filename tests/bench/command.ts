@@ -16,6 +16,9 @@ import { setUp } from "../../src/cli/set-up";
 import { takeLongTasks, openBench } from "./browser";
 import { measureDownload } from "./download";
 import { measureClass } from "./class/measure-class";
+import { benchClusters } from "./clusters/command";
+import { meetsTargets } from "./clusters/figures";
+import { clusterOptions } from "./clusters/options";
 import { benchLessons } from "./lessons/command";
 import { measureAll, median, succeed, type Measurement } from "./measure";
 import { findQemu, startQemu } from "./qemu";
@@ -45,6 +48,7 @@ export const bench: Command = {
     help: `npm run drydock -- bench [--no-browser] [--no-node] [--no-qemu] [--json FILE]
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
 npm run drydock -- bench --lessons all [--against URL] [--reading SECONDS] [--no-return] [--no-qemu] [--json FILE]
+npm run drydock -- bench --clusters swarm,kubernetes [--runs N] [--against URL] [--reading SECONDS] [--json FILE]
 npm run drydock -- bench --download
 npm run drydock -- bench --class visits,results,kills
 
@@ -59,8 +63,12 @@ Measures, in one run on this machine:
                    reload of a kept machine, the lab; "all" for all
   --lessons IDS    instead of all this: the wait over these lessons' solutions, in Chromium on a first and a return visit, and
                    under QEMU; "all" for containers/lifecycle, images/flask, compose/counter and distributed/cap
-  --against URL    with --lessons: also on the Drydock that is served there, such as a release
-  --reading N      with --lessons: seconds of reading before the first step (60), and an eighth of that before each other
+  --clusters NAMES instead of all this: a first visit to each cluster's playground in Chromium, beside the targets: start,
+                   download, memory, a listing, three replicas, recovery; "all" for swarm and kubernetes
+  --runs N         with --clusters: so many visits to each (1), of which the median counts
+  --against URL    with --lessons or --clusters: also on the Drydock that is served there, such as a release
+  --reading N      with --lessons or --clusters: seconds of reading before the first step (60), and an eighth of that before
+                   each other
   --download       instead of all this: the bytes that a first visit to the Flask lesson takes from a plain static server
   --class NAMES    instead, the class server: 60 replays of a recorded first visit, the time from a result to the board with
                    300 students, 100 kills during writes; "all" for all. It only prints its figures
@@ -75,6 +83,8 @@ Measures, in one run on this machine:
                 "no-qemu": { type: "boolean" },
                 scenes: { type: "string" },
                 lessons: { type: "string" },
+                clusters: { type: "string" },
+                runs: { type: "string" },
                 against: { type: "string" },
                 reading: { type: "string" },
                 "no-return": { type: "boolean" },
@@ -89,6 +99,13 @@ Measures, in one run on this machine:
             console.log(`\n${bars(measured)}\n`);
             return measured.every(bar => bar.value <= bar.limit) ? 0 : 1;
         }
+        if (values.clusters !== undefined) {
+            const options = clusterOptions({ ...values, clusters: values.clusters });
+            const results = await benchClusters(options);
+            if (values.json) await writeOutput(values.json, JSON.stringify({ ...options, results }, undefined, 2));
+            return results.every(meetsTargets) ? 0 : 1;
+        }
+        if (values.runs !== undefined) throw usage("bench", "--runs goes only with --clusters");
         if (values.lessons !== undefined) {
             const measured = await benchLessons({ ...values, lessons: values.lessons });
             console.log(`${bars(measured.bars)}\n`);

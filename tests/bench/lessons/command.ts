@@ -5,6 +5,7 @@ import { usage } from "../../../src/host/usage";
 import { ensurePage } from "../../../src/server/page";
 import { startServer } from "../../../src/server/server";
 import type { Bar } from "../bars";
+import { againstOf, readingOf } from "../flags";
 import { findQemu } from "../qemu";
 import { lessonBars, lessonTable, measureLessons, type LessonResults } from "./measure-lessons";
 import { LESSON_IDS, LESSON_PACKS } from "./solutions";
@@ -23,10 +24,8 @@ export async function benchLessons(flags: LessonFlags): Promise<{ lessons: Lesso
     const unknown = ids.find(id => !LESSON_IDS.includes(id));
     if (unknown !== undefined)
         throw usage("bench", `"${unknown}" is not measured. Choose from: ${LESSON_IDS.join(", ")}, all`);
-    const reading = Number(flags.reading ?? 60);
-    if (!(reading >= 0)) throw usage("bench", "--reading takes a number of seconds");
-    if (flags.against !== undefined && !/^https?:\/\/.+\/$/.test(flags.against))
-        throw usage("bench", "--against takes the address of a page, such as http://localhost:5173/");
+    const reading = readingOf(flags.reading);
+    const against = againstOf(flags.against);
     if (!flags["no-qemu"]) findQemu();
     await setUp({ image: true, page: true, browser: true, packs: LESSON_PACKS, prebuilt: ["distributed/cap"] });
     const image = await currentImage();
@@ -35,7 +34,7 @@ export async function benchLessons(flags: LessonFlags): Promise<{ lessons: Lesso
         const lessons = await measureLessons({
             ids,
             url: server.url,
-            against: flags.against,
+            against,
             qemu: flags["no-qemu"] ? undefined : image,
             returns: !flags["no-return"],
             reading,

@@ -4,6 +4,7 @@ import type { Page } from "playwright-core";
 import { openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { countBytes, visitOf } from "../browser";
+import { STEP_SHARE } from "../flags";
 import { succeed } from "../measure";
 import { waitsOf, type Solution, type Wait } from "./solutions";
 
@@ -16,9 +17,6 @@ export interface LessonVisit {
     /** MB: the peak resident memory of the tab's process. */
     memory: number;
 }
-
-/** The pause before each later step, as a share of that before the first. */
-const STEP_SHARE = 1 / 8;
 
 /** `profile`: with what earlier visits have cached. `reading`: seconds before the first step. */
 export async function visitLesson(url: string, solution: Solution, profile: string, reading: number) {

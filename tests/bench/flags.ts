@@ -1,0 +1,18 @@
+/** The options that `bench --lessons` and `bench --clusters` share. Each function throws "cli.usage". */
+import { usage } from "../../src/host/usage";
+
+/** The pause before each later step, as a share of that before the first. */
+export const STEP_SHARE = 1 / 8;
+
+/** Seconds. */
+export function readingOf(flag: string | undefined): number {
+    const reading = Number(flag ?? 60);
+    if (!Number.isFinite(reading) || reading < 0) throw usage("bench", "--reading takes a number of seconds");
+    return reading;
+}
+
+export function againstOf(flag: string | undefined): string | undefined {
+    if (flag !== undefined && !/^https?:\/\/.+\/$/.test(flag))
+        throw usage("bench", "--against takes the address of a page, such as http://localhost:5173/");
+    return flag;
+}
