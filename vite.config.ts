@@ -96,6 +96,7 @@ export default defineConfig({
             guestProject("courses", { maxWorkers: 2 }),
             guestProject("e2e", { fileParallelism: false, testTimeout: 1_200_000 }),
             guestProject("deployments", { fileParallelism: false, testTimeout: 1_200_000 }),
+            guestProject("endurance", { maxWorkers: 2, testTimeout: 3_600_000 }),
         ],
     },
 });

@@ -21,7 +21,7 @@ export const test: Command = {
 Tests the core, and every pack and lesson that has changed since its recorded pass. Installs and builds what those tests need, runs
 two jobs at a time, names what it left out, and ends with "N passed, N failed". Each job's output is also in tests/output/logs.
 
-  --all              everything: all packs, promises, courses, deployments, and every lesson both natively and in the VM
+  --all              everything: all packs, promises, courses, deployments, endurance, and every lesson natively and in the VM
   --changed          only what your changes can affect: the working tree, and commits that are not on main
   --since REVISION   as --changed, against another git revision
   --only SUITE,…     only these suites
@@ -37,6 +37,7 @@ A test file says what it needs in comments above its first import:
   // @packs redis nginx      tests the core and uses these packs: always runs
   // @tests-packs postgres   tests these packs: runs when they, the core or the file have changed since the recorded pass
   // @cached                 a slow test of the VM: runs when anything that it loads has changed since the recorded pass
+  // @prebuilt LESSON        starts from the prebuilt checkpoint of this lesson or playground
   // @alone                  needs both cores: no other job runs beside it`,
 
     async run(argv) {

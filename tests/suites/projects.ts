@@ -1,5 +1,5 @@
 /** Which test files belong to which Vitest project. vite.config.ts and `npm test` both read this table. */
-export type ProjectName = "unit" | "machine" | "promises" | "courses" | "e2e" | "deployments";
+export type ProjectName = "unit" | "machine" | "promises" | "courses" | "e2e" | "deployments" | "endurance";
 
 const promises = ["tests/machine/image-promises/{systems,web,stores}.test.ts"];
 
@@ -10,4 +10,5 @@ export const projectFiles: Record<ProjectName, { include: string[]; exclude: str
     courses: { include: ["tests/courses/**/*.test.ts"], exclude: [] },
     e2e: { include: ["tests/e2e/**/*.test.ts"], exclude: [] },
     deployments: { include: ["tests/deployments/**/*.test.ts"], exclude: [] },
+    endurance: { include: ["tests/endurance/**/*.test.ts"], exclude: [] },
 };

@@ -13,6 +13,7 @@ export const suites = {
         "whole lessons from a static site, offline, the portable folder and the package; WebKit (only when named)",
     promises: "each image's contract, checked in the running image (changed packs only, unless named)",
     courses: "documents of courses, typed line by line; prints what works and what cannot (only when named)",
+    endurance: "Swarm and Kubernetes through an hour of use, a frozen tab and faults (only when named)",
 } as const;
 
 export type SuiteName = keyof typeof suites;

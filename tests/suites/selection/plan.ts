@@ -77,7 +77,7 @@ export function planRun(choice: Choice, project: Project): Plan {
 function whyNotRun(test: TestEntry, { all, only }: Choice, { changes }: Project): string | undefined {
     if (changes?.affectsTest(test) === false) return UNAFFECTED;
     const { project, pass } = test;
-    const onlyOnRequest = project === "courses" || project === "deployments";
+    const onlyOnRequest = project === "courses" || project === "deployments" || project === "endurance";
     const onRequest = onlyOnRequest || project === "promises";
     if (all || (onRequest && only !== undefined)) return undefined;
     if (onlyOnRequest || (onRequest && !pass)) return `runs with --all or --only ${project}`;
@@ -122,12 +122,12 @@ function testJobs(tests: readonly TestEntry[]): Job[] {
     });
     const guestJobs = tests
         .filter(({ project }) => project !== "unit")
-        .map(({ path, project, uses, tests: tested, alone, debian, pass }): Job => ({
+        .map(({ path, project, uses, tests: tested, alone, debian, prebuilt = [], pass }): Job => ({
             suite: project,
             name: path,
             seconds: SECONDS.guestFile,
             alone,
-            needs: { packs: [...uses, ...tested], page: inBrowser(project), skopeo: true, debian },
+            needs: { packs: [...uses, ...tested], prebuilt, page: inBrowser(project), skopeo: true, debian },
             run: context => runVitest(project, [path], context),
             record: pass?.record,
         }));

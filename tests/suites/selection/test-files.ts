@@ -18,6 +18,8 @@ export interface TestFile {
     cached?: boolean;
     /** `@debian`: packages that it needs installed. */
     debian?: string[];
+    /** `@prebuilt`: ids of lessons or playgrounds whose checkpoints it starts from. */
+    prebuilt?: string[];
 }
 
 export const hasRecordedPass = ({ tests, cached = false }: TestFile): boolean => cached || tests.length > 0;
@@ -47,6 +49,7 @@ function directivesOf(path: string, source: string): Directives {
         if (name === "alone") found.alone = true;
         else if (name === "cached") found.cached = true;
         else if (name === "debian") found.debian = [...(found.debian ?? []), ...words];
+        else if (name === "prebuilt") found.prebuilt = [...(found.prebuilt ?? []), ...words];
         else if (name === "packs" || name === "tests-packs") {
             const unknown = words.find(word => !allPacks.some(pack => pack.name === word));
             if (unknown !== undefined || words.length === 0)

@@ -27,6 +27,10 @@ describe("the comments of a test file", () => {
         expect(found("// @vitest-environment node\n")).toMatchObject([{ uses: [], tests: [], alone: false }]);
     });
 
+    test("name the checkpoints that it starts from", () => {
+        expect(found("// @prebuilt playground/swarm a/b\n")).toMatchObject([{ prebuilt: ["playground/swarm", "a/b"] }]);
+    });
+
     test.each([
         ["// @packs redis reddis", 'tests/machine/a.test.ts: there is no pack "reddis"'],
         ["// @tests-packs", "names no pack"],

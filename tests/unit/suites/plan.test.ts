@@ -23,6 +23,7 @@ const tests = [
     file("promises", "ruby", { tests: ["ruby"], pass: pass(false) }),
     file("courses", "db", { tests: ["postgres"], pass: pass(false) }),
     file("e2e", "page"),
+    file("endurance", "swarm", { prebuilt: ["playground/swarm"] }),
 ];
 const SMOKE = SMOKE_LESSONS[0]!;
 const recorded: unknown[] = [];
@@ -62,6 +63,7 @@ describe("npm test", () => {
             "tests/machine/php.test.ts: unchanged since the recorded pass",
             "tests/promises/gcc.test.ts: unchanged since the recorded pass",
             "tests/courses/db.test.ts: runs with --all or --only courses",
+            "tests/endurance/swarm.test.ts: runs with --all or --only endurance",
             "a/same: unchanged since the recorded pass",
         ]);
     });
@@ -94,6 +96,12 @@ describe("npm test", () => {
     test("promises and courses run whole when they are named", () => {
         expect(slow(plan("--only promises,courses"))).toHaveLength(3);
         expect(plan("--only courses").omitted).toContainEqual({ suite: "unit", why: "not in --only" });
+    });
+
+    test("endurance runs when it is named, with the checkpoints that it starts from", () => {
+        const named = plan("--only endurance");
+        expect(names(named)).toEqual(["tests/endurance/swarm.test.ts"]);
+        expect(buildNeeds(named.jobs)?.prebuilt).toEqual(["playground/swarm"]);
     });
 
     test("files, folders and lessons that are named run whether or not they have changed", () => {

@@ -1,0 +1,60 @@
+/** Rounds of what students do, for DRYDOCK_ENDURANCE_MINUTES. */
+import { expect, test } from "vitest";
+import { delay } from "../../src/base/abort";
+import { answers, WEB, type Orchestrator } from "./orchestrator";
+import type { PlaygroundMachine } from "./playground-machine";
+
+/** Milliseconds between two rounds. It really passes, because the components' periodic work is part of the test. */
+const READING = 60_000;
+
+/** Milliseconds beyond the duration, in which the last round must end. */
+const LAST_ROUND = 3_600_000;
+
+/** MB of MemAvailable. With less, the kernel keeps dropping the code of the programs that run. */
+const MEMORY_FLOOR = 50;
+
+function enduranceMinutes(): number {
+    const text = process.env.DRYDOCK_ENDURANCE_MINUTES ?? "60";
+    const minutes = Number(text);
+    if (!Number.isFinite(minutes) || minutes <= 0)
+        throw new Error(`DRYDOCK_ENDURANCE_MINUTES is "${text}". Set it to a number above 0.`);
+    return minutes;
+}
+
+export function testLongUse(machine: PlaygroundMachine, cluster: Orchestrator): void {
+    const minutes = enduranceMinutes();
+    const duration = minutes * 60_000;
+    const available = async () =>
+        Math.floor(Number(/\d+/.exec(await machine.vm("grep MemAvailable /proc/meminfo"))?.[0]) / 1024);
+    const kills = async () =>
+        (await machine.vm("dmesg")).split("\n").filter(line => /out of memory|oom-kill/i.test(line));
+
+    test(`long use: it stays healthy for ${minutes} minutes`, { timeout: duration + LAST_ROUND }, async () => {
+        await cluster.nodesAreReady();
+        const components = await cluster.components();
+        const atStart = await available();
+        console.log(`${atStart} MB available at the start`);
+        const began = performance.now();
+        let rounds = 0;
+        do {
+            await cluster.create(WEB, 1);
+            await answers(machine, WEB);
+            await cluster.scale(WEB, 3);
+            await cluster.update(WEB, 2);
+            await answers(machine, WEB, 2);
+            await cluster.remove(WEB);
+            await delay(READING);
+            rounds++;
+            const minute = ((performance.now() - began) / 60_000).toFixed(1);
+            console.log(`round ${rounds} done after ${minute} minutes, ${await available()} MB available`);
+            // after every round, because the kernel's log keeps only its newest lines
+            expect(await kills()).toEqual([]);
+            expect(await cluster.components(), "a component has exited").toBe(components);
+        } while (performance.now() - began < duration);
+
+        await cluster.nodesAreReady();
+        const atEnd = await available();
+        console.log(`${rounds} rounds; ${atStart} MB available at the start, ${atEnd} MB at the end`);
+        expect(atEnd).toBeGreaterThan(MEMORY_FLOOR);
+    });
+}

@@ -1,0 +1,46 @@
+/** A fresh VM for each test, so that any of them can run alone. It starts from the prebuilt checkpoint if there is one. */
+import { afterEach, beforeEach, expect } from "vitest";
+import { openTarget, type OpenTarget } from "../../src/authoring/solve-target";
+import { terminalOn, VM } from "../../src/base/hosts";
+import { plainText } from "../../src/base/plain-text";
+import { playgroundOf } from "../../src/lesson/playground";
+
+/** For `expect.poll`. The limit only catches a hang, and each look costs the guest a second or more. */
+export const PATIENCE = { timeout: 600_000, interval: 5_000 };
+
+export interface PlaygroundMachine {
+    readonly target: OpenTarget;
+    /** Types a line that must succeed into the first terminal, and resolves to its output. */
+    sh: (line: string) => Promise<string>;
+    /** The same on the VM, where the first terminal is on a host. */
+    vm: (line: string) => Promise<string>;
+}
+
+export function playgroundMachine(id: string): PlaygroundMachine {
+    const lesson = playgroundOf(id)!;
+    let target: OpenTarget | undefined;
+
+    beforeEach(async () => {
+        target = await openTarget(lesson);
+        expect(await target.prepare(lesson.prepare!)).toBeUndefined();
+    }, 2_400_000);
+    afterEach(async () => {
+        const used = target;
+        target = undefined;
+        await used?.close();
+    });
+
+    const typeInto = (terminal: number) => async (line: string) => {
+        const { code, output } = await target!.type(line, terminal);
+        const text = plainText(output).trim();
+        expect(code, `${line}\n${text}`).toBe(0);
+        return text;
+    };
+    return {
+        get target() {
+            return target!;
+        },
+        sh: typeInto(1),
+        vm: typeInto(terminalOn(VM)),
+    };
+}
