@@ -8,16 +8,21 @@ import { dirname, join } from "node:path";
 import { isAbort, messageOf } from "../../base/errors";
 import { inParallel } from "../../base/parallel";
 import type { BuiltImage } from "../../host/current-image";
-import { share } from "../../image-builder/formats/chunks";
+import { share, shareFolder } from "../../image-builder/formats/chunks";
 import { withNeeds } from "../../image-builder/packs/list";
+import { recorderSources } from "../../image-builder/rehearsal/stage";
 import { silentReporter } from "../../image-builder/workshop/reporter";
 import { defineStage, type Stage, type Workshop } from "../../image-builder/workshop/stage";
+import { kindOf } from "../../lesson/cluster/kinds";
 import type { Lesson } from "../../lesson/lesson";
 import { baseIdOf } from "../../vm/image/base";
 import { preparedPath } from "../../vm/machine";
+import { OWN_CODE_INDEX, ownCodeFolder } from "../../vm/precompiled/own-code";
 import { packsOfLesson } from "../lesson-packs";
 import { makeState } from "./make-state";
 import { prebuiltLesson, preparedName } from "./name";
+import { CLUSTER_COMMANDS } from "./rehearsal/commands";
+import { rehearseCluster } from "./rehearsal/start";
 
 const FILE = "checkpoint.point";
 
@@ -25,54 +30,95 @@ export interface Preparing extends Workshop {
     /** How many VMs run at a time; each keeps one core busy. */
     atOnce: number;
     make?: typeof makeState;
+    rehearse?: typeof rehearseCluster;
+}
+
+interface Part {
+    stage: Stage;
+    /** Its place in the image. */
+    file: string;
+    /** Brings the stage's output there. */
+    link(output: string): Promise<void>;
+    /** What the lesson is like without it. */
+    without: string;
 }
 
 interface Wanted {
     lesson: Lesson;
-    stage: Stage;
-    /** Its place in the image. */
-    file: string;
+    /** What the image lacks of it, in the order of making. */
+    parts: Part[];
     /** Packs of the lesson that the image lacks. */
     lacking: string[];
 }
 
-/** The checkpoints that are not in the image. */
-function wantedIn(image: BuiltImage, lessons: readonly Lesson[], workshop: Workshop, make = makeState): Wanted[] {
+/** The checkpoints that are not in the image, or not with their code. */
+async function wantedIn(
+    image: BuiltImage,
+    lessons: readonly Lesson[],
+    workshop: Omit<Preparing, "atOnce">,
+): Promise<Wanted[]> {
+    const { make = makeState, rehearse = rehearseCluster } = workshop;
     const { packs } = image.manifest;
+    const recorder = await recorderSources();
     const named = new Set<string>();
     return lessons.flatMap(wanting => {
         const [lesson, name] = [prebuiltLesson(wanting), preparedName(wanting)];
         if (!lesson || name === undefined || named.has(name)) return [];
         named.add(name);
-        const file = join(image.folder, preparedPath(name));
-        if (existsSync(file)) return [];
+        const path = preparedPath(name);
+        const file = join(image.folder, path);
         const needed = withNeeds(packsOfLesson(lesson));
         const idOf = (pack: string) => (packs ? packs.find(one => one.name === pack)?.id : image.id);
-        const stage = defineStage(workshop, {
-            name: `lesson-${lesson.id.replace("/", "-")}`,
-            version: 1,
-            inputs: [name, baseIdOf(image.manifest), JSON.stringify(needed.map(idOf))],
-            needs: [],
-            async run({ out, signal, progress }) {
-                progress("prebuilding its checkpoint");
-                await writeFile(join(out, FILE), (await make(lesson, image, signal)).stream());
-            },
-        });
-        return [{ lesson: wanting, stage, file, lacking: needed.filter(pack => idOf(pack) === undefined) }];
+        const checkpoint: Part = {
+            stage: defineStage(workshop, {
+                name: `lesson-${lesson.id.replace("/", "-")}`,
+                version: 1,
+                inputs: [name, baseIdOf(image.manifest), JSON.stringify(needed.map(idOf))],
+                needs: [],
+                async run({ out, signal, progress }) {
+                    progress("prebuilding its checkpoint");
+                    await writeFile(join(out, FILE), (await make(lesson, image, signal)).stream());
+                },
+            }),
+            file,
+            link: output => share(join(output, FILE), file),
+            without: "has no prebuilt checkpoint, so its setup runs when it is opened.",
+        };
+        const all = [checkpoint];
+        const codeFolder = ownCodeFolder(path);
+        if (codeFolder !== undefined) {
+            const kind = kindOf(wanting.cluster!);
+            all.push({
+                stage: defineStage(workshop, {
+                    name: `rehearsal-${kind}`,
+                    version: 1,
+                    inputs: [checkpoint.stage.key, JSON.stringify(CLUSTER_COMMANDS[kind]), ...recorder],
+                    needs: [],
+                    run: context =>
+                        rehearse({ image: image.folder, path, kind, memory: lesson.requires.memory }, context),
+                }),
+                file: join(image.folder, codeFolder, OWN_CODE_INDEX),
+                link: output => shareFolder(output, join(image.folder, codeFolder)),
+                without: "has no precompiled code of its own, so its commands take longer.",
+            });
+        }
+        const parts = all.filter(part => !existsSync(part.file));
+        if (parts.length === 0) return [];
+        return [{ lesson: wanting, parts, lacking: needed.filter(pack => idOf(pack) === undefined) }];
     });
 }
 
-async function link({ stage, file }: Wanted): Promise<void> {
-    const folder = await stage.make();
-    await mkdir(dirname(file), { recursive: true });
-    await share(join(folder, FILE), file);
+async function link(part: Part): Promise<void> {
+    const output = await part.stage.make();
+    await mkdir(dirname(part.file), { recursive: true });
+    await part.link(output);
 }
 
-/** Links the checkpoints that the cache has into the image. Resolves to the lessons that still have none. */
+/** Links the checkpoints that the cache has into the image. Resolves to the lessons that still lack something. */
 export async function linkPrebuilt(image: BuiltImage, lessons: readonly Lesson[]): Promise<Lesson[]> {
-    const wanted = wantedIn(image, lessons, { report: silentReporter, signal: new AbortController().signal });
-    for (const one of wanted) if (one.stage.isBuilt()) await link(one);
-    return wanted.filter(({ file }) => !existsSync(file)).map(({ lesson }) => lesson);
+    const wanted = await wantedIn(image, lessons, { report: silentReporter, signal: new AbortController().signal });
+    for (const part of wanted.flatMap(({ parts }) => parts)) if (part.stage.isBuilt()) await link(part);
+    return wanted.filter(({ parts }) => parts.some(({ file }) => !existsSync(file))).map(({ lesson }) => lesson);
 }
 
 /** Builds the checkpoints that the image lacks. Rejects only with the signal's reason. */
@@ -81,20 +127,19 @@ export async function prepareLessons(
     lessons: readonly Lesson[],
     preparing: Preparing,
 ): Promise<void> {
-    const { report, signal, atOnce, make } = preparing;
-    await inParallel(atOnce, wantedIn(image, lessons, preparing, make), async wanted => {
-        const without = (cause: string) =>
-            report.note(
-                `  ${wanted.lesson.id} has no prebuilt checkpoint, so its setup runs when it is opened. ${cause}`,
-            );
-        if (wanted.lacking.length > 0)
-            return without(`Build its packs first: npm run drydock -- image build ${wanted.lacking.join(" ")}`);
-        try {
-            await link(wanted);
-        } catch (thrown) {
-            signal.throwIfAborted();
-            if (isAbort(thrown)) throw thrown;
-            without(messageOf(thrown));
+    const { report, signal, atOnce } = preparing;
+    await inParallel(atOnce, await wantedIn(image, lessons, preparing), async ({ lesson, parts, lacking }) => {
+        for (const part of parts) {
+            const without = (cause: string) => report.note(`  ${lesson.id} ${part.without} ${cause}`);
+            if (lacking.length > 0)
+                return without(`Build its packs first: npm run drydock -- image build ${lacking.join(" ")}`);
+            try {
+                await link(part);
+            } catch (thrown) {
+                signal.throwIfAborted();
+                if (isAbort(thrown)) throw thrown;
+                return without(messageOf(thrown));
+            }
         }
     });
 }

@@ -10,47 +10,17 @@ import { openGuest } from "../../guest/guest";
 import { createFileBundle } from "../../host/file-bundle";
 import { createInternet } from "../../internet/router";
 import { PageHasher } from "../../vm/kept/page-hasher";
-import type { Machine, MachineOptions } from "../../vm/machine";
-import { fetchFile } from "../../vm/node/file-fetch";
-import { tuneV8 } from "../../vm/node/tune-v8";
 import type { RecordedPage } from "../../vm/precompiled/code-module";
 import { Recorder } from "../../vm/precompiled/recorder";
-import { RemoteMachine, type WorkerLink } from "../../vm/remote-machine";
-import { WorkerMachine } from "../../vm/worker/worker-machine";
 import { HASH_BYTES } from "../formats/chunks";
 import { FILES, FIRST, LATER } from "./commands";
+import { createWatchedMachine } from "./watched-machine";
 
 export interface Reads {
     /** Chunk numbers in order of first use. */
     chunks: number[];
     /** Compressed bytes that each command fetched in addition to those before it. */
     bytes: { command: string; chunks: number; bytes: number }[];
-}
-
-/** A machine in this thread, whose file reads and compiler can be observed. */
-function createWatchedMachine(options: MachineOptions, onFile: (path: string) => void, recorder: Recorder): Machine {
-    tuneV8();
-    const open = (): WorkerLink => {
-        let toPage: Parameters<WorkerLink["listen"]>[0] = () => undefined;
-        const worker = new WorkerMachine({
-            // one task later, as between threads: nobody is called back during their own call
-            post: message => setImmediate(() => toPage(message)),
-            fetchFile: (url, settings) => {
-                onFile(url);
-                return fetchFile(url, settings);
-            },
-            onCpu: cpu => recorder.watch(cpu),
-        });
-        return {
-            post: message => setImmediate(() => worker.receive(message)),
-            listen: onMessage => {
-                toPage = onMessage;
-            },
-            // halts the CPU; the rest ends with the process
-            terminate: () => worker.crashed(new Error("the rehearsal has ended")),
-        };
-    };
-    return new RemoteMachine(options, open);
 }
 
 /** `folder`: of an image. */

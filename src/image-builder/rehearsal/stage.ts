@@ -10,9 +10,12 @@ import { FILES, FIRST, LATER } from "./commands";
 /** What decides the recorded code and its format. The base's key has what merges and tunes it. */
 const SOURCES = ["code-module.ts", "page-key.ts", "recorder.ts", "renumber.ts"];
 
+export const recorderSources = (): Promise<string[]> =>
+    Promise.all(SOURCES.map(name => hashPath(join(root, "src/vm/precompiled", name))));
+
 /** Rehearses on a base. Output: as in record.ts. */
 export async function rehearsalStage({ workshop }: Inputs, base: Stage, core: Stage): Promise<Stage> {
-    const sources = await Promise.all(SOURCES.map(name => hashPath(join(root, "src/vm/precompiled", name))));
+    const sources = await recorderSources();
     return defineStage(workshop, {
         name: "rehearsal",
         version: 1,

@@ -13,11 +13,16 @@ const FILE_BYTES = 4_000_000;
 /** Level 19 makes it a tenth smaller, in several times as long. */
 const LEVEL = 17;
 
-export async function writeCode(folder: string, pages: readonly RecordedPage[]): Promise<PrecompiledCode> {
+/** The pages get the table indexes from `first` on. */
+export async function writeCode(
+    folder: string,
+    pages: readonly RecordedPage[],
+    first = FIRST_INDEX,
+): Promise<PrecompiledCode> {
     const groups: { first: number; pages: RecordedPage[]; bytes: number }[] = [];
     pages.forEach((page, at) => {
         if ((groups.at(-1)?.bytes ?? Infinity) + page.module.length > FILE_BYTES)
-            groups.push({ first: FIRST_INDEX + at, pages: [], bytes: 0 });
+            groups.push({ first: first + at, pages: [], bytes: 0 });
         groups.at(-1)!.pages.push(page);
         groups.at(-1)!.bytes += page.module.length;
     });

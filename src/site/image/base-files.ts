@@ -63,6 +63,7 @@ export async function baseFiles(
     for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
         if (!withClusters && /^cluster-(hosts|swarm|kubernetes)-/.test(path)) continue;
         copy(`prepared/${path}`);
+        if (!path.endsWith(".point")) continue;
         for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);
     }
     const unused = await unusedChunks(disk, layers, pinned);

@@ -16,7 +16,10 @@ const code = v.object({ modules: v.array(wasm), guestAt: positive, clock: v.tupl
 
 /** A module is unpacked in one piece. */
 const moduleBytes = v.pipe(positive, v.maxValue(16_000_000));
-const precompiled = v.object({ keys: file, modules: v.array(v.object({ ...file.entries, rawBytes: moduleBytes })) });
+export const precompiled = v.object({
+    keys: file,
+    modules: v.array(v.object({ ...file.entries, rawBytes: moduleBytes })),
+});
 
 const manifest = v.object({
     format: v.literal(IMAGE_FORMAT),

@@ -46,10 +46,7 @@ export class Installer {
         this.#cpu = cpu;
         this.#tables = new JitTables(cpu);
         this.#hasher = hasher;
-        for (const source of sources) {
-            const file: File = { source, notBefore: 0, waiting: new Set() };
-            source.keys.forEach((key, at) => this.#known.set(key, { file, at }));
-        }
+        this.add(sources);
         const { main_loop, jit_clear_func, codegen_finalize } = cpu;
         cpu.main_loop = () => {
             const wait = main_loop();
@@ -62,6 +59,16 @@ export class Installer {
             this.#installed.delete(Math.floor((start >>> 0) / PAGE_BYTES));
             codegen_finalize.call(cpu, index, start, ...rest);
         };
+    }
+
+    /** For a page that several sources have, the one that was added first counts. */
+    add(sources: readonly CodeSource[]): void {
+        for (const source of sources) {
+            const file: File = { source, notBefore: 0, waiting: new Set() };
+            for (const [at, key] of source.keys.entries())
+                if (!this.#known.has(key)) this.#known.set(key, { file, at });
+        }
+        for (const page of this.#seen.keys()) if (!this.#installed.has(page)) this.#seen.delete(page);
     }
 
     /** How many physical pages run precompiled code. */

@@ -22,14 +22,12 @@ import {
     workerDied,
 } from "../errors";
 import { baseIdOf } from "../image/base";
-import type { ImageManifest, PrecompiledCode } from "../image/image";
+import type { ImageManifest } from "../image/image";
 import { ImageLoader, type FetchFile } from "../image/loader";
 import type { Run } from "../image/saved-state";
-import { PageHasher } from "../kept/page-hasher";
 import type { KeptPoint } from "../kept/points";
 import type { StartedFrom } from "../machine";
-import { codeSources } from "../precompiled/code-files";
-import { Installer } from "../precompiled/installer";
+import { MachineCode } from "../precompiled/machine-code";
 import type { FromWorker, SavedMachine, StartOptions, ToWorker } from "../protocol";
 import type { V86Cpu } from "../v86";
 import { toWireError } from "../wire-error";
@@ -85,9 +83,7 @@ export class WorkerMachine {
     #disk: GuestDisk | undefined;
     /** Chunks to load ahead, once. */
     #ahead: readonly number[] = [];
-    /** Until it is asked for. */
-    #precompiled: PrecompiledCode | undefined;
-    #installer: Installer | undefined;
+    #precompiled: MachineCode | undefined;
     #emulator: Emulator | undefined;
     /** Bytes for the guest that came before there was one. */
     #early: Extract<ToWorker, { kind: "port-input" }>[] = [];
@@ -134,7 +130,7 @@ export class WorkerMachine {
                 break;
             case "prefetch":
                 this.#prefetch();
-                void this.#usePrecompiled();
+                void this.#precompiled?.useBase();
                 break;
             case "skip-time":
                 this.#emulator?.skipTime(message.milliseconds);
@@ -267,8 +263,10 @@ export class WorkerMachine {
             else if (prepared) await this.#points.restorePrepared(prepared);
         }
         this.#ahead = manifest.disk.prefetch;
-        this.#precompiled = manifest.precompiled;
+        this.#precompiled = new MachineCode(this.#emulator!.cpu, loader, manifest.precompiled);
         await this.#run(point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold", fallback);
+        // not only after the prompt: a cluster's components run from the first moment
+        await this.#precompiled.useOwn(options.prepared);
     }
 
     #prefetch(): void {
@@ -281,18 +279,6 @@ export class WorkerMachine {
             () => void prefetchChunks(chunks, ahead, () => idle.isIdle(), new AbortController().signal),
             PREFETCH_AFTER_MILLISECONDS,
         );
-    }
-
-    async #usePrecompiled(): Promise<void> {
-        const code = this.#precompiled;
-        if (!code) return;
-        this.#precompiled = undefined;
-        try {
-            const [sources, hasher] = await Promise.all([codeSources(this.#loader!, code), PageHasher.create()]);
-            this.#installer = new Installer(this.#emulator!.cpu, hasher, sources);
-        } catch (thrown) {
-            console.warn("The list of precompiled code could not be loaded: commands take longer.", thrown);
-        }
     }
 
     async #run(from: StartedFrom, fallback: DrydockError | undefined): Promise<void> {
@@ -385,7 +371,7 @@ export class WorkerMachine {
         return {
             instructions: this.#emulator?.instructions ?? 0,
             compiledModules: this.#emulator?.compiledModules ?? 0,
-            precompiledPages: this.#installer?.pages ?? 0,
+            precompiledPages: this.#precompiled?.pages ?? 0,
             fetchedBytes: (this.#loader?.fetchedBytes ?? 0) + (this.#chunks?.fetchedBytes ?? 0),
             diskChunksFetched: this.#chunks?.fetchedChunks ?? 0,
             diskBytesWritten: this.#disk?.overlay.writtenBytes ?? 0,

@@ -1,0 +1,28 @@
+/** What the rehearsal of a cluster types in the first terminal: the kinds of commands that its lessons are made of. */
+import type { ClusterKind } from "../../../lesson/cluster/kinds";
+
+const SERVER = "busybox httpd -f -p 80 -h /etc";
+
+const SWARM = [
+    "docker node ls; docker service ls; docker ps",
+    `docker service create --name web --replicas 3 -p 8080:80 --init ${SERVER}`,
+    "docker service ls; docker service ps web; curl -s -m 20 127.0.0.1:8080/hostname",
+    "docker service update --detach --env-add A=1 web; docker node update --label-add a=b node2; docker service inspect --pretty web",
+    "docker service scale web=2; docker service logs web; docker service rm web",
+];
+
+export const CLUSTER_COMMANDS: Readonly<Record<ClusterKind, readonly string[]>> = {
+    hosts: ["docker swarm init --advertise-addr 10.9.0.1 --dispatcher-heartbeat 8s", ...SWARM],
+    swarm: SWARM,
+    kubernetes: [
+        "kubectl get nodes; kubectl get pods",
+        "kubectl create deployment web --image=nginx --replicas=3 && kubectl rollout status deployment web",
+        "kubectl get pods -o wide; kubectl describe deployment web; kubectl describe pods",
+        "kubectl expose deployment web --port 80 --type NodePort && kubectl get service,endpointslices",
+        "kubectl create configmap one --from-literal a=b --dry-run=client -o yaml | kubectl apply -f -",
+        "kubectl logs deployment/web; kubectl exec deployment/web -- getent hosts web",
+        "kubectl scale deployment web --replicas 1; kubectl delete pod -l app=web; kubectl get all",
+        "kubectl set env deployment web --from configmap/one && kubectl rollout status deployment web",
+        "kubectl delete deployment,service web; kubectl get events",
+    ],
+};

@@ -1,0 +1,13 @@
+/** A cluster's prebuilt checkpoint has precompiled code of its own, in a folder beside it. */
+
+/** In that folder: a `PrecompiledCode` as JSON, whose paths are relative to the folder. */
+export const OWN_CODE_INDEX = "index.json";
+
+/** The table index of its first page. The base's code lies below. */
+export const FIRST_OWN_INDEX = 32_768;
+
+/** `checkpoint`: as `preparedPath` gives it. undefined for one that has no such code. */
+export const ownCodeFolder = (checkpoint: string): string | undefined =>
+    /^prepared\/cluster-(hosts|swarm|kubernetes)-[0-9a-f]+\.point$/.test(checkpoint)
+        ? checkpoint.replace(/\.point$/, ".code/")
+        : undefined;
