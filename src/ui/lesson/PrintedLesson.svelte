@@ -1,12 +1,25 @@
 <script lang="ts">
     import type { Lesson } from "../../lesson/lesson";
     import { placeQuestions } from "../../lesson/placed-questions";
+    import { placeOfTerminal } from "../terminal/places";
     import { proseHtml } from "./prose";
 
     /** A lesson on paper: its text and figures, all steps one after the other. In a challenge, the text for a passed step would give the solution away. */
     let { lesson, picture }: { lesson: Lesson; picture: (path: string) => string | undefined } = $props();
-    /** A picture further down would otherwise be loaded too late. */
-    const html = (markdown: string) => proseHtml(markdown, picture).replaceAll(' loading="lazy"', "");
+
+    function html(markdown: string): string {
+        const holder = document.createElement("template");
+        // a picture further down would otherwise be loaded too late
+        holder.innerHTML = proseHtml(markdown, picture).replaceAll(' loading="lazy"', "");
+        for (const figure of holder.content.querySelectorAll<HTMLElement>('figure[data-fence="run"]')) {
+            const place = placeOfTerminal(lesson.cluster, Number(figure.dataset.terminal ?? 1));
+            if (place === undefined) continue;
+            const caption = document.createElement("figcaption");
+            caption.textContent = place;
+            figure.prepend(caption);
+        }
+        return holder.innerHTML;
+    }
 </script>
 
 <article lang={lesson.language}>
@@ -62,6 +75,9 @@
     }
     article :global(figure.fence[data-path]::before) {
         content: attr(data-path);
+    }
+    article :global(figure.fence[data-path]::before),
+    article :global(figure.fence > figcaption) {
         color: var(--ink-3);
         font: 9pt var(--mono);
     }
