@@ -105,6 +105,11 @@ export class Session implements Sandbox {
         this.preview = options.openPreview({
             http: async (port, request) => (await agent(request.signal)).http(address(port), request),
             dial: async (port, signal) => (await agent(signal)).dial(address(port), signal),
+            publisher: () => {
+                const { hosts, kubernetes } = this.#clusterShape();
+                if (kubernetes) return "kubernetes";
+                return hosts.some(host => host === this.cluster.previewOn.state) ? "swarm" : "docker";
+            },
         });
         this.#shells = new SessionShells(options, {
             guest: () => this.#guest.promise,

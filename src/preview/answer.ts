@@ -101,15 +101,16 @@ const droppedConnection = /\bEOF\b|reset by peer|broken pipe|closed (idle )?conn
 export function pageFor(
     thrown: unknown,
     message: Pick<RequestMessage, "port" | "method">,
-    options: Pick<Answerer, "patience"> = {},
+    options: Pick<Answerer, "patience" | "publisher"> = {},
 ): OwnPage {
-    if (!(thrown instanceof DrydockError)) return pages.brokenAnswer(message.port, messageOf(thrown));
+    const publisher = options.publisher?.();
+    if (!(thrown instanceof DrydockError)) return pages.brokenAnswer(message.port, messageOf(thrown), publisher);
     if (thrown.code === "agent.bad-reply")
         return droppedConnection.test(thrown.message)
-            ? pages.notReady(message.port, message.method === "GET")
-            : pages.brokenAnswer(message.port, thrown.message);
-    if (thrown.code === "agent.refused") return pages.noListener(message.port, message.method === "GET");
-    if (thrown.code === "base.timeout") return pages.silent(message.port, options.patience ?? PATIENCE);
+            ? pages.notReady(message.port, message.method === "GET", publisher)
+            : pages.brokenAnswer(message.port, thrown.message, publisher);
+    if (thrown.code === "agent.refused") return pages.noListener(message.port, message.method === "GET", publisher);
+    if (thrown.code === "base.timeout") return pages.silent(message.port, options.patience ?? PATIENCE, publisher);
     return pages.failed(thrown.message, thrown.advice);
 }
 

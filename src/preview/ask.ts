@@ -5,6 +5,7 @@ import type { Bytes } from "../base/bytes";
 import type { Duplex } from "../base/duplex";
 import { RawRequest } from "../base/http";
 import type { CookieJar } from "./cookies";
+import type { Publisher } from "./port-advice";
 import { type Asking, guestUrl, requestHeaders } from "./translate";
 
 /** Sends a request to a port of the guest. Rejects with "agent.refused" if nothing listens there. */
@@ -17,9 +18,11 @@ export type DialGuest = (port: number, signal: AbortSignal) => Promise<Duplex>;
 export interface GuestPorts {
     http: AskGuest;
     dial: DialGuest;
+    /** What publishes ports where requests go now; Docker if left out. */
+    publisher?: (() => Publisher) | undefined;
 }
 
-export interface Asker {
+export interface Asker extends Pick<GuestPorts, "publisher"> {
     http: AskGuest;
     jar: CookieJar;
     userAgent: string;

@@ -106,6 +106,7 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     lifetime.add(() => links.end());
     const exchanges = new Exchanges({
         http: options.http,
+        publisher: options.publisher,
         jar,
         get origin() {
             return origin();

@@ -1,5 +1,6 @@
 /** The pages that the preview shows in place of the guest's. Static text without scripts; everything from outside is escaped. */
 import { escapeHtml } from "../base/escape-html";
+import { portAdvice, type Publisher } from "./port-advice";
 
 export interface OwnPage {
     status: number;
@@ -15,48 +16,36 @@ export interface OwnPage {
 }
 
 export const pages = {
-    noListener: (port: number, retry: boolean): OwnPage => ({
+    noListener: (port: number, retry: boolean, publisher: Publisher = "docker"): OwnPage => ({
         status: 502,
         title: `Nothing answers on port ${port} yet`,
         message: `No program in the machine listens on port ${port}.`,
-        advice: [
-            "`docker ps` lists running containers. Under PORTS it must say `0.0.0.0:" + port + "->…`.",
-            "If the container is not listed, `docker ps -a` shows whether it has exited, and `docker logs` shows why.",
-            "If its port is not listed, it was started without `-p " + port + ":…`.",
-            "The program in the container must listen on 0.0.0.0. On 127.0.0.1 only the container itself can reach it.",
-        ],
+        advice: portAdvice[publisher].noListener(port),
         ...(retry ? { retry: 3 } : {}),
     }),
     /** Docker's proxy accepts the connection and drops it when nothing in the container accepts it. */
-    notReady: (port: number, retry: boolean): OwnPage => ({
+    notReady: (port: number, retry: boolean, publisher: Publisher = "docker"): OwnPage => ({
         status: 502,
         title: `The program behind port ${port} does not answer yet`,
         message: `Port ${port} is published, but the connection ended without an answer. The program may still be starting.`,
-        advice: [
-            "`docker logs` shows what it has done so far. A web app can take half a minute or more to start here.",
-            "It must listen on 0.0.0.0. On 127.0.0.1 only the container itself can reach it.",
-            "It must listen on the port to the right of the colon in `-p " + port + ":…`.",
-        ],
+        advice: portAdvice[publisher].notReady(port),
         ...(retry ? { retry: 3 } : {}),
     }),
-    brokenAnswer: (port: number, reason: string): OwnPage => ({
+    brokenAnswer: (port: number, reason: string, publisher: Publisher = "docker"): OwnPage => ({
         status: 502,
         title: `The answer from port ${port} is not valid`,
         message: `Something listens on port ${port}, but its answer could not be read: ${reason}`,
         advice: [
             "A program that has just started may not be ready yet.",
-            "`docker logs` shows what the program printed about the request.",
+            `\`${portAdvice[publisher].logs}\` shows what the program printed about the request.`,
             "The program must speak HTTP. A database, for example, does not.",
         ],
     }),
-    silent: (port: number, seconds: number): OwnPage => ({
+    silent: (port: number, seconds: number, publisher: Publisher = "docker"): OwnPage => ({
         status: 504,
         title: `Port ${port} does not answer`,
         message: `The program on port ${port} accepted the request but did not answer within ${seconds} s.`,
-        advice: [
-            "`docker logs` shows what it has done so far.",
-            "`docker stats --no-stream` shows whether it is busy.",
-        ],
+        advice: [`\`${portAdvice[publisher].logs}\` shows what it has done so far.`, portAdvice[publisher].busy],
     }),
     outside: (host: string): OwnPage => ({
         status: 502,

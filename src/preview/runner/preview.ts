@@ -25,7 +25,7 @@ export const HOST_DOCUMENT = "preview-runner.html";
 const colorScheme = (): string => getComputedStyle(document.documentElement).colorScheme;
 
 /** `script`: the runner's source. */
-export function createRunnerPreview({ http, dial }: GuestPorts, script: string): PreviewBridge {
+export function createRunnerPreview({ http, dial, publisher }: GuestPorts, script: string): PreviewBridge {
     const jar = new CookieJar();
     const { userAgent } = navigator;
     const links = new DocumentLinks({ dial, jar, userAgent });
@@ -59,6 +59,7 @@ export function createRunnerPreview({ http, dial }: GuestPorts, script: string):
     };
     const shared = {
         http,
+        publisher,
         jar,
         userAgent,
         links,

@@ -55,7 +55,11 @@ async function follow(asked: Asked, asker: Asker, signal: AbortSignal): Promise<
         if (location === null || asked.redirect === "manual") return { kind: "response", ...at, response };
         await response.body?.cancel();
         if (asked.redirect === "error" || !URL.canParse(location, url))
-            return { kind: "refused", ...at, page: pages.brokenAnswer(place.port, `it redirects to ${location}`) };
+            return {
+                kind: "refused",
+                ...at,
+                page: pages.brokenAnswer(place.port, `it redirects to ${location}`, asker.publisher?.()),
+            };
         const next = new URL(location, url);
         next.hash ||= new URL(url).hash;
         [before, url] = [url, next.href];
@@ -151,7 +155,7 @@ export async function loadDocument(
         const page =
             thrown instanceof RangeError
                 ? pages.tooLarge(LARGEST_BODY >> 20)
-                : pages.brokenAnswer(loopbackAt(url)!.port, messageOf(thrown));
+                : pages.brokenAnswer(loopbackAt(url)!.port, messageOf(thrown), asker.publisher?.());
         return { kind: "own", url, method, page };
     }
 }

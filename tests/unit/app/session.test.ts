@@ -4,11 +4,13 @@ import { Session, type SessionOptions } from "../../../src/app/session";
 import { startMachine } from "../../../src/app/starting";
 import { deferred, type Deferred } from "../../../src/base/deferred";
 import { DrydockError } from "../../../src/base/errors";
+import type { Place } from "../../../src/base/hosts";
 import { Feed, Signal } from "../../../src/base/store";
 import type { DockerEvent } from "../../../src/docker/docker";
 import type { Engine } from "../../../src/engine/engine";
 import { LessonScenes } from "../../../src/engine/lesson-scenes";
 import type { Guest } from "../../../src/guest/guest";
+import type { Lesson } from "../../../src/lesson/lesson";
 import { createMemoryStorage } from "../../../src/storage/memory";
 import type { SandboxState } from "../../../src/ui/sandbox";
 import { createWorkspace } from "../../../src/workspace/create-workspace";
@@ -23,7 +25,7 @@ class EventfulShell extends FakeShell {
 const wire = (code: string) => ({ code, message: "It happened.", advice: "Do this.", causes: [] });
 
 /** A session on machines whose threads the test plays, each with a guest whose readiness the test controls. */
-async function makeSession(options: Partial<SessionOptions> = {}) {
+async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<Lesson> = {}) {
     const workspace = await createWorkspace({
         lesson: "a/b",
         start: { "app.py": { file: { contents: "print()" } } },
@@ -62,7 +64,7 @@ async function makeSession(options: Partial<SessionOptions> = {}) {
                 commandEnded: ({ command, code }) => void commands.push(`${command}: ${code}`),
                 checkSoon: () => undefined,
                 inMachine: () => undefined,
-                state: { lesson: makeLesson([makeStep("one")]) } as Engine["state"],
+                state: { lesson: { ...makeLesson([makeStep("one")]), ...more } } as Engine["state"],
             } as Partial<Engine> as Engine,
         },
         openPreview: () => new FakePreview(),
@@ -221,6 +223,18 @@ describe("session", () => {
         await vi.waitFor(() => expect(states.at(-1)).toMatchObject({ kind: "ready" }));
         expect(machines).toHaveLength(2);
         expect(guests[1]!.files.workspace).toEqual({ "app.py": "print()", "mine.txt": "mine" });
+    });
+
+    test.each<[Partial<Lesson>, Place, string]>([
+        [{}, "node1", "docker"],
+        [{ cluster: { hosts: 3 } }, "node2", "swarm"],
+        [{ cluster: { hosts: 3 } }, "vm", "docker"],
+        [{ cluster: { kubernetes: true } }, "node1", "kubernetes"],
+    ])("the preview's advice in %j on %s is for %s", async (more, place, publisher) => {
+        const openPreview = vi.fn<SessionOptions["openPreview"]>(() => new FakePreview());
+        const { session } = await makeSession({ openPreview }, more);
+        session.cluster.previewOn.set(place);
+        expect(openPreview.mock.calls[0]![0].publisher?.()).toBe(publisher);
     });
 
     test("messages from ended machines are ignored", async () => {
