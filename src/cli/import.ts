@@ -23,8 +23,8 @@ Makes lessons from the scenarios or Labspaces in SOURCE_FOLDER and puts them int
 if it is not there. Nothing that is there is overwritten. Then it lints the new lessons, and prints what could not be
 converted, what was made up and which images the sandbox lacks, each with file, line and what to do.
 
-A scenario that gives no valid lesson is skipped with a note; the others are imported. One that needs Kubernetes is imported
-with a warning, in the report and in the lesson. After 99 lessons a further part begins.
+A scenario that gives no valid lesson is skipped with a note; the others are imported. One that needs Kubernetes gets a
+cluster of one node, and the report names what it uses that the cluster lacks. After 99 lessons a further part begins.
 
   --to FOLDER     the course, laid out like lessons/
   --part ID       the part of the course for the new lessons; made if it is not there (default: the source folder's name)
@@ -84,8 +84,7 @@ Fails if nothing could be imported, and exits with status 1 if the linter finds 
             const skipped = notes.filter(({ code }) => code === "import.skipped").map(({ file }) => file);
             if (skipped.length > 0) console.log(`\nSkipped:\n  ${skipped.join("\n  ")}`);
             const clusters = lessons.filter(({ needs }) => needs === "kubernetes").map(({ id }) => id);
-            if (clusters.length > 0)
-                console.log(`\nThese need Kubernetes and cannot be completed here:\n  ${clusters.join("\n  ")}`);
+            if (clusters.length > 0) console.log(`\nThese got a Kubernetes cluster:\n  ${clusters.join("\n  ")}`);
             const lint = wrong.length === 0 ? "the linter has no problems" : counted(wrong.length, "problem");
             console.log(
                 `\n${counted(lessons.length, "lesson")}, ${counted(notes.length, "thing")} to look at, ${lint}.`,

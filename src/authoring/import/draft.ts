@@ -1,6 +1,7 @@
 /** A lesson on its way into a course's folder. */
 import type { FileContent } from "../../lesson/file-tree";
 import { writeYaml } from "../../lesson/write-yaml";
+import type { Lack } from "./kubernetes-lacks";
 import type { Place } from "./report";
 
 /** `prepare` as the lesson format has it. */
@@ -52,7 +53,7 @@ export interface LessonDraft {
     /** Shown when the last step has passed. */
     ending: string;
     /** Why it needs Kubernetes, after "needs Kubernetes:"; undefined if it does not. */
-    kubernetes: { place: Place; because: string } | undefined;
+    kubernetes: { place: Place; because: string; lacks: Lack[] } | undefined;
     scene: Scene | undefined;
     /** Values that differ from student to student. */
     vars: Record<string, { choose: string[] }>;
@@ -80,6 +81,7 @@ export function draftFiles(
         minutes: draft.minutes,
         objectives: draft.objectives,
         ...(Object.keys(requires).length > 0 && { requires }),
+        ...(draft.kubernetes && { cluster: { kubernetes: true } }),
         ...(draft.panes && { open: { panes: draft.panes } }),
         ...(Object.keys(draft.vars).length > 0 && { vars: draft.vars }),
         ...(draft.scene && { prepare: sceneFields(draft.scene) }),

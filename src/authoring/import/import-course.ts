@@ -8,7 +8,7 @@ import { draftFiles, type LessonDraft } from "./draft";
 import { available } from "./images";
 import { convertScenario } from "./killercoda";
 import { scenariosIn } from "./killercoda-layout";
-import { warnOfKubernetes } from "./kubernetes";
+import { reportKubernetes } from "./kubernetes";
 import { convertLabspace, labspacesIn } from "./labspace";
 import { place, type PlacedLesson, type ReadyLesson, type Target } from "./placed";
 import { ImportReport, type ImportNote } from "./report";
@@ -97,7 +97,7 @@ const BY_HAND = "Change that in the source and import its folder again, or write
 function finished(draft: LessonDraft, bundled: readonly BundledImage[], report: ImportReport): ReadyLesson {
     const here = available(draft.images, bundled, report);
     setAside(draft, here.images);
-    warnOfKubernetes(draft, report);
+    reportKubernetes(draft, report);
     makeProseValid(draft, report);
     const lesson = { draft, filesIn: (part: string) => draftFiles(draft, part, here) };
 

@@ -117,7 +117,7 @@ export function convertScenario(
     const machine = image === undefined ? undefined : { image, place: place("backend", "imageid") };
     const kubernetes = kubernetesNeed(texts, machine);
     if (!kubernetes) aboutMachine(json, report);
-    noteOutside(texts, report);
+    noteOutside(texts, report, kubernetes !== undefined);
 
     return {
         place: place(),

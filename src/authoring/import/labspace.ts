@@ -78,7 +78,8 @@ export function convertLabspace(
         texts.push(...converted.code);
         return builder.build({ ...converted, id, title, place, files: [file] });
     });
-    noteOutside(texts, report);
+    const kubernetes = kubernetesNeed(texts);
+    noteOutside(texts, report, kubernetes !== undefined);
     report.add(
         "import.made-up",
         place(),
@@ -102,7 +103,7 @@ export function convertLabspace(
         ),
         steps,
         ending: "",
-        kubernetes: kubernetesNeed(texts),
+        kubernetes,
         scene: undefined,
         vars: Object.fromEntries(
             [...variables.values()].flatMap(({ name, choose }) => (choose ? [[name, { choose }] as const] : [])),

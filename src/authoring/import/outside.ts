@@ -1,8 +1,10 @@
 /** Commands that the sandbox cannot run: those that need the internet, and programs that it lacks. */
 import type { ImportReport, Place } from "./report";
 
-const programs =
-    "kubectl helm minikube kind k3s kubeadm podman buildah skopeo nerdctl terraform ansible vagrant snap aws gcloud az";
+const programs = "podman buildah skopeo nerdctl terraform ansible vagrant snap aws gcloud az";
+
+/** In a lesson with a cluster, kubernetes-lacks.ts reports those that it lacks. */
+const clusterPrograms = "kubectl helm minikube kind k3s kubeadm";
 
 /** Finds one of `names`, a regular expression, where a line of shell has a program. */
 export const atCommandStart = (names: string): RegExp =>
@@ -10,12 +12,16 @@ export const atCommandStart = (names: string): RegExp =>
         `(?:^\\s*\\$ |^|[;&|(!]|\\b(?:sudo|do|then|else|if|while|until|watch|xargs|exec))\\s*(?:/[\\w/]+/)?(${names})(?=\\s|$)`,
     );
 
-const lacking = atCommandStart(programs.replaceAll(" ", "|"));
 const online =
     /\b(?:curl|wget)\b[^|;&]*\bhttps?:\/\/(?!localhost|127\.|0\.0\.0\.0|\$|\{|host)|\bgit\s+clone\s+\S*(?:https?:|git@)/;
 
 /** `texts`: shell, Dockerfiles and other files; only what looks like a command is reported. */
-export function noteOutside(texts: readonly { text: string; place: Place }[], report: ImportReport): void {
+export function noteOutside(
+    texts: readonly { text: string; place: Place }[],
+    report: ImportReport,
+    hasCluster: boolean,
+): void {
+    const lacking = atCommandStart((hasCluster ? programs : `${programs} ${clusterPrograms}`).replaceAll(" ", "|"));
     for (const { text, place } of texts)
         text.split("\n").forEach((line, index) => {
             if (/^\s*#/.test(line)) return;

@@ -8,7 +8,7 @@ export interface ImportNote {
     /**
      * "import.left-out": it has no counterpart here. "import.missing": the source names it but lacks it. "import.made-up": the
      * lesson format asks for it and the source has none. "import.changed": it says the same in another way. "import.no-image":
-     * the sandbox lacks the image. "import.needs-kubernetes": the lesson cannot work here. "import.skipped": a whole scenario or
+     * the sandbox lacks the image. "import.needs-kubernetes": the lesson got a cluster. "import.skipped": a whole scenario or
      * Labspace became no lesson.
      */
     code:

@@ -64,7 +64,7 @@ describe("drydock import", () => {
         expect(await run("killercoda", source, "--to", folder)).toBe(0);
         expect(printed.slice(-3, -1)).toEqual([
             "\nSkipped:\n  empty/index.json",
-            "\nThese need Kubernetes and cannot be completed here:\n  mixed/pods",
+            "\nThese got a Kubernetes cluster:\n  mixed/pods",
         ]);
     });
 

@@ -216,7 +216,7 @@ test("what is folded away within a hint is told", () => {
 });
 
 test.each([
-    ["a program that is not here", "kubectl get pods", "This needs kubectl, which the sandbox lacks."],
+    ["a program that is not here", "podman ps", "This needs podman, which the sandbox lacks."],
     [
         "the internet",
         "ls\ncurl -L https://example.org/a.tgz | tar x",

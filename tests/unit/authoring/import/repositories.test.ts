@@ -165,19 +165,54 @@ describe("Kubernetes", () => {
             'it asks for the machine "kubernetes-kubeadm-1node"',
         ],
         ["its machine and its code", at("", "```\ndocker ps\nk get pods\n```", cluster), "a.md:3", "it runs k"],
-    ])("a scenario that needs it by %s says so, in the report and to the student", (_name, files, place, because) => {
+    ])("a scenario that needs it by %s gets a cluster, and the report says why", (_name, files, place, because) => {
         const { lessons, parsed, told, lint } = repository(files);
         expect(told).toContain(`${place}: "root" needs Kubernetes: ${because}.`);
         expect([lessons[0]!.needs, lint]).toEqual(["kubernetes", ""]);
-        expect(parsed[0]!.summary).toMatch(/^Needs Kubernetes\./);
-        expect(parsed[0]!.introduction).toContain("This lesson needs Kubernetes");
+        expect(parsed[0]!.cluster).toEqual({ kubernetes: true });
+    });
+
+    test("what the cluster has is not reported, and the student gets no warning", () => {
+        const text = "```\nkubectl create deployment ingress-demo --image=nginx\nkubectl get pods\n```{{exec}}";
+        const { parsed, told } = repository(at("", text, cluster));
+        expect(told).not.toContain("import.left-out");
+        expect(parsed[0]!.introduction).toBe("");
+    });
+
+    test.each([
+        ["kubectl drain node01", "a second node"],
+        ["kubectl describe node controlplane", "a node named controlplane"],
+        ["helm install a b/c", "Helm"],
+        ["sudo kubeadm upgrade plan", "kubeadm"],
+        ["minikube start", "a tool that creates clusters"],
+        ["kubectl -n a get ingress", "an Ingress controller"],
+        ["kind: Ingress", "an Ingress controller"],
+        ["kubectl expose deployment a --type=LoadBalancer", "a load balancer"],
+        ["kind: NetworkPolicy", "network policies"],
+        ["kubectl top pods", "metrics"],
+        ["ls /etc/kubernetes/manifests", "a control plane in static Pods"],
+    ])("%s is reported once, and to the student", (line, what) => {
+        const { parsed, notes, lint } = repository(
+            at("", `\`\`\`\nkubectl get pods\n${line}\n${line}\n\`\`\`{{exec}}`),
+        );
+        expect(notes.filter(({ code }) => code === "import.left-out")).toMatchObject([
+            { file: "a.md", line: 3, message: `This needs ${what}, which the Kubernetes cluster lacks.` },
+        ]);
+        expect(parsed[0]!.introduction).toContain(`lacks: ${what}.`);
+        expect(lint).toBe("");
+    });
+
+    test("a machine with two nodes is reported", () => {
+        const { told } = repository(at("", "Make a pod.", { backend: { imageid: "kubernetes-kubeadm-2nodes" } }));
+        expect(told).toContain("index.json:1: This needs a second node");
     });
 
     test.each([
         ["only Docker on a cluster's machine", at("", "`docker ps`{{exec}}", cluster)],
         ["an example that is only shown", at("", "As with kubectl:\n\n```\nkubectl get pods\n```")],
     ])("%s does not need it", (_name, files) => {
-        const { lessons, told } = repository(files);
+        const { lessons, told, parsed } = repository(files);
+        expect(parsed[0]!.cluster).toBeUndefined();
         expect(lessons[0]).not.toHaveProperty("needs");
         expect(told).not.toContain("import.needs-kubernetes");
     });
