@@ -1,18 +1,16 @@
 /** Reads from Kubernetes' API through the agent. */
-import type { Address, Agent } from "../../agent/agent";
+import type { Agent } from "../../agent/agent";
 import { DrydockError } from "../../base/errors";
+import { kubernetesSocket } from "../../base/kubernetes-api";
 
 export interface KubernetesGuest {
     agent: Pick<Agent, "http">;
 }
 
-/** `kubernetesSocket` of the layer `guest`, which this one may not import. A test keeps the two equal. */
-const socket: Address = { network: "unix", path: "/run/kubernetes-api.sock" };
-
 /** Rejects with "lab.kubernetes-not-found" on 404, and with "lab.kubernetes-refused" on any other failure status. */
 export async function get({ agent }: KubernetesGuest, path: string, signal: AbortSignal): Promise<Response> {
     const request = new Request(`http://localhost${path}`, { headers: { Accept: "application/json" }, signal });
-    const response = await agent.http(socket, request);
+    const response = await agent.http(kubernetesSocket, request);
     if (response.ok) return response;
     await response.body?.cancel();
     throw new DrydockError(
