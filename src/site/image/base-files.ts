@@ -5,6 +5,7 @@ import { gzipSync } from "node:zlib";
 import type { Bytes } from "../../base/bytes";
 import { openDisk } from "../../host/disk/image-disk";
 import { sha256 } from "../../image-builder/formats/deb-repository";
+import { CLUSTER_KINDS } from "../../lesson/cluster/kinds";
 import { chunkPath } from "../../vm/disk/chunk-table";
 import type { ImageFile, ImageManifest, WasmFile } from "../../vm/image/image";
 import { PAGE_BYTES } from "../../vm/image/saved-state";
@@ -22,6 +23,9 @@ import { rangesOf, unusedChunks } from "./left-out-layers";
  * pulls; the warm-up fetches what a build really reads, also while the student is reading.
  */
 const PREFETCHED = 48;
+
+/** `file`: the name of a prebuilt checkpoint. */
+export const isOfCluster = (file: string): boolean => CLUSTER_KINDS.some(kind => file.startsWith(`cluster-${kind}-`));
 
 type Base = Pick<ImageManifest, "emulator" | "disk" | "snapshot">;
 
@@ -61,7 +65,7 @@ export async function baseFiles(
     const prefetch = manifest.disk.prefetch.slice(0, PREFETCHED);
     const pinned = new Set(prefetch);
     for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
-        if (!withClusters && /^cluster-(hosts|swarm|kubernetes)-/.test(path)) continue;
+        if (!withClusters && isOfCluster(path)) continue;
         copy(`prepared/${path}`);
         if (!path.endsWith(".point")) continue;
         for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);
