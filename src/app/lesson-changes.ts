@@ -1,15 +1,16 @@
 /**
  * Follows the page's address from lesson to lesson. The machine, its terminals and everything that runs in it stay; the
  * lesson's text, progress and files are swapped. Only a lesson that does not fit the machine gets a fresh one, once the
- * student has agreed.
+ * student has agreed. A cluster that has a checkpoint resumes from it instead, through a reload.
  */
+import type { Lesson } from "../lesson/lesson";
 import { usesFiles } from "../lesson/uses-files";
 import type { Workbench } from "../ui/workbench.svelte";
 import { explain } from "../ui/common/explain";
 import { addressOf, parseAddress, type LessonAddress } from "../ui/address";
 import type { LessonTabs } from "./lesson-tabs";
 import type { Lessons, LoadedLesson } from "./lessons";
-import { canTakeOver, freshQuestion, needsOf } from "./machine-needs";
+import { canTakeOver, freshQuestion, needsOf, resumeQuestion } from "./machine-needs";
 import type { LessonInHand } from "./open-lesson";
 import type { Session } from "./session";
 
@@ -31,6 +32,14 @@ export interface LessonChangesOptions {
         "showStartPage" | "change" | "openStep" | "notices" | "question" | "editor" | "terminals"
     >;
     session: Pick<Session, "change" | "restart" | "needs">;
+    checkpoints: {
+        /** Whether a reload in this lesson would resume from a checkpoint. */
+        has(lesson: Lesson): Promise<boolean>;
+        /** Saves what no checkpoint has yet. Never rejects. */
+        save(): Promise<void>;
+        /** Saves everything and reloads the page in this lesson. Rejects if work would be lost. */
+        resume(lesson: string, step: string | undefined): Promise<void>;
+    };
     address: AddressBar;
     /** The lesson that is open. */
     present: LessonInHand;
@@ -107,15 +116,21 @@ export class LessonChanges {
      * open.
      */
     async #change({ lesson: id, step }: LessonAddress): Promise<boolean> {
-        const { tabs, workbench, session } = this.#options;
+        const { tabs, workbench, session, checkpoints } = this.#options;
         const known = this.#opened.get(id);
         const open = known ? async () => known : await this.#load(id);
         await tabs?.claim(id); // before its files and progress are read
         const next = await open();
         const { lesson } = next.engine.state;
+        if (lesson.cluster && (await checkpoints.has(lesson))) {
+            if (!(await workbench.question.ask(resumeQuestion(lesson)))) return false;
+            await checkpoints.resume(id, step);
+            return true;
+        }
         const fresh = !canTakeOver(session.needs, needsOf(lesson));
         if (fresh && !(await workbench.question.ask(freshQuestion(lesson, session.needs)))) return false;
         await workbench.editor.saveAll();
+        if (session.needs.cluster) await checkpoints.save();
         const before = this.#present.engine.state.lesson;
         this.#present = next;
         this.#opened.set(id, next);

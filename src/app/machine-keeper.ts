@@ -51,6 +51,8 @@ export class MachineKeeper implements KeptMachines {
     #from: KeptPoint | undefined;
     /** Lessons for which it is noted that they go on in this machine. */
     readonly #noted = new Set<string>();
+    /** Lessons with a cluster. Each has a VM of its own, so another lesson's fresh VM does not replace it. */
+    readonly #clusters = new Set<string>();
     /** The machine may be kept again. */
     #turn: Promise<unknown> = Promise.resolve();
     /** All that has been begun is written, or has failed. */
@@ -108,6 +110,7 @@ export class MachineKeeper implements KeptMachines {
 
     /** Keeps the machine after each step that passes. */
     follow({ engine }: KeptLesson): Stop {
+        if (engine.state.lesson.cluster) this.#clusters.add(engine.state.lesson.id);
         const count = () => Object.values(engine.state.steps).filter(({ kind }) => kind === "passed").length;
         let before = count();
         return engine.subscribe(({ finished, current }) => {
@@ -190,6 +193,12 @@ export class MachineKeeper implements KeptMachines {
         await this.#load(this.#options.present().engine.state.lesson.id);
     }
 
+    /** Saves this VM, and loads the page anew in another lesson, which resumes from its checkpoint. */
+    async goTo(lesson: string, step?: string): Promise<void> {
+        await this.idle();
+        await this.#load(lesson, step);
+    }
+
     async name(id: string, name: string): Promise<void> {
         await (await this.#options.points()).name(id, name);
     }
@@ -229,7 +238,8 @@ export class MachineKeeper implements KeptMachines {
 
     /** A fresh machine has taken the place of the last one; the lesson goes on in it, also after a reload. */
     #renew(): void {
-        const lessons = [...this.#noted, this.#options.present().engine.state.lesson.id];
+        const sharing = [...this.#noted].filter(lesson => !this.#clusters.has(lesson));
+        const lessons = [...sharing, this.#options.present().engine.state.lesson.id];
         this.#machines++;
         this.#from = undefined;
         this.#noted.clear();

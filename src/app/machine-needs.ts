@@ -28,6 +28,13 @@ export const freshQuestion = (lesson: Lesson, has: MachineNeeds): Asked => ({
     no: "Stay here",
 });
 
+export const resumeQuestion = ({ title }: Lesson): Asked => ({
+    title: "Resume your cluster?",
+    text: `The page reloads, and the cluster of "${title}" resumes from your last checkpoint, in place of this machine. Files and progress are kept.`,
+    yes: "Resume the cluster",
+    no: "Stay here",
+});
+
 function whyFresh({ title, cluster, requires: { memory } }: Lesson, has: MachineNeeds): string {
     if (cluster)
         return [`"${title}" gets a cluster of its own.`, clusterWords(kindOf(cluster), memory), memoryWarning(memory)]

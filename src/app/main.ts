@@ -103,16 +103,12 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     await breath(); // lets the evaluation of this script finish
     const { base, createMachine, openPoints, start } = opening;
     let changes = undefined as LessonChanges | undefined;
-    const site = await openSite(opening, {
-        kept,
-        notices,
-        tell,
-        save: async () => {
-            if (!changes) return;
-            await workbench.saveOrStay();
-            await Promise.all(changes.all.flatMap(({ engine, workspace }) => [engine.idle(), workspace.idle()]));
-        },
-    });
+    const save = async (): Promise<void> => {
+        if (!changes) return;
+        await workbench.saveOrStay();
+        await Promise.all(changes.all.flatMap(({ engine, workspace }) => [engine.idle(), workspace.idle()]));
+    };
+    const site = await openSite(opening, { kept, notices, tell, save });
     if (!site)
         return notHere(
             target,
@@ -263,6 +259,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         open,
         workbench,
         session,
+        checkpoints: {
+            has: lesson => lastPoint(lesson.id, openPoints).then(own => own !== undefined && resumesIn(lesson, own)),
+            save: async () => keeper?.idle(),
+            resume: (id, step) => save().then(() => keeper?.goTo(id, step)),
+        },
         address: {
             get hash() {
                 return location.hash;

@@ -10,6 +10,7 @@ import { deferred } from "../../../src/base/deferred";
 import { Feed } from "../../../src/base/store";
 import type { DockerEvent } from "../../../src/docker/docker";
 import type { Lesson } from "../../../src/lesson/lesson";
+import type { MachineNeeds } from "../../../src/lesson/lesson-address";
 import { createMemoryStorage } from "../../../src/storage/memory";
 import { makeLesson, makeStep } from "../ui/fakes";
 import { FakeGuestFiles } from "../workspace/fake-guest-files";
@@ -44,6 +45,9 @@ async function course(agrees = true) {
     const elsewhere = new Set<string>();
     let shown = "images/a";
     let overlay = false;
+    let running: MachineNeeds = {};
+    /** Lessons that have a checkpoint. */
+    const saved = new Set<string>();
     const changes = new LessonChanges({
         lessons: {
             load: async id => {
@@ -78,9 +82,19 @@ async function course(agrees = true) {
             terminals: { restartAll: () => void happened.push("terminals anew") } as never,
         },
         session: {
-            needs: {},
+            get needs() {
+                return running;
+            },
             change: async ({ engine }) => void happened.push(`guest ${engine.state.lesson.id}`),
-            restart: async needs => void happened.push(`machine of ${needs?.cluster ? "hosts" : needs?.memory}`),
+            restart: async (needs = {}) => {
+                running = needs;
+                happened.push(`machine of ${needs.cluster ? "hosts" : (needs.memory ?? 512)}`);
+            },
+        },
+        checkpoints: {
+            has: async ({ id }) => saved.has(id),
+            save: async () => void (saved.add(shown), happened.push(`checkpoint of ${shown}`)),
+            resume: async (id, step) => void happened.push(`reload in ${id} ${step}`),
         },
         address: {
             get hash() {
@@ -96,6 +110,7 @@ async function course(agrees = true) {
     return {
         changes,
         elsewhere,
+        saved,
         opened,
         shown: () => shown,
         startPage: () => overlay,
@@ -160,6 +175,27 @@ describe("following the address", () => {
             "shows images/hosts",
             "machine of hosts",
         ]);
+    });
+
+    test("a cluster is saved when the student leaves it, and resumes when they come back", async () => {
+        const { goTo, happened } = await course();
+        await goTo("#/images/hosts");
+        happened.length = 0;
+        await goTo("#/images/a");
+        expect(happened.splice(0).slice(2, 5)).toEqual([
+            "checkpoint of images/hosts",
+            "shows images/a",
+            "machine of 512",
+        ]);
+        await goTo("#/images/hosts/two");
+        expect(happened).toEqual(["Resume your cluster?", "reload in images/hosts two"]);
+    });
+
+    test("a cluster does not resume when the student would rather stay", async () => {
+        const { goTo, happened, saved } = await course(false);
+        saved.add("images/hosts");
+        await goTo("#/images/hosts");
+        expect(happened).toEqual(["Resume your cluster?", "address #/images/a"]);
     });
 
     test("a lesson that another tab holds is not opened, and the page says so", async () => {

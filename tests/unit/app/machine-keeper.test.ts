@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { readNote, writeNote } from "../../../src/app/last-machine";
+import { lastPoint, readNote, writeNote } from "../../../src/app/last-machine";
 import { CommandsWait } from "../../../src/app/commands-wait";
 import { MachineKeeper } from "../../../src/app/machine-keeper";
 import { newLife } from "../../../src/app/machine-life";
@@ -10,6 +10,7 @@ import { deferred } from "../../../src/base/deferred";
 import { DrydockError } from "../../../src/base/errors";
 import { Signal, Store } from "../../../src/base/store";
 import { createEngine } from "../../../src/engine/lesson-engine";
+import type { Lesson } from "../../../src/lesson/lesson";
 import { createMemoryStorage } from "../../../src/storage/memory";
 import type { SandboxState } from "../../../src/ui/sandbox";
 import type { KeptPoint, PointLabel } from "../../../src/vm/kept/points";
@@ -44,10 +45,11 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
     const loaded: (string | undefined)[][] = [];
     const load = vi.fn(async (...place: (string | undefined)[]) => void loaded.push(place));
     const problems: string[] = [];
+    let present = { engine, workspace };
     const keeper = new MachineKeeper({
         session,
         points: async () => points,
-        present: () => ({ engine, workspace }),
+        present: () => present,
         terminals: () => [{ number: 1, active: true, screen: "$ " }],
         from,
         goneBases: async () => new Set(["older"]),
@@ -57,7 +59,15 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
     keeper.follow({ engine, workspace });
     const stop = keeper.start();
     const labels = async () => (await points.list()).map(({ reason, step, name }) => name ?? `${reason} ${step}`);
-    return { keeper, engine, workspace, points, session, states, load, loaded, problems, labels, life, stop };
+    /** Changes to another lesson, in a fresh machine. */
+    async function enter(more: Partial<Lesson>) {
+        const next = await createEngine({ lesson: { ...lesson, ...more }, progress: storage.progress, check: passes });
+        present = { engine: next, workspace };
+        keeper.follow(present);
+        session.renewed.emit();
+        await keeper.idle();
+    }
+    return { keeper, engine, workspace, points, session, states, load, loaded, problems, labels, life, stop, enter };
 }
 
 let stops: (() => void)[] = [];
@@ -263,6 +273,28 @@ describe("the keeper of machines", () => {
         await keeper.idle();
         expect(readNote(lesson.id)).toEqual({ before: [id] });
         expect(keeper.state.state).toEqual({ kind: "resting", at: undefined });
+    });
+
+    test("another lesson's fresh machine leaves a cluster's checkpoint in use; the cluster's own restart does not", async () => {
+        const { keeper, session, points, enter } = await opened();
+        const resumes = async (id: string) => (await lastPoint(id, async () => points))?.name;
+        await keeper.keep("plain");
+        await enter({ id: "a/swarm", cluster: { hosts: 3 } });
+        expect(await resumes(lesson.id)).toBeUndefined();
+        await keeper.keep("first");
+        session.renewed.emit();
+        await keeper.idle();
+        expect(await resumes("a/swarm")).toBeUndefined();
+        await keeper.keep("second");
+        await enter({ id: "a/pods", cluster: { kubernetes: true } });
+        expect(await resumes("a/swarm")).toBe("second");
+    });
+
+    test("going to another lesson's checkpoint saves this machine first", async () => {
+        const { keeper, session, loaded, labels } = await opened();
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await keeper.goTo("a/swarm", "scale");
+        expect([await labels(), loaded]).toEqual([["latest write"], [["a/swarm", "scale"]]]);
     });
 
     test("keeps the machine again when the browser has removed all points", async () => {
