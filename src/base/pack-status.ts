@@ -12,4 +12,7 @@ export const packStatusSchema = v.variant("state", [
 
 export type PackStatus = v.InferOutput<typeof packStatusSchema>;
 
+/** The server builds Kubernetes' prebuilt checkpoint on request too, and reports it as a pack of this name. */
+export const KUBERNETES_CHECKPOINT = "kubernetes-checkpoint";
+
 export const packPath = (name: string): string => `packs/${name}`;

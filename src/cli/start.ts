@@ -14,7 +14,7 @@ export const start: Command = {
     help: `npm run drydock -- start [serve options]
 
 Installs what is missing, builds the core of the VM image (once; later starts reuse it) and the page, serves them and prints the
-address. Then it builds the packs that the served courses need, in the background and at low priority. Other packs are built when a
+address. Then it builds the packs that the served courses need, in the background and at low priority, Kubernetes last. Other packs are built when a
 student first pulls them; before a class without a network, run \`npm run drydock -- image build --all\`.
 
 Building needs Linux and root. After \`npm run drydock -- image use FOLDER|URL\` it builds nothing, and serves that image on any system.

@@ -1,0 +1,93 @@
+/** When a server builds Kubernetes, with a builder that only takes notes. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { preparedName } from "../../../src/authoring/prepared/name";
+import { deferred } from "../../../src/base/deferred";
+import { KUBERNETES_CHECKPOINT } from "../../../src/base/pack-status";
+import { usesKubernetesCheckpoint } from "../../../src/cli/build/kubernetes-checkpoint";
+import { ownLessons } from "../../../src/cli/build/own-lessons";
+import { openServedImage } from "../../../src/cli/build/served-image";
+import type { BuiltImage } from "../../../src/host/current-image";
+import { KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundOf } from "../../../src/lesson/playground";
+import { preparedPath } from "../../../src/vm/machine";
+
+const current = vi.hoisted(() => ({ folder: "", manifest: { base: "first", packs: [] as { name: string }[] } }));
+vi.mock("../../../src/host/current-image", () => ({ currentImage: async () => structuredClone(current) }));
+vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => true }));
+vi.mock("../../../src/vm/image/base", () => ({ baseIdOf: ({ base }: { base: string }) => base }));
+
+/** `setUp` resolves to whether the cluster's setup succeeds. */
+async function server(setUp = async () => true, others: Promise<void> = Promise.resolve()) {
+    current.folder = mkdtempSync(join(tmpdir(), "drydock-served-"));
+    current.manifest = { base: "first", packs: [] };
+    const quiet = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    const built: string[] = [];
+    const served = await openServedImage({
+        async image({ packs }) {
+            for (const name of packs.filter(name => !built.includes(name))) {
+                built.push(name);
+                current.manifest.packs.push({ name });
+            }
+            return structuredClone(current) as unknown as BuiltImage;
+        },
+        async checkpoints(ids) {
+            if (!ids.includes(KUBERNETES_PLAYGROUND)) return others.then(() => void built.push("other checkpoints"));
+            if (!(await setUp())) return;
+            const file = join(current.folder, preparedPath(preparedName(playgroundOf(KUBERNETES_PLAYGROUND)!)!));
+            mkdirSync(dirname(file), { recursive: true });
+            writeFileSync(file, "");
+            built.push("its checkpoint");
+        },
+        close: async () => undefined,
+    });
+    onTestFinished(async () => {
+        await served.close();
+        quiet.mockRestore();
+        rmSync(current.folder, { recursive: true });
+    });
+    const packs = served.options.packs!;
+    const state = async () => (await packs.status(KUBERNETES_CHECKPOINT))?.state;
+    return { served, built, state, want: () => packs.want(KUBERNETES_CHECKPOINT) };
+}
+
+test("the background builds Kubernetes after all other packs and checkpoints", async () => {
+    const { served, built, state } = await server();
+    expect(await state()).toBe("idle");
+    await served.buildInBackground(["alpine-like", "etcd", "nginx", "kubernetes", "apt"]);
+    await expect.poll(state).toBe("built");
+    expect(built.slice(3)).toEqual(["apt", "other checkpoints", "kubernetes", "its checkpoint"]);
+});
+
+test("a student's request does not wait for the other checkpoints", async () => {
+    const others = deferred<void>();
+    const { served, built, state, want } = await server(undefined, others.promise);
+    const background = served.buildInBackground(["kubernetes", "apt"]);
+    await want();
+    await expect.poll(state).toBe("built");
+    others.resolve();
+    await background;
+    expect(built.slice(-2)).toEqual(["its checkpoint", "other checkpoints"]);
+});
+
+test("a setup that fails is reported, and not repeated", async () => {
+    const setUp = vi.fn(async () => false);
+    const { state, want } = await server(setUp);
+    await want();
+    await expect.poll(state).toBe("failed");
+    expect(setUp).toHaveBeenCalledOnce();
+});
+
+test("a checkpoint for a base that was replaced meanwhile is built again", async () => {
+    const setUp = vi.fn(async () => true).mockImplementationOnce(async () => ((current.manifest.base = "next"), false));
+    const { state, want } = await server(setUp);
+    await want();
+    await expect.poll(state).toBe("built");
+});
+
+test("all of Drydock's Kubernetes lessons share that checkpoint", async () => {
+    const lessons = await ownLessons();
+    expect(lessons.filter(usesKubernetesCheckpoint)).toEqual(lessons.filter(({ cluster }) => cluster?.kubernetes));
+});
