@@ -18,6 +18,7 @@ import { courseOf, picturePath, type MachineNeeds } from "../lesson/lesson-addre
 import { KeptValues } from "../storage/kept-values";
 import { openPreview } from "../preview/open";
 import App from "../ui/App.svelte";
+import { explain } from "../ui/common/explain";
 import { Notices } from "../ui/common/notices.svelte";
 import { Settings } from "../ui/common/settings.svelte";
 import NotDownloaded from "../ui/offline/NotDownloaded.svelte";
@@ -188,9 +189,16 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         return opened;
     };
     const present = await open(loaded);
-    const begun = await first;
+    let begun = await first;
     const last = begun ? begun.point : await lastPoint(loaded.lesson.id, openPoints);
     const point = mayResume(last) ? last : undefined;
+    // without the prebuilt checkpoint, the first script's VM would run the cluster's setup for many minutes
+    const isEarly = !point && (await packs.lacksCheckpoint(loaded.lesson));
+    if (isEarly) begun = await stopped(first);
+    const beforeStart = (): Promise<void> =>
+        packs
+            .forCheckpoint((changes?.present ?? present).engine.state.lesson)
+            .catch((thrown: unknown) => explain(notices, thrown));
     const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : undefined;
     const presentId = () => (changes?.present ?? present).engine.state.lesson.id;
     /** For the lesson that is open. */
@@ -198,6 +206,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         createMachine({ ...needs, prepared: start.machines[presentId()]?.prepared }, from);
     const session = new Session({
         createMachine: machineFor,
+        beforeStart,
         needs,
         lesson: present,
         network,
@@ -284,7 +293,9 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     keeper.start();
     inClass?.attach({ workbench, lessons: changes, keeper });
     storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper: keeper!, tell }));
-    const starting = begun ?? startMachine(machineFor(needs, point && { point: point.id }), point);
+    const starting =
+        begun ??
+        startMachine(machineFor(needs, point && { point: point.id }), point, isEarly ? beforeStart() : undefined);
     handIns.follow({ lessons: changes, saveFiles: () => workbench.saveOrStay(), session }, starting, memory);
     void session
         .start(recalled(starting, present, memory, tell))

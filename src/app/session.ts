@@ -39,6 +39,8 @@ import { WarmUpRounds } from "../guest/warm-up/rounds";
 export interface SessionOptions extends ShellOpeners {
     /** Creates a fresh machine, not started. */
     createMachine(needs: MachineNeeds): Machine;
+    /** What the start of a fresh machine waits for. */
+    beforeStart?(): Promise<void>;
     /** What the machine given to `start` was made for. */
     needs: MachineNeeds;
     network: Network & { internet(request: Request): Promise<Response> };
@@ -259,7 +261,7 @@ export class Session implements Sandbox {
         this.renewed.emit();
         this.#renew(new DOMException("The machine is being restarted.", "AbortError"));
         this.#state.set({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
-        await this.start(startMachine(this.#options.createMachine(needs)));
+        await this.start(startMachine(this.#options.createMachine(needs), undefined, this.#options.beforeStart?.()));
     }
 
     #clusterShape(): ClusterShape {

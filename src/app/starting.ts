@@ -12,8 +12,9 @@ export interface Starting {
     life?: MachineLife | undefined;
 }
 
-export function startMachine(machine: Machine, point?: KeptPoint): Starting {
-    const started = machine.start();
+/** `after`: what the start waits for. */
+export function startMachine(machine: Machine, point?: KeptPoint, after?: Promise<void>): Starting {
+    const started = after ? after.then(() => machine.start()) : machine.start();
     started.catch(() => undefined); // anything waiting for the guest gets the error
     return { machine, started, point };
 }

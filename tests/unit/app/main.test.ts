@@ -111,6 +111,22 @@ describe("the page", { timeout: 60_000 }, () => {
         expect(keys).toContainEqual(expect.stringMatching(`^${FIRST_LESSON}~damaged-`));
     });
 
+    test("starts no VM for Kubernetes while the server builds its checkpoint, and shows the progress", async () => {
+        let status: object = { state: "building", progress: "compiling the API server" };
+        vi.stubGlobal("fetch", async (url: URL | string) =>
+            String(url).endsWith("/packs/kubernetes-checkpoint")
+                ? Response.json(status)
+                : new Response(null, { status: 404 }),
+        );
+        const next = remoteMachine().machine;
+        const lesson = "playground/kubernetes";
+        const first = await openPage({ lesson, needs: { memory: 1024 }, createMachine: () => next });
+        await screen.findByText("compiling the API server", {}, { timeout: 20_000 });
+        expect([first.machine.state.kind, next.state.kind]).toEqual(["stopped", "off"]);
+        status = { state: "built" };
+        await waitFor(() => expect(next.state.kind).toBe("starting"), { timeout: 20_000 });
+    });
+
     test("opens with damaged progress of another lesson, and a damaged file", async () => {
         const { progress, workspace } = await openIndexedDb();
         await progress.save({ lesson: "images/flask", passed: 7 } as unknown as StoredProgress);

@@ -10,6 +10,7 @@ import type { Bundle } from "../../../src/internet/internet";
 import type { UnbuiltPack } from "../../../src/internet/packs/unbuilt";
 import { createInternet, type InternetOptions } from "../../../src/internet/router";
 import { parseCourse } from "../../../src/lesson/parse";
+import { playgroundOf } from "../../../src/lesson/playground";
 import { course, kinds } from "../lesson/fixture";
 
 const redis: UnbuiltPack = {
@@ -157,4 +158,28 @@ test.each<[string, PackStatus[], string]>([
 ])("a pull that cannot get its pack ends with %s", async (code, statuses, words) => {
     const { packs, outcome } = page(...statuses);
     expect(await outcome(packs.build(redis))).toMatchObject({ code, message: expect.stringContaining(words) });
+});
+
+const kubernetes = playgroundOf("playground/kubernetes")!;
+
+test("a Kubernetes lesson asks for its checkpoint, and the page shows the progress", async () => {
+    const { packs, asked, shown, outcome } = page(
+        { state: "idle" },
+        { state: "building", progress: "compiling" },
+        { state: "built" },
+    );
+    expect(await outcome(packs.forCheckpoint(kubernetes))).toBe("built");
+    expect(asked).toEqual(["GET", "POST", "GET"].map(method => `${method} packs/kubernetes-checkpoint`));
+    expect([...new Set(shown)]).toEqual(["kubernetes-checkpoint: compiling", ""]);
+});
+
+test("nothing waits for a checkpoint that is built, that no server builds, or that the lesson does not use", async () => {
+    expect(await page({ state: "built" }).packs.lacksCheckpoint(kubernetes)).toBe(false);
+    expect(await page().packs.lacksCheckpoint(kubernetes)).toBe(false);
+    const offline = new PagePacks(site().bundle, () => Promise.reject(new TypeError("Failed to fetch")));
+    expect(await offline.lacksCheckpoint(kubernetes)).toBe(false);
+    const { packs } = page({ state: "idle" });
+    expect(await packs.lacksCheckpoint(kubernetes)).toBe(true);
+    expect(await packs.lacksCheckpoint({ ...kubernetes, id: "@other/part/pods" })).toBe(false);
+    expect(await packs.lacksCheckpoint(playgroundOf("playground/swarm")!)).toBe(false);
 });

@@ -225,6 +225,17 @@ describe("session", () => {
         expect(guests[1]!.files.workspace).toEqual({ "app.py": "print()", "mine.txt": "mine" });
     });
 
+    test("a fresh machine waits for what the server still builds; one that was replaced meanwhile never starts", async () => {
+        const built = deferred<void>();
+        const { session, machines } = await makeSession({ beforeStart: () => built.promise });
+        const kinds = () => machines.slice(1).map(({ machine }) => machine.state.kind);
+        void session.restart();
+        expect(kinds()).toEqual(["off"]);
+        void session.restart();
+        built.resolve();
+        await expect.poll(kinds).toEqual(["stopped", "starting"]);
+    });
+
     test.each<[Partial<Lesson>, Place, string]>([
         [{}, "node1", "docker"],
         [{ cluster: { hosts: 3 } }, "node2", "swarm"],
