@@ -3,6 +3,7 @@ import { readCourses } from "../authoring/course-folder";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import { CORE, KUBERNETES, packs as allPacks, withNeeds } from "../image-builder/packs/list";
+import { isPlayground } from "../lesson/lesson-address";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
 import type { SiteOptions } from "../site/site-options";
@@ -26,7 +27,10 @@ export const LARGE_WHEELS: readonly string[] = [
     "sqlalchemy",
 ];
 
-export interface SiteContent extends Pick<SiteOptions, "packs" | "debs" | "withoutWheels" | "courses"> {
+export interface SiteContent extends Pick<
+    SiteOptions,
+    "packs" | "debs" | "withoutWheels" | "withoutLessons" | "courses"
+> {
     /** Ids of the lessons of Drydock's own course and of the playgrounds, for which checkpoints are prebuilt. */
     ownLessons: string[];
 }
@@ -39,10 +43,15 @@ export async function siteContent(
 ): Promise<SiteContent> {
     const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
     const served = await ServedCourses.open(folders, tell);
-    const own = (await ownLessons()).filter(({ cluster }) => !cluster || further.includes(KUBERNETES));
     const others = folders.length > 0 ? (await readCourses(folders)).flatMap(lessonsOf) : [];
-    const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
     const beyondOwn = [...further, ...others.flatMap(packsOfLesson)];
+    const withKubernetes = beyondOwn.includes(KUBERNETES);
+    const all = await ownLessons();
+    const own = all.filter(({ cluster }) => withKubernetes || !cluster?.kubernetes);
+    const withoutLessons = all.filter(lesson => !own.includes(lesson) && !isPlayground(lesson.id)).map(({ id }) => id);
+    if (withoutLessons.length > 0)
+        tell(`These lessons are left out; --pack ${KUBERNETES} adds them: ${withoutLessons.join(", ")}.`);
+    const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
     const wholeCore = others.length > 0 || asked.includes(CORE) || asked.includes("all");
     return {
         packs: withNeeds([...own.flatMap(packsOfLesson), ...ofImages, ...beyondOwn]),
@@ -50,6 +59,7 @@ export async function siteContent(
         debs: beyondOwn.includes(APT) ? undefined : [...own.flatMap(debsNamedBy), ...EVERYDAY_DEBS],
         withoutWheels: wholeCore ? undefined : LARGE_WHEELS,
         courses: new Map(await Promise.all(served.ids.map(async id => [id, await served.files(id)] as const))),
-        ownLessons: own.map(({ id }) => id),
+        withoutLessons,
+        ownLessons: own.filter(({ cluster }) => withKubernetes || !cluster).map(({ id }) => id),
     };
 }

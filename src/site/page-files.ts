@@ -6,6 +6,7 @@ import { filesBelow } from "./files-below";
 import { hostFiles } from "./host-files";
 import { inertSvg } from "./picture";
 import type { Content, SiteOptions } from "./site-options";
+import { removeLessons } from "./without-lessons";
 
 /** Source maps, what only Drydock's own server can use, and the files of the preview's second origin. */
 const NOT_PUBLISHED = /\.(map|br)$|^\.|^preview\//;
@@ -13,14 +14,18 @@ const NOT_PUBLISHED = /\.(map|br)$|^\.|^preview\//;
 /** What `packCourse` writes. Any other kind of file might run as a page of the site. */
 const COURSE_FILE = /\.(json|svg|png|jpe?g|webp|pdf)$/i;
 
-type Options = Pick<SiteOptions, "dist" | "courses" | "version" | "config" | "previewOrigins" | "scorm">;
+type Options = Pick<
+    SiteOptions,
+    "dist" | "courses" | "withoutLessons" | "version" | "config" | "previewOrigins" | "scorm"
+>;
 
 /** `image`: the id in vm/image.json. `optional`: paths of the files for hosts. */
 export async function pageFiles(
-    { dist, courses = new Map(), version, config, previewOrigins: previews = [], scorm }: Options,
+    { dist, courses = new Map(), withoutLessons = [], version, config, previewOrigins: previews = [], scorm }: Options,
     image: string,
 ): Promise<{ files: Map<string, Content>; optional: string[] }> {
     const files = new Map<string, Content>([...(await filesBelow(dist))].filter(([path]) => !NOT_PUBLISHED.test(path)));
+    await removeLessons(files, withoutLessons);
     for (const [id, packed] of courses)
         for (const [path, content] of packed) files.set(`courses/${id}/${path}`, content);
     for (const [path, content] of files) {

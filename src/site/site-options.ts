@@ -19,6 +19,8 @@ export interface SiteOptions {
     debs?: readonly string[];
     /** Packages of the core's Python index to leave out, by normalised name. */
     withoutWheels?: readonly string[];
+    /** Ids of lessons of Drydock's own course to leave out. */
+    withoutLessons?: readonly string[];
     /** Courses beside Drydock's own: by id, their files by path below courses/<id>/. */
     courses?: ReadonlyMap<string, ReadonlyMap<string, string | Uint8Array>>;
     version: string;

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
+import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { readLessons } from "../../../src/authoring/read-lessons";
+import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { LARGE_WHEELS, siteContent } from "../../../src/cli/site-content";
 import { fieldsOf } from "../../../src/image-builder/formats/deb-repository";
 import { packs } from "../../../src/image-builder/packs/list";
@@ -17,6 +19,16 @@ describe("the packs of a site", () => {
         expect(debs).toEqual(expect.arrayContaining(["bc", "less"]));
         expect(debs).not.toContain("gcc");
         expect(withoutWheels).toContain("django");
+    });
+
+    test("cover every lesson that it publishes, and Kubernetes lessons come only with their pack", async () => {
+        const { packs, withoutLessons = [], ownLessons: prebuilt } = await content();
+        const lessons = (await ownLessons()).filter(({ steps }) => steps.length > 0);
+        const lacking = lessons.filter(lesson => packsOfLesson(lesson).some(name => !packs.includes(name)));
+        expect(withoutLessons).toEqual(lacking.map(({ id }) => id));
+        expect(lacking).toEqual(lessons.filter(({ cluster }) => cluster?.kubernetes));
+        expect(prebuilt).not.toContain("orchestration/swarm");
+        expect((await content("kubernetes")).withoutLessons).toEqual([]);
     });
 
     test("lack only Python packages that no lesson mentions", async () => {
