@@ -21,6 +21,8 @@ export const test: Command = {
 Tests the core, and every pack and lesson that has changed since its recorded pass. Installs and builds what those tests need, runs
 two jobs at a time, names what it left out, and ends with "N passed, N failed". Each job's output is also in tests/output/logs.
 
+What needs a cluster runs only when named, or with --record or --all. Otherwise it fails at once if its recorded pass is not valid.
+
   --all              everything: all packs, promises, courses, deployments, endurance, and every lesson natively and in the VM
   --changed          only what your changes can affect: the working tree, and commits that are not on main
   --since REVISION   as --changed, against another git revision

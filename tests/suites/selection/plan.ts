@@ -1,5 +1,6 @@
 /** Which jobs a run has, and why it leaves out the rest. */
 import { usage } from "../../../src/host/usage";
+import { KUBERNETES } from "../../../src/image-builder/packs/list";
 import type { Job, Omission } from "../job";
 import { lessonJob } from "../jobs/lesson";
 import { toolJobs, TSC } from "../jobs/tools";
@@ -32,7 +33,7 @@ export interface Plan {
     omitted: Omission[];
 }
 
-type Choice = Pick<TestOptions, "all" | "only" | "words">;
+type Choice = Pick<TestOptions, "all" | "only" | "words" | "record">;
 
 /** Throws "cli.usage" for a word that names nothing in the chosen suites. */
 export function planRun(choice: Choice, project: Project): Plan {
@@ -54,7 +55,13 @@ export function planRun(choice: Choice, project: Project): Plan {
         plan.jobs.push({ ...tools.find(({ job }) => job.name === TSC)!.job, suite: "style" });
 
     const reasons = new Map(tests.map(test => [test, whyNotRun(test, choice, project)]));
-    plan.jobs.push(...testJobs(tests.filter(test => reasons.get(test) === undefined)));
+    const withClusters = choice.all || choice.record;
+    const selected = tests.filter(test => reasons.get(test) === undefined);
+    const slow = withClusters ? [] : selected.filter(({ uses, tests }) => [...uses, ...tests].includes(KUBERNETES));
+    plan.jobs.push(
+        ...testJobs(selected.filter(test => !slow.includes(test))),
+        ...slow.map(({ project: suite, path }) => unrecorded(suite, path)),
+    );
     const unaffected = new Map<SuiteName, number>();
     for (const [{ project: suite, path }, why] of reasons) {
         // these would be hundreds of lines
@@ -66,6 +73,7 @@ export function planRun(choice: Choice, project: Project): Plan {
         const runs = { full: choice.all || lesson.due, emulated: choice.all || SMOKE_LESSONS.includes(lesson.id) };
         if (project.changes?.affectsLesson(lesson) === false)
             unaffected.set("solve", (unaffected.get("solve") ?? 0) + 1);
+        else if (runs.full && lesson.cluster && !withClusters) plan.jobs.push(unrecorded("solve", lesson.id));
         else if (runs.full || runs.emulated) plan.jobs.push(lessonJob(lesson, runs));
         else plan.omitted.push({ suite: "solve", name: lesson.id, why: UNCHANGED });
     }
@@ -73,6 +81,17 @@ export function planRun(choice: Choice, project: Project): Plan {
         plan.omitted.push({ suite, why: `${count} ${suite === "solve" ? "lesson(s)" : "file(s)"} ${UNAFFECTED}` });
     return plan;
 }
+
+/** Building and starting clusters takes more time than CI has. It accepts their recorded passes, and fails without one. */
+const unrecorded = (suite: SuiteName, name: string): Job => ({
+    suite,
+    name,
+    seconds: 0,
+    run: async () => ({
+        passed: 0,
+        failures: [`${name} needs a cluster and has no valid recorded pass. Run: npm test -- --record ${name}`],
+    }),
+});
 
 function whyNotRun(test: TestEntry, { all, only }: Choice, { changes }: Project): string | undefined {
     if (changes?.affectsTest(test) === false) return UNAFFECTED;

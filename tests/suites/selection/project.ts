@@ -28,6 +28,8 @@ export interface LessonEntry {
     /** From the project's root. */
     folder: string;
     packs: string[];
+    /** It runs on hosts or on Kubernetes. */
+    cluster?: boolean;
     /** How many runs try the solution and every accepted alternative. */
     runs: number;
     /** It has no valid recorded pass. */
@@ -83,6 +85,7 @@ async function readLessonEntries(): Promise<LessonEntry[]> {
             id,
             folder,
             packs: packsOfLesson(chosen.lesson),
+            cluster: chosen.lesson.cluster !== undefined,
             runs: runsForAlternatives(chosen.lesson),
             due: records.dueOf(chosen).due,
             record: records.recorder(chosen),

@@ -81,6 +81,28 @@ describe("npm test", () => {
         expect(buildNeeds(plan("--only types,style,unit,agent,conformance,lint").jobs)).toBeUndefined();
     });
 
+    test("builds no cluster unless asked to: without a recorded pass, what needs one fails", async () => {
+        const project = {
+            tests: [file("machine", "pods", { tests: ["kubernetes"], pass: pass(false) })],
+            lessons: [
+                { ...lesson("a/pods", true, ["kubernetes"]), cluster: true },
+                { ...lesson("a/swarm", false, ["nginx"]), cluster: true },
+            ],
+            shellScripts: [],
+            changes: undefined,
+            pathOf: (word: string) => word,
+        };
+        const jobs = (...more: string[]) => planRun(testOptions(["--only", "machine,solve", ...more]), project).jobs;
+        expect(buildNeeds(jobs())).toBeUndefined();
+        const context = { log: () => undefined, signal: new AbortController().signal };
+        expect((await Promise.all(jobs().map(job => job.run(context)))).flatMap(({ failures }) => failures)).toEqual([
+            expect.stringContaining("--record tests/machine/pods.test.ts"),
+            expect.stringContaining("--record a/pods"),
+        ]);
+        for (const word of ["--record", "--all", "a/pods"])
+            expect(buildNeeds(jobs(word))?.packs).toContain("kubernetes");
+    });
+
     test("--all leaves nothing out", () => {
         const all = plan("--all");
         expect(all.omitted).toEqual([]);
