@@ -113,6 +113,14 @@ describe("the cluster", { timeout: 600_000 }, () => {
         );
     });
 
+    test("apply takes a List, patches what has changed, and refuses a misspelt field", async () => {
+        const list = (fields: string) =>
+            `echo '{ apiVersion: v1, kind: List, items: [{ apiVersion: v1, kind: ConfigMap, metadata: { name: listed }, ${fields} }] }' | sed '1i ---' | kubectl apply -f -`;
+        await sh(`${list("data: { a: one, b: two }")} && ${list("data: { a: three }")}`);
+        expect(await sh("kubectl get configmap listed -o jsonpath='{.data}'; echo")).toBe('{"a":"three"}');
+        expect(await sh(`! ${list("date: { a: four }")}`)).toContain('unknown field "date"');
+    });
+
     test("a missing image is not answered by another", async () => {
         await sh("kubectl run lost --image=busybox:0.0");
         await sh(`until kubectl get pod lost | grep -E 'ErrImagePull|ImagePullBackOff'; do sleep 3; done`);

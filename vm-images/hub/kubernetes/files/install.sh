@@ -52,6 +52,7 @@ contexts: [{ name: drydock, context: { cluster: drydock, user: admin } }]
 END
     # a copy, so that a student's change of context does not reach the components
     cp /etc/kubernetes/admin.conf ~/.kube/config
+    cp kuberc.yaml ~/.kube/kuberc
 
     # as for Docker's containers: a fork bomb in a Pod must not stop the VM
     mkdir -p /sys/fs/cgroup/k8s.io
@@ -84,7 +85,7 @@ kind: Pod
 metadata: { name: first }
 spec: { restartPolicy: Never, containers: [$containers] }
 END
-    # the API server computes a schema when it is first asked for it, which would delay the first `kubectl apply`
+    # the API server computes a schema when it is first asked for it, which would delay the editor and `kubectl explain`
     wait_for kubectl explain deployment
     kubectl wait --for=jsonpath='{.status.phase}'=Succeeded pod/first --timeout=500s
     kubectl delete pod first
