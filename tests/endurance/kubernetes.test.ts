@@ -1,7 +1,7 @@
 // @packs kubernetes etcd nginx
 // @prebuilt playground/kubernetes
 /** Kubernetes stays healthy through long use and a frozen tab. tests/machine/packs has its restores with other clocks. */
-import { expect, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 import { KUBERNETES_PLAYGROUND } from "../../src/lesson/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
 import { kubernetesOf, rolledOut } from "./kubernetes";
@@ -44,6 +44,8 @@ spec:
 const machine = playgroundMachine(KUBERNETES_PLAYGROUND);
 const kubernetes = kubernetesOf(machine);
 const { sh } = machine;
+
+afterEach(() => kubernetes.clear(), PATIENCE.timeout);
 
 testFrozenTab(machine, kubernetes);
 

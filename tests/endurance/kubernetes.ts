@@ -51,8 +51,8 @@ export function kubernetesOf(machine: PlaygroundMachine): Orchestrator {
             await sh(`kubectl set env deployment/${name} VERSION=${version}`);
             await rolledOut(machine, `deployment/${name}`);
         },
-        async remove({ name }) {
-            await sh(`kubectl delete -f ${name}.yaml`);
+        async clear() {
+            await sh("kubectl delete deployments,statefulsets,daemonsets --all && kubectl delete services -l '!provider'");
             await expect.poll(() => sh("kubectl get pods -o name"), PATIENCE).toBe("");
         },
         // component.sh logs each exit. grep's status is 1 without a match, and 2 without the logs.

@@ -1,5 +1,5 @@
-/** Rounds of what students do, for DRYDOCK_ENDURANCE_MINUTES. */
-import { expect, test } from "vitest";
+/** Rounds of what students do, until the VM has been in use for DRYDOCK_ENDURANCE_MINUTES. */
+import { beforeAll, expect, test } from "vitest";
 import { delay } from "../../src/base/abort";
 import { answers, WEB, type Orchestrator } from "./orchestrator";
 import type { PlaygroundMachine } from "./playground-machine";
@@ -24,6 +24,8 @@ function enduranceMinutes(): number {
 export function testLongUse(machine: PlaygroundMachine, cluster: Orchestrator): void {
     const minutes = enduranceMinutes();
     const duration = minutes * 60_000;
+    let began = 0;
+    beforeAll(() => void (began = performance.now()));
     const available = async () =>
         Math.floor(Number(/\d+/.exec(await machine.vm("grep MemAvailable /proc/meminfo"))?.[0]) / 1024);
     const kills = async () =>
@@ -34,7 +36,6 @@ export function testLongUse(machine: PlaygroundMachine, cluster: Orchestrator): 
         const components = await cluster.components();
         const atStart = await available();
         console.log(`${atStart} MB available at the start`);
-        const began = performance.now();
         let rounds = 0;
         do {
             await cluster.create(WEB, 1);
@@ -42,7 +43,7 @@ export function testLongUse(machine: PlaygroundMachine, cluster: Orchestrator): 
             await cluster.scale(WEB, 3);
             await cluster.update(WEB, 2);
             await answers(machine, WEB, 2);
-            await cluster.remove(WEB);
+            await cluster.clear();
             await delay(READING);
             rounds++;
             const minute = ((performance.now() - began) / 60_000).toFixed(1);

@@ -20,8 +20,8 @@ export interface Orchestrator {
     create(app: App, replicas: number): Promise<void>;
     scale(app: App, replicas: number): Promise<void>;
     update(app: App, version: number): Promise<void>;
-    /** `app` must be the only one. */
-    remove(app: App): Promise<void>;
+    /** Removes all apps. */
+    clear(): Promise<void>;
     /** Text that changes when a component of the cluster exits. */
     components(): Promise<string>;
 }

@@ -1,5 +1,5 @@
-/** A fresh VM for each test, so that any of them can run alone. It starts from the prebuilt checkpoint if there is one. */
-import { afterEach, beforeEach, expect } from "vitest";
+/** One VM for a file's tests, so that what they do to it adds up. It starts from the prebuilt checkpoint if there is one. */
+import { afterAll, beforeAll, expect } from "vitest";
 import { openTarget, type OpenTarget } from "../../src/authoring/solve-target";
 import { terminalOn, VM } from "../../src/base/hosts";
 import { plainText } from "../../src/base/plain-text";
@@ -20,15 +20,11 @@ export function playgroundMachine(id: string): PlaygroundMachine {
     const lesson = playgroundOf(id)!;
     let target: OpenTarget | undefined;
 
-    beforeEach(async () => {
+    beforeAll(async () => {
         target = await openTarget(lesson);
         expect(await target.prepare(lesson.prepare!)).toBeUndefined();
     }, 2_400_000);
-    afterEach(async () => {
-        const used = target;
-        target = undefined;
-        await used?.close();
-    });
+    afterAll(() => target?.close());
 
     const typeInto = (terminal: number) => async (line: string) => {
         const { code, output } = await target!.type(line, terminal);

@@ -1,6 +1,6 @@
 // @prebuilt playground/swarm
 /** A swarm of three hosts stays healthy through long use, jumps of the clock and the Cluster panel's faults. */
-import { expect, test } from "vitest";
+import { afterEach, expect, test } from "vitest";
 import type { FaultChange } from "../../src/faults/faults";
 import { SWARM_PLAYGROUND } from "../../src/lesson/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
@@ -22,6 +22,8 @@ async function restartHost(): Promise<void> {
     await press(machine, { kind: "restart", container });
     expect(await started()).not.toBe(before);
 }
+
+afterEach(() => swarm.clear(), PATIENCE.timeout);
 
 testFrozenTab(machine, swarm);
 

@@ -39,8 +39,8 @@ export function swarmOf(machine: PlaygroundMachine): Orchestrator {
             const state = () => sh(`docker service inspect -f '{{.UpdateStatus.State}}' ${name}`);
             await expect.poll(state, PATIENCE).toBe("completed");
         },
-        async remove({ name }) {
-            await sh(`docker service rm ${name}`);
+        async clear() {
+            await sh("docker service ls -q | xargs -r docker service rm");
             const containers = HOSTS.map(host => `on ${host} docker ps -q`).join(" && ");
             await expect.poll(() => vm(containers), PATIENCE).toBe("");
         },
