@@ -14,6 +14,8 @@ import { createHttpMirror } from "../internet/mirror/http-mirror";
 import { withMirror } from "../internet/mirror/with-mirror";
 import { createInternet } from "../internet/router";
 import { RunningCommands } from "../engine/running-commands";
+import { checkpointOwner } from "../lesson/cluster/checkpoint-stem";
+import type { Lesson } from "../lesson/lesson";
 import { courseOf, picturePath, type MachineNeeds } from "../lesson/lesson-address";
 import { KeptValues } from "../storage/kept-values";
 import { openPreview } from "../preview/open";
@@ -123,8 +125,10 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         read ?? (await firstLesson(lessons, { lesson: chosen?.lesson, content: undefined }, start.first, tell));
     const needs = needsOf(loaded.lesson);
     let { first } = opening;
-    // The first script's VM may be that of a lesson that is gone, or too small for a lesson of another course.
-    if (opening.lesson !== loaded.lesson.id || !suffices(opening.needs, needs)) first = stopped(first);
+    const preparedFor = (lesson: Lesson) => start.machines[checkpointOwner(lesson) ?? ""]?.prepared;
+    // The first script's VM may be that of a lesson that is gone, or not what a lesson of another course needs.
+    const fits = suffices(opening.needs, needs) && opening.needs.prepared === preparedFor(loaded.lesson);
+    if (opening.lesson !== loaded.lesson.id || !fits) first = stopped(first);
     const mayResume = (point: KeptPoint | undefined) => !point || resumesIn(loaded.lesson, point);
     const begunFirst = first;
     first = begunFirst.then(starting => (mayResume(starting?.point) ? starting : stopped(begunFirst)));
@@ -203,7 +207,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const presentId = () => (changes?.present ?? present).engine.state.lesson.id;
     /** For the lesson that is open. */
     const machineFor = (needs: MachineNeeds, from?: StartFrom) =>
-        createMachine({ ...needs, prepared: start.machines[presentId()]?.prepared }, from);
+        createMachine({ ...needs, prepared: preparedFor((changes?.present ?? present).engine.state.lesson) }, from);
     const session = new Session({
         createMachine: machineFor,
         beforeStart,

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
-import { checkpointStem } from "../../../src/lesson/cluster/checkpoint-stem";
+import { checkpointOwner, checkpointStem } from "../../../src/lesson/cluster/checkpoint-stem";
+import { onCluster } from "../../../src/lesson/cluster/on-cluster";
 import { packCourse } from "../../../src/lesson/pack";
 import { readIndex } from "../../../src/lesson/packed";
 import { playground, playgrounds } from "../../../src/lesson/playground";
@@ -23,3 +24,17 @@ test("the first script knows the playgrounds' machines, and the index a lesson's
     const { parts } = readIndex(JSON.parse(files.get("lessons/index.json") as string));
     expect(parts.flatMap(part => part.lessons)).toContainEqual(expect.objectContaining({ cluster: "kubernetes" }));
 });
+
+test.each([
+    [{ kubernetes: true as const }, ["redis"], 512, "playground/kubernetes"],
+    [{ hosts: 3, managers: 1 }, ["busybox"], 512, "playground/swarm"],
+    [{ hosts: 3, managers: 1 }, ["redis"], 512, undefined],
+    [{ hosts: 3, managers: 3 }, [], 512, undefined],
+    [{ kubernetes: true as const }, [], 2048, undefined],
+])(
+    "another course's lesson with %j, %j and %i MB starts from the checkpoint of %s",
+    (cluster, images, memory, owner) => {
+        const requires = { ...playground.requires, images, memory };
+        expect(checkpointOwner(onCluster({ ...playground, id: "@mine/a/b", cluster, requires }))).toBe(owner);
+    },
+);
