@@ -265,8 +265,8 @@ export class WorkerMachine {
         this.#ahead = manifest.disk.prefetch;
         this.#precompiled = new MachineCode(this.#emulator!.cpu, loader, manifest.precompiled);
         await this.#run(point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold", fallback);
-        // not only after the prompt: a cluster's components run from the first moment
-        await this.#precompiled.useOwn(options.prepared);
+        // Not only after the prompt: a cluster's components run from the first moment. A rehearsal is making that code.
+        if (!this.#scope.onCpu) await this.#precompiled.useOwn(options.prepared);
     }
 
     #prefetch(): void {

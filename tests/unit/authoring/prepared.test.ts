@@ -1,4 +1,4 @@
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -9,6 +9,7 @@ import type { BuiltImage } from "../../../src/host/current-image";
 import { silentReporter } from "../../../src/image-builder/workshop/reporter";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { parseCourse } from "../../../src/lesson/parse";
+import { playgroundOf } from "../../../src/lesson/playground";
 import { course, kinds } from "../lesson/fixture";
 import { manifest } from "../vm/fake-manifest";
 
@@ -137,4 +138,29 @@ test("an interrupted set-up ends", async () => {
         make,
     });
     await expect(preparing).rejects.toThrow("interrupted");
+});
+
+test("a cluster is rehearsed after its checkpoint is made, and keeps that if the rehearsal fails", async () => {
+    const swarm = playgroundOf("playground/swarm")!;
+    const built = image("first");
+    const name = preparedName(swarm)!;
+    const said: string[] = [];
+    const make = vi.fn(async () => new Blob(["state"]));
+    const report = { ...silentReporter, note: (text: string) => void said.push(text) };
+    const preparing = { report, signal: new AbortController().signal, atOnce: 1, make };
+
+    await prepareLessons(built, [swarm], { ...preparing, rehearse: () => Promise.reject(new Error("too busy")) });
+    expect(await readdir(join(built.folder, "prepared"))).toEqual([`${name}.point`]);
+    expect(said.join()).toMatch(/no precompiled code.*too busy/);
+    expect(await linkPrebuilt(built, [swarm])).toEqual([swarm]);
+
+    await prepareLessons(built, [swarm], {
+        ...preparing,
+        rehearse: async ({ image: from, path }, { out }) =>
+            writeFile(join(out, "index.json"), `code of ${await readFile(join(from, path), "utf8")}`),
+    });
+    expect(make).toHaveBeenCalledOnce();
+    const next = image("next");
+    expect(await linkPrebuilt(next, [swarm])).toEqual([]);
+    expect(await readFile(join(next.folder, `prepared/${name}.code/index.json`), "utf8")).toBe("code of state");
 });

@@ -131,6 +131,20 @@ describe("precompiled code", () => {
         expect(compilations()).toBe(0);
     });
 
+    test("that is added later serves a page that has already run, unless an earlier source has it", async () => {
+        const { cpu } = await open();
+        const installer = new Installer(cpu, hasher, []);
+        cpu.write_blob(program(7), THERE);
+        await run(cpu, THERE, { rounds: 1 });
+        const load = () => WebAssembly.compile(writeModule([recorded], 40_000));
+        const later = vi.fn(load);
+        installer.add([{ keys: [recorded.key], load }]);
+        installer.add([{ keys: [recorded.key], load: later }]);
+        await untilPages(cpu, installer, 1);
+        expect(await run(cpu, THERE)).toBe(sumOf(ROUNDS, 7));
+        expect(later).not.toHaveBeenCalled();
+    });
+
     test("takes the slow path for data that crosses pages", async () => {
         const { cpu, compilations, installer } = await installed();
         await untilPages(cpu, installer, 1);
