@@ -25,6 +25,14 @@ async function restartHost(): Promise<void> {
 
 afterEach(() => swarm.clear(), PATIENCE.timeout);
 
+test("restore: every node's certificate lasts ten years", async () => {
+    const lasts = `openssl x509 -noout -checkend ${10 * 365 * 86_400} -in $file`;
+    const said = await machine.vm(
+        `for file in /var/lib/hosts/*/docker/swarm/certificates/swarm-node.crt; do ${lasts}; done`,
+    );
+    expect(said.split("\n")).toEqual(Array(3).fill("Certificate will not expire"));
+});
+
 testFrozenTab(machine, swarm);
 
 test.each([

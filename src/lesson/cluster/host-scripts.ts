@@ -87,6 +87,8 @@ if [ "$managers" -gt 0 ]; then
     date -s '-30 days' >/dev/null
     trap "date -s '+30 days' >/dev/null" EXIT
     on node1 docker swarm init --advertise-addr ${PREFIX}.1 --cert-expiry 175000h --dispatcher-heartbeat 8s >/dev/null
+    # the first authority issues certificates for 90 days, whatever --cert-expiry says
+    on node1 docker swarm ca --rotate --quiet >/dev/null
     for host in $hosts; do
         [ "$host" != node1 ] || continue
         role=worker
