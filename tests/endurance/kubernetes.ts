@@ -52,7 +52,9 @@ export function kubernetesOf(machine: PlaygroundMachine): Orchestrator {
             await rolledOut(machine, `deployment/${name}`);
         },
         async clear() {
-            await sh("kubectl delete deployments,statefulsets,daemonsets --all && kubectl delete services -l '!provider'");
+            await sh(
+                "kubectl delete deployments,statefulsets,daemonsets --all && kubectl delete services -l '!provider'",
+            );
             await expect.poll(() => sh("kubectl get pods -o name"), PATIENCE).toBe("");
         },
         // component.sh logs each exit. grep's status is 1 without a match, and 2 without the logs.
