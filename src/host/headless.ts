@@ -31,6 +31,9 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     signal?: AbortSignal;
 }
 
+/** By folder of checkpoints: the prebuilt one that they began with. A resumed VM uses its code too, as in the page. */
+const preparedOf = new Map<string, string>();
+
 /**
  * Boots the current image. Rejects with "image.missing" if none has been built. The caller closes the guest and stops
  * its machine.
@@ -48,6 +51,10 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     } = options;
     const image = options.image ?? (await currentImage());
     const { folder } = image;
+    const { pointsFolder, prepared, boot } = machineOptions;
+    if (pointsFolder !== undefined && prepared !== undefined) preparedOf.set(pointsFolder, prepared);
+    else if (pointsFolder !== undefined && typeof boot === "object")
+        machineOptions.prepared = preparedOf.get(pointsFolder);
     let files = createFileBundle(folder);
     const machine = native
         ? createNativeMachine(image)
