@@ -180,6 +180,8 @@ test("nothing waits for a checkpoint that is built, that no server builds, or th
     expect(await offline.lacksCheckpoint(kubernetes)).toBe(false);
     const { packs } = page({ state: "idle" });
     expect(await packs.lacksCheckpoint(kubernetes)).toBe(true);
-    expect(await packs.lacksCheckpoint({ ...kubernetes, id: "@other/part/pods" })).toBe(false);
+    expect(await packs.lacksCheckpoint({ ...kubernetes, id: "@other/part/pods" })).toBe(true);
+    const larger = { ...kubernetes, id: "@other/part/big", requires: { ...kubernetes.requires, memory: 2048 } };
+    expect(await packs.lacksCheckpoint(larger)).toBe(false);
     expect(await packs.lacksCheckpoint(playgroundOf("playground/swarm")!)).toBe(false);
 });
