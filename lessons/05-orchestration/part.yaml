@@ -1,3 +1,3 @@
 id: orchestration
 title: Orchestration
-summary: Tell a swarm of three hosts what should run, and watch it place, repair and update it.
+summary: Tell a swarm of three hosts, and then Kubernetes, what should run, and watch them place, repair and update it.

@@ -1,67 +1,101 @@
 departures:
-  goal: the board answers on port {{port}} of the swarm
-  points: 2
+  goal: the Service departures shows the board on port {{port}}
+  points: 3
   expect:
-    - service: { name: station_departures, within: 90 }
+    - kubernetes: { kind: Service, name: departures, fields: { "spec.type": NodePort }, within: 120 }
     - script:
         name: the departure board on port {{port}}
         reads: true
         timeout: 120
         run: |
-          docker service inspect station_departures | grep -q '"PublishedPort": {{port}}' ||
-            { echo "station_departures does not publish port {{port}}."; exit 1; }
-          curl -fs -m 4 --retry 15 --retry-delay 2 --retry-all-errors http://10.9.0.1:{{port}}/ | grep -q 'Departures: line {{line}}' ||
+          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/api/v1/namespaces/default/services/departures | grep -Eq '"nodePort": ?{{port}}' ||
+            { echo "The Service departures does not have the node port {{port}}."; exit 1; }
+          curl -fs -m 5 --retry 8 --retry-delay 2 --retry-all-errors http://127.0.0.1:{{port}}/ | grep -q 'Departures: line {{line}}' ||
             { echo "Port {{port}} does not show the board of line {{line}}."; exit 1; }
   wrong:
-    - name: changed the file, and did not deploy it
-      run: ["sed -i 's/8000:80/{{port}}:{{app-port}}/' station.yaml"]
-      code: script.failed
+    - name: a node port, but the selector still matches nothing
+      run: ["kubectl patch service departures -p '{\"spec\": {\"type\": \"NodePort\"}}'"]
+      code: kubernetes.no-match
   hints:
-    - "Follow a request: to a port of the swarm, and from there to a port in the task."
-    - "`docker service ls` shows what is published. The service's command shows where it listens."
-    - "Both numbers of the published port are wrong."
+    - "Follow a request: from the node to the Service, from the Service to a Pod, and to a port in that Pod."
+    - "Does the Service have endpoints? Once it has, is their port the one that the app listens on?"
+    - "The selector must match the Pod's labels exactly, and `targetPort` must be the container's port. A port on the node needs the type NodePort and a `nodePort`."
 
 announcer:
-  goal: station_announcer runs on node1, with its radio key from a secret
+  goal: announcer runs, with its radio key from a Secret
   points: 2
   expect:
+    - kubernetes: { kind: Deployment, name: announcer, replicas: 1, within: 30 }
     - script:
-        name: the radio key, from a secret
+        name: the radio key in RADIO_KEY, from a Secret
         reads: false
         timeout: 120
         run: |
-          docker service inspect station_announcer | grep -q SecretName || { echo "The service station_announcer has no secret."; exit 1; }
-          for try in $(seq 25); do
-            id=$(docker ps -q --filter name=station_announcer | head -n 1)
-            [ -z "$id" ] || ! key=$(docker exec "$id" cat /run/secrets/radio_key 2>/dev/null) || break
-            sleep 2
-          done
-          [ -n "$key" ] || { echo "No task of station_announcer runs on node1 and has the file that its command reads."; exit 1; }
-          [ "$key" = 'radio-{{key}}' ] || { echo "The secret of the running task is not the radio key."; exit 1; }
+          deployment=$(curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/announcer)
+          ! echo "$deployment" | grep -q 'radio-{{key}}' || { echo "The key appears in the Deployment announcer."; exit 1; }
+          echo "$deployment" | grep -Eq '"secret(Key)?Ref"' || { echo "The Deployment announcer takes no variable from a Secret."; exit 1; }
+          key=$(kubectl exec -n default deployment/announcer --pod-running-timeout=5s -- sh -c 'echo "$RADIO_KEY"' 2>/dev/null) ||
+            { echo "No container of announcer is running."; exit 1; }
+          [ "$key" = 'radio-{{key}}' ] ||
+            { echo "RADIO_KEY in the running container is not the radio key. A container gets its environment when it starts."; exit 1; }
   wrong:
-    - name: created the secret, and gave it to no service
-      run: ["printf radio-{{key}} | docker secret create radio_key -"]
+    - name: a ConfigMap in place of the Secret
+      run: ["kubectl create configmap radio --from-literal=key=radio-{{key}}"]
       code: script.failed
-      undo: ["docker secret rm radio_key"]
   hints:
-    - "A task that has exited still has a log."
-    - "The command reads a file below /run/secrets. What puts files there?"
-    - "Create a secret with the key, and give it to the service under the name of that file."
+    - "A container that never started has no log. The Pod's events say what is missing."
+    - "The manifest refers to an object by its name, and to one entry in it by its key. Does that object exist?"
+    - "Create a generic Secret with the name and the key that `secretKeyRef` asks for. If you correct its value later, the Pod has to be replaced."
 
 planner:
-  goal: station_planner runs on node2, because of its constraint
+  goal: planner runs, with a memory request of 32Mi and a limit of {{limit}}Mi
   points: 2
   expect:
-    - node: { name: node2, labels: { room: "{{room}}" }, availability: active }
-    - service: { name: station_planner, constraint: true, only-on: [node2], within: 90 }
-  why:
-    node.wrong-label: "The swarm does not know that node2 stands in room {{room}}."
-    node.wrong-availability: "node2 takes no tasks."
+    - kubernetes:
+        kind: Deployment
+        name: planner
+        replicas: 1
+        fields:
+          "spec.template.spec.containers[0].resources.requests.memory": 32Mi
+          "spec.template.spec.containers[0].resources.limits.memory": "{{limit}}Mi"
+        within: 120
   wrong:
-    - name: labelled the node, and left it drained
-      run: ["docker node update --label-add room={{room}} node2"]
-      code: node.wrong-availability
+    - name: a smaller request that still does not fit
+      run: ["kubectl set resources deployment/planner --requests=memory=2Gi"]
+      code: kubernetes.wrong-field
   hints:
-    - "The swarm says why it finds no node for a task."
-    - "Read the whole error with `docker service ps --no-trunc`, and compare it with `docker node ls`."
-    - "node2 lacks a label, and it is not available for tasks."
+    - "The Pod's status says how far it got, and its events say why. Look again after each repair."
+    - "First the scheduler needs a node with room for the request. Only then does the kubelet try to get the image."
+    - "Set `requests` and `limits` below `resources`, in the unit `Mi`. The image's tag does not exist: use the image of the other apps."
+
+lost-property:
+  goal: lost-property is ready, and its list is on a persistent volume
+  points: 3
+  expect:
+    - kubernetes:
+        kind: Deployment
+        name: lost-property
+        replicas: 1
+        fields:
+          "spec.template.spec.containers[0].readinessProbe.httpGet.path": /items
+        within: 20
+    - script:
+        name: a list on storage that outlives the Pod
+        reads: false
+        timeout: 120
+        run: |
+          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/lost-property | grep -q '"claimName"' ||
+            { echo "No volume of lost-property comes from a PersistentVolumeClaim."; exit 1; }
+          marker=.check-$$-$(date +%s)
+          kubectl exec -n default deployment/lost-property --pod-running-timeout=5s -- touch "/shelf-{{shelf}}/$marker" >/dev/null 2>&1 ||
+            { echo "No running container of lost-property can write to /shelf-{{shelf}}."; exit 1; }
+          find /var/lib/kubernetes/volumes -name "$marker" -print -delete | grep -q . ||
+            { echo "A file written to /shelf-{{shelf}} does not arrive on a volume that the cluster provided."; exit 1; }
+  wrong:
+    - name: a claim that no Pod mounts
+      run: ["#: save claim.yaml", "kubectl apply -f claim.yaml"]
+      code: script.failed
+  hints:
+    - "There are two faults. The Pod's events explain one; the kind of its volume explains the other."
+    - "Compare the probe's port with the app's log. An `emptyDir` volume is deleted together with its Pod."
+    - "Point the probe at the port that the app listens on. Create a PersistentVolumeClaim, and use it in place of `emptyDir`."

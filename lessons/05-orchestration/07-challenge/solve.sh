@@ -1,10 +1,19 @@
 ## step: departures
-docker service update -d --publish-rm 80 --publish-add {{port}}:{{app-port}} station_departures
+#: save departures.yaml
+kubectl apply -f departures.yaml
+kubectl rollout status deployment/departures --timeout=180s
 
 ## step: announcer
-printf radio-{{key}} | docker secret create radio_key -
-docker service update -d --secret-add radio_key station_announcer
+kubectl create secret generic radio --from-literal=key=radio-{{key}}
+kubectl rollout status deployment/announcer --timeout=180s
 
 ## step: planner
-docker node update --label-add room={{room}} --availability active node2
-until docker service ls | grep 'station_planner.*1/1'; do sleep 3; done
+#: save planner.yaml
+kubectl apply -f planner.yaml
+kubectl rollout status deployment/planner --timeout=180s
+
+## step: lost-property
+#: save claim.yaml
+#: save lost-property.yaml
+kubectl apply -f claim.yaml -f lost-property.yaml
+kubectl rollout status deployment/lost-property --timeout=180s

@@ -1,0 +1,168 @@
+pod:
+  goal: run the Pod tides, and request its page from inside
+  points: 1
+  questions:
+    node:
+      ask: "Read the column From in the events. Which component assigned the Pod to a node?"
+      choices: ["default-scheduler", "kubelet", "kubectl"]
+  expect:
+    - kubernetes: { kind: Pod, name: tides, within: 120 }
+    - command: { ran: "kubectl exec ...", prints: "High water at 06:42", wanted: "the Pod's page, requested with `kubectl exec`" }
+    - answer:
+        question: node
+        accept: "default-scheduler"
+        explain: "Find the event with the reason Scheduled, at the end of `kubectl describe pod tides`."
+  wrong:
+    - name: only a dry run
+      run: ["kubectl apply -f pod.yaml --dry-run=client"]
+      code: kubernetes.missing
+  observe:
+    runs:
+      prints: ["tides ... 1/1 ... Running ... drydock"]
+    events:
+      prints: ["Scheduled ... default-scheduler", "Started ... kubelet"]
+      proves: { node: "default-scheduler" }
+      within: 30
+    inside:
+      prints: ["tides: listening on port 8080", "High water at 06:42"]
+      within: 30
+  hints:
+    - "Send the manifest to the cluster, wait until the Pod is ready, then run a command in it."
+    - "`kubectl apply -f` takes the file. `kubectl exec` takes the Pod's name, then `--`, then the command."
+    - |
+      ```bash run
+      kubectl apply -f pod.yaml
+      kubectl wait --for=condition=Ready pod/tides --timeout=180s
+      kubectl exec tides -- wget -qO- http://127.0.0.1:8080/
+      ```
+
+      For the question: the event Scheduled comes from default-scheduler.
+
+deployment:
+  goal: delete the single Pod, and run a Deployment with two replicas
+  points: 1
+  needs: [pod]
+  questions:
+    bare:
+      ask: "You delete the Pod that you created from pod.yaml. What does Kubernetes do?"
+      choices:
+        - "Nothing: the Pod stays deleted"
+        - "It starts the same Pod again"
+        - "It reads pod.yaml again and creates a new Pod"
+  expect:
+    - answer:
+        question: bare
+        accept: "Nothing: the Pod stays deleted"
+        explain: "Delete it and list the Pods. The cluster knows only its objects, not your files. Which object still asks for this Pod?"
+    - kubernetes: { kind: Pod, name: tides, exists: false, within: 60 }
+    - kubernetes: { kind: Deployment, name: tides, replicas: 2, within: 120 }
+  wrong:
+    - name: expects the Pod back
+      run: ["#: answer bare = It starts the same Pod again"]
+      code: answer.wrong
+  observe:
+    gone:
+      prints: ["No resources found"]
+      proves: { bare: "Nothing: the Pod stays deleted" }
+    owners:
+      prints: ["deployment.apps/tides ... 2/2", "replicaset.apps/tides-", "pod/tides- ... Running"]
+  hints:
+    - "Two things have to happen: the single Pod goes, and the Deployment comes."
+    - "`kubectl delete` takes a kind and a name. Apply deployment.yaml as you applied pod.yaml."
+    - |
+      ```bash run
+      kubectl delete pod tides
+      kubectl apply -f deployment.yaml
+      ```
+
+      For the question: nothing owns the single Pod, so it stays deleted.
+
+replace:
+  goal: delete a Pod of the Deployment, and see two running again
+  points: 1
+  needs: [deployment]
+  questions:
+    owned:
+      ask: "You delete one of the Deployment's two Pods. What runs a little later?"
+      choices:
+        - "One Pod: the Deployment now has one replica"
+        - "Two Pods, with the same names as before"
+        - "Two Pods, one of them with a new name"
+  expect:
+    - answer:
+        question: owned
+        accept: "Two Pods, one of them with a new name"
+        explain: "The Deployment still says `replicas: 2`. Delete a Pod, and compare the names before and after."
+    - command: { prints: 'pod "tides-... deleted', wanted: "the deletion of one of the Deployment's Pods" }
+    - kubernetes: { kind: Deployment, name: tides, replicas: 2, within: 120 }
+  wrong:
+    - name: expects the same name
+      run: ["#: answer owned = Two Pods, with the same names as before"]
+      code: answer.wrong
+  observe:
+    deleted:
+      prints: ['pod "tides-... deleted', "successfully rolled out"]
+      proves: { owned: "Two Pods, one of them with a new name" }
+  hints:
+    - "Delete a Pod, not the Deployment."
+    - "`kubectl get pods` lists the names. Give one of them to `kubectl delete pod`."
+    - |
+      ```bash run
+      kubectl delete $(kubectl get pods -l app=tides -o name | head -n 1)
+      ```
+
+      For the question: the ReplicaSet creates a new Pod, with a new name.
+
+labels:
+  goal: take a Pod out of the Deployment by changing its label
+  points: 1
+  needs: [replace]
+  mode: edge
+  questions:
+    count:
+      ask: "How many Pods run a little later, the suspect included?"
+      choices: ["One", "Two", "Three"]
+  expect:
+    - answer:
+        question: count
+        accept: "Three"
+        explain: "Changing a label stops no Pod. How many Pods with `app=tides` does the ReplicaSet find afterwards, and how many does it want?"
+    - kubernetes: { kind: Pod, selector: "app=suspect", within: 120 }
+  wrong:
+    - name: expects that the owner stays
+      run: ["#: answer count = Two"]
+      code: answer.wrong
+  observe:
+    relabelled:
+      prints: ["Running ... app=suspect", "app=tides"]
+      proves: { count: "Three" }
+  hints:
+    - "Change the label `app` on one Pod, then list the Pods with their labels."
+    - "`kubectl label pod` takes a name and `app=suspect`. It replaces an existing value only with `--overwrite`."
+    - |
+      ```bash run
+      kubectl label --overwrite $(kubectl get pods -l app=tides -o name | head -n 1) app=suspect
+      ```
+
+      For the question: two Pods with `app=tides` and the suspect make three.
+
+namespace:
+  goal: one replica of tides in the namespace trial, and still two in default
+  points: 2
+  needs: [deployment]
+  expect:
+    - kubernetes: { kind: Deployment, name: tides, namespace: trial, replicas: 1, within: 120 }
+    - kubernetes: { kind: Deployment, name: tides, replicas: 2, within: 120 }
+  wrong:
+    - name: the namespace exists, but the manifest goes to default
+      run: ["kubectl create namespace trial --save-config", "kubectl apply -f deployment.yaml"]
+      code: kubernetes.missing
+  hints:
+    - "The namespace has to exist before you can put anything into it. deployment.yaml names no namespace, so it fits any."
+    - "Use `kubectl create namespace`, then apply the manifest with `-n`. Change `replicas` in a copy of the file, or use `kubectl scale` afterwards."
+    - |
+      ```bash run
+      kubectl create namespace trial
+      kubectl apply -n trial -f deployment.yaml
+      kubectl scale -n trial deployment/tides --replicas=1
+      ```

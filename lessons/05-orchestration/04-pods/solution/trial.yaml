@@ -1,0 +1,32 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: trial
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: tides
+  namespace: trial
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: tides
+  template:
+    metadata:
+      labels:
+        app: tides
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: web
+          image: busybox
+          imagePullPolicy: IfNotPresent
+          command:
+            - sh
+            - -c
+            - |
+              echo "High water at 06:42" > /var/www/index.html
+              echo "tides: listening on port 8080"
+              exec httpd -f -p 8080 -h /var/www

@@ -1,0 +1,222 @@
+deploy:
+  goal: the Deployment menu runs your image menu:1
+  points: 1
+  expect:
+    - image: { ref: "menu:1" }
+    - kubernetes: { kind: Deployment, name: menu, image: "menu:1", within: 120 }
+  wrong:
+    - name: only a dry run
+      run: ["kubectl apply -f deployment.yaml --dry-run=client"]
+      code: kubernetes.missing
+  observe:
+    deployed:
+      prints: ["deployment.apps/menu created", "successfully rolled out"]
+  hints:
+    - "The image has to exist before a Pod can start from it."
+    - "Build it with the name and tag that deployment.yaml uses, then apply that file."
+    - |
+      ```bash run
+      docker build -t menu:1 .
+      kubectl apply -f deployment.yaml
+      ```
+
+name:
+  goal: the till gets the page from http://menu/
+  points: 2
+  needs: [deploy]
+  questions:
+    cause:
+      ask: "Why does the request fail?"
+      choices:
+        - "The Service's selector matches no Pod"
+        - "The name menu does not resolve"
+        - "port and targetPort must be equal"
+        - "The till is in another namespace"
+  expect:
+    - kubernetes: { kind: Service, name: menu, within: 60 }
+    - command: { ran: "kubectl exec ...", prints: "Served by: menu-", wanted: "the menu page, requested from the till with `kubectl exec`" }
+    - answer:
+        question: cause
+        accept: "The Service's selector matches no Pod"
+        explain: "Read the lines Selector and Endpoints of the Service, then the labels of the Pods."
+  wrong:
+    - name: the colleague's selector
+      run: ["kubectl apply -f service.yaml"]
+      code: kubernetes.no-match
+  observe:
+    resolves:
+      prints: ["Name: ... menu.default.svc.cluster.local", "Address: 10.96.0."]
+    compare:
+      prints: ["Selector: ... app=canteen", "menu- ... app=menu"]
+    repaired:
+      first: ["#: save selector.yaml as service.yaml"]
+      prints: ["Today: no dish yet", "Served by: menu-"]
+      proves: { cause: "The Service's selector matches no Pod" }
+      within: 60
+  hints:
+    - "The line Endpoints of the Service is empty. How does a Service choose its Pods?"
+    - "The selector in service.yaml has to match the labels of the Pod template in deployment.yaml."
+    - |
+      The selector matches no Pod. Change `app: canteen` to `app: menu` in service.yaml, and save. Then:
+
+      ```bash run
+      kubectl apply -f service.yaml -f till.yaml
+      kubectl wait --for=condition=Ready pod/till --timeout=180s
+      kubectl exec till -- wget -qO- -T 5 http://menu/
+      ```
+
+node-port:
+  goal: the menu responds on port 30080 of the node
+  points: 2
+  needs: [name]
+  expect:
+    - kubernetes: { kind: Service, name: menu, fields: { "spec.type": NodePort }, within: 60 }
+    - script:
+        name: the menu page on port 30080
+        reads: true
+        timeout: 120
+        run: |
+          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/api/v1/namespaces/default/services/menu | grep -Eq '"nodePort": ?30080' ||
+            { echo "The Service menu does not have the node port 30080."; exit 1; }
+          curl -fs -m 5 --retry 8 --retry-delay 2 --retry-all-errors http://127.0.0.1:30080/ | grep -q 'Served by: menu-' ||
+            { echo "Port 30080 does not show the menu. Does targetPort lead to where the Pod listens?"; exit 1; }
+  wrong:
+    - name: another node port
+      run: ["kubectl patch service menu -p '{\"spec\": {\"type\": \"NodePort\", \"ports\": [{\"port\": 80, \"nodePort\": 30081}]}}'"]
+      code: script.failed
+  hints:
+    - "One field says what type of Service this is. The other chooses the port on the node; without it, Kubernetes picks a free one."
+    - "`type` belongs directly below `spec`. `nodePort` belongs beside `port` and `targetPort`."
+    - |
+      ```yaml save=service.yaml
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: menu
+      spec:
+        type: NodePort
+        selector:
+          app: menu
+        ports:
+          - port: 80
+            targetPort: 8080
+            nodePort: 30080
+      ```
+
+      ```bash run
+      kubectl apply -f service.yaml
+      ```
+
+settings:
+  goal: the page offers Fish pie from a ConfigMap, and has its key from a Secret
+  points: 2
+  needs: [node-port]
+  questions:
+    stale:
+      ask: "DISH changes to Fish pie in the ConfigMap. What does the page show?"
+      choices:
+        - "Lentil soup, until the container is replaced"
+        - "Fish pie, from the next request on"
+        - "Fish pie, because Kubernetes restarts the Pod"
+  expect:
+    - answer:
+        question: stale
+        accept: "Lentil soup, until the container is replaced"
+        explain: "The dish is an environment variable. When does a process get its environment? And has the Pod template changed?"
+    - kubernetes: { kind: Deployment, name: menu, within: 120 }
+    - script:
+        name: a page with Fish pie and a supplier key
+        reads: true
+        timeout: 120
+        run: |
+          get() { curl -s --unix-socket /run/kubernetes-api.sock "http://localhost/$1"; }
+          deployment=$(get apis/apps/v1/namespaces/default/deployments/menu)
+          echo "$deployment" | grep -Eq '"configMap(Key)?Ref"' || { echo "The Deployment menu takes no variable from a ConfigMap."; exit 1; }
+          echo "$deployment" | grep -Eq '"secret(Key)?Ref"' || { echo "The Deployment menu takes no variable from a Secret."; exit 1; }
+          get api/v1/namespaces/default/configmaps/menu | grep -q 'Fish pie' || { echo "The ConfigMap menu does not say Fish pie yet."; exit 1; }
+          for attempt in 1 2 3 4 5 6; do
+            page=$(curl -fs -m 5 http://127.0.0.1:30080/)
+            echo "$page" | grep -q 'Today: Fish pie' && break
+            sleep 2
+          done
+          echo "$page" | grep -q 'Today: Fish pie' || { echo "Port 30080 does not show Fish pie. Has the Pod been replaced since the ConfigMap changed?"; exit 1; }
+          echo "$page" | grep -q 'Supplier key: set' || { echo "The page has no variable SUPPLIER_KEY. Compare the key in your Secret with that name."; exit 1; }
+  wrong:
+    - name: a ConfigMap that no Pod uses
+      run: ["kubectl create configmap menu --from-literal=DISH='Fish pie'"]
+      code: script.failed
+      undo: ["kubectl delete configmap menu"]
+  observe:
+    soup:
+      first: ["#: save settings.yaml as deployment.yaml"]
+      prints: ["Today: Lentil soup", "Supplier key: set"]
+      within: 60
+    still-soup:
+      prints: ["configmap/menu patched", "Today: Lentil soup"]
+      proves: { stale: "Lentil soup, until the container is replaced" }
+    decoded:
+      prints: ["parsley"]
+  hints:
+    - "Three things must hold: the ConfigMap and the Secret exist, the Pod template refers to them, and the Pod is newer than the last change."
+    - "After you add `envFrom`, apply deployment.yaml. After you change the ConfigMap, restart the Deployment."
+    - |
+      With both objects created and `envFrom` saved in deployment.yaml:
+
+      ```bash run
+      kubectl patch configmap menu -p '{"data": {"DISH": "Fish pie"}}'
+      kubectl apply -f deployment.yaml
+      kubectl rollout restart deployment/menu
+      ```
+
+      For the question: a running container keeps its environment.
+
+orders:
+  goal: the menu keeps its orders on the claim orders
+  points: 3
+  needs: [settings]
+  expect:
+    - kubernetes: { kind: PersistentVolumeClaim, name: orders, within: 60 }
+    - kubernetes: { kind: Deployment, name: menu, within: 120 }
+    - script:
+        name: an order that arrives on a persistent volume
+        reads: false
+        timeout: 120
+        run: |
+          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/menu | grep -Eq '"claimName": ?"orders"' ||
+            { echo "The Pod template of menu has no volume with the claim orders."; exit 1; }
+          order=test-$$-$(date +%s)
+          for attempt in 1 2 3 4 5 6; do
+            page=$(curl -fs -m 5 "http://127.0.0.1:30080/?$order")
+            grep -rqs "$order" /var/lib/kubernetes/volumes && exit 0
+            sleep 2
+          done
+          [ -n "$page" ] || { echo "The menu does not respond on port 30080."; exit 1; }
+          echo "A test order did not arrive on the volume. Is it mounted at the folder that menu.cgi writes to?"
+          exit 1
+  wrong:
+    - name: a claim that no Pod mounts
+      run: ["#: save claim.yaml", "kubectl apply -f claim.yaml"]
+      code: script.failed
+  observe:
+    kept:
+      prints: ["Orders:", "ada"]
+      within: 60
+  hints:
+    - "You need a new manifest for the claim, and two additions to deployment.yaml. Apply both files."
+    - "`volumes` is in the same column as `containers`, and `volumeMounts` in the same column as `image`. Both use the same `name`. Mount the folder of the file `/data/orders`."
+    - |
+      Save the example claim as claim.yaml, with `name: orders`. Add this at the end of deployment.yaml:
+
+      ```yaml copy
+                volumeMounts:
+                  - name: orders
+                    mountPath: /data
+            volumes:
+              - name: orders
+                persistentVolumeClaim:
+                  claimName: orders
+      ```
+
+      ```bash run
+      kubectl apply -f claim.yaml -f deployment.yaml
+      ```

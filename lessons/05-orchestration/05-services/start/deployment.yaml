@@ -1,0 +1,20 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: menu
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app: menu
+  template:
+    metadata:
+      labels:
+        app: menu
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+        - name: web
+          image: menu:1
+          ports:
+            - containerPort: 8080

@@ -1,0 +1,182 @@
+probes:
+  goal: make one Pod of the shop unready, and ready again
+  points: 1
+  questions:
+    unready:
+      ask: "What happens to that Pod?"
+      choices:
+        - "It keeps running, but is no longer ready"
+        - "Its container is restarted"
+        - "The Deployment replaces it"
+  expect:
+    - answer:
+        question: unready
+        accept: "It keeps running, but is no longer ready"
+        explain: "Which of the two probes needs the file? Look at the columns READY and RESTARTS afterwards."
+    - command: { prints: "tickets-... 0/1 ... Running", wanted: "a list of Pods in which one of the shop's runs and is not ready" }
+    - kubernetes: { kind: Deployment, name: tickets, replicas: 2, within: 60 }
+  wrong:
+    - name: confuses readiness with liveness
+      run: ["#: answer unready = Its container is restarted"]
+      code: answer.wrong
+  observe:
+    started:
+      prints: ["successfully rolled out"]
+    unready:
+      prints: ["tickets- ... 0/1 ... Running", "tickets- ... 1/1 ... Running"]
+      lacks: [" ago)"]
+      proves: { unready: "It keeps running, but is no longer ready" }
+  hints:
+    - "Start the shop, remove the file in one Pod, list the Pods, and put the file back."
+    - "The probe has to fail twice, so wait before you list the Pods. At the end both must be ready again."
+    - |
+      Run the three blocks of this step in order, in the same terminal: the last one needs the variable `POD`.
+
+      For the question: only the readiness probe fails, and that restarts nothing.
+
+update:
+  goal: both replicas run tickets:2
+  points: 1
+  needs: [probes]
+  expect:
+    - kubernetes: { kind: Deployment, name: tickets, image: "tickets:2", replicas: 2, within: 120 }
+  wrong:
+    - name: only a dry run
+      run: ["kubectl set image deployment/tickets web=tickets:2 --dry-run=client"]
+      code: kubernetes.wrong-image
+  observe:
+    rolled:
+      prints: ["successfully rolled out", "tickets- ... 0 ... 0 ... 0", "tickets- ... 2 ... 2 ... 2"]
+    page:
+      run: curl -sS -m 10 localhost:30080
+      prints: ["Tickets, version 2"]
+      within: 30
+  hints:
+    - "Build the new image, then name it in the Deployment's Pod template."
+    - "`kubectl set image` takes the Deployment, then the container's name and the image as `web=IMAGE`."
+    - |
+      ```bash run
+      docker build -t tickets:2 --build-arg VERSION=2 .
+      kubectl set image deployment/tickets web=tickets:2
+      ```
+
+undo:
+  goal: see a rollout get stuck on a missing image, and return to tickets:2
+  points: 1
+  needs: [update]
+  questions:
+    customers:
+      ask: "The image tickets:3 does not exist. What do customers get during the rollout?"
+      choices:
+        - "Version 2, from both old Pods"
+        - "Errors, because the old Pods are removed first"
+        - "Version 2 for some requests, and errors for others"
+  expect:
+    - answer:
+        question: customers
+        accept: "Version 2, from both old Pods"
+        explain: "With `maxUnavailable: 0`, when may an old Pod go? And does a Service use a Pod that is not ready?"
+    - command: { prints: "ImagePull", wanted: "a list of Pods that shows ErrImagePull or ImagePullBackOff" }
+    - kubernetes: { kind: Deployment, name: tickets, image: "tickets:2", replicas: 2, within: 120 }
+  wrong:
+    - name: expects an outage
+      run: ["#: answer customers = Errors, because the old Pods are removed first"]
+      code: answer.wrong
+  observe:
+    stuck:
+      prints: ["tickets- ... 0/1 ... ImagePull", "Tickets, version 2"]
+      within: 120
+      proves: { customers: "Version 2, from both old Pods" }
+    pull-event:
+      prints: ['Failed to pull image "tickets:3"']
+      within: 30
+    undone:
+      prints: ["rolled back", "successfully rolled out"]
+  hints:
+    - "Set the missing image, list the Pods until you see the failed pull, then go back."
+    - "`kubectl rollout undo` returns to the template before the current one. A second undo would return to the broken one."
+    - |
+      ```bash run
+      kubectl set image deployment/tickets web=tickets:3
+      until kubectl get pods | grep ImagePull; do sleep 5; done
+      kubectl rollout undo deployment/tickets
+      ```
+
+      For the question: no old Pod goes until a new one is ready.
+
+pending:
+  goal: posters runs, with a memory request of 32Mi and a limit of 64Mi
+  points: 2
+  needs: [undo]
+  prepare:
+    files: { posters.yaml: posters.yaml }
+    run:
+      - kubectl apply -f posters.yaml
+  questions:
+    blocker:
+      ask: "What keeps the Pod from starting?"
+      choices:
+        - "Its memory request is more than the node has"
+        - "Its memory limit is more than the node has"
+        - "It used too much memory and was killed"
+  expect:
+    - kubernetes:
+        kind: Deployment
+        name: posters
+        replicas: 1
+        fields:
+          "spec.template.spec.containers[0].resources.requests.memory": 32Mi
+          "spec.template.spec.containers[0].resources.limits.memory": 64Mi
+        within: 120
+    - answer:
+        question: blocker
+        accept: "Its memory request is more than the node has"
+        explain: "The event comes from the scheduler. Which of the two numbers does it look at?"
+  wrong:
+    - name: lowers only the request, which still does not fit
+      run: ["kubectl set resources deployment/posters --requests=memory=2Gi"]
+      code: kubernetes.wrong-field
+  observe:
+    no-room:
+      prints: ["FailedScheduling ... Insufficient memory"]
+      within: 60
+  hints:
+    - "The event FailedScheduling names what is lacking. The node has about 1 GB of memory."
+    - "Look at the units in posters.yaml: `Gi` is gibibytes, and `Mi` is mebibytes."
+    - |
+      The request is more than the node has. Change `32Gi` to `32Mi` and `64Gi` to `64Mi` in posters.yaml, and save. Then:
+
+      ```bash run
+      kubectl apply -f posters.yaml
+      ```
+
+crash:
+  goal: one replica of mailer is ready
+  points: 2
+  needs: [pending]
+  prepare:
+    files: { mailer.yaml: mailer.yaml, /opt/cinema/mailer-program.yaml: mailer-program.yaml }
+    run:
+      - kubectl apply -f /opt/cinema/mailer-program.yaml -f mailer.yaml
+  expect:
+    - kubernetes:
+        kind: Deployment
+        name: mailer
+        replicas: 1
+        fields:
+          "spec.template.spec.containers[0].readinessProbe": true
+          "spec.template.spec.containers[0].command[1]": /app/mailer.sh
+        within: 30
+  wrong:
+    - name: no Pod, so no crash
+      run: ["kubectl scale deployment/mailer --replicas=0"]
+      code: kubernetes.wrong-replicas
+  hints:
+    - "Read what the container printed before it exited."
+    - "`kubectl logs deployment/mailer` names a variable. Compare it with `env` in mailer.yaml."
+    - |
+      Change `MAIL_SENDER` to `MAIL_FROM` in mailer.yaml, and save. Then:
+
+      ```bash run
+      kubectl apply -f mailer.yaml
+      ```
