@@ -7,5 +7,5 @@ export type ClusterKind = (typeof CLUSTER_KINDS)[number];
 export const kindOf = ({ kubernetes, managers }: LessonCluster): ClusterKind =>
     kubernetes ? "kubernetes" : managers ? "swarm" : "hosts";
 
-/** Roughly what the first start downloads, in MB. */
-export const DOWNLOAD_MEGABYTES: Readonly<Record<ClusterKind, number>> = { hosts: 50, swarm: 50, kubernetes: 150 };
+/** Roughly what the first start downloads, in MB: `bench --clusters` prints it. */
+export const DOWNLOAD_MEGABYTES: Readonly<Record<ClusterKind, number>> = { hosts: 100, swarm: 100, kubernetes: 220 };
