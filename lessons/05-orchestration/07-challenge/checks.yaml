@@ -2,7 +2,7 @@ departures:
   goal: the Service departures shows the board on port {{port}}
   points: 3
   expect:
-    - kubernetes: { kind: Service, name: departures, fields: { "spec.type": NodePort }, within: 120 }
+    - kubernetes: { kind: Service, name: departures, fields: { "spec.type": NodePort }, within: 20 }
     - script:
         name: the departure board on port {{port}}
         reads: true
