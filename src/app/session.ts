@@ -67,7 +67,6 @@ export class Session implements Sandbox {
     #needs: MachineNeeds;
     readonly #state = new Store<SandboxState>({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
     readonly stall = new Store<Stall | undefined>(undefined);
-    readonly commandsWait = new CommandsWait();
     readonly cluster = new ClusterWatch(() => !document.hidden, onHost);
     readonly lab = new LabWatch(() => !document.hidden);
     readonly #watch = new GuestWatch(
@@ -92,6 +91,7 @@ export class Session implements Sandbox {
     readonly worked = new Signal<{ command: string; running: boolean }>();
     /** A terminal has received input: for a running command, or else at the shell's prompt. */
     readonly typed = new Signal<{ running: boolean }>();
+    readonly commandsWait = new CommandsWait(this.typed);
     /** Another machine takes the place of the last one. */
     readonly renewed = new Signal<void>();
     #end: Stop = () => undefined;

@@ -42,6 +42,8 @@ describe("a kept machine", () => {
         await student.type("docker ps -a");
         await page.getByRole("radio", { name: "It has stopped, but it still exists" }).check();
         await visit.passes("Run one program");
+        // Enter waits only five seconds for the checkpoint, and a busy computer can need longer
+        await isKept("Start of step 2");
         await student.type("docker run -d --name clock busybox sh -c 'while true; do date; sleep 2; done'");
         await student.type("docker logs clock");
         await visit.passes("Run in the background");

@@ -27,14 +27,15 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
     const engine = await createEngine({ lesson, progress: storage.progress, check: passes });
     const workspace = await createWorkspace({ lesson: lesson.id, start: lesson.start, store: storage.workspace });
     const life = newLife();
+    const typed = new Signal<{ running: boolean }>();
     const states = new Store<SandboxState>({ kind: "starting", stage: "agent", loaded: 0, total: 0 });
     const session = {
         state: { kind: "ready", docker: true, fallback: undefined } as SandboxState,
         subscribe: (listener: (state: SandboxState) => void) => states.subscribe(listener),
         worked: new Signal<{ command: string; running: boolean }>(),
-        typed: new Signal<{ running: boolean }>(),
+        typed,
         renewed: new Signal<void>(),
-        commandsWait: new CommandsWait(),
+        commandsWait: new CommandsWait(typed),
         refuses: undefined as DrydockError | undefined,
         busy: async () => false,
         async keep(label: PointLabel, page: (of: typeof life) => string) {
@@ -142,7 +143,10 @@ describe("the keeper of machines", () => {
         await expect.poll(() => session.commandsWait.state).toBe(false);
     });
 
-    test("a moment that has passed is not kept as the start of a step", async () => {
+    test.each([
+        ["is not saved as the start of a step once the student has typed", true, []],
+        ["is saved as the start of a step if the student has typed nothing", false, ["step build"]],
+    ])("a late checkpoint %s", async (_name, types, saved) => {
         const { keeper, engine, session, labels } = await opened();
         vi.useFakeTimers();
         try {
@@ -152,10 +156,11 @@ describe("the keeper of machines", () => {
             await engine.check("write");
             await vi.advanceTimersByTimeAsync(10_000);
             expect(session.commandsWait.state).toBe(false); // the student is not kept waiting for ever
+            if (types) session.typed.emit({ running: false });
             earlier.reject(full);
             await named;
             await keeper.idle();
-            expect(await labels()).toEqual([]);
+            expect((await labels()).filter(label => label.startsWith("step"))).toEqual(saved);
         } finally {
             vi.useRealTimers();
         }
