@@ -1,8 +1,11 @@
 /** The guest without a browser: for exec, solve, the benchmark and the machine tests. */
 import { pathToFileURL } from "node:url";
+import type { DrydockError } from "../base/errors";
 import { Store } from "../base/store";
 import { openGuest, type Guest } from "../guest/guest";
+import { withFrozen } from "../internet/frozen/with-frozen";
 import { memoryStorage, type HubStorage } from "../internet/hub/storage";
+import type { Bundle, Internet } from "../internet/internet";
 import type { Mirror } from "../internet/mirror/mirror";
 import { withMirror } from "../internet/mirror/with-mirror";
 import { cannotBuild, type UnbuiltPack } from "../internet/packs/unbuilt";
@@ -11,6 +14,7 @@ import { createNodeMachine } from "../vm/node/node-machine";
 import type { MachineOptions } from "../vm/machine";
 import { currentImage, type BuiltImage } from "./current-image";
 import { createFileBundle } from "./file-bundle";
+import { frozenCoursesInScope } from "./frozen/scope";
 import { createNativeMachine } from "./native-machine";
 
 export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
@@ -26,6 +30,8 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     buildPack?: (pack: UnbuiltPack) => Promise<BuiltImage>;
     /** Answers for packages and images beyond the image's own. */
     mirror?: Mirror | undefined;
+    /** Wraps the handler of the guest's requests. */
+    watch?: (internet: Internet) => Internet;
     /** As in `GuestOptions`. */
     page?: string | undefined;
     signal?: AbortSignal;
@@ -47,6 +53,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         signal,
         buildPack,
         mirror,
+        watch = internet => internet,
         ...machineOptions
     } = options;
     const image = options.image ?? (await currentImage());
@@ -56,25 +63,26 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     else if (pointsFolder !== undefined && typeof boot === "object")
         machineOptions.prepared = preparedOf.get(pointsFolder);
     let files = createFileBundle(folder);
+    const bundle: Bundle = { open: (path, signal) => files.open(path, signal) };
+    const shared = {
+        standIns: new Store(standIns),
+        report: (error: DrydockError) => console.error(`${error.message} ${error.advice}`),
+    };
+    const internet = createInternet(bundle, {
+        ...shared,
+        buildPack: buildPack
+            ? async pack => void (files = createFileBundle((await buildPack(pack)).folder))
+            : cannotBuild,
+        hubStorage: async () => hub,
+    });
+    const courses = frozenCoursesInScope();
+    const frozen = withFrozen(internet, { ...shared, bundle, courses: async () => courses });
     const machine = native
         ? createNativeMachine(image)
         : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
     try {
         return await openGuest(machine, {
-            internet: withMirror(
-                createInternet(
-                    { open: (path, signal) => files.open(path, signal) },
-                    {
-                        buildPack: buildPack
-                            ? async pack => void (files = createFileBundle((await buildPack(pack)).folder))
-                            : cannotBuild,
-                        hubStorage: async () => hub,
-                        standIns: new Store(standIns),
-                        report: error => console.error(`${error.message} ${error.advice}`),
-                    },
-                ),
-                mirror,
-            ),
+            internet: watch(withMirror(frozen, mirror)),
             signal,
             page,
             onHostKernel: native,

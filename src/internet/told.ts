@@ -55,6 +55,8 @@ export type Told =
     | { kind: "answerer"; by: Answerer }
     /** The answer came from the server's pull-through cache. */
     | { kind: "mirrored" }
+    /** The answer came from a frozen project of the course. */
+    | { kind: "frozen" }
     /** Nobody here has an image of that name and tag. */
     | { kind: "missing-image"; image: MissingImage }
     /** Another image answered in the place of the one asked for. */

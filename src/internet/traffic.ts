@@ -13,7 +13,7 @@ import type { Answerer, RegistryAct, Told } from "./told";
 import { watchedBody } from "./watched-body";
 
 /** `online`: a host outside. `refused`: nobody answered, or the answer was a refusal. */
-export type AnsweredBy = Answerer | "mirror" | "online" | "refused";
+export type AnsweredBy = Answerer | "mirror" | "frozen" | "online" | "refused";
 
 /** One request and its answer. Each change makes a new object. */
 export interface Exchange {
@@ -83,6 +83,7 @@ export class Traffic implements Readable<readonly Exchange[]> {
             const onTold = (told: Told): void => {
                 if (told.kind === "answerer") answerer = told.by;
                 else if (told.kind === "mirrored") answerer = "mirror";
+                else if (told.kind === "frozen") answerer = "frozen";
                 else if (told.kind === "registry") this.#change(id, () => ({ act: told.act }));
                 else if (told.kind === "missing-image") this.#change(id, () => ({ missing: told.image }));
                 else if (told.kind === "stand-in") this.#change(id, () => ({ standIn: told.standIn }));

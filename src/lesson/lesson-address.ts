@@ -47,6 +47,10 @@ export const isPlayground = (id: string): boolean => [PLAYGROUND, SWARM_PLAYGROU
 /** The course of a lesson's id within the page; undefined for the page's own. */
 export const courseOf = (lesson: string): string | undefined => /^@([^/]+)\//.exec(lesson)?.[1];
 
+/** A course's frozen projects answer in its own lessons and in the playgrounds, never in another course. */
+export const usesFrozenOf = (lesson: string, course: string): boolean =>
+    isPlayground(lesson) || courseOf(lesson) === course;
+
 /** Addresses below the page. */
 export const INDEX_PATH = "lessons/index.json";
 /** What the search looks through: `SearchText[]`. */

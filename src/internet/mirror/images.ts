@@ -75,7 +75,7 @@ export function mirroredImages(internet: Internet, mirror: Mirror): Internet {
 }
 
 /** Only OCI's manifests may leave out their type. */
-function typeOf(manifest: Uint8Array): string {
+export function typeOf(manifest: Uint8Array): string {
     const { mediaType, manifests } = JSON.parse(new TextDecoder().decode(manifest)) as Record<string, unknown>;
     return typeof mediaType === "string" ? mediaType : manifests ? indexTypes[0] : imageTypes[0];
 }

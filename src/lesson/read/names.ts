@@ -1,4 +1,5 @@
 /** What a file of a course is, going by its path below the course's folder. */
+import { FROZEN_LOCK, isFrozenPart } from "../../base/frozen-paths";
 
 export const LESSON_FILES = ["lesson.md", "checks.yaml", "solve.sh"];
 
@@ -16,11 +17,13 @@ const LITTER = [
     /^(\..+\.sw[op]|.+~|~\$.+|\.~lock\..+#|\.#.+|#.+#)$/,
 ];
 
-/** Litter anywhere; beside the parts and lessons also Git's and editors' folders, packages and recorded passes. */
+/** Litter anywhere; beside the parts and lessons also Git's and editors' folders, packages, recorded passes and frozen projects. */
 export function isIgnored(path: string): boolean {
     const names = path.split("/");
     return (
         path === "passes.json" ||
+        path === FROZEN_LOCK ||
+        isFrozenPart(path) ||
         names.slice(0, 2).some(name => name.startsWith(".") || name === "node_modules") ||
         names.some(name => LITTER.some(litter => litter.test(name)))
     );

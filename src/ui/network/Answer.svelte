@@ -41,6 +41,7 @@
         border-radius: 1px;
     }
     .browser::before,
+    .frozen::before,
     .mirror::before {
         background: var(--accent);
     }

@@ -8,8 +8,9 @@
     import { exchangeTitle, whoWords, type Who } from "./words";
 
     const view = getWorkbench().network;
-    // most servers have no mirror
-    const offered = (who: Who) => (who === "mirror" ? view.usedMirror || view.who === who : who !== "open");
+    // most servers have no mirror, and most courses no frozen project
+    const offered = (who: Who) =>
+        view.who === who || (who === "mirror" ? view.usedMirror : who === "frozen" ? view.usedFrozen : who !== "open");
     const choices = $derived((Object.keys(whoWords) as Who[]).filter(offered));
 
     $effect(() => {

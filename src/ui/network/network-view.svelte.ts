@@ -75,6 +75,10 @@ export class NetworkView {
         return this.#exchanges.state.some(({ answeredBy }) => answeredBy === "mirror");
     }
 
+    get usedFrozen(): boolean {
+        return this.#exchanges.state.some(({ answeredBy }) => answeredBy === "frozen");
+    }
+
     get count(): number {
         return this.#exchanges.state.length;
     }

@@ -5,7 +5,8 @@ import type { Exchange } from "../../internet/traffic";
 import { plural } from "../common/format";
 
 /** Who answered, or why nobody did. The filter offers the same choices. */
-export type Who = "bundle" | "stand-in" | "browser" | "mirror" | "online" | "refused" | "failed" | "cancelled" | "open";
+export type Who =
+    "bundle" | "stand-in" | "browser" | "mirror" | "frozen" | "online" | "refused" | "failed" | "cancelled" | "open";
 
 export const whoOf = ({ end, answeredBy, standIn }: Exchange): Who =>
     end === "failed" || end === "cancelled" ? end : standIn ? "stand-in" : (answeredBy ?? "open");
@@ -26,6 +27,10 @@ export const whoWords: Record<Who, { short: string; long: string }> = {
     mirror: {
         short: "Mirror",
         long: "Served by the mirror on this page's server. The name of the package or image left the page.",
+    },
+    frozen: {
+        short: "This course",
+        long: "Served inside the page, from the packages and images that the course's author added to it.",
     },
     online: {
         short: "Internet",
