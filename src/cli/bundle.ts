@@ -3,6 +3,7 @@ import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../base/errors";
+import { projectFlags, projectHelp, type ProjectValues } from "./bundle-options";
 import type { Command } from "./command";
 import { cacheFolder } from "../host/cache";
 import { requireCheckout } from "../host/project";
@@ -35,20 +36,28 @@ Adds images and packages to the sandbox's internet, for lessons that need them. 
 
 Adding a name again pins its current version. The pins are in vm-images/bundle.lock.json: commit that file with your lessons, and
 every build uses exactly the same content. \`npm run drydock -- image build\` downloads it. Sizes are those of the compressed files;
-files that several items share count once.`;
+files that several items share count once.
 
-interface Options {
-    registry: string;
-    json: boolean;
-}
+${projectHelp}`;
+
+type Options = ProjectValues & { registry: string };
 
 export const bundle: Command = {
     name: "bundle",
-    summary: "add images and packages to the sandbox's internet",
+    summary: "add images, packages or a whole project to the sandbox's internet",
     help,
     async run(argv) {
         const { options, words } = parse(argv);
         const [action, kind, ...names] = words;
+        const listsProjects = action === "list" && kind === undefined && options.course !== undefined;
+        if (listsProjects || (kind === "project" && (action === "add" || action === "remove"))) {
+            const { addProject, listProjects, removeProjects } = await import("./bundle-project");
+            if (listsProjects) await listProjects(options);
+            else await (action === "add" ? addProject : removeProjects)(names, options);
+            return 0;
+        }
+        const stray = Object.keys(projectFlags).find(flag => flag in options);
+        if (stray !== undefined) throw usage("bundle", `--${stray} goes with "bundle add project" only`);
         if (action === "list" && kind === undefined) {
             const { items } = await readBundleLock();
             report(items, bytesOf(items), bytesOf(items), options, "list");
@@ -61,7 +70,7 @@ export const bundle: Command = {
                     ? "say add, list or remove"
                     : `there is no "bundle ${action}"`,
             );
-        if (!isKind(kind)) throw usage("bundle", `say what to ${action}: ${bundleKinds.join(", ")}`);
+        if (!isKind(kind)) throw usage("bundle", `say what to ${action}: ${bundleKinds.join(", ")}, project`);
         if (names.length === 0) throw usage("bundle", `say which ${kind} to ${action}`);
         requireCheckout("Changing the bundle");
         const before = await readBundleLock();
@@ -81,7 +90,11 @@ function parse(argv: string[]): { options: Options; words: string[] } {
         const { values, positionals } = parseArgs({
             args: argv,
             allowPositionals: true,
-            options: { registry: { type: "string", default: DOCKER_HUB }, json: { type: "boolean", default: false } },
+            options: {
+                registry: { type: "string", default: DOCKER_HUB },
+                json: { type: "boolean", default: false },
+                ...projectFlags,
+            },
         });
         return { options: values, words: positionals };
     } catch (thrown) {

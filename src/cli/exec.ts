@@ -4,17 +4,17 @@ import { Readable, Writable } from "node:stream";
 import { DrydockError } from "../base/errors";
 import type { Command } from "./command";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "./mirror";
-import { canAddPacks, withBuilder } from "./build/builder";
-import { isFixed, lacksPacks } from "./build/fixed-image";
-import { currentImage, type BuiltImage } from "../host/current-image";
-import { notBuilt, type UnbuiltPack } from "../internet/packs/unbuilt";
+import { buildPack } from "./build/on-demand";
+import { readCourses } from "../authoring/course-folder";
+import { readFrozen } from "../host/frozen/folder";
+import { withFrozenCourses } from "../host/frozen/scope";
 import { openHeadless } from "../host/headless";
 import { usage } from "../host/usage";
 
 export const exec: Command = {
     name: "exec",
     summary: "run a shell command in a fresh guest and exit with its status",
-    help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--mirror] [--json] -- <shell command>
+    help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--course FOLDER]… [--mirror] [--json] -- <shell command>
 
 Starts the VM from its snapshot, runs the command with bash in /workspace, streams its output and exits with its status.
 A pack that the command needs is built first.
@@ -24,6 +24,7 @@ A pack that the command needs is built first.
                 namespaces that are no security boundary, and without limits on memory and CPUs. Only for commands that you
                 trust. Needs Linux on x86-64 and root
   --stand-ins   substitute similar images for those that the sandbox lacks
+  --course FOLDER  with the packages and images that \`bundle add project\` froze into this course; may be repeated
   --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming
 
 ${mirrorHelp}
@@ -40,6 +41,7 @@ ${mirrorHelp}
                 memory: { type: "string" },
                 native: { type: "boolean", default: false },
                 "stand-ins": { type: "boolean", default: false },
+                course: { type: "string", multiple: true },
                 json: { type: "boolean", default: false },
                 ...mirrorFlags,
             },
@@ -49,14 +51,17 @@ ${mirrorHelp}
             throw usage("exec", "--memory takes a whole number of MB from 128 to 2000");
         const command = argv.slice(split + 1).join(" ");
 
+        const frozen = await Promise.all((values.course ? await readCourses(values.course) : []).map(readFrozen));
         const mirror = await openMirror(mirrorSettings("exec", values));
-        const guest = await openHeadless({
-            memory,
-            native: values.native,
-            standIns: values["stand-ins"],
-            buildPack,
-            mirror,
-        });
+        const guest = await withFrozenCourses(frozen, () =>
+            openHeadless({
+                memory,
+                native: values.native,
+                standIns: values["stand-ins"],
+                buildPack,
+                mirror,
+            }),
+        );
         try {
             await guest.engineReady();
             const before = await guest.machine.statistics();
@@ -90,13 +95,6 @@ ${mirrorHelp}
         }
     },
 };
-
-async function buildPack(pack: UnbuiltPack): Promise<BuiltImage> {
-    const image = await currentImage();
-    if (await isFixed(image)) throw await lacksPacks(image, [pack.name]);
-    if (!(await canAddPacks(image))) throw notBuilt(pack);
-    return withBuilder((builder, building) => builder.image({ packs: [pack.name], anyBase: true }, building));
-}
 
 function passInput(to: WritableStream<Uint8Array<ArrayBuffer>>): void {
     const from = Readable.toWeb(process.stdin) as unknown as ReadableStream<Uint8Array<ArrayBuffer>>;

@@ -1,0 +1,81 @@
+/** Builds and starts a project once through the mirror, and adds what it fetched to a course. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { abortable } from "../../base/abort";
+import { readFrozen, writeFrozen, type CoursePlace } from "../../host/frozen/folder";
+import { openHeadless, type HeadlessOptions } from "../../host/headless";
+import type { FrozenProject } from "../../internet/frozen/lock";
+import { completeImages } from "./complete-images";
+import { refuseImpossible, type ImageSources } from "./impossible-images";
+import { packageManifests, type Project } from "./project";
+import { projectImages } from "./project-images";
+import { Recording } from "./recording";
+import { Requests } from "./requests";
+import { runProject, type RunOptions } from "./run-project";
+import { shortenLists } from "./shorten-lists";
+
+export interface FreezeOptions extends ImageSources, RunOptions {
+    /** A project of this name is replaced. */
+    name: string;
+    course: CoursePlace;
+    machine: Pick<HeadlessOptions, "memory" | "native" | "buildPack">;
+}
+
+export interface Frozen {
+    project: FrozenProject;
+    /** The course's other projects. */
+    others: FrozenProject[];
+    replaced: boolean;
+    buildSeconds: number;
+    /** As in `Requests`. */
+    standIns: ReadonlyMap<string, string>;
+}
+
+/** The course changes only at the end, and not at all if this rejects. */
+export async function freeze(source: Project, options: FreezeOptions): Promise<Frozen> {
+    const { name, course, machine, mirror, standIns } = options;
+    await readFrozen(course); // a damaged lockfile is reported now, not after the build
+    await refuseImpossible(projectImages(source), options);
+    const staging = await mkdtemp(join(tmpdir(), "drydock-frozen-"));
+    try {
+        const recording = new Recording(mirror, staging);
+        const requests = new Requests();
+        const signal = AbortSignal.any([options.signal, recording.failed]);
+        const guest = await openHeadless({
+            ...machine,
+            standIns,
+            signal,
+            mirror: recording,
+            watch: internet => requests.watch(internet),
+        });
+        let buildSeconds: number;
+        try {
+            await guest.engineReady(signal);
+            buildSeconds = await abortable(runProject(guest, source, requests, { ...options, signal }), signal);
+        } finally {
+            guest.close();
+            await guest.machine.stop();
+        }
+        await abortable(completeImages(recording), signal);
+        await shortenLists(recording, packageManifests(source));
+        signal.throwIfAborted();
+        const project: FrozenProject = {
+            name,
+            catalogue: { images: [...requests.images].sort(), indexes: [...requests.indexes].sort() },
+            files: Object.fromEntries([...recording.files].sort(([one], [other]) => (one < other ? -1 : 1))),
+        };
+        const { projects } = await readFrozen(course);
+        const others = projects.filter(one => one.name !== name);
+        await writeFrozen(course, [project, ...others], { project, from: staging });
+        return {
+            project,
+            others,
+            replaced: others.length < projects.length,
+            buildSeconds,
+            standIns: requests.standIns,
+        };
+    } finally {
+        await rm(staging, { recursive: true, force: true, maxRetries: 3 });
+    }
+}

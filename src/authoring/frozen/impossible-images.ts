@@ -1,0 +1,52 @@
+/** Names the images that a project cannot get, before minutes are spent on its build. */
+import { DrydockError } from "../../base/errors";
+import { parseImage, sameImage } from "../../base/image-reference";
+import { adviceOn, spelled } from "../../internet/hub/image-families";
+import { attempt, wordsOf } from "../../internet/mirror/answers";
+import { isMissing, type Mirror } from "../../internet/mirror/mirror";
+import { shelfOf, type BundledImage } from "../lint";
+import type { ProjectImage } from "./project-images";
+
+export interface ImageSources {
+    catalogue: readonly BundledImage[];
+    mirror: Mirror;
+    standIns: boolean;
+}
+
+/** Rejects with "frozen.impossible-image", which lists them all. */
+export async function refuseImpossible(images: readonly ProjectImage[], sources: ImageSources): Promise<void> {
+    const lines = new Set<string>();
+    for (const { ref, file, line } of images) {
+        const problem = await problemOf(ref, sources);
+        if (problem !== undefined) lines.add(`  ${file}:${line}: ${ref}: ${problem}`);
+    }
+    if (lines.size > 0)
+        throw new DrydockError(
+            "frozen.impossible-image",
+            `The VM, a 32-bit PC, cannot get these images:\n${[...lines].join("\n")}`,
+            "Nothing was built, and the course is unchanged. docs/catalogue.md lists the images that are always there.",
+        );
+}
+
+async function problemOf(ref: string, { catalogue, mirror, standIns }: ImageSources): Promise<string | undefined> {
+    if (catalogue.some(image => sameImage(image.ref, ref))) return undefined;
+    const { registry, repository, tag, digest } = parseImage(ref);
+    if (/^(dotnet\/|microsoft\/(dotnet|aspnet))/.test(repository)) return ".NET has no 32-bit x86 version for Linux.";
+    if (repository.startsWith("mssql/")) return "SQL Server has no 32-bit x86 version for Linux.";
+    if (registry !== "docker.io") return `Only Docker Hub is mirrored, not ${registry}.`;
+    const found = await attempt(mirror.open(`images/${repository}/manifests/${digest ?? tag}`));
+    if (!(found instanceof DrydockError)) return void (await found.body.cancel());
+    const { standIn, always, because, instead, nearest } = adviceOn(repository, tag ?? "latest", shelfOf(catalogue));
+    const mayStandIn = standIn !== undefined && digest === undefined;
+    if (mayStandIn && (standIns || always)) return undefined;
+    const cause =
+        isMissing(found) && because !== undefined
+            ? `It is not available: ${because}.`
+            : isMissing(found) || found.code === "mirror.other-platform"
+              ? found.message
+              : wordsOf(found);
+    const advice = mayStandIn
+        ? `With --stand-ins, ${spelled(standIn)} takes its place.`
+        : (instead ?? (nearest && `Nearest: ${spelled(nearest)}.`));
+    return advice === undefined ? cause : `${cause} ${advice}`;
+}

@@ -1,0 +1,12 @@
+/** For a headless guest: builds a pack when a request needs it. */
+import { currentImage, type BuiltImage } from "../../host/current-image";
+import { notBuilt, type UnbuiltPack } from "../../internet/packs/unbuilt";
+import { canAddPacks, withBuilder } from "./builder";
+import { isFixed, lacksPacks } from "./fixed-image";
+
+export async function buildPack(pack: UnbuiltPack): Promise<BuiltImage> {
+    const image = await currentImage();
+    if (await isFixed(image)) throw await lacksPacks(image, [pack.name]);
+    if (!(await canAddPacks(image))) throw notBuilt(pack);
+    return withBuilder((builder, building) => builder.image({ packs: [pack.name], anyBase: true }, building));
+}
