@@ -6,6 +6,8 @@ const configSchema = v.object({
     previewTabs: v.optional(v.boolean(), true),
     /** Ids of the courses beside the page's own. */
     courses: v.optional(v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+$/))), []),
+    /** Those of them that have frozen projects. */
+    frozen: v.optional(v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+$/)))),
     /** The page is an author's preview, and /author/ answers. */
     author: v.optional(v.boolean(), false),
     /** The server runs a class, and /class/ responds. */

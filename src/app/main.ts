@@ -8,6 +8,8 @@ import { breath } from "../base/breath";
 import { DrydockError, messageOf } from "../base/errors";
 import { profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
+import { frozenCourses } from "../internet/frozen/courses";
+import { withFrozen } from "../internet/frozen/with-frozen";
 import { createHttpBundle } from "../internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
 import { createHttpMirror } from "../internet/mirror/http-mirror";
@@ -16,7 +18,7 @@ import { createInternet } from "../internet/router";
 import { RunningCommands } from "../engine/running-commands";
 import { checkpointOwner } from "../lesson/cluster/checkpoint-stem";
 import type { Lesson } from "../lesson/lesson";
-import { courseOf, picturePath, type MachineNeeds } from "../lesson/lesson-address";
+import { courseOf, picturePath, usesFrozenOf, type MachineNeeds } from "../lesson/lesson-address";
 import { KeptValues } from "../storage/kept-values";
 import { openPreview } from "../preview/open";
 import App from "../ui/App.svelte";
@@ -165,11 +167,20 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const standIns = new StandInChoice(kept);
     const bundle = createHttpBundle(base);
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init));
+    const internet = createInternet(explainBundle(bundle, tell), {
+        buildPack: packs.build,
+        hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
+        standIns: standIns.on,
+        report: tell,
+    });
+    const frozenFor = frozenCourses(config.frozen ?? [], usesFrozenOf, folder =>
+        explainBundle(createHttpBundle(new URL(`../${folder}`, base).href), tell),
+    );
     const network = createNetwork(
         withMirror(
-            createInternet(explainBundle(bundle, tell), {
-                buildPack: packs.build,
-                hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
+            withFrozen(internet, {
+                courses: () => frozenFor(changes?.present.engine.state.lesson.id ?? loaded.lesson.id),
+                bundle,
                 standIns: standIns.on,
                 report: tell,
             }),

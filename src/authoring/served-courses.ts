@@ -1,6 +1,11 @@
 /** Courses that the server has beside the page's own: packed again when their author has changed something. */
+import { readFile } from "node:fs/promises";
 import { messageOf } from "../base/errors";
+import { FROZEN_LOCK, frozenPartPath, isFrozenPart } from "../base/frozen-paths";
 import { checkKinds } from "../checks/registry";
+import { locate } from "../host/files";
+import { readFrozen } from "../host/frozen/folder";
+import { partsOf, type FrozenPart } from "../internet/frozen/lock";
 import { packCourse } from "../lesson/pack";
 import { inCourse, ownCourse, readCourse, refuseBroken, refuseTaken, type CourseFolder } from "./course-folder";
 import { stateOf } from "./folder-changes";
@@ -33,7 +38,7 @@ export class ServedCourses {
         this.#courses = new Map(courses.map(course => [course.id, course]));
     }
 
-    /** Rejects as `readCourse` does, and with "course.broken" or "course.duplicate-id". `tell` gets mistakes, and what is published. */
+    /** Rejects as `readCourse` and `readFrozen` do, and with "course.broken" or "course.duplicate-id". `tell` gets mistakes, and what is published. */
     static async open(named: readonly string[], tell: (text: string) => void): Promise<ServedCourses> {
         if (named.length === 0) return new ServedCourses([], tell);
         const read: CourseFolder[] = [await ownCourse()];
@@ -41,6 +46,7 @@ export class ServedCourses {
             const course = await readCourse(name);
             refuseBroken(course);
             refuseTaken(course, read);
+            await readFrozen(course);
             read.push(course);
         }
         return ServedCourses.#serve(read.slice(1), tell);
@@ -70,20 +76,35 @@ export class ServedCourses {
         return [...this.#courses.keys()];
     }
 
-    /** A file as `packCourse` names it, without "lessons/" in front; undefined if there is none. */
+    /** A file as `packCourse` names it, without "lessons/" in front, or a frozen one; undefined if there is none. */
     async file(id: string, path: string): Promise<string | Uint8Array | undefined> {
         const course = this.#courses.get(id);
         if (!course) return undefined;
+        if (path === FROZEN_LOCK || isFrozenPart(path)) {
+            const file = await locate(course.folder, path);
+            return file === undefined ? undefined : readFile(file);
+        }
         await this.#refresh(course);
         return (await course.packed).files.get(`lessons/${path}`);
     }
 
-    /** All files of a course, by the paths that `file` takes. */
+    /** All files of a course but those of `frozenParts`, by the paths that `file` takes. */
     async files(id: string): Promise<Map<string, string | Uint8Array>> {
         const course = this.#courses.get(id);
         if (course) await this.#refresh(course);
         const packed = await course?.packed;
-        return new Map([...(packed?.files ?? [])].map(([path, content]) => [path.slice("lessons/".length), content]));
+        const files = new Map(
+            [...(packed?.files ?? [])].map(([path, content]) => [path.slice("lessons/".length), content]),
+        );
+        const lock = await this.file(id, FROZEN_LOCK);
+        return lock === undefined ? files : files.set(FROZEN_LOCK, lock);
+    }
+
+    /** As the lockfile describes them, by path: they are too large to read for a listing. */
+    async frozenParts(id: string): Promise<Map<string, FrozenPart>> {
+        const course = this.#courses.get(id);
+        const projects = course ? (await readFrozen(course)).projects : [];
+        return new Map(partsOf(projects).map(part => [frozenPartPath(part.sha256), part]));
     }
 
     async #refresh(course: Course): Promise<void> {

@@ -13,6 +13,7 @@ import { packCourse } from "../lesson/pack";
 import { BAD_ENCODING } from "../lesson/read/decode";
 import { DrydockError, messageOf } from "../base/errors";
 import { writeOutput } from "../host/caller-path";
+import { readFrozen } from "../host/frozen/folder";
 import { usage } from "../host/usage";
 import type { Command } from "./command";
 
@@ -26,7 +27,7 @@ the courses, by choosing or dropping it; the page needs no network for that. A c
 in which the text of a skeleton still stands.
 
 Only files that lessons use are packed, without comments, and the others are named. Students can read the solutions unless
-course.yaml has "withholdSolutions: true".
+course.yaml has "withholdSolutions: true". The file cannot hold frozen projects (\`bundle add project\`).
 
   -o, --output FILE  where to write it (default: <id>${PACKAGE_ENDING} in the folder you are in)`,
 
@@ -43,6 +44,11 @@ course.yaml has "withholdSolutions: true".
                 "course.unnamed",
                 `${read.shown} has no course.yaml.`,
                 "Add one with id, title and summary: students' progress is saved under the id.",
+            );
+        const frozen = (await readFrozen(read)).projects.map(({ name }) => name);
+        if (frozen.length > 0)
+            console.error(
+                `Warning: a packed course cannot hold frozen projects, so students who open the file lack the packages and images of ${frozen.join(", ")}. To publish them, use \`npm run drydock -- site OUT --course ${read.shown}\`, \`serve\` or \`class\`.`,
             );
         console.error(`Checking the course in ${read.shown} ...`);
         const problems = lintCourse(read.files, lintedKinds, await bundledImages(undefined)).problems;

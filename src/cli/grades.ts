@@ -2,6 +2,7 @@
 import { mkdir, readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import { packsOfFrozen } from "../authoring/frozen/needs";
 import { packsOfLesson } from "../authoring/lesson-packs";
 import { suggestion } from "../base/closest";
 import { asDrydockError, DrydockError } from "../base/errors";
@@ -17,6 +18,7 @@ import { HAND_IN_ENDING } from "../hand-in/hand-in";
 import { callerPath, writeOutput } from "../host/caller-path";
 import { currentImage } from "../host/current-image";
 import { roomForMachines } from "../host/room";
+import { readFrozen } from "../host/frozen/folder";
 import { usage } from "../host/usage";
 import { readCatalog, type SourceCatalog, type SourceLesson } from "../verify/catalog";
 import type { Command } from "./command";
@@ -206,7 +208,11 @@ async function verifyAll(
         milliseconds: options.minutes * 60_000,
         say: line => console.error(line),
         async prepare(lessons) {
-            const packs = [...new Set(lessons.flatMap(({ withSeed }) => packsOfLesson(withSeed(""))))];
+            const frozen = await Promise.all(lessons.map(({ course }) => readFrozen(course)));
+            const ofFrozen = frozen.flatMap(({ projects }) => packsOfFrozen(projects));
+            const packs = [
+                ...new Set([...lessons.flatMap(({ withSeed }) => packsOfLesson(withSeed(""))), ...ofFrozen]),
+            ];
             const built = (await currentImage()).manifest.packs;
             if (built !== undefined && packs.some(name => !built.some(pack => pack.name === name)))
                 await (await import("./set-up")).setUp({ image: true, packs });

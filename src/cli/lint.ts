@@ -5,6 +5,7 @@ import { lintedKinds } from "../checks/authors/remarks";
 import { lessonReference } from "../lesson/reference";
 import type { Command } from "./command";
 import { bundledImages } from "../authoring/bundled-images";
+import { withFrozenImages } from "../authoring/frozen/needs";
 import { formatProblems, lintCourse } from "../authoring/lint";
 import { chooseFrom, inCourse, readCourses, remarkOnAbout } from "../authoring/course-folder";
 
@@ -47,8 +48,9 @@ called with wrong arguments.
         const chosen = chooseFrom("lint", positionals, await readCourses(values.course));
         const bundled = await bundledImages(values.images);
         const lessons = [...chosen.values()].flatMap(folders => [...folders.keys()]);
-        const problems = [...chosen].flatMap(([course, folders]) => {
-            const all = lintCourse(course.files, lintedKinds, bundled).problems;
+        const images = await Promise.all([...chosen.keys()].map(course => withFrozenImages(bundled, course)));
+        const problems = [...chosen].flatMap(([course, folders], index) => {
+            const all = lintCourse(course.files, lintedKinds, images[index]!).problems;
             const within = [...folders.values()].map(folder => `${folder}/`);
             const wanted =
                 positionals.length === 0

@@ -7,6 +7,7 @@ import { lessonsOf } from "../authoring/lesson-packs";
 import { AuthorLink } from "../authoring/preview/author-link";
 import { lessonState } from "../authoring/preview/lesson-state";
 import { noteRunning } from "../authoring/preview/running";
+import { withFrozenImages } from "../authoring/frozen/needs";
 import { ServedCourses } from "../authoring/served-courses";
 import { interrupted } from "../host/interrupted";
 import { usage } from "../host/usage";
@@ -47,7 +48,9 @@ page. \`try-check\` tries one check in the page's VM.
         const [images, image] = await Promise.all([bundledImages(undefined), openServedImage(new Builder())]);
         await warnOfMissingPacks(async () => lessonsOf(course).filter(lesson => lessons.has(lesson.id)));
         const read = () => (values.course === undefined ? ownCourse() : readCourse(values.course));
-        const link = new AuthorLink(async lesson => lessonState(lesson, await read(), images));
+        const link = new AuthorLink(async lesson =>
+            lessonState(lesson, await read(), await withFrozenImages(images, course)),
+        );
         const courses = await ServedCourses.open(named, () => undefined); // the page tells the mistakes
         const own = values.course === undefined ? await ServedCourses.own() : undefined;
         const server = await startServer({

@@ -1,12 +1,15 @@
 /** Which courses and packs go into a site. */
+import { join } from "node:path";
 import { readCourses } from "../authoring/course-folder";
+import { packsOfFrozen } from "../authoring/frozen/needs";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
+import { readFrozen, verifyFrozen } from "../host/frozen/folder";
 import { CORE, KUBERNETES, packs as allPacks, withNeeds } from "../image-builder/packs/list";
 import { isPlayground } from "../lesson/lesson-address";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
-import type { SiteOptions } from "../site/site-options";
+import type { Content, SiteOptions } from "../site/site-options";
 import { ownLessons } from "./build/own-lessons";
 
 const APT = "apt";
@@ -35,7 +38,7 @@ export interface SiteContent extends Pick<
     ownLessons: string[];
 }
 
-/** `asked`: further packs, or "all". `tell` gets mistakes, and what is published. Rejects as `ServedCourses.open` does. */
+/** `asked`: further packs, or "all". `tell` gets mistakes, and what is published. Rejects as `ServedCourses.open` and `verifyFrozen` do. */
 export async function siteContent(
     folders: readonly string[],
     asked: readonly string[],
@@ -43,8 +46,21 @@ export async function siteContent(
 ): Promise<SiteContent> {
     const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
     const served = await ServedCourses.open(folders, tell);
-    const others = folders.length > 0 ? (await readCourses(folders)).flatMap(lessonsOf) : [];
-    const beyondOwn = [...further, ...others.flatMap(packsOfLesson)];
+    const read = folders.length > 0 ? await readCourses(folders) : [];
+    const others = read.flatMap(lessonsOf);
+    const courses = new Map<string, Map<string, Content>>();
+    const ofFrozen: string[] = [];
+    for (const course of read) {
+        const frozen = await readFrozen(course);
+        await verifyFrozen(frozen);
+        const images = frozen.projects.flatMap(({ catalogue }) => catalogue.images);
+        ofFrozen.push(...packsOfFrozen(frozen.projects), ...images.map(packOfImage));
+        const files = new Map<string, Content>(await served.files(course.about.id));
+        for (const path of (await served.frozenParts(course.about.id)).keys())
+            files.set(path, { file: join(course.folder, path) });
+        courses.set(course.about.id, files);
+    }
+    const beyondOwn = [...further, ...others.flatMap(packsOfLesson), ...ofFrozen];
     const withKubernetes = beyondOwn.includes(KUBERNETES);
     const all = await ownLessons();
     const own = all.filter(({ cluster }) => withKubernetes || !cluster?.kubernetes);
@@ -58,7 +74,7 @@ export async function siteContent(
         // apt is a quarter of a site, for the two packages of one lesson; what another course's students install is unknown
         debs: beyondOwn.includes(APT) ? undefined : [...own.flatMap(debsNamedBy), ...EVERYDAY_DEBS],
         withoutWheels: wholeCore ? undefined : LARGE_WHEELS,
-        courses: new Map(await Promise.all(served.ids.map(async id => [id, await served.files(id)] as const))),
+        courses,
         withoutLessons,
         ownLessons: own.filter(({ cluster }) => withKubernetes || !cluster).map(({ id }) => id),
     };

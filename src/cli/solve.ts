@@ -8,6 +8,7 @@ import { callerPath, writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
 import { formatProblems } from "../authoring/lint";
 import { chooseWithHidden } from "../authoring/hidden-checks";
+import { packsOfFrozen } from "../authoring/frozen/needs";
 import { packsOfLesson } from "../authoring/lesson-packs";
 import { runsForAlternatives } from "../authoring/passes/due";
 import { PassRecords, proofOf } from "../authoring/passes/records";
@@ -15,6 +16,8 @@ import { followChanges } from "../authoring/folder-changes";
 import { lessonsFolder } from "../authoring/read-lessons";
 import { locate } from "../authoring/course-folder";
 import { SolveWatch } from "../authoring/solve-watch";
+import { readFrozen } from "../host/frozen/folder";
+import { withFrozenCourses } from "../host/frozen/scope";
 import { interrupted } from "../host/interrupted";
 import { requireCheckout } from "../host/project";
 import { roomForMachines } from "../host/room";
@@ -166,12 +169,14 @@ async function solveAll(
         const runs = Math.max(options.runs, options.allAlternatives ? runsForAlternatives(lesson) : 1);
         const solved = await followed(lesson.id, voice, jobs > 1, news => {
             const attempt = (natively: boolean): Promise<SolvedLesson> =>
-                solveLesson(lesson, { runs, prose, pause, native: natively, reloads, verbose }, news, {
-                    inRoom,
-                    variants,
-                    classmate,
-                    signal: stop.signal,
-                });
+                inItsCourse(chosen, () =>
+                    solveLesson(lesson, { runs, prose, pause, native: natively, reloads, verbose }, news, {
+                        inRoom,
+                        variants,
+                        classmate,
+                        signal: stop.signal,
+                    }),
+                );
             return quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
         });
         recorded?.(solved.passed ? proofOf(solved) : undefined);
@@ -186,7 +191,19 @@ async function solveAll(
 }
 
 async function ensurePacksOf(lessons: readonly ChosenLesson[]): Promise<void> {
-    if (lessons.length > 0) await ensurePacks(lessons.flatMap(({ lesson }) => packsOfLesson(lesson)));
+    if (lessons.length === 0) return;
+    const frozen = await Promise.all([...new Set(lessons.map(({ course }) => course))].map(frozenIn));
+    await ensurePacks([
+        ...lessons.flatMap(({ lesson }) => packsOfLesson(lesson)),
+        ...frozen.flatMap(({ projects }) => packsOfFrozen(projects)),
+    ]);
+}
+
+const frozenIn = (folder: string) => readFrozen({ folder, shown: folder });
+
+/** With the frozen projects of the lesson's course. */
+async function inItsCourse({ course }: ChosenLesson, solve: () => Promise<SolvedLesson>): Promise<SolvedLesson> {
+    return withFrozenCourses([await frozenIn(course)], solve);
 }
 
 /**
@@ -239,7 +256,9 @@ async function watch(
         solve: async (chosen, signal) => {
             await ensurePacksOf([chosen]);
             await followed(chosen.lesson.id, voice, jobs > 1 && lessons.length > 1, news =>
-                solveLesson(chosen.lesson, { runs, prose, native, reloads, verbose }, news, { signal }),
+                inItsCourse(chosen, () =>
+                    solveLesson(chosen.lesson, { runs, prose, native, reloads, verbose }, news, { signal }),
+                ),
             );
             say("Waiting for changes. Press Ctrl-C to end.\n");
         },

@@ -1,5 +1,6 @@
 /** Which addresses offline use is about. Paths are relative to the site, as in site.json. */
 import { isContentAddressed } from "../base/content-addressed";
+import { isFrozenPartOfSite } from "../base/frozen-paths";
 
 export const WORKER_FILE = "offline-worker.js";
 export const MANIFEST_FILE = "app.webmanifest";
@@ -35,6 +36,7 @@ export const isImmutable = (path: string): boolean => path.startsWith("vm/") && 
 /** Whether a download can have this file. Everything else below the site belongs to the server, or to another site. */
 export const isDownloadable = (path: string): boolean =>
     FIXED.has(path) ||
+    isFrozenPartOfSite(path) ||
     /^vm\/(image\.json$|(bases|files|disk|internet|prepared)\/)/.test(path) ||
     /^(lessons|courses\/[a-z0-9-]+)\/.+\.(json|svg|png|jpg|webp|pdf)$/i.test(path);
 

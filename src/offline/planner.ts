@@ -1,13 +1,15 @@
 /** Works out which of the files in site.json each lesson needs. */
 import { decodeText, type Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
+import { FROZEN_LOCK, frozenPartPath } from "../base/frozen-paths";
 import { parseImage } from "../base/image-reference";
 import { inParallel } from "../base/parallel";
+import { parseLock, partsOf, type FrozenProject } from "../internet/frozen/lock";
 import { parseCatalogue, type Catalogue } from "../internet/hub/catalogue";
 import { adviceOn } from "../internet/hub/image-families";
 import { parseManifest as parseImageManifest } from "../internet/hub/manifest";
 import { UNBUILT_PATH } from "../internet/packs/unbuilt";
-import { lessonPath, picturePath } from "../lesson/lesson-address";
+import { lessonPath, picturePath, usesFrozenOf } from "../lesson/lesson-address";
 import type { SiteFile } from "../site/site-file";
 import { chunkPath, ChunkTable } from "../vm/disk/chunk-table";
 import { baseIdOf, basePath } from "../vm/image/base";
@@ -42,6 +44,8 @@ export const manifestPath = (base: string): string => `vm/${basePath(base)}`;
 
 export class Planner {
     readonly #groups: Record<string, PlannedFile[]> = {};
+    /** By course. */
+    readonly #projects = new Map<string, FrozenProject[]>();
 
     private constructor(
         private readonly files: SiteFiles,
@@ -79,14 +83,16 @@ export class Planner {
         const current = [baseIdOf(image), image.id];
         const preloaded = image.preloaded.map(({ ref }) => ref);
         for (const { id, images, indexes, prebuilt, bases } of lessons) {
+            const frozen = await this.#frozen(id);
             const groups = [
                 VM_GROUP,
                 plan.base,
                 this.#lesson(id),
                 ...(prebuilt === undefined ? [] : [this.#prebuilt(prebuilt)]),
-                ...["python", ...indexes].map(one => this.#index(one)),
+                ...[...new Set(["python", ...indexes, ...frozen.indexes])].map(one => this.#index(one)),
+                ...frozen.groups,
             ];
-            for (const repository of repositoriesFor([...preloaded, ...images], catalogue))
+            for (const repository of repositoriesFor([...preloaded, ...images, ...frozen.images], catalogue))
                 groups.push(await this.#repository(repository));
             for (const path of bases.filter(base => !current.includes(base)).map(manifestPath))
                 if (this.#file(path).length > 0)
@@ -110,6 +116,26 @@ export class Planner {
         const pictures = picturePath(id, "");
         this.#groups[`lesson ${id}`] = this.#matching(path => path === lessonPath(id) || path.startsWith(pictures));
         return `lesson ${id}`;
+    }
+
+    /** The frozen projects that answer in a lesson, and what they take from the catalogue. */
+    async #frozen(lesson: string): Promise<{ groups: string[]; images: string[]; indexes: string[] }> {
+        const groups: string[] = [];
+        const taken: FrozenProject["catalogue"][] = [];
+        for (const course of this.list.courses.filter(one => usesFrozenOf(lesson, one))) {
+            const lock = `courses/${course}/${FROZEN_LOCK}`;
+            if (!this.list.files[lock]) continue;
+            const projects = this.#projects.get(course) ?? parseLock(decodeText(await this.#read(lock)), lock);
+            this.#projects.set(course, projects);
+            const group = `frozen ${course}`;
+            this.#groups[group] ??= [
+                ...this.#file(lock),
+                ...partsOf(projects).flatMap(({ sha256 }) => this.#file(`courses/${course}/${frozenPartPath(sha256)}`)),
+            ];
+            groups.push(group);
+            taken.push(...projects.map(({ catalogue }) => catalogue));
+        }
+        return { groups, images: taken.flatMap(one => one.images), indexes: taken.flatMap(one => one.indexes) };
     }
 
     /** A group of its own: a cluster's checkpoint is large, and several lessons share it. */

@@ -2,6 +2,7 @@
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { join } from "node:path";
 import { DrydockError, messageOf } from "../base/errors";
+import { FROZEN_LOCK } from "../base/frozen-paths";
 import { locate, sendFile } from "../host/files";
 import { listen, type Certificate, type Listening } from "./listen";
 import {
@@ -30,6 +31,8 @@ export interface ServedFiles {
     file(id: string, path: string): Promise<string | Uint8Array | undefined>;
     /** All of them. Without it, they cannot be downloaded for offline use. */
     files?(id: string): Promise<ReadonlyMap<string, string | Uint8Array>>;
+    /** Those of frozen projects, which `files` leaves out. */
+    frozenParts?(id: string): Promise<ReadonlyMap<string, { bytes: number; sha256: string }>>;
 }
 
 export interface ServerOptions extends ServedImages {
@@ -260,6 +263,9 @@ function sendJson(response: ServerResponse, value: object): void {
 }
 
 async function sendConfig(response: ServerResponse, origins: Origins, options: ServerOptions): Promise<void> {
+    const frozen: string[] = [];
+    for (const id of options.courses?.ids ?? [])
+        if ((await options.courses?.file(id, FROZEN_LOCK)) !== undefined) frozen.push(id);
     sendJson(response, {
         ...(await options.site?.config()),
         previewOrigins: origins.previews,
@@ -267,12 +273,13 @@ async function sendConfig(response: ServerResponse, origins: Origins, options: S
         version: options.version ?? "development",
         image: await currentImageId(options),
         courses: options.courses?.ids ?? [],
+        ...(frozen.length > 0 && { frozen }),
         ...(options.author && { author: true }),
         ...options.config,
     });
 }
 
-/** By the ending of a course's files: what `packCourse` writes, and its pictures and handouts. */
+/** By the ending of a course's files: what `packCourse` writes, its pictures and handouts, and frozen files. */
 const courseTypes: Record<string, string> = {
     json: "application/json; charset=utf-8",
     svg: "image/svg+xml",
@@ -280,6 +287,7 @@ const courseTypes: Record<string, string> = {
     jpg: "image/jpeg",
     webp: "image/webp",
     pdf: "application/pdf",
+    bin: "application/octet-stream",
 };
 
 async function sendCourseFile(

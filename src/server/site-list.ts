@@ -17,6 +17,7 @@ export interface ListedSite extends ServedImages {
     courses?: {
         readonly ids: readonly string[];
         files?(id: string): Promise<ReadonlyMap<string, string | Uint8Array>>;
+        frozenParts?(id: string): Promise<ReadonlyMap<string, Listed[1]>>;
     };
 }
 
@@ -59,9 +60,12 @@ async function listFolder(folder: string, prefix: string, keep: (path: string) =
 
 async function listCourses({ courses }: ListedSite): Promise<Listed[]> {
     const listed: Listed[] = [];
-    for (const id of courses?.ids ?? [])
+    for (const id of courses?.ids ?? []) {
         for (const [path, content] of (await courses?.files?.(id)) ?? [])
             listed.push([`courses/${id}/${path}`, { bytes: Buffer.byteLength(content), sha256: sha256Of(content) }]);
+        for (const [path, part] of (await courses?.frozenParts?.(id)) ?? [])
+            listed.push([`courses/${id}/${path}`, part]);
+    }
     return listed;
 }
 

@@ -1,5 +1,6 @@
 /** The page and the courses of a site, with as much of the security policy in them as works without headers. */
 import { DrydockError } from "../base/errors";
+import { FROZEN_LOCK, isFrozenPartOfSite } from "../base/frozen-paths";
 import { commonHeaders, headersFor, isOnlineWorker } from "../server/headers";
 import { bytesOf } from "./content";
 import { filesBelow } from "./files-below";
@@ -29,7 +30,7 @@ export async function pageFiles(
     for (const [id, packed] of courses)
         for (const [path, content] of packed) files.set(`courses/${id}/${path}`, content);
     for (const [path, content] of files) {
-        if (!/^(lessons|courses)\//.test(path)) continue;
+        if (!/^(lessons|courses)\//.test(path) || isFrozenPartOfSite(path)) continue;
         if (!COURSE_FILE.test(path)) files.delete(path);
         else if (/\.svg$/i.test(path)) files.set(path, inertSvg(await bytesOf(content)));
     }
@@ -40,7 +41,8 @@ export async function pageFiles(
         files.set(path, withPolicy(path, html, { ...commonHeaders, ...headersFor(`/${path}`, { previews }, false) }));
     }
     const settings = { previewOrigins: previews, previewTabs: false, version, image, courses: [...courses.keys()] };
-    files.set("config.json", `${JSON.stringify({ ...settings, ...config })}\n`);
+    const frozen = settings.courses.filter(id => files.has(`courses/${id}/${FROZEN_LOCK}`));
+    files.set("config.json", `${JSON.stringify({ ...settings, ...(frozen.length > 0 && { frozen }), ...config })}\n`);
 
     const forHosts = hostFiles([...documents, ...[...files.keys()].filter(isOnlineWorker)], previews, scorm);
     return { files: new Map([...files, ...forHosts]), optional: [...forHosts.keys()] };

@@ -22,7 +22,7 @@ export interface SiteOptions {
     /** Ids of lessons of Drydock's own course to leave out. */
     withoutLessons?: readonly string[];
     /** Courses beside Drydock's own: by id, their files by path below courses/<id>/. */
-    courses?: ReadonlyMap<string, ReadonlyMap<string, string | Uint8Array>>;
+    courses?: ReadonlyMap<string, ReadonlyMap<string, Content>>;
     version: string;
     /** Further fields of config.json. */
     config?: Readonly<Record<string, unknown>>;

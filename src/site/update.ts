@@ -26,6 +26,7 @@ const LATE = [
     /^vm\/internet\/unbuilt\.json$/,
     /^vm\/bases\//,
     /^vm\/image\.json$/,
+    /^courses\/[^/]+\/frozen\.lock\.json$/,
     /^(lessons|courses\/[^/]+)\/(index|search)\.json$/,
     /^config\.json$/,
     /^[^/]+\.html$/,

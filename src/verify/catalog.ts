@@ -11,6 +11,7 @@ import { DrydockError } from "../base/errors";
 import { checkKinds } from "../checks/registry";
 import type { Catalog } from "../grades/grades";
 import type { GradedLesson } from "../grades/marks";
+import type { CoursePlace } from "../host/frozen/folder";
 import { underRules } from "../lesson/course-rules";
 import type { Lesson } from "../lesson/lesson";
 import { courseOf, inCourse } from "../lesson/lesson-address";
@@ -21,6 +22,7 @@ export interface SourceLesson extends GradedLesson {
     /** Its id within its course. */
     localId: string;
     courseId: string;
+    course: CoursePlace;
     /** Changes with any of its files. */
     digest(): string;
     /** As the student with this seed has it, with hidden checks. Throws "verify.broken-lesson". */
@@ -56,7 +58,7 @@ export async function readCatalog(folders: readonly string[]): Promise<SourceCat
     };
 }
 
-function lessonsIn({ files, about, shown }: CourseFolder, isOwn: boolean): SourceLesson[] {
+function lessonsIn({ files, about, shown, folder: root }: CourseFolder, isOwn: boolean): SourceLesson[] {
     const { course, folders, bases } = parseCourse(files, checkKinds);
     return course.parts
         .flatMap(part => part.lessons)
@@ -72,6 +74,7 @@ function lessonsIn({ files, about, shown }: CourseFolder, isOwn: boolean): Sourc
                 ...{ id: inCourse(isOwn ? undefined : about.id, id), title, version, challenge, steps, scoring },
                 localId: id,
                 courseId: about.id,
+                course: { folder: root, shown },
                 digest() {
                     const hash = createHash("sha256");
                     for (const [path, content] of [...own, ...(bases.get(folder) ?? [])])

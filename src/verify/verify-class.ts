@@ -1,6 +1,8 @@
 /** Verifies the challenges of a class, several at a time. */
 import type { GradedStudent } from "../grades/grades";
 import { pointsOf, type Mark } from "../grades/marks";
+import { readFrozen } from "../host/frozen/folder";
+import { withFrozenCourses } from "../host/frozen/scope";
 import { turns } from "../image-builder/workshop/turns";
 import type { SourceCatalog, SourceLesson } from "./catalog";
 import type { VerdictFile } from "./verdict-file";
@@ -42,9 +44,8 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
                 const began = performance.now();
                 const { lessons, seed } = await mark.submission.open();
                 const handed = lessons.find(({ id }) => id === mark.handedAs)!;
-                mark.verdicts = await verify(
-                    { handed, seed, progress: mark.progress, withSeed: lesson.withSeed },
-                    options,
+                mark.verdicts = await withFrozenCourses([await readFrozen(lesson.course)], () =>
+                    verify({ handed, seed, progress: mark.progress, withSeed: lesson.withSeed }, options),
                 );
                 earlier.set(key, mark.verdicts);
                 const { points, possible, label } = pointsOf(mark);
