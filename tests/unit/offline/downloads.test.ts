@@ -3,6 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { frozenPartPath } from "../../../src/base/frozen-paths";
+import { lockText } from "../../../src/internet/frozen/lock";
 import { Downloads } from "../../../src/offline/downloads";
 import { FileStore } from "../../../src/offline/file-store";
 import { urlOf } from "../../../src/offline/paths";
@@ -11,6 +13,7 @@ import { Records } from "../../../src/offline/records";
 import { SiteFiles } from "../../../src/offline/site-files";
 import { Responder } from "../../../src/offline/worker/responder";
 import { startServer, type RunningServer } from "../../../src/server/server";
+import { sha256 } from "../internet/wheels";
 import { FakeCaches } from "./fake-caches";
 import { chunkOf, layerOf, writeIn, writeTinyImage } from "./tiny-image";
 
@@ -18,12 +21,23 @@ const NEEDS: Record<string, { images: string[]; indexes: string[]; prebuilt?: st
     "part/plain": { images: [], indexes: [] },
     "part/redis": { images: ["redis:8"], indexes: ["debian"], prebuilt: "cluster-swarm" },
     "@other/part/mysql": { images: ["mysql:8", "redis:8"], indexes: [] },
+    "@shop/part/one": { images: [], indexes: [] },
 };
 const COURSE = new Map([
     ["index.json", "other's index"],
     ["part/mysql.json", "other's lesson"],
     ["part/mysql/picture.svg", "a picture"],
 ]);
+const PART = frozenPartPath(sha256("a tarball"));
+const FILES = { "npm/left/1.0.0.tgz": [{ bytes: 9, sha256: sha256("a tarball") }] };
+const SHOP = new Map([
+    [
+        "frozen.lock.json",
+        lockText([{ name: "shop", catalogue: { images: ["redis:8"], indexes: ["debian"] }, files: FILES }]),
+    ],
+    [PART, "a tarball"],
+]);
+const courseFiles = (id: string) => (id === "shop" ? SHOP : COURSE);
 const LARGE = "large ".repeat(20_000);
 
 let folder: string;
@@ -55,7 +69,11 @@ beforeEach(async () => {
         dist,
         image: async () => image,
         earlier: async () => earlier,
-        courses: { ids: ["other"], file: async (_id, path) => COURSE.get(path), files: async () => COURSE },
+        courses: {
+            ids: ["other", "shop"],
+            file: async (id, path) => courseFiles(id).get(path),
+            files: async id => courseFiles(id),
+        },
     });
 });
 
@@ -137,6 +155,17 @@ describe("a download", () => {
         expect(await offline(layerOf("mariadb"))).toBe("mariadb");
         expect(await offline("vm/internet/debian/pool/curl_8+deb13.deb")).toBe("a package");
         expect(await offline("courses/other/part/mysql/picture.svg")).toBe("a picture");
+    });
+
+    test("has the frozen projects of its own course only, and what they take from the catalogue", async () => {
+        await visit().add(["part/plain", "@other/part/mysql"]);
+        expect(await offline(`courses/shop/${PART}`)).toBeUndefined();
+        caches = new FakeCaches();
+        await visit().add(["@shop/part/one"]);
+        expect(await offline(`courses/shop/${PART}`)).toBe("a tarball");
+        expect(await offline("courses/shop/frozen.lock.json")).toBe(SHOP.get("frozen.lock.json"));
+        expect(await offline(layerOf("redis"))).toBe("redis");
+        expect(await offline("vm/internet/debian/pool/curl_8+deb13.deb")).toBe("a package");
     });
 
     test("has the lesson's prebuilt checkpoint, and no other", async () => {
