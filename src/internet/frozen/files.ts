@@ -1,4 +1,5 @@
 /** Reads a course's frozen files, and checks each part against the lockfile. */
+import { adviceFor } from "../../base/advice";
 import { decodeText, readAll, type Bytes } from "../../base/bytes";
 import { DrydockError } from "../../base/errors";
 import { FROZEN_LOCK, frozenPartPath } from "../../base/frozen-paths";
@@ -26,7 +27,10 @@ export async function readPart(files: Bundle, { sha256 }: FrozenPart, signal?: A
         new DrydockError(
             "frozen.bad-file",
             `The course's file ${path} ${problem}.`,
-            "The course's author can restore it, or run `bundle add project` again. Then reload the page.",
+            adviceFor({
+                page: "The course's author can restore it, or run `bundle add project` again. Then reload the page.",
+                commandLine: "Restore it, or run `bundle add project` again.",
+            }),
         );
     const { body } = await files.open(path, signal).catch((thrown: unknown) => {
         throw isMissing(thrown) ? bad("is missing") : thrown;
