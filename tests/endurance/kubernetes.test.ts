@@ -1,7 +1,7 @@
 // @packs kubernetes etcd nginx
 // @prebuilt playground/kubernetes
 /** Kubernetes stays healthy through long use and a frozen tab. tests/machine/packs has its restores with other clocks. */
-import { afterEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { KUBERNETES_PLAYGROUND } from "../../src/lesson/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
 import { kubernetesOf, rolledOut } from "./kubernetes";
@@ -45,7 +45,9 @@ const machine = playgroundMachine(KUBERNETES_PLAYGROUND);
 const kubernetes = kubernetesOf(machine);
 const { sh } = machine;
 
-afterEach(() => kubernetes.clear(), PATIENCE.timeout);
+machine.afterEachTest("tail -n 20 /var/log/kubernetes/*.log; kubectl get pods,events --request-timeout 1m", () =>
+    kubernetes.clear(),
+);
 
 testFrozenTab(machine, kubernetes);
 

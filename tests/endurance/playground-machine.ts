@@ -1,5 +1,5 @@
 /** One VM for a file's tests, so that what they do to it adds up. It starts from the prebuilt checkpoint if there is one. */
-import { afterAll, beforeAll, expect } from "vitest";
+import { afterAll, afterEach, beforeAll, expect } from "vitest";
 import { openTarget, type OpenTarget } from "../../src/authoring/solve-target";
 import { terminalOn, VM } from "../../src/base/hosts";
 import { plainText } from "../../src/base/plain-text";
@@ -14,6 +14,8 @@ export interface PlaygroundMachine {
     sh: (line: string) => Promise<string>;
     /** The same on the VM, where the first terminal is on a host. */
     vm: (line: string) => Promise<string>;
+    /** Cleans up. If the test or that fails, prints the output of `diagnose`: the failure may not recur. */
+    afterEachTest(diagnose: string, cleanUp: () => Promise<void>): void;
 }
 
 export function playgroundMachine(id: string): PlaygroundMachine {
@@ -35,6 +37,16 @@ export function playgroundMachine(id: string): PlaygroundMachine {
     return {
         get target() {
             return target!;
+        },
+        afterEachTest(diagnose, cleanUp) {
+            const report = async () => console.log(await typeInto(terminalOn(VM))(`${diagnose}; uptime; free -m`));
+            afterEach(async ({ task }) => {
+                if (task.result?.state === "fail") await report();
+                await cleanUp().catch(async (thrown: unknown) => {
+                    await report();
+                    throw thrown;
+                });
+            }, PATIENCE.timeout);
         },
         sh: typeInto(1),
         vm: typeInto(terminalOn(VM)),

@@ -1,6 +1,6 @@
 // @prebuilt playground/swarm
 /** A swarm of three hosts stays healthy through long use, jumps of the clock and the Cluster panel's faults. */
-import { afterEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import type { FaultChange } from "../../src/faults/faults";
 import { SWARM_PLAYGROUND } from "../../src/lesson/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
@@ -23,7 +23,11 @@ async function restartHost(): Promise<void> {
     expect(await started()).not.toBe(before);
 }
 
-afterEach(() => swarm.clear(), PATIENCE.timeout);
+machine.afterEachTest(
+    "on node1 sh -c 'docker node ls; docker service ls -q | xargs -r docker service ps --no-trunc'; " +
+        "for host in node1 node2 node3; do echo $host; on $host tail -n 40 /var/log/dockerd.log; done",
+    () => swarm.clear(),
+);
 
 test("restore: every node's certificate lasts ten years", async () => {
     const lasts = `openssl x509 -noout -checkend ${10 * 365 * 86_400} -in $file`;
