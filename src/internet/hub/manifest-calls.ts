@@ -1,4 +1,5 @@
 import { readAll, type Bytes } from "../../base/bytes";
+import { isNotBuilt } from "../packs/unbuilt";
 import { tellAct } from "./act";
 import { mediaTypeOf, mustBeAllowed, unsupported, type Call } from "./call";
 import { parseDigest } from "./digest";
@@ -40,7 +41,7 @@ async function getManifest(call: Call, reference: string): Promise<Response> {
     if ((await registry.exists(name)) || (await standIns.covers(name)))
         await gate.check(request, [{ type: "repository", name, actions: ["pull"] }]);
     mustBeReference(reference);
-    const found = (await registry.manifest(name, reference)) ?? (await inItsPlace(call, reference));
+    const found = await ownOrStandIn(call, reference);
     if (!found) throw await unknown(call, reference);
     const { digest, mediaType, bytes, origin } = await forOldClients(call, reference, found);
     tell({ kind: "answerer", by: origin });
@@ -52,6 +53,15 @@ async function getManifest(call: Call, reference: string): Promise<Response> {
         ETag: `"${digest}"`,
     };
     return new Response(request.method === "HEAD" ? null : bytes, { status: 200, headers });
+}
+
+async function ownOrStandIn(call: Call, reference: string): Promise<FoundManifest | undefined> {
+    const own = await call.registry.manifest(call.name, reference).catch(async (thrown: unknown) => {
+        const other = isNotBuilt(thrown) && (await inItsPlace(call, reference));
+        if (!other) throw thrown;
+        return other;
+    });
+    return own ?? inItsPlace(call, reference);
 }
 
 async function inItsPlace({ name, standIns, tell }: Call, reference: string): Promise<FoundManifest | undefined> {

@@ -8,8 +8,9 @@ import { decodeText, encodeText, readAll, type Bytes } from "../../base/bytes";
 import { DrydockError } from "../../base/errors";
 import type { StandIn } from "../../base/missing-image";
 import type { Readable } from "../../base/store";
+import { isNotBuilt } from "../packs/unbuilt";
 import { digestOf, parseDigest, type Digest } from "./digest";
-import { adviceOn, spelled, type ShelvedImage } from "./image-families";
+import { adviceOn, spelled, type Shelf, type ShelvedImage } from "./image-families";
 import { isIndexType, longestManifest, parseManifest } from "./manifest";
 import type { FoundBlob, FoundManifest, Registry } from "./registry";
 
@@ -47,10 +48,9 @@ export class StandIns {
 
     /** What answers for a tag that the registry does not have; undefined when nothing does. */
     async byTag(name: string, tag: string): Promise<{ manifest: FoundManifest; told: StandIn } | undefined> {
-        const { standIn, always } = adviceOn(name, tag, await this.registry.shelf());
-        if (!standIn || !(always || this.on.state)) return undefined;
-        const image = await this.#imageFor386(standIn);
-        if (!image) return undefined;
+        const found = await this.#choose(name, tag, await this.registry.shelf());
+        if (!found) return undefined;
+        const { standIn, image } = found;
         const told = { asked: spelled({ name, tag }), answered: spelled(standIn) };
         const served = await this.#relabelled(image, standIn.name, told);
         const key = `${name}@${served.manifest.digest}`;
@@ -58,6 +58,26 @@ export class StandIns {
         this.#served.set(key, served);
         while (this.#served.size > mostServed) this.#served.delete(this.#served.keys().next().value!);
         return served;
+    }
+
+    /** Passes over an image whose pack cannot be built here, as on a site without it, if the family has another. */
+    async #choose(
+        name: string,
+        tag: string,
+        shelf: Shelf,
+    ): Promise<{ standIn: ShelvedImage; image: FoundManifest } | undefined> {
+        const { standIn, always } = adviceOn(name, tag, shelf);
+        if (!standIn || !(always || this.on.state)) return undefined;
+        try {
+            const image = await this.#imageFor386(standIn);
+            return image && { standIn, image };
+        } catch (thrown) {
+            if (!isNotBuilt(thrown)) throw thrown;
+            const others = [...shelf.get(standIn.name)!].filter(one => one !== standIn.tag);
+            const next = await this.#choose(name, tag, new Map(shelf).set(standIn.name, others));
+            if (!next) throw thrown;
+            return next;
+        }
     }
 
     /** A manifest that was served under that name. */

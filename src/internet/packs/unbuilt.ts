@@ -12,6 +12,8 @@ const packSchema = v.object({
     summary: v.string(),
     /** The folder below internet/ of the package index that it fills. */
     index: v.optional(v.string()),
+    /** Of a pack that adds to another's index: requests for other packages need not wait for it. */
+    packages: v.optional(v.array(v.string())),
     /** A site was written without it. */
     leftOut: v.optional(v.literal(true)),
     /** `name` with its owner: "library/nginx". */
@@ -47,6 +49,9 @@ export const notBuilt = ({ name, summary, leftOut }: UnbuiltPack): DrydockError 
             ? `Whoever publishes the site can add it: drydock site --pack ${name}`
             : `Whoever hosts Drydock can build it: npm run drydock -- image build ${name}`,
     );
+
+export const isNotBuilt = (thrown: unknown): boolean =>
+    thrown instanceof DrydockError && thrown.code === "pack.not-built";
 
 /** For places where nothing can be built. */
 export const cannotBuild: BuildPack = pack => Promise.reject(notBuilt(pack));
