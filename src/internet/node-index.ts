@@ -22,24 +22,32 @@ const versionSchema = v.object({
     shasum: v.string(),
 });
 
-const indexSchema = v.object({ packages: v.record(v.string(), v.array(versionSchema)) });
+const listedSchema = v.pick(versionSchema, ["manifest", "integrity"]);
 
-export type NodeVersion = v.InferOutput<typeof versionSchema>;
+const indexSchema = v.object({
+    packages: v.record(v.string(), v.array(versionSchema)),
+    /** Optional packages for other systems. They have no tarball here, but a lockfile must list them to work there. */
+    otherPlatforms: v.optional(v.array(listedSchema), []),
+});
+
+export type NodeVersion = v.InferOutput<typeof listedSchema> & Partial<v.InferOutput<typeof versionSchema>>;
 
 /** Versions by package name ("express", "@redis/client"), lowest first. */
 export type NodeIndex = ReadonlyMap<string, readonly NodeVersion[]>;
 
 /** Rejects with "internet.damaged" if the index is not in the form that the image build writes. */
 export async function readNodeIndex(bundle: Bundle, signal?: AbortSignal): Promise<NodeIndex> {
-    const { packages } = await readIndex(
+    const { packages, otherPlatforms } = await readIndex(
         bundle,
         `${NODE_FOLDER}index.json`,
         indexSchema,
         "JavaScript packages",
         signal,
     );
+    const all = new Map<string, NodeVersion[]>(Object.entries(packages));
+    for (const one of otherPlatforms) all.set(one.manifest.name, [...(all.get(one.manifest.name) ?? []), one]);
     return new Map(
-        Object.entries(packages).map(([name, versions]) => [
+        [...all].map(([name, versions]) => [
             name,
             versions.toSorted((a, b) => compare(a.manifest.version, b.manifest.version)),
         ]),

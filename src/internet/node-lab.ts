@@ -6,12 +6,14 @@
  * so that an installation neither waits nor warns.
  */
 import { type Context, Hono } from "hono";
+import valid from "semver/functions/valid";
 import { misspelt } from "../base/closest";
 import type { Readable } from "../base/store";
 import type { Bundle } from "./internet";
 import { kept } from "./bundle-index";
 import { sendBundleFile } from "./bundle-file";
 import { NODE_FOLDER, type NodeIndex, type NodeVersion, readNodeIndex, tarballPath } from "./node-index";
+import type { Tell } from "./told";
 
 /** The short form, which has what an installer needs. */
 export const INSTALL_TYPE = "application/vnd.npm.install-v1+json";
@@ -43,6 +45,17 @@ export function nodeLab(bundle: Bundle, { standIns }: { standIns?: Readable<bool
             : c.text(`${overview(await index())}\n`),
     );
     app.get("/-/ping", c => c.json({}));
+    // for the npm and yarn of the node image: vm-images/hub/node/sandbox
+    app.get("/-/sandbox/stand-ins", c => c.json(standIns?.state ?? false));
+    app.post("/-/sandbox/stand-ins", async c => {
+        const { name = "", asked = "", answered } = c.req.query();
+        const isHere = (await index()).get(name)?.some(({ manifest }) => manifest.version === answered);
+        if (!isHere || valid(asked) !== asked)
+            return c.json({ error: "name a package of node.lab and two versions" }, 400);
+        const standIn = { asked: `${name}@${asked}`, answered: `${name}@${answered}` };
+        (c.env as { tell: Tell }).tell({ kind: "package-stand-in", standIn });
+        return c.json({});
+    });
     app.post("/-/npm/v1/security/advisories/bulk", c => c.json({}));
     app.post("/-/npm/v1/security/audits/quick", c =>
         c.json({
@@ -83,14 +96,14 @@ export function nodeLab(bundle: Bundle, { standIns }: { standIns?: Readable<bool
         if (!versions) return missing(c, name, packages);
         if (rest.startsWith("/-/")) {
             const version = versions.find(one => tarballPath(one) === path);
-            if (version)
+            if (version?.file !== undefined)
                 return sendBundleFile(c.req.raw, bundle, NODE_FOLDER + version.file, {
                     etag: version.integrity,
                     type: "application/octet-stream",
                 });
             return c.json(
                 {
-                    error: `${path.slice(path.lastIndexOf("/") + 1)} is not in this sandbox; of ${name} it has ${versionList(versions)}. If package-lock.json asks for it: rm package-lock.json, and npm install`,
+                    error: `${path.slice(path.lastIndexOf("/") + 1)} is not in this sandbox; of ${name} it has ${versionList(versions)}. If package-lock.json asks for it: rm package-lock.json, and npm install. Or turn on stand-ins in the network panel.`,
                 },
                 404,
             );
@@ -134,7 +147,7 @@ const versionList = (versions: readonly NodeVersion[]): string => versions.map(o
 function distOf(version: NodeVersion, origin: string) {
     return {
         integrity: version.integrity,
-        shasum: version.shasum,
+        shasum: version.shasum ?? "", // yarn would write "#undefined" into its lockfile
         tarball: origin + tarballPath(version),
         fileCount: version.fileCount,
         unpackedSize: version.unpackedBytes,

@@ -4,6 +4,8 @@ import { readIndex } from "./bundle-index";
 import type { Bundle } from "./internet";
 
 export const PYTHON_FOLDER = "internet/python/";
+/** The pack `pip`, which has an index of the same form. */
+export const PIP_FOLDER = "internet/pip/";
 
 const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/));
 
@@ -31,8 +33,8 @@ export type PythonIndex = ReadonlyMap<string, readonly PythonFile[]>;
 export const normalizedName = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, "-");
 
 /** Rejects with "internet.damaged" if the index is not in the form that the image build writes. */
-export async function readPythonIndex(bundle: Bundle, signal?: AbortSignal): Promise<PythonIndex> {
-    const { packages } = await readIndex(bundle, `${PYTHON_FOLDER}index.json`, indexSchema, "Python packages", signal);
+export async function readPythonIndex(bundle: Bundle, folder = PYTHON_FOLDER): Promise<PythonIndex> {
+    const { packages } = await readIndex(bundle, `${folder}index.json`, indexSchema, "Python packages");
     return new Map(Object.entries(packages).map(([name, files]) => [normalizedName(name), files]));
 }
 

@@ -11,17 +11,9 @@ import { escapeHtml } from "../base/escape-html";
 import type { Readable } from "../base/store";
 import type { Bundle } from "./internet";
 import { sendBundleFile } from "./bundle-file";
-import { kept } from "./bundle-index";
-import { lackingPython } from "./python-lacking";
-import {
-    normalizedName,
-    PYTHON_FOLDER,
-    type PythonFile,
-    type PythonIndex,
-    readLeftOutPython,
-    readPythonIndex,
-    versionOf,
-} from "./python-index";
+import { lackingPython, requiredName } from "./python-lacking";
+import { normalizedName, type PythonIndex, readLeftOutPython, versionOf } from "./python-index";
+import { PIP_PATH, pythonPackages, type OfferedFile } from "./python-packages";
 
 const JSON_TYPE = "application/vnd.pypi.simple.v1+json";
 const HTML_TYPE = "application/vnd.pypi.simple.v1+html";
@@ -30,7 +22,7 @@ const document = (title: string, body: string): string =>
     `<!DOCTYPE html>\n<html><head><meta name="pypi:repository-version" content="1.1"><title>${escapeHtml(title)}</title></head>\n<body>\n${body}\n</body></html>\n`;
 
 export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<boolean> } = {}): Hono {
-    const index = kept(() => readPythonIndex(bundle));
+    const { now: index, build } = pythonPackages(bundle);
     const wanted = (c: Parameters<typeof accepts>[0]) =>
         accepts(c, { header: "Accept", supports: [JSON_TYPE, HTML_TYPE, "text/html"], default: "text/html" });
 
@@ -38,9 +30,14 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
     app.get("/", async c => c.text(`${overview(await index())}\n`));
     // pip shows nothing of a refusal; the start of pip in the python image asks this when the usual index did not do
     app.get("/lacking", async c => {
+        const requirement = c.req.query("requirement") ?? "";
+        const name = requiredName(requirement);
+        const unbuilt = await build(name);
         const versions = versionsOf(await index());
         const leftOut = await readLeftOutPython(bundle);
-        return c.json(lackingPython(c.req.query("requirement") ?? "", versions, standIns?.state ?? false, leftOut));
+        if (unbuilt && !versions.has(name) && !leftOut.includes(name))
+            return c.json({ words: `${name} is missing. ${unbuilt.message} ${unbuilt.advice}` });
+        return c.json(lackingPython(requirement, versions, standIns?.state ?? false, leftOut));
     });
     app.get("/simple", c => c.redirect("/simple/", 301));
     app.get("/simple/", async c => {
@@ -63,7 +60,8 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
     app.get("/simple/:name/", async c => {
         const name = normalizedName(c.req.param("name"));
         if (name !== c.req.param("name")) return c.redirect(`/simple/${name}/`, 301);
-        const packages = await index();
+        let packages = await index();
+        if (!packages.has(name) && !(await build(name))) packages = await index();
         const files = packages.get(name);
         if (!files)
             return c.text(
@@ -78,17 +76,18 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
             "Content-Type": `${type}; charset=utf-8`,
         });
     });
-    app.on(["GET", "HEAD"], "/files/:filename", async c => {
+    app.on(["GET", "HEAD"], ["/files/:filename", `${PIP_PATH}:filename`], async c => {
         const filename = c.req.param("filename");
+        const url = c.req.path.replace(/[^/]*$/, "") + filename;
         for (const files of (await index()).values())
             for (const file of files) {
-                if (file.filename === filename)
-                    return sendBundleFile(c.req.raw, bundle, PYTHON_FOLDER + filename, {
+                if (file.url === url)
+                    return sendBundleFile(c.req.raw, bundle, file.path, {
                         etag: file.sha256,
                         type: "application/octet-stream",
                     });
-                if (file.metadataSha256 !== undefined && `${file.filename}.metadata` === filename)
-                    return sendBundleFile(c.req.raw, bundle, PYTHON_FOLDER + filename, {
+                if (file.metadataSha256 !== undefined && `${file.url}.metadata` === url)
+                    return sendBundleFile(c.req.raw, bundle, `${file.path}.metadata`, {
                         etag: file.metadataSha256,
                         type: "text/plain; charset=utf-8",
                     });
@@ -108,7 +107,7 @@ function overview(packages: PythonIndex): string {
     return `It has ${lines.length} packages, with their versions:\n${lines.join("\n")}`;
 }
 
-function projectJson(name: string, files: readonly PythonFile[]): unknown {
+function projectJson(name: string, files: readonly OfferedFile[]): unknown {
     return {
         meta: { "api-version": "1.1" },
         name,
@@ -117,7 +116,7 @@ function projectJson(name: string, files: readonly PythonFile[]): unknown {
             const core = file.metadataSha256 === undefined ? false : { sha256: file.metadataSha256 };
             return {
                 filename: file.filename,
-                url: `/files/${file.filename}`,
+                url: file.url,
                 hashes: { sha256: file.sha256 },
                 size: file.bytes,
                 ...(file.requiresPython ? { "requires-python": file.requiresPython } : {}),
@@ -128,10 +127,10 @@ function projectJson(name: string, files: readonly PythonFile[]): unknown {
     };
 }
 
-function projectLink(file: PythonFile): string {
+function projectLink(file: OfferedFile): string {
     const hash = `sha256=${file.metadataSha256}`;
     const core =
         file.metadataSha256 === undefined ? "" : ` data-core-metadata="${hash}" data-dist-info-metadata="${hash}"`;
     const python = file.requiresPython ? ` data-requires-python="${escapeHtml(file.requiresPython)}"` : "";
-    return `<a href="/files/${file.filename}#sha256=${file.sha256}"${python}${core}>${file.filename}</a><br>`;
+    return `<a href="${file.url}#sha256=${file.sha256}"${python}${core}>${file.filename}</a><br>`;
 }

@@ -7,6 +7,8 @@ export interface LackingPython {
     standIns?: Record<string, string[]>;
 }
 
+export const requiredName = (requirement: string): string => normalizedName(/^[\w.-]*/.exec(requirement)?.[0] ?? "");
+
 /**
  * What to say of a requirement that the index cannot meet, "flask==1.1.2" or "nosuch[extra]>=2". Empty where pip found several that
  * do not go together and named none of them.
@@ -17,7 +19,7 @@ export function lackingPython(
     standInsOn: boolean,
     leftOut: readonly string[] = [],
 ): LackingPython {
-    const name = normalizedName(/^[\w.-]*/.exec(requirement)?.[0] ?? "");
+    const name = requiredName(requirement);
     const there = versions.get(name);
     if (there === undefined && leftOut.includes(name))
         return {

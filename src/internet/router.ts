@@ -64,7 +64,7 @@ export function createInternet(
             return failure(host, thrown);
         });
         app.notFound(({ req }) => text(404, `${host} (inside the page) has no ${req.path}.\n${offer()}`));
-        sites.set(host, async request => app.fetch(request));
+        sites.set(host, async (request, tell = untold) => app.fetch(request, { tell }));
     }
     sites.set(ownPythonHost, sites.get("python.lab")!);
     sites.set(installerHost, async () => text(200, installerScript));
@@ -79,6 +79,10 @@ export function createInternet(
         if (wantsIndex && pathname.startsWith("/simple/"))
             return Response.redirect(`https://python.lab${pathname}`, 302);
         tell({ kind: "unknown-host" });
+        // a lockfile names the registry of the computer that wrote it
+        const tarball = /(\/@[^/]+)?\/[^/@]+\/-\/[^/]+\.tgz$/.exec(pathname)?.[0];
+        if (tarball && /^(npm|yarn|pnpm)\//.test(request.headers.get("User-Agent") ?? ""))
+            return Response.redirect(`http://node.lab${tarball}`, 302);
         return absentHost(request, offer());
     };
 }

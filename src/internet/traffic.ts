@@ -39,7 +39,7 @@ export interface Exchange {
     readonly act: RegistryAct | undefined;
     /** The image that it asked for and that is not here. */
     readonly missing?: MissingImage;
-    /** The image that answered in the place of another. */
+    /** The image or package that answered in the place of another. */
     readonly standIn?: StandIn;
 }
 
@@ -86,7 +86,8 @@ export class Traffic implements Readable<readonly Exchange[]> {
                 else if (told.kind === "frozen") answerer = "frozen";
                 else if (told.kind === "registry") this.#change(id, () => ({ act: told.act }));
                 else if (told.kind === "missing-image") this.#change(id, () => ({ missing: told.image }));
-                else if (told.kind === "stand-in") this.#change(id, () => ({ standIn: told.standIn }));
+                else if (told.kind === "stand-in" || told.kind === "package-stand-in")
+                    this.#change(id, () => ({ standIn: told.standIn }));
                 else if (told.kind === "outside")
                     this.#change(id, () => ({ online: told.address, problem: told.problem }));
                 tell?.(told);

@@ -9,7 +9,7 @@ import { parseCatalogue, type Catalogue } from "../internet/hub/catalogue";
 import { adviceOn } from "../internet/hub/image-families";
 import { parseManifest as parseImageManifest } from "../internet/hub/manifest";
 import { UNBUILT_PATH } from "../internet/packs/unbuilt";
-import { lessonPath, picturePath, usesFrozenOf } from "../lesson/lesson-address";
+import { lessonPath, picturePath, courseOf, isPlayground, usesFrozenOf } from "../lesson/lesson-address";
 import type { SiteFile } from "../site/site-file";
 import { chunkPath, ChunkTable } from "../vm/disk/chunk-table";
 import { baseIdOf, basePath } from "../vm/image/base";
@@ -84,12 +84,14 @@ export class Planner {
         const preloaded = image.preloaded.map(({ ref }) => ref);
         for (const { id, images, indexes, prebuilt, bases } of lessons) {
             const frozen = await this.#frozen(id);
+            // Drydock's own lessons do with the core's Python packages; what others install is unknown
+            const python = image.internet.pip && (isPlayground(id) || courseOf(id)) ? ["python", "pip"] : ["python"];
             const groups = [
                 VM_GROUP,
                 plan.base,
                 this.#lesson(id),
                 ...(prebuilt === undefined ? [] : [this.#prebuilt(prebuilt)]),
-                ...[...new Set(["python", ...indexes, ...frozen.indexes])].map(one => this.#index(one)),
+                ...[...new Set([...python, ...indexes, ...frozen.indexes])].map(one => this.#index(one)),
                 ...frozen.groups,
             ];
             for (const repository of repositoriesFor([...preloaded, ...images, ...frozen.images], catalogue))

@@ -1,6 +1,7 @@
 /** Follows the guest's requests during a build: what the catalogue answered, and when the last one ended. */
 import { familiarImage } from "../../base/image-reference";
 import type { Internet } from "../../internet/internet";
+import { PIP_PATH } from "../../internet/python-packages";
 import type { Told } from "../../internet/told";
 
 /** The folders of the package indexes that are packs of their own. */
@@ -9,6 +10,10 @@ const INDEXES = new Map([
     ["node.lab", "node"],
     ["go.lab", "go"],
 ]);
+
+function indexOf({ hostname, pathname }: URL): string | undefined {
+    return hostname === "python.lab" && pathname.startsWith(PIP_PATH) ? "pip" : INDEXES.get(hostname);
+}
 
 export class Requests {
     readonly images = new Set<string>();
@@ -42,9 +47,10 @@ export class Requests {
     }
 
     #note({ url, method }: Request, { ok }: Response, heard: readonly Told[]): void {
-        const index = INDEXES.get(new URL(url).hostname);
-        // also after a 404, which go needs and only the pack can give. npm's audit, a POST, does not read the index
-        if (index !== undefined && method === "GET") this.indexes.add(index);
+        const index = indexOf(new URL(url));
+        // also after a 404, which go needs and only the pack can give. npm's audit, a POST, and its question
+        // about stand-ins do not read the index
+        if (index !== undefined && method === "GET" && !url.includes("/-/sandbox/")) this.indexes.add(index);
         if (!ok) return;
         const standIn = heard.find(told => told.kind === "stand-in")?.standIn;
         const act = heard.find(told => told.kind === "registry")?.act;

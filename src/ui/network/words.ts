@@ -18,7 +18,7 @@ export const whoWords: Record<Who, { short: string; long: string }> = {
     },
     "stand-in": {
         short: "Stand-in",
-        long: "Served inside the page by another image than the one asked for. Nothing left the page.",
+        long: "Served inside the page by another image or version than the one asked for. Nothing left the page.",
     },
     browser: {
         short: "This browser",

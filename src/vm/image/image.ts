@@ -88,6 +88,7 @@ export interface ImageManifest {
     /** Lists of the content that the page answers from, each in the same folder as the files it lists. */
     internet: {
         /** wheels */ python: ImageFile;
+        /** more wheels; absent in images of earlier releases */ pip?: ImageFile;
         /** .deb files */ debian: ImageFile;
         /** npm's tarballs */ node: ImageFile;
         /** Go modules */ go: ImageFile;

@@ -39,7 +39,7 @@ const manifest = v.object({
     snapshot: v.object({ file, raw: v.object({ bytes: positive, sha256 }), memory: positive, code: v.optional(code) }),
     precompiled: v.optional(precompiled),
     preloaded: v.array(v.object({ ref: v.string(), digest: v.string(), bytes: count, contents: v.string() })),
-    internet: v.object({ python: file, debian: file, node: file, go: file, hub: file }),
+    internet: v.object({ python: file, pip: v.exactOptional(file), debian: file, node: file, go: file, hub: file }),
     packs: v.optional(v.array(v.object({ name: v.string(), id: v.string(), bytes: count }))),
     builtAt: v.string(),
 });
