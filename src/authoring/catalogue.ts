@@ -40,9 +40,17 @@ function packageRows(wishes: Wishes, lock: ImageLock): string[][] {
     ];
     // go.sum also has a line for each go.mod that is only read
     const modules = lock.goModules.filter(line => !line.includes("/go.mod "));
+    const pip = lock.pip ? [...lock.pip.wheels, ...lock.pip.sources] : [];
     return [
         row("apt-get", "debian.lab", "debian", wishes.archive, Object.keys(lock.debian.archive).length),
         row("pip", "python.lab", "python", wishes.wheels.requirements, lock.wheels.length),
+        row(
+            "pip",
+            "python.lab",
+            "pip",
+            [...wishes.pip.groups.flat(), ...wishes.pip.compiled].map(one => one.replace(".*", "")),
+            pip.length,
+        ),
         row("npm", "node.lab", "node", wishes.npm, lock.npm.length),
         row("go", "go.lab", "go", wishes.goModules, modules.length),
     ];

@@ -10,7 +10,7 @@ import { requireCheckout } from "../host/project";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { installDebianPackages } from "../host/debian-packages";
 import { packNamed, packs } from "../image-builder/packs/list";
-import { writeLock } from "../image-builder/pins/lock";
+import { writeLock } from "../image-builder/pins/write-lock";
 import { createReporter, megabytes } from "../image-builder/workshop/reporter";
 import { withBuilder } from "./build/builder";
 import { requireBuildHost } from "./build/fixed-image";
@@ -35,6 +35,7 @@ export const image: Command = {
                  \`start\` uses it from then on, until you run \`image build\`
   use ID         use an image that is in the cache already, such as one copied from another computer
   lock           pin the package versions that the mirrors have today, in vm-images/image.lock.json
+    --keep       keep the pins of the core's wheels and of npm packages, so that adding a package rebuilds only its pack
   prune          remove old builds. Students' checkpoints on a removed base no longer resume, so on a terminal it asks first
     --keep N     how many bases, and outputs of each stage, to keep (default 3)
     --dry-run    only say what would go, and what that costs
@@ -56,7 +57,7 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
             case "use":
                 return useImage(rest);
             case "lock":
-                return lock();
+                return lock(rest);
             case "prune":
                 return pruneCommand(rest);
             case "packages":
@@ -110,16 +111,20 @@ function describe({ id, folder, manifest }: BuiltImage): string {
     return `VM image ${id}: snapshot ${megabytes(manifest.snapshot.file.bytes)}, kernel ${megabytes(manifest.kernel.bytes)}, containers ${manifest.preloaded.map(entry => entry.ref).join(", ")}\n${folder}`;
 }
 
-async function lock(): Promise<number> {
+async function lock(argv: string[]): Promise<number> {
+    const { values } = parseArgs({ args: argv, options: { keep: { type: "boolean", default: false } } });
     requireCheckout("Changing the lock file");
     await mkdir(join(cacheFolder(), "logs"), { recursive: true });
     const report = createReporter(process.stderr);
     const stage = report.begin("lock");
     try {
-        const changes = await writeLock({
-            log: join(cacheFolder(), "logs/lock.log"),
-            progress: text => stage.progress(text),
-        });
+        const changes = await writeLock(
+            {
+                log: join(cacheFolder(), "logs/lock.log"),
+                progress: text => stage.progress(text),
+            },
+            values.keep,
+        );
         stage.done("built");
         console.log(changes.length === 0 ? "Nothing changed." : changes.join("\n"));
         return 0;

@@ -5,7 +5,7 @@ import { packsOfFrozen } from "../authoring/frozen/needs";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import { readFrozen, verifyFrozen } from "../host/frozen/folder";
-import { CORE, KUBERNETES, packs as allPacks, withNeeds } from "../image-builder/packs/list";
+import { CORE, KUBERNETES, packs as allPacks, PIP, withNeeds } from "../image-builder/packs/list";
 import { isPlayground } from "../lesson/lesson-address";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
@@ -68,7 +68,7 @@ export async function siteContent(
     if (withoutLessons.length > 0)
         tell(`These lessons are left out; --pack ${KUBERNETES} adds them: ${withoutLessons.join(", ")}.`);
     const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
-    const wholeCore = others.length > 0 || asked.includes(CORE) || asked.includes("all");
+    const wholeCore = others.length > 0 || asked.includes(CORE) || beyondOwn.includes(PIP);
     return {
         packs: withNeeds([...own.flatMap(packsOfLesson), ...ofImages, ...beyondOwn]),
         // apt is a quarter of a site, for the two packages of one lesson; what another course's students install is unknown

@@ -19,9 +19,11 @@ import { debsStage } from "./stages/debs";
 import { diskStage } from "./stages/disk";
 import { emulatorStage } from "./stages/emulator";
 import { goModulesStage } from "./stages/go-modules";
+import { guestGitStage } from "./stages/guest-git";
 import type { Inputs } from "./stages/inputs";
 import { kernelStage } from "./stages/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
+import { pipProjects, pipStage } from "./stages/pip";
 import { agentStage, runtimeStage } from "./stages/programs";
 import { snapshotStage } from "./stages/snapshot";
 import { trustStage } from "./stages/trust";
@@ -67,6 +69,7 @@ export async function planImage(workshop: Workshop): Promise<Plan> {
     const images = await containerImageStages(inputs, { base: baseRoot, trust });
     const indexes = {
         python: await wheelsStage(inputs, baseRoot),
+        pip: await pipStage(inputs, baseRoot),
         debian: debsStage(inputs, trust),
         node: npmPackagesStage(inputs),
         go: goModulesStage(inputs),
@@ -97,7 +100,8 @@ export async function planImage(workshop: Workshop): Promise<Plan> {
                       description: image.contents,
                       tags: pinnedRefsOf(image, inputs).map(ref => ref.slice(ref.indexOf(":") + 1)),
                   }));
-        return { stage: packStage(workshop, name, parts), unbuilt: { name, summary, index, repositories } };
+        const packages = index === "pip" ? pipProjects(lock) : undefined;
+        return { stage: packStage(workshop, name, parts), unbuilt: { name, summary, index, packages, repositories } };
     }
     const offeredRefs = (): string[] => [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
     const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
@@ -115,6 +119,7 @@ export async function planImage(workshop: Workshop): Promise<Plan> {
             inputs,
             {
                 guestRoot: await debianRootStage(inputs, trust, "guest-root", lock.debian.guest),
+                git: guestGitStage(inputs),
                 runtime: await runtimeStage(inputs),
                 agent: await agentStage(inputs),
                 preloaded: hubStage(inputs, "preloaded", preloaded),

@@ -3,7 +3,7 @@ import type { Lesson } from "./lesson";
 /** Commands that ask one of the sandbox's package indexes, by the index's folder in the VM image. */
 const clients = {
     debian: /\b(apt|apt-get|apk) (-\S+ )*(update|install|add)\b/,
-    node: /\b(npm (install|i|ci|add)|npx)\b/,
+    node: /\b(npm (install|i|ci|add)|npx|yarn)\b/,
     go: /\bgo (get|install|mod)\b/,
 };
 

@@ -135,11 +135,6 @@ ENV PATH="$PATH:/home/legacy/jre/bin"
         {
             type: "wget https://github.com/wagoodman/dive/releases/download/v0.7.2/dive_0.7.2_linux_amd64.deb",
             refused: "here",
-            says: /Install it with: .* wget$/,
-        },
-        {
-            type: "apt-get -qq update && apt-get -qq install wget && wget https://github.com/wagoodman/dive/releases/download/v0.7.2/dive_0.7.2_linux_amd64.deb",
-            refused: "here",
             says: /404 github\.com is not in this sandbox, which has no internet/,
         },
         {
@@ -173,7 +168,7 @@ ENV PATH="$PATH:/home/legacy/jre/bin"
         {
             type: "git clone git@github.com:mureron/bdaasmicroservices.git bdaas",
             refused: "here",
-            says: /no connection to the sites that it fetches from/,
+            says: /cannot run ssh/,
         },
         {
             type: "docker-compose up jupyter",

@@ -107,9 +107,9 @@ volumes:
         {
             type: "git clone https://github.com/nigelpoulton/counter-app",
             refused: "here",
-            says: /no connection to the sites that it fetches from/,
+            says: /github\.com is not available: this machine is not connected to the internet/,
         },
-        { type: "vi tutorial_docker_compose.md", refused: "here", says: /Install it with: .* vim-tiny$/ },
+        { type: "vi -es -c wq tutorial_docker_compose.md && ls *.md", says: /tutorial_docker_compose/ },
         { type: "docker pull alpine:latest", says: /Downloaded newer image for alpine:latest/ },
     ],
 });

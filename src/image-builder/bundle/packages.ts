@@ -133,7 +133,7 @@ export function resolveNpm(name: string, context: Context): Promise<BundleItem> 
             packages: await Promise.all(
                 pinned.map(async one => ({
                     ...one,
-                    bytes: (await stat(join(folder, files.get(one.integrity)!))).size,
+                    bytes: one.otherPlatform ? 0 : (await stat(join(folder, files.get(one.integrity)!))).size,
                 })),
             ),
         };

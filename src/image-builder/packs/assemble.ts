@@ -27,6 +27,7 @@ export interface ImageContent {
 /** The manifest names every index, so one whose pack is not built is there, and empty. */
 export const EMPTY_INDEXES: Record<PackageIndex, object> = {
     python: { packages: {} },
+    pip: { packages: {} },
     debian: { files: {}, packages: [] },
     node: { packages: {} },
     go: { modules: {} },
@@ -67,6 +68,7 @@ export async function assemble(folder: string, content: ImageContent): Promise<v
         ...(await describeImage(content)),
         internet: {
             python: await index("python"),
+            pip: await index("pip"),
             debian: await index("debian"),
             node: await index("node"),
             go: await index("go"),

@@ -4,7 +4,7 @@ import { parseImage } from "../../base/image-reference";
 import { nameOf, offeredImages, repositoryOf, type ContainerImage } from "../stages/container-images";
 
 /** The package indexes of the sandbox's internet, by their folders in an image. */
-export type PackageIndex = "python" | "debian" | "node" | "go";
+export type PackageIndex = "python" | "pip" | "debian" | "node" | "go";
 
 export interface Pack {
     name: string;
@@ -23,26 +23,35 @@ export const ADDED_IMAGES = "added-images";
 /** A site has the prebuilt checkpoints of all clusters only with this pack, because they are large. */
 export const KUBERNETES = "kubernetes";
 
+/** Python packages beyond the core's. */
+export const PIP = "pip";
+
 const ALPINE_LIKE = "alpine-like";
 
-/** Small packs that any course may use without naming an image: `npm start` builds them after the lessons' own. */
-export const GENERAL_PACKS = ["apt", "npm", ALPINE_LIKE, "dockerfile", ADDED_IMAGES];
+/** Packs that any course may use without naming an image: `npm start` builds them after the lessons' own. */
+export const GENERAL_PACKS = ["apt", "npm", PIP, ALPINE_LIKE, "dockerfile", ADDED_IMAGES];
 
 function packNameOf(image: ContainerImage): string {
     if (image.preloaded === "image") return CORE;
     if (image.below === "python") return ALPINE_LIKE;
-    return nameOf(image).replace(/^.*\//, "");
+    return image.pack ?? nameOf(image).replace(/^.*\//, "");
 }
 
 function imagePack(name: string): Pack {
     const images = offeredImages.filter(image => packNameOf(image) === name);
     const below = images.flatMap(({ on, below }) => (below === undefined ? (on ?? []) : ALPINE_LIKE));
     const needs = below.map(folder => packNameOf(offeredImages.find(image => image.folder === folder)!));
-    return { name, summary: images[0]!.contents, images, needs: [...new Set(needs)].filter(one => one !== name) };
+    return {
+        name,
+        summary: images[0]!.contents,
+        images,
+        needs: [...new Set(needs)].filter(one => one !== name && one !== CORE),
+    };
 }
 
 export const packs: readonly Pack[] = [
     { ...imagePack(CORE), summary: "hello-world, BusyBox, Debian, Python and packages for pip", index: "python" },
+    { name: PIP, summary: "more Python packages for pip", images: [], index: "pip", needs: [] },
     { name: "apt", summary: "Debian packages for apt", images: [], index: "debian", needs: [] },
     { name: "npm", summary: "JavaScript packages for npm", images: [], index: "node", needs: [] },
     { name: "go-modules", summary: "Go modules for go get", images: [], index: "go", needs: [] },
@@ -71,7 +80,9 @@ export function packsOfImages(refs: readonly string[]): string[] {
     const names = refs.flatMap(ref => {
         const { repository, tag = "" } = parseImage(ref);
         const named = offeredImages.filter(image => repositoryOf(image) === repository);
-        const variant = named.find(({ below }) => (below !== undefined) === tag.includes("alpine")) ?? named[0];
+        const alike = named.filter(({ below }) => (below !== undefined) === tag.includes("alpine"));
+        const variant =
+            alike.find(image => image.ref.includes("slim") === tag.includes("slim")) ?? alike[0] ?? named[0];
         return variant ? [packNameOf(variant)] : [];
     });
     return withNeeds(names).filter(name => name !== CORE);

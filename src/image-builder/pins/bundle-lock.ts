@@ -9,6 +9,7 @@ import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
 import type { ImageLock } from "./lock";
 import { refuseNewerLock } from "./lock-format";
+import { npmPackage } from "./pinned";
 import { root } from "../../host/project";
 
 const bytes = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -45,9 +46,7 @@ const item = v.variant("kind", [
         name,
         packages: v.array(
             v.object({
-                name: v.string(),
-                version: v.string(),
-                integrity: v.pipe(v.string(), v.startsWith("sha512-")),
+                ...npmPackage.entries,
                 bytes,
             }),
         ),
@@ -122,8 +121,8 @@ export function withBundle(lock: ImageLock, { items }: BundleLock): ImageLock {
         if (item.kind === "wheel")
             for (const { filename, sha256 } of item.wheels) wheels.set(filename, { filename, sha256 });
         if (item.kind === "npm")
-            for (const { name, version, integrity } of item.packages)
-                npm.set(`${name}@${version}`, { name, version, integrity });
+            for (const { name, version, integrity, otherPlatform } of item.packages)
+                npm.set(`${name}@${version}`, { name, version, integrity, ...(otherPlatform && { otherPlatform }) });
         if (item.kind === "deb")
             for (const [name, { version }] of Object.entries(item.packages)) archive[name] = version;
     }

@@ -8,12 +8,8 @@ import * as v from "valibot";
 import { DrydockError } from "../../base/errors";
 import { refuseNewerLock } from "./lock-format";
 import { root } from "../../host/project";
-import { openDebian, type Debian, type Versions } from "./debian";
-import { resolveGoModules } from "./go-modules";
-import { resolveNpmPackages } from "./npm-packages";
-import { resolveNpmProgram } from "./npm-program";
-import { npmPackage, wheel } from "./pinned";
-import { resolveWheels } from "./wheels";
+import type { Debian, Versions } from "./debian";
+import { npmPackage, pipPins, pipWishes, wheel, type PinnedNpmPackage } from "./pinned";
 
 const versions = v.record(v.string(), v.string());
 
@@ -27,6 +23,7 @@ const wishesSchema = v.object({
     filesOnly: v.array(v.string()),
     /** The npm in the node image, as npm's registry names it: Debian's consists of 380 packages. */
     npmProgram: v.pipe(v.string(), v.regex(/^npm@\d+\.\d+\.\d+$/)),
+    yarnProgram: v.pipe(v.string(), v.regex(/^yarn@1\.\d+\.\d+$/)),
     /** The source package that the busybox image is built from. */
     busybox: v.string(),
     kernelSource: v.string(),
@@ -37,12 +34,15 @@ const wishesSchema = v.object({
     /** Large files that nobody misses, as patterns of paths, by package: an emulated processor takes a second for each megabyte. */
     archiveWithout: v.record(v.string(), v.array(v.string())),
     wheels: v.object({ python: v.string(), requirements: v.array(v.string()) }),
+    /** What python.lab offers beyond the core's `wheels`. */
+    pip: pipWishes,
     /** What node.lab offers, as `npm install` takes it: "express", "express@4". */
     npm: v.array(v.string()),
     /** What go.lab offers, each with its version: the newest may need a newer Go than the golang image's. */
     goModules: v.array(v.pipe(v.string(), v.regex(/^\S+@v\d\S+$/))),
 });
 
+/** The optional fields are absent in the locks of earlier releases. */
 const lockSchema = v.object({
     format: v.literal(1),
     /** The day of the pinning: the date given to files and images made from it. */
@@ -58,17 +58,19 @@ const lockSchema = v.object({
         archive: versions,
     }),
     wheels: v.array(wheel),
+    pip: v.optional(pipPins),
     npm: v.array(npmPackage),
     /** Lines of go.sum. */
     goModules: v.array(v.string()),
     npmProgram: npmPackage,
+    yarnProgram: v.optional(npmPackage),
 });
 
 export type Wishes = v.InferOutput<typeof wishesSchema>;
 export type ImageLock = v.InferOutput<typeof lockSchema>;
 
 const wishesPath = join(root, "vm-images/packages.json");
-const lockPath = join(root, "vm-images/image.lock.json");
+export const lockPath = join(root, "vm-images/image.lock.json");
 
 async function read<S extends v.GenericSchema>(path: string, schema: S): Promise<v.InferOutput<S>> {
     let content: unknown;
@@ -150,43 +152,14 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
 /** The date for a new lock. */
 export const today = (): string => new Date().toISOString().slice(0, 10);
 
-/** Pins the mirrors' current versions. Resolves to the lines that say what changed. */
-export async function writeLock(context: {
-    log: string;
-    signal?: AbortSignal;
-    progress(text: string): void;
-}): Promise<string[]> {
-    const wishes = await readWishes();
-    context.progress("reading the Debian mirror's package list");
-    const debian = await openDebian(context);
-    await debian.available();
-    context.progress("resolving packages");
-    const packages = await resolveDebian(debian, wishes);
-    context.progress("resolving wheels");
-    const wheels = await resolveWheels(wishes.wheels, context);
-    context.progress("resolving Go modules");
-    const goModules = await resolveGoModules(wishes.goModules, context);
-    context.progress("resolving npm packages");
-    const lock: ImageLock = {
-        format: 1,
-        date: today(),
-        debian: packages,
-        wheels,
-        npm: await resolveNpmPackages(wishes.npm, context),
-        goModules,
-        npmProgram: await resolveNpmProgram(wishes.npmProgram, context),
-    };
-    const before = await readLock().catch((thrown: unknown) => {
-        if (thrown instanceof DrydockError && thrown.code === "image.lock-newer") throw thrown;
-        return undefined; // none yet, or in an older format: then everything is new
-    });
-    const changes = differences(before, lock);
-    if (changes.length > 0) await saveLock(lock, lockPath);
-    return changes;
-}
-
 export const saveLock = (lock: ImageLock, path: string): Promise<void> =>
     writeFile(path, `${JSON.stringify(lock, undefined, 4)}\n`);
+
+/** The list under `images` with the Debian packages from which the node image takes compiled addons. */
+export const NODE_ADDONS = "node-addons";
+
+export const nodePrograms = ({ npmProgram, yarnProgram }: ImageLock): PinnedNpmPackage[] =>
+    yarnProgram ? [npmProgram, yarnProgram] : [npmProgram];
 
 /** The lock's day, in seconds since 1970. */
 export const epochOf = (lock: ImageLock): string => String(Date.parse(lock.date) / 1000);
@@ -215,11 +188,14 @@ export function differences(before: ImageLock | undefined, after: ImageLock): st
             ...sectionsOf(lock.debian).flatMap(([section, pinned]) =>
                 Object.entries(pinned).map(([name, version]) => [`${section}: ${name}`, version] as [string, string]),
             ),
-            ["npm of the node image", lock.npmProgram.version],
+            ...nodePrograms(lock).map(({ name, version }) => [`${name} of the node image`, version] as const),
             ...lock.wheels.map(
                 pinned => [`wheel: ${pinned.filename.split("-")[0]!}`, pinned.filename] as [string, string],
             ),
             // several versions of one package may exist side by side
+            ...Object.values(lock.pip ?? {})
+                .flat()
+                .map(({ filename }) => [`pip: ${filename}`, "pinned"] as [string, string]),
             ...lock.npm.map(({ name, version }) => [`npm: ${name}@${version}`, version] as [string, string]),
             ...lock.goModules.map(line => {
                 const [path, version] = line.split(" ");

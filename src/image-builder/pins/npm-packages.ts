@@ -67,13 +67,19 @@ export async function npm(argv: readonly string[], cwd: string, context: NpmCont
 export async function resolveNpmPackages(wishes: readonly string[], context: NpmContext): Promise<PinnedNpmPackage[]> {
     const folder = await mkdtemp(join(tmpdir(), "drydock-npm-"));
     try {
-        // each under an alias, so that two versions of one package can exist side by side
-        const dependencies = Object.fromEntries(wishes.map((wish, index) => [`wish-${index}`, `npm:${wish}`]));
+        // The first version of a package has its name, where it meets other packages' peer dependencies. Others get an alias.
+        const dependencies: Record<string, string> = {};
+        for (const [index, wish] of wishes.entries()) {
+            const [name = "", range = "*"] = wish.split(/(?<=.)@/);
+            if (Object.hasOwn(dependencies, name)) dependencies[`wish-${index}`] = `npm:${wish}`;
+            else dependencies[name] = range;
+        }
         await writeFile(
             join(folder, "package.json"),
             JSON.stringify({ name: "wishes", version: "1.0.0", private: true, dependencies }),
         );
-        await npm(["install", "--package-lock-only"], folder, context);
+        // --force: two versions of a package may ask for different versions of a peer
+        await npm(["install", "--package-lock-only", "--force"], folder, context);
         return pinnedIn(await readFile(join(folder, "package-lock.json"), "utf8"));
     } finally {
         await rm(folder, { recursive: true, force: true });
@@ -84,7 +90,16 @@ interface LockedPackage {
     name?: string;
     version?: string;
     integrity?: string;
+    os?: string[];
+    cpu?: string[];
 }
+
+/** `list`: as in package.json, where "!" excludes. */
+const allows = (list: readonly string[] = [], value: string): boolean =>
+    list.includes(value) || list.every(one => one.startsWith("!") && one !== `!${value}`);
+
+const platformOf = ({ os, cpu }: LockedPackage): Pick<PinnedNpmPackage, "otherPlatform"> =>
+    allows(os, "linux") && allows(cpu, "ia32") ? {} : { otherPlatform: { os, cpu } };
 
 /** Each package of a package-lock.json once, by name and version. */
 export function pinnedIn(packageLock: string): PinnedNpmPackage[] {
@@ -93,7 +108,12 @@ export function pinnedIn(packageLock: string): PinnedNpmPackage[] {
     for (const [path, locked] of Object.entries(packages)) {
         const name = locked.name ?? path.slice(path.lastIndexOf("node_modules/") + "node_modules/".length);
         if (path !== "" && locked.version && locked.integrity)
-            pinned.set(`${name}@${locked.version}`, { name, version: locked.version, integrity: locked.integrity });
+            pinned.set(`${name}@${locked.version}`, {
+                name,
+                version: locked.version,
+                integrity: locked.integrity,
+                ...platformOf(locked),
+            });
     }
     return [...pinned].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one);
 }
@@ -111,10 +131,14 @@ interface Packed {
 
 /** Fetches the pinned packages and writes them to `folder` with an `index.json`. */
 export async function fetchNpmPackages(
-    pinned: readonly PinnedNpmPackage[],
+    all: readonly PinnedNpmPackage[],
     folder: string,
     context: NpmContext,
 ): Promise<void> {
+    const pinned = all.filter(({ otherPlatform }) => !otherPlatform);
+    const otherPlatforms = all.flatMap(({ name, version, integrity, otherPlatform }) =>
+        otherPlatform ? [{ manifest: { name, version, ...otherPlatform }, integrity }] : [],
+    );
     await mkdir(folder, { recursive: true });
     const said = await npm(
         ["pack", "--json", "--pack-destination", folder, ...pinned.map(({ name, version }) => `${name}@${version}`)],
@@ -148,7 +172,7 @@ export async function fetchNpmPackages(
             shasum: createHash("sha1").update(bytes).digest("hex"),
         });
     }
-    await writeFile(join(folder, "index.json"), `${JSON.stringify({ packages })}\n`);
+    await writeFile(join(folder, "index.json"), `${JSON.stringify({ packages, otherPlatforms })}\n`);
 }
 
 /** `npm pack --json` prints a list; from npm 12 on, an object keyed by package name (npm/cli#9247). */

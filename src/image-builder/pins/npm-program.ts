@@ -1,4 +1,4 @@
-/** npm itself, for the node image: one package of npm's registry, pinned by its integrity. */
+/** npm and yarn, for the node image: each is one package of npm's registry, pinned by its integrity. */
 import { createHash } from "node:crypto";
 import { mkdtemp, readFile, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -28,7 +28,7 @@ export async function resolveNpmProgram(specification: string, context: NpmConte
     }
 }
 
-/** Writes the pinned npm to `folder` as npm.tgz. */
+/** Writes the pinned program to `folder` as <name>.tgz. */
 export async function fetchNpmProgram(
     { name, version, integrity }: PinnedNpmPackage,
     folder: string,
@@ -41,5 +41,5 @@ export async function fetchNpmProgram(
             `${name} ${version} does not have its pinned hash.`,
             "Build again. If that fails too, check what npm's registry serves.",
         );
-    await rename(file, join(folder, "npm.tgz"));
+    await rename(file, join(folder, `${name}.tgz`));
 }

@@ -8,7 +8,21 @@ export const npmPackage = v.object({
     name: v.string(),
     version: v.string(),
     integrity: v.pipe(v.string(), v.startsWith("sha512-")),
+    /** Of an optional package that the guest cannot run. It is listed for the sake of lockfiles, but not fetched. */
+    otherPlatform: v.optional(v.object({ os: v.optional(v.array(v.string())), cpu: v.optional(v.array(v.string())) })),
 });
 
+export const pipWishes = v.object({
+    /** Requirements. Each group is resolved by itself, so groups may have different versions of a package. */
+    groups: v.array(v.array(v.string())),
+    /** Built from source, for lack of a wheel for 32-bit x86. What they depend on must be in a group or in the core. */
+    compiled: v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+==[\d.]+$/))),
+    buildTools: v.array(v.string()),
+});
+
+export const pipPins = v.object({ wheels: v.array(wheel), sources: v.array(wheel), buildTools: v.array(wheel) });
+
+export type PipWishes = v.InferOutput<typeof pipWishes>;
+export type PipPins = v.InferOutput<typeof pipPins>;
 export type PinnedWheel = v.InferOutput<typeof wheel>;
 export type PinnedNpmPackage = v.InferOutput<typeof npmPackage>;

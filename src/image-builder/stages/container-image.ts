@@ -2,7 +2,7 @@ import { cp, link, mkdir, readFile, rename, rm, symlink, writeFile } from "node:
 import { dirname, join, relative } from "node:path";
 import { root } from "../../host/project";
 import type { Versions } from "../pins/debian";
-import { epochOf } from "../pins/lock";
+import { epochOf, NODE_ADDONS, nodePrograms } from "../pins/lock";
 import { fetchNpmProgram } from "../pins/npm-program";
 import { joinLayouts, layerEncoding, writeLayout, writeStacked } from "../formats/oci-folder";
 import { run } from "../workshop/program";
@@ -137,7 +137,7 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             layerEncoding,
             ...(packages ? [parts.common] : []),
             JSON.stringify([pinned, refs]),
-            ...(folder === "node" ? [JSON.stringify(lock.npmProgram)] : []),
+            ...(folder === "node" ? [JSON.stringify([nodePrograms(lock), lock.debian.images[NODE_ADDONS]])] : []),
             lock.date,
         ],
         needs: [
@@ -165,8 +165,7 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
                 await addFolder(source, "icu", folder =>
                     link(join(parts.icu.folder, "libicudata.so"), join(folder, "libicudata.so")),
                 );
-            if (folder === "node")
-                await addFolder(source, "npm", folder => fetchNpmProgram(lock.npmProgram, folder, context));
+            if (folder === "node") await addNodeTools(source, inputs, context);
 
             progress("building");
             // a separate store: the host's buildah or podman must not be affected
@@ -222,6 +221,13 @@ async function addFolder(source: string, name: string, fill: (folder: string) =>
 async function addPackages(source: string, versions: Versions, { debian }: Inputs): Promise<void> {
     await cp(join(HUB, "common"), join(source, "common"), { recursive: true });
     await addFolder(source, "packages", async folder => (await debian()).download(versions, folder));
+}
+
+async function addNodeTools(source: string, { lock, debian }: Inputs, context: StageContext): Promise<void> {
+    await addFolder(source, "npm", async folder => {
+        for (const program of nodePrograms(lock)) await fetchNpmProgram(program, folder, context);
+        await (await debian()).download(lock.debian.images[NODE_ADDONS]!, folder);
+    });
 }
 
 /** A program without a C library. */

@@ -26,6 +26,8 @@ export interface ContainerImage {
     alpineLike?: readonly string[];
     /** Folder of the image that the Dockerfile begins with, where that is not debian:trixie-slim. */
     on?: string;
+    /** Its pack, where that is not named after the image. */
+    pack?: string;
     /** Folder of the image below, for one that has no folder of its own and only adds the layer of alpine-like. */
     below?: string;
 }
@@ -66,10 +68,20 @@ export const containerImages: readonly ContainerImage[] = [
         preloaded: "image",
     },
     {
+        ref: "python:3.13",
+        folder: "python-full",
+        pack: "python-full",
+        on: "python",
+        versionOf: "python3.13",
+        tags: ["latest", "3", "3.13-trixie"],
+        contents: "Python 3.13 from Debian 13 with venv, compilers, git and curl",
+        preloaded: "layers",
+    },
+    {
         ref: "node:20-slim",
         folder: "node",
         versionOf: "nodejs",
-        contents: "Node.js 20 from Debian 13, and npm 10",
+        contents: "Node.js 20 from Debian 13, npm 10 and yarn 1",
         alpineLike: ["20-alpine-like"],
         preloaded: "layers",
     },
@@ -132,6 +144,30 @@ export const containerImages: readonly ContainerImage[] = [
         tags: ["21-jdk"],
         contents: "OpenJDK 21 (HotSpot) from Debian 13, without windows",
         alpineLike: ["21-alpine-like"],
+        preloaded: "layers",
+    },
+    {
+        ref: "maven:3.9",
+        folder: "maven",
+        on: "openjdk",
+        versionOf: "maven",
+        tags: ["latest", "3"],
+        contents: "Maven 3.9 and OpenJDK 21 from Debian 13",
+        preloaded: "layers",
+    },
+    {
+        ref: "caddy:2",
+        folder: "caddy",
+        versionOf: "caddy",
+        tags: ["latest", "2.6"],
+        contents: "the web server Caddy 2.6 from Debian 13",
+        preloaded: "layers",
+    },
+    {
+        ref: "prom/prometheus:latest",
+        folder: "prometheus",
+        versionOf: "prometheus",
+        contents: "the monitoring system Prometheus 2.53 from Debian 13",
         preloaded: "layers",
     },
     {

@@ -8,7 +8,7 @@ import { fetchWheels, writeWheelIndex } from "../pins/wheels";
 import { defineStage, hashPath, type Stage, type StageContext } from "../workshop/stage";
 import type { Inputs } from "./inputs";
 
-const ADD_BYTECODE = join(root, "vm-images/wheels/add-bytecode.py");
+export const ADD_BYTECODE = join(root, "vm-images/wheels/add-bytecode.py");
 
 /** A larger wheel is there only with its bytecode: two of each would take the place of other packages. */
 const MOST_TWICE = 300_000;
@@ -33,7 +33,7 @@ export async function wheelsStage({ workshop, lock, wishes, debian }: Inputs, ba
     });
 }
 
-function interpreterPackages(python: string, archive: Versions): Versions {
+export function interpreterPackages(python: string, archive: Versions): Versions {
     const names = [`python${python}-minimal`, `libpython${python}-minimal`, `libpython${python}-stdlib`, "libexpat1"];
     const missing = names.find(name => archive[name] === undefined);
     if (missing !== undefined)
@@ -46,7 +46,7 @@ function interpreterPackages(python: string, archive: Versions): Versions {
 }
 
 /** Bytecode fits only one version of Python, so the guest's own compiles it; a 64-bit host can run that too. */
-async function addBytecode(
+export async function addBytecode(
     folder: string,
     python: string,
     base: Stage,

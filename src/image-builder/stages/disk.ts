@@ -28,7 +28,7 @@ const preloadedImages = containerImages.filter(image => image.preloaded === "ima
 /** Root, our files and the container images in one ext4. Output: disk.img, preloaded.json. */
 export async function diskStage(
     { workshop, lock }: Inputs,
-    needs: { guestRoot: Stage; runtime: Stage; agent: Stage; preloaded: Stage; trust: Stage },
+    needs: { guestRoot: Stage; git: Stage; runtime: Stage; agent: Stage; preloaded: Stage; trust: Stage },
     preloadedLayers: readonly ContainerImage[],
 ): Promise<Stage> {
     return defineStage(workshop, {
@@ -89,6 +89,7 @@ export async function diskStage(
             await install("755", join(needs.agent.folder, "agent"), "usr/libexec/drydock/agent");
             await install("644", join(needs.trust.folder, "ca.crt"), "etc/drydock/authority/ca.crt");
             await install("600", join(needs.trust.folder, "ca.key"), "etc/drydock/authority/ca.key");
+            await install("644", join(needs.git.folder, "git.deb"), "tmp/git.deb");
             await run("bash", ["-ec", FINISH, tree, ...PLUGINS], context);
 
             progress("filling the engine's store");
@@ -132,6 +133,7 @@ const PLUGINS = ["docker-buildx", "docker-compose"];
  * root print.
  */
 const FINISH = `
+chroot "$0" dpkg --install /tmp/git.deb
 mkdir -p "$0/usr/libexec/drydock/bin" "$0/usr/libexec/drydock/plugins" "$0/workspace"
 for plugin; do
     chroot "$0" "/usr/libexec/docker/cli-plugins/$plugin" docker-cli-plugin-metadata >"$0/usr/libexec/drydock/plugins/$plugin.json"
@@ -150,6 +152,7 @@ chroot "$0" update-ca-certificates --fresh
 const CLEAN = `
 rm -rf "$0"/var/cache/apt/* "$0"/var/lib/apt/lists/* "$0"/var/log/* "$0"/run/* "$0"/tmp/* "$0"/var/lib/docker/engine-id
 rm -rf "$0"/usr/bin/containerd-shim "$0"/usr/bin/containerd-shim-runc-v1 "$0"/usr/bin/containerd-stress "$0"/usr/share/zoneinfo/right "$0"/usr/share/zoneinfo/posix
+rm -f "$0"/usr/lib/i386-linux-gnu/libcrun.a "$0"/var/lib/dpkg/*-old
 `;
 
 /** Reads the last line that preload.sh printed. */

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
 import { parseImage } from "../../base/image-reference";
-import type { ImageLock } from "../../image-builder/pins/lock";
+import { NODE_ADDONS, nodePrograms, type ImageLock } from "../../image-builder/pins/lock";
 import { offeredImages, repositoryOf, type ContainerImage } from "../../image-builder/stages/container-images";
 import type { Catalogue } from "../../internet/hub/catalogue";
 import type { Component, DebianComponent, Section } from "../components";
@@ -50,7 +50,7 @@ export class ContainerReader {
         const own = installed.filter(one => !inBase.includes(`${one.name} ${one.version}`));
 
         const { images, busybox } = this.pins.debian;
-        const pinned = images[folder] ?? {};
+        const pinned = { ...images[folder], ...(folder === "node" && images[NODE_ADDONS]) };
         const fits = (versions: Record<string, string>, packages: readonly DebianComponent[]) =>
             packages.every(({ name, version }) => (versions[name] ?? version) === version);
         const sameBuild = fits(pinned, installed) && fits(this.pins.debian.guest, this.guest);
@@ -66,8 +66,9 @@ export class ContainerReader {
         const compiled = Object.entries(folder === "busybox" ? busybox : {}).map(([name, version]) =>
             fromPins({ kind: "debian", name, version, sources: [{ name, version }] }),
         );
-        const npm =
-            folder === "node" ? [fromPins({ kind: "npm", license: "Artistic-2.0", ...this.pins.npmProgram })] : [];
+        const npm = (folder === "node" ? nodePrograms(this.pins) : []).map(one =>
+            fromPins({ kind: "npm", license: one.name === "npm" ? "Artistic-2.0" : "BSD-2-Clause", ...one }),
+        );
         const unrecorded = Object.entries(pinned)
             .filter(([name]) => !installed.some(one => one.name === name))
             .map(([name, version]) => fromPins({ kind: "debian", name, version, sources: [] }));

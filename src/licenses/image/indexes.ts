@@ -7,18 +7,32 @@ import { ARCHITECTURE, SUITE } from "../../image-builder/pins/debian";
 import type { ImageLock } from "../../image-builder/pins/lock";
 import { readGoIndex } from "../../internet/go-index";
 import { NODE_FOLDER, readNodeIndex } from "../../internet/node-index";
-import { PYTHON_FOLDER, readPythonIndex, versionOf } from "../../internet/python-index";
+import { PIP_FOLDER, PYTHON_FOLDER, readPythonIndex, versionOf } from "../../internet/python-index";
 import type { Component, Section } from "../components";
 import { debianPackages } from "../dpkg";
 
 export const readIndexSection = (index: PackageIndex, folder: string, pins: ImageLock): Promise<Section> =>
-    ({ python, debian, node, go })[index](folder, pins);
+    ({ python, pip, debian, node, go })[index](folder, pins);
 
-async function python(folder: string): Promise<Section> {
+const python = (folder: string): Promise<Section> => wheels(folder, PYTHON_FOLDER);
+
+async function pip(folder: string, { debian }: ImageLock): Promise<Section> {
+    const { remark, components } = await wheels(folder, PIP_FOLDER);
+    const libraries = Object.entries(debian.images["python-full"] ?? {})
+        .filter(([name]) => name.startsWith("lib") && !name.endsWith("-dev"))
+        .map(([name, version]): Component => ({ kind: "debian", name, version, sources: [] }));
+    return {
+        title: "More packages for pip",
+        remark: `${remark} Wheels that Drydock compiles contain some of the Debian libraries listed here.`,
+        components: [...components, ...libraries],
+    };
+}
+
+async function wheels(folder: string, index: string): Promise<Section> {
     const components: Component[] = [];
-    for (const [name, files] of await readPythonIndex(createFileBundle(folder)))
+    for (const [name, files] of await readPythonIndex(createFileBundle(folder), index))
         for (const [version, file] of new Map(files.map(one => [versionOf(one.filename), one]))) {
-            const path = PYTHON_FOLDER + file.filename;
+            const path = index + file.filename;
             const license = licenseIn(await readFile(join(folder, `${path}.metadata`), "utf8"));
             components.push({ kind: "python", name, version, license, wheel: { path, sha256: file.sha256 } });
         }
@@ -44,6 +58,7 @@ async function debian(folder: string): Promise<Section> {
 async function node(folder: string): Promise<Section> {
     const components = [...(await readNodeIndex(createFileBundle(folder))).values()]
         .flat()
+        .filter(({ file }) => file !== undefined)
         .map(({ manifest: { name, version, license }, file, integrity }): Component => ({
             kind: "npm",
             name,

@@ -2,11 +2,10 @@
 import { copyFile, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { root } from "../../host/project";
 import { fetchGoModules } from "../../image-builder/pins/go-modules";
 import { npm } from "../../image-builder/pins/npm-packages";
-import { pipPython } from "../../image-builder/workshop/host-packages";
-import { run, type RunOptions } from "../../image-builder/workshop/program";
+import { downloadSource } from "../../image-builder/pins/pip";
+import type { RunOptions } from "../../image-builder/workshop/program";
 import { escapedPath } from "../../internet/go-index";
 import type { GoComponent, NpmComponent, PythonComponent } from "../components";
 import { hashFile } from "./collection";
@@ -27,9 +26,7 @@ export async function fetchPython(
         if ((await hashFile(file, "sha256")).toString("hex") !== wheel.sha256) throw wrongHash(file);
         return copyFile(file, join(into, basename(file)));
     }
-    const python = pipPython();
-    if (!python) throw new Error("no Python with pip was found; install python3-pip");
-    await run(python, [join(root, "src/licenses/sources/sdist.py"), name, version], { ...context, cwd: into });
+    await downloadSource(name, version, into, context);
 }
 
 export async function fetchNpm(

@@ -4,7 +4,7 @@ import { DrydockError } from "../../base/errors";
 import { createFileBundle } from "../../host/file-bundle";
 import { sha256 } from "../../image-builder/formats/deb-repository";
 import { EMPTY_INDEXES } from "../../image-builder/packs/assemble";
-import { KUBERNETES, packs as allPacks, withNeeds, type PackageIndex } from "../../image-builder/packs/list";
+import { KUBERNETES, packs as allPacks, PIP, withNeeds, type PackageIndex } from "../../image-builder/packs/list";
 import { INDEX_FORMAT } from "../../internet/bundle-index";
 import { readUnbuilt, UNBUILT_PATH, type UnbuiltPack } from "../../internet/packs/unbuilt";
 import { baseIdOf, basePath } from "../../vm/image/base";
@@ -15,7 +15,7 @@ import type { Content, SiteOptions } from "../site-options";
 import { baseFiles } from "./base-files";
 import { debianPart } from "./debian-part";
 import { blobPath, hubPart, type HubPart } from "./hub-part";
-import { pythonPart } from "./python-part";
+import { pipPackages, pythonPart } from "./python-part";
 
 export interface SiteImage {
     id: string;
@@ -88,12 +88,14 @@ async function indexFiles(
 /** What the image lacks, and what the site leaves out of it. */
 async function lacking(folder: string, packs: ReadonlySet<string>, { others }: HubPart): Promise<UnbuiltPack[]> {
     const unbuilt = await readUnbuilt(createFileBundle(folder));
+    const ofPip = unbuilt.find(({ name }) => name === PIP)?.packages ?? (await pipPackages(folder));
     return allPacks
         .filter(({ name }) => !packs.has(name))
         .map(({ name, summary, index }) => ({
             name,
             summary,
             index,
+            packages: name === PIP ? ofPip : undefined,
             leftOut: true,
             repositories: [
                 ...(unbuilt.find(one => one.name === name)?.repositories ?? []),

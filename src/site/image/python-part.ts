@@ -1,9 +1,14 @@
 /** The Python index without some of its packages. It names them, so that pip can say why they are missing. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { createFileBundle } from "../../host/file-bundle";
 import { INDEX_FORMAT } from "../../internet/bundle-index";
-import { PYTHON_FOLDER, readPythonIndex } from "../../internet/python-index";
+import { PIP_FOLDER, PYTHON_FOLDER, readPythonIndex } from "../../internet/python-index";
 import type { Content } from "../site-options";
+
+/** Names of the packages in the image's pack `pip`. An image of an earlier release has no such index. */
+export const pipPackages = async (image: string): Promise<string[]> =>
+    existsSync(join(image, PIP_FOLDER)) ? [...(await readPythonIndex(createFileBundle(image), PIP_FOLDER)).keys()] : [];
 
 /** Files by path below the index's folder. `image` holds image.json; `leftOut`: normalised names. */
 export async function pythonPart(image: string, leftOut: readonly string[]): Promise<Map<string, Content>> {

@@ -35,6 +35,42 @@ export const configurations: readonly PromisedConfiguration[] = [
         },
     },
     {
+        ref: "python:3.13",
+        command: ["python3"],
+        variables: {
+            PYTHON_VERSION: "$VERSION",
+            LANG: "C.UTF-8",
+            REQUESTS_CA_BUNDLE: "/etc/ssl/certs/ca-certificates.crt",
+        },
+    },
+    {
+        ref: "maven:3.9",
+        command: ["mvn"],
+        variables: {
+            JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386",
+            JAVA_VERSION: "$JAVA_VERSION",
+            LANG: "C.UTF-8",
+            MAVEN_HOME: "/usr/share/maven",
+            MAVEN_CONFIG: "/root/.m2",
+        },
+    },
+    {
+        ref: "caddy:2",
+        command: ["caddy", "run", "--config", "/etc/caddy/Caddyfile", "--adapter", "caddyfile"],
+        folder: "/srv",
+        ports: [...tcp(80, 443, 2019), "443/udp"],
+        variables: { CADDY_VERSION: "$VERSION", XDG_CONFIG_HOME: "/config", XDG_DATA_HOME: "/data" },
+    },
+    {
+        ref: "prom/prometheus:latest",
+        entrypoint: ["/bin/prometheus"],
+        command: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus"],
+        user: "nobody",
+        folder: "/prometheus",
+        ports: tcp(9090),
+        volumes: ["/prometheus"],
+    },
+    {
         ref: "node:20-slim",
         entrypoint: ["docker-entrypoint.sh"],
         command: ["node"],

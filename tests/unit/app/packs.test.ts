@@ -84,6 +84,27 @@ test("a stand-in waits for its pack too", async () => {
     expect(built).toEqual(["redis"]);
 });
 
+test.each(["python:3.11", "python:3.13"])(
+    "without its pack, the slim image stands in for %s, and that is told",
+    async ref => {
+        const { get, files, bundle } = site();
+        await get(manifestOf("redis:8"));
+        const catalogue = JSON.stringify(files.get("internet/hub/catalogue.json"));
+        files.set(
+            "internet/hub/catalogue.json",
+            JSON.parse(catalogue.replace("redis", "python").replace('"8"', '"3.13-slim"')),
+        );
+        const repositories = [{ name: "library/python", description: "", tags: ["3.13"] }];
+        files.set("internet/unbuilt.json", { packs: [{ name: "python-full", summary: "", repositories }] });
+        const pull = (on: boolean) =>
+            createInternet(bundle, { standIns: new Store(on) })(new Request(manifestOf(ref)), tell);
+        const tell = vi.fn();
+        expect((await pull(false)).ok).toBe(false);
+        expect((await pull(true)).ok).toBe(true);
+        expect(tell).toHaveBeenCalledWith({ kind: "stand-in", standIn: { asked: ref, answered: "python:3.13-slim" } });
+    },
+);
+
 test("tag lists, searches and suggestions know an image before it is built, and build nothing", async () => {
     const { get, built } = site();
     expect(await (await get("http://hub.lab/v2/library/redis/tags/list")).text()).toContain('"8"');

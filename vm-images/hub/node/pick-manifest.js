@@ -12,7 +12,7 @@ const said = new Set();
 
 module.exports = (packument, wanted, options = {}) => {
     try {
-        return usual(packument, wanted, options);
+        return usual(packument, nearLocked(packument, wanted, options.lockedVersions) ?? wanted, options);
     } catch (error) {
         if (error.code !== "ETARGET" || packument.sandbox === undefined) throw error;
         const { name } = packument;
@@ -34,6 +34,14 @@ module.exports = (packument, wanted, options = {}) => {
         return { ...found, version, ...(found._id ? { _id: `${name}@${version}` } : {}) };
     }
 };
+
+/** Where a lockfile is set aside (sandbox/npm.js), its version still comes first, then one of the same major version. */
+function nearLocked({ name, versions = {} }, wanted, lockedVersions) {
+    const fits = version => semver.satisfies(version, wanted, true);
+    const locked = lockedVersions?.get(name)?.find(fits);
+    if (locked === undefined || locked in versions) return locked;
+    return semver.maxSatisfying(Object.keys(versions).filter(fits), `^${locked}`);
+}
 
 function nearestTo(wanted, versions, tags) {
     if (!semver.validRange(wanted, true)) return tags.latest;
