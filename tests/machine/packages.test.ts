@@ -19,6 +19,13 @@ async function run(line: string): Promise<{ code: number; output: string }> {
 /** No warning, no error, nothing from debconf. */
 const TROUBLE = /^(W|E|debconf|dpkg: warning)\b/m;
 
+test("the guest's shell has wget, vi and git", async () => {
+    const { output } = await run(`cd $(mktemp -d) && git init -q -b main && wget -qO list https://python.lab/ &&
+        vi -es -c '1s/.*/edited/' -c wq list && git add list && git -c user.name=a -c user.email=a@b commit -qm first &&
+        git clone -q . copy && cat copy/list`);
+    expect(output).toMatch(/^edited\n[^]* flask /);
+});
+
 describe("apt-get", () => {
     test("in the guest", async () => {
         const { code, output } = await run(
@@ -37,6 +44,14 @@ describe("apt-get", () => {
         expect(output).not.toMatch(TROUBLE);
         expect(output).toMatch(/Setting up libreadline8t64[^]*Setting up bc[^]*\n42\n$/);
         expect(code).toBe(0);
+    });
+
+    test("vim starts with its plugins, without an error", async () => {
+        const { output } = await run(
+            `docker run --rm -t debian:trixie-slim sh -c 'apt-get update && apt-get install -y vim && vim -c "normal ihello" -c wq /a && cat /a'`,
+        );
+        expect(output).not.toMatch(/Error detected|E919/);
+        expect(output).toMatch(/hello\s*$/);
     });
 
     test("a usual sources.list, with updates and security", async () => {

@@ -11,11 +11,18 @@ export interface TestGuest {
 }
 
 /** Registers the hooks that start and stop the guest; with `perTest`, each test has a fresh one. */
-export function useGuest({ native, perTest = false }: { native: boolean; perTest?: boolean }): TestGuest {
+export function useGuest({
+    perTest = false,
+    ...options
+}: {
+    native: boolean;
+    perTest?: boolean;
+    standIns?: boolean;
+}): TestGuest {
     const asked: string[] = [];
     let machine: StartedMachine;
     (perTest ? beforeEach : beforeAll)(async () => {
-        machine = await startWithInternet(asked, { native });
+        machine = await startWithInternet(asked, options);
     });
     (perTest ? afterEach : afterAll)(() => machine?.stop());
     afterEach(() => void asked.splice(0));
