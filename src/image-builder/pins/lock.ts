@@ -132,7 +132,7 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
     const images: Record<string, Versions> = {};
     for (const [image, names] of Object.entries(wishes.images))
         images[image] = wishes.filesOnly.includes(image)
-            ? Object.assign({}, ...names.map(exact))
+            ? Object.assign({}, ...names.toSorted().map(exact))
             : await beyondBase(names);
     const ownNeeds = Object.keys(wishes.archiveNeeds);
     const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
