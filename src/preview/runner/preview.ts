@@ -47,6 +47,7 @@ export function createRunnerPreview({ http, dial, publisher }: GuestPorts, scrip
             frame.setAttribute("sandbox", RUNNER_SANDBOX);
             frame.srcdoc = BOOT;
             startOnLoad(frame, { ...start, script }, link, starting.signal);
+            onBlockedNavigation(frame, () => top.interrupt(pages.blockedNavigation()), starting.signal);
             const hadFocus = document.activeElement === pane;
             host.body.append(frame);
             if (hadFocus) frame.focus();
@@ -88,8 +89,6 @@ export function createRunnerPreview({ http, dial, publisher }: GuestPorts, scrip
             pane.srcdoc = pageHtml(pages.noRunner(), colorScheme());
             return;
         }
-        // The host document has a single frame, so this is a navigation that the runner could not intercept.
-        host.addEventListener("securitypolicyviolation", () => top.interrupt(pages.blockedNavigation()));
         if (wanted === undefined) top.go(0);
         else top.open(wanted);
         wanted = undefined;
@@ -124,6 +123,15 @@ export function createRunnerPreview({ http, dial, publisher }: GuestPorts, scrip
         go: by => host && top.go(by),
         close: detach,
     };
+}
+
+/**
+ * The host document has a single frame, so a violation of its policy is a navigation that the runner could not intercept.
+ * Until the frame has loaded, it runs nothing of the guest: a report that early is a late one of the frame before.
+ */
+function onBlockedNavigation(frame: HTMLIFrameElement, listener: () => void, signal: AbortSignal): void {
+    const listen = () => frame.ownerDocument.addEventListener("securitypolicyviolation", listener, { signal });
+    frame.addEventListener("load", listen, { once: true, signal });
 }
 
 /** A host may answer with an error page or its index page instead, and a frame in those would have no policy. */

@@ -225,6 +225,18 @@ describe("the runner", () => {
         tab = await Tab.open(context, stage.urls["a static host"]);
     });
 
+    test("does not blame a page for what the page before it tried", async () => {
+        await tab.open(5000);
+        await tab.page.frame({ name: "shown" })!.evaluate(() => {
+            new MutationObserver((_changes, observer) => {
+                observer.disconnect();
+                document.dispatchEvent(new Event("securitypolicyviolation"));
+            }).observe(document.body, { childList: true });
+        });
+        await tab.open(5000, "/about");
+        expect(await tab.text("h1")).toBe("About first");
+    });
+
     test("refuses to work unless its origin is opaque", async () => {
         const boot = (sandbox: string) =>
             tab.page.evaluate(
