@@ -66,7 +66,9 @@ export class Tab {
     /** By keyboard: Chromium drops a click on a cross-site frame that it has not drawn yet. */
     async press(role: "link" | "button", name: string): Promise<void> {
         await this.shown.getByRole(role, { name }).focus();
-        await this.page.keyboard.press("Enter");
+        // Released before the next press, not after this one: Chromium never acknowledges an event whose frame is removed meanwhile.
+        await this.page.keyboard.up("Enter");
+        await this.page.keyboard.down("Enter");
     }
 
     /** Resolves when the page has drawn two frames, so its thread is not blocked. */
