@@ -322,7 +322,7 @@ export class MachineKeeper implements KeptMachines {
             done(false);
             const error = problem(thrown);
             tell(isPassing(thrown) ? { kind: "resting", at: last() } : { kind: "failed", at: last(), error });
-            throw error;
+            throw isAbort(thrown) ? thrown : error;
         } finally {
             if (hasWork) this.#unwritten--;
         }

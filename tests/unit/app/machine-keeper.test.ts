@@ -147,7 +147,7 @@ describe("the keeper of machines", () => {
         ["is not saved as the start of a step once the student has typed", true, []],
         ["is saved as the start of a step if the student has typed nothing", false, ["step build"]],
     ])("a late checkpoint %s", async (_name, types, saved) => {
-        const { keeper, engine, session, labels } = await opened();
+        const { keeper, engine, session, labels, problems } = await opened();
         vi.useFakeTimers();
         try {
             const earlier = deferred<never>();
@@ -161,6 +161,7 @@ describe("the keeper of machines", () => {
             await named;
             await keeper.idle();
             expect((await labels()).filter(label => label.startsWith("step"))).toEqual(saved);
+            expect(problems).toEqual([]);
         } finally {
             vi.useRealTimers();
         }
