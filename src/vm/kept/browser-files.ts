@@ -49,12 +49,13 @@ export class PrivateFiles implements PointFiles {
         return sizes;
     }
 
-    async read(name: string): Promise<Bytes | undefined> {
+    async read(name: string, retries = 2): Promise<Bytes | undefined> {
         try {
             const file = await (await this.folder.getFileHandle(name)).getFile();
             return new Uint8Array(await file.arrayBuffer());
         } catch (thrown) {
             if (isMissing(thrown)) return undefined;
+            if (retries > 0 && hasChanged(thrown)) return this.read(name, retries - 1);
             throw thrown;
         }
     }
@@ -97,6 +98,10 @@ interface Flushable {
 }
 
 const isMissing = (thrown: unknown): boolean => thrown instanceof DOMException && thrown.name === "NotFoundError";
+
+/** What Firefox and Chromium throw if a save replaces or removes a file while it is being read. */
+const hasChanged = (thrown: unknown): boolean =>
+    thrown instanceof DOMException && ["AbortError", "NotReadableError"].includes(thrown.name);
 
 interface Schema extends DBSchema {
     files: { key: string; value: Bytes };
