@@ -1,5 +1,6 @@
 /** The interface as a student uses it, in a browser behind a `Driver`. */
 import { until } from "../../src/base/abort";
+import { messageOf } from "../../src/base/errors";
 import type { Driver } from "./driver";
 
 /** Milliseconds after which the page counts as hung. Generous, because the machines that run this are slow. */
@@ -21,9 +22,10 @@ export class DrivenStudent {
         } catch (cause) {
             const page = await this.driver.evaluate(() => document.body.innerText);
             const frames = await this.driver.frameTexts();
-            throw new Error(`Waited in vain for ${what}. The page says:\n${[page, ...frames].join("\n--\n")}`, {
-                cause,
-            });
+            // a run's summary has only the first lines
+            const why = messageOf(cause).split("\n")[0];
+            const shown = [page, ...frames].join("\n--\n");
+            throw new Error(`Waited in vain for ${what}. ${why}\nThe page says:\n${shown}`, { cause });
         }
     }
 
@@ -120,7 +122,11 @@ export class DrivenStudent {
             await this.click('[role="menuitem"]', "Restore a checkpoint");
             await this.sees('[role="dialog"]', "");
             const isListed = await this.#has('[role="dialog"] li', name);
-            await this.click('[role="dialog"] button[aria-label="Close"]');
+            // not with the mouse: the dialog grows when its list has been read, which moves the button
+            await this.waitFor("the dialog to close", async () => {
+                await this.driver.press("Escape");
+                return !(await this.#has('[role="dialog"]', ""));
+            });
             return isListed;
         });
     }
