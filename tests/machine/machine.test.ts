@@ -89,10 +89,14 @@ describe("from the snapshot", () => {
     });
 
     test("the snapshot contains what a first docker ps reads", async () => {
-        const fetched = async () => (await started.machine.statistics()).diskChunksFetched;
-        const before = await fetched();
-        expect((await started.agent.exec(["docker", "ps"])).code).toBe(0);
-        expect((await fetched()) - before).toBeLessThan(5); // 27 to 30 if Go interrupts its goroutines: different pages each time
+        // Counted in the guest, without the agent's page faults: the host is still fetching ahead of earlier reads.
+        const script = `
+            count() { read -ra disk </sys/block/sda/stat; read -ra agent </proc/$PPID/stat; reads=$((disk[0] - agent[11])); }
+            count # pages in what bash needs to count
+            count; before=$reads; docker ps >/dev/null; count; echo $((reads - before))`;
+        const { code, stdout } = await started.agent.exec(["bash", "-ec", script]);
+        expect(code).toBe(0);
+        expect(parseInt(stdout)).toBeLessThan(5); // about 70 if Go interrupts its goroutines: different pages each time
     });
 
     test("the clock is right, keeps running, and timers fire", async () => {
