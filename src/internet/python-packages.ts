@@ -1,4 +1,5 @@
 /** What python.lab offers: the core's packages, and those of the pack `pip` once it is built. */
+import { limited } from "../base/abort";
 import { DrydockError } from "../base/errors";
 import { kept } from "./bundle-index";
 import type { Bundle } from "./internet";
@@ -8,6 +9,20 @@ import { PIP_FOLDER, PYTHON_FOLDER, readPythonIndex, type PythonFile, type Pytho
 /** Where python.lab has the files of the pack `pip`. A frozen project notes from this that it needs the pack. */
 export const PIP_PATH = "/pip/";
 
+/** Milliseconds. pip gives up after a minute, without a word about the pack. */
+const PATIENCE = 10_000;
+
+const stillBuilding = (): DrydockError =>
+    new DrydockError(
+        "pack.slow",
+        "The server is still building the pack pip.",
+        "Run the command again in a few minutes.",
+    );
+
+/** The pack is not built, or not among the downloads. The core's packages work without it. */
+const isOutOfReach = (thrown: unknown): thrown is DrydockError =>
+    thrown instanceof DrydockError && /^(pack|offline)\./.test(thrown.code);
+
 /** `path`: in the bundle. */
 export type OfferedFile = PythonFile & { path: string; url: string };
 export type OfferedPackages = ReadonlyMap<string, readonly OfferedFile[]>;
@@ -15,7 +30,7 @@ export type OfferedPackages = ReadonlyMap<string, readonly OfferedFile[]>;
 export interface PythonPackages {
     /** Never waits for a build. */
     now(): Promise<OfferedPackages>;
-    /** Has the pack built if it holds this package. Resolves to the reason if that fails. */
+    /** Has the pack built if it holds this package. Resolves to the reason if that fails or takes long. */
     build(name: string): Promise<DrydockError | undefined>;
 }
 
@@ -37,14 +52,21 @@ export function pythonPackages(bundle: Bundle): PythonPackages {
     return {
         async now() {
             const own = await core();
-            return (await unbuilt()) ? own : all();
+            if (await unbuilt()) return own;
+            return all().catch((thrown: unknown) => {
+                if (isOutOfReach(thrown)) return own;
+                throw thrown;
+            });
         },
         async build(name) {
             try {
-                if ((await unbuilt())?.packages?.includes(name)) await all();
+                const pack = await unbuilt();
+                if (!pack) await all();
+                else if (pack.packages?.includes(name))
+                    await limited(all, { milliseconds: PATIENCE, late: stillBuilding });
                 return undefined;
             } catch (thrown) {
-                if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) return thrown;
+                if (isOutOfReach(thrown)) return thrown;
                 throw thrown;
             }
         },

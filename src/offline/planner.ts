@@ -77,7 +77,9 @@ export class Planner {
 
         const image = parseManifest(decodeText(await this.#read(IMAGE_FILE)));
         const catalogue = parseCatalogue(decodeText(await this.#read(`vm/${image.internet.hub.path}`)));
-        const lists = [IMAGE_FILE, `vm/${UNBUILT_PATH}`, ...Object.values(image.internet).map(one => `vm/${one.path}`)];
+        // the list of the pack pip comes only with its files, or pip would choose versions that it cannot get
+        const listed = Object.values(image.internet).filter(one => one !== image.internet.pip);
+        const lists = [IMAGE_FILE, `vm/${UNBUILT_PATH}`, ...listed.map(one => `vm/${one.path}`)];
         this.#groups[VM_GROUP] = this.#matching(path => lists.includes(path));
         plan.base = await this.#base(image, IMAGE_FILE);
         const current = [baseIdOf(image), image.id];

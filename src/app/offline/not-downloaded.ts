@@ -39,7 +39,8 @@ export const explainBundle = (bundle: Bundle, tell: (error: DrydockError) => voi
                 "A download has only what its lesson uses. Connect to the network, then run the command again.",
                 thrown,
             );
-            if (!isImage) tell(error);
+            // python.lab asks for this list at every install, and does without it
+            if (!isImage && path !== "internet/pip/index.json") tell(error);
             throw error;
         }),
 });

@@ -1,12 +1,13 @@
 /** python.lab with the pack `pip` built, unbuilt and absent. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { Requests } from "../../../src/authoring/frozen/requests";
 import { encodeText } from "../../../src/base/bytes";
+import { DrydockError } from "../../../src/base/errors";
 import { Store } from "../../../src/base/store";
 import { createInternet, type InternetOptions } from "../../../src/internet/router";
 import { bundleOfFiles } from "./bundle-of-files";
 
-function lab(options: InternetOptions = {}) {
+function lab(options: InternetOptions = {}, offline = false) {
     const files = new Map<string, Uint8Array>();
     const put = (path: string, value: unknown) => files.set(`internet/${path}`, encodeText(JSON.stringify(value)));
     const index = (folder: string, versions: Record<string, string>) => {
@@ -27,10 +28,14 @@ function lab(options: InternetOptions = {}) {
         index("pip", { orm: "2.0", extra: "1.0" });
         put("unbuilt.json", { packs: [] });
     };
+    const bundle = bundleOfFiles(files);
+    if (offline) put("unbuilt.json", { packs: [] });
+    const open = (path: string) =>
+        offline && path.startsWith("internet/pip/")
+            ? Promise.reject(new DrydockError("offline.not-downloaded", "It is not downloaded.", "Connect."))
+            : bundle.open(path);
     const requests = new Requests();
-    const internet = requests.watch(
-        createInternet(bundleOfFiles(files), { buildPack, standIns: new Store(true), ...options }),
-    );
+    const internet = requests.watch(createInternet({ open }, { buildPack, standIns: new Store(true), ...options }));
     const get = async (path: string) => (await internet(new Request(`http://python.lab${path}`))).text();
     return { get, built, requests };
 }
@@ -60,4 +65,20 @@ test("where the pack cannot be built, pip is told so, and the core's versions st
     const { get } = lab({ buildPack: undefined });
     expect(await get("/lacking?requirement=extra")).toContain("image build pip");
     expect(JSON.parse(await get("/lacking?requirement=orm==1.9")).standIns).toEqual({ orm: ["2.1"] });
+});
+
+test("pip gets a response within its minute while the pack is being built", async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { get } = lab({ buildPack: () => new Promise(() => undefined) });
+    const [old, extra] = [get("/lacking?requirement=orm==1.9"), get("/lacking?requirement=extra")];
+    await vi.advanceTimersByTimeAsync(30_000);
+    expect(JSON.parse(await old).standIns).toEqual({ orm: ["2.1"] });
+    expect(await extra).toContain("still building");
+});
+
+test("a download without the pack has the core's packages, and says why it lacks others", async () => {
+    const { get } = lab({}, true);
+    expect(await get("/simple/orm/")).toContain("/files/orm-2.1-");
+    expect(await get("/lacking?requirement=extra")).toContain("not downloaded");
 });

@@ -149,6 +149,13 @@ describe("a download", () => {
             expect(await offline(path), path).toBeUndefined();
     });
 
+    test("has the list of the pack pip only where it has the pack", async () => {
+        await visit().add(["part/plain"]);
+        expect(await offline("vm/internet/pip/index.json")).toBeUndefined();
+        await visit().add(["@other/part/mysql"]);
+        expect(await offline("vm/internet/pip/index.json")).toContain("pip");
+    });
+
     test("has a lesson's images, stand-ins, packages and pictures", async () => {
         await visit().add(["part/redis", "@other/part/mysql"]);
         expect(await offline(layerOf("redis"))).toBe("redis");

@@ -57,6 +57,7 @@ export function writeTinyImage(folder: string, chunks: readonly string[]): strin
         snapshot: { file: snapshot, raw: { bytes: 1, sha256: snapshot.sha256 }, memory: 512 },
         internet: {
             python: index("python"),
+            pip: index("pip"),
             debian: index("debian"),
             node: index("node"),
             go: index("go"),
