@@ -1,4 +1,3 @@
-import type { Agent } from "../agent/agent";
 import { delay } from "../base/abort";
 import { asDrydockError, isAbort } from "../base/errors";
 import { HOSTS, type Host, type Place } from "../base/hosts";
@@ -13,9 +12,12 @@ import { createFaults } from "../faults/guest-faults";
 import type { Cluster, ClusterState } from "./cluster";
 import { labmq } from "./labmq";
 import { labmr } from "./labmr";
-import { ProgramWatch } from "./program-watch";
+import { ProgramWatch, type AskingAgent } from "./program-watch";
 import { StoreWatch } from "./store-watch";
 import { SwarmWatch } from "./swarm/swarm-watch";
+import { cassandra } from "./systems/cassandra";
+import { kafka } from "./systems/kafka";
+import { etcd, nats, redis } from "./systems/roles";
 
 /** Events come in bursts: `docker compose up` causes dozens, and each reading makes it slower. */
 const GATHER_MILLISECONDS = 1_000;
@@ -36,7 +38,7 @@ const REST_FACTOR = 4;
 const LONGEST_REST_MILLISECONDS = 10_000;
 
 export interface ClusterGuest {
-    agent: Pick<Agent, "exec" | "http">;
+    agent: AskingAgent;
     docker: { containers: Pick<Docker["containers"], "list" | "inspect"> };
     events: Pick<Feed<DockerEvent>, "listen">;
     engineLost: Pick<Signal<void>, "listen">;
@@ -49,6 +51,9 @@ const nothing: ClusterState = {
     ring: undefined,
     brokers: [],
     masters: [],
+    kafka: [],
+    cassandra: [],
+    roles: [],
     swarm: undefined,
 };
 
@@ -113,12 +118,21 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
         const stores = new StoreWatch(agent);
         const brokers = new ProgramWatch(agent, labmq);
         const masters = new ProgramWatch(agent, labmr);
-        const programs = [stores, brokers, masters];
+        const partitions = new ProgramWatch(agent, kafka);
+        const tokens = new ProgramWatch(agent, cassandra);
+        const servers = [redis, etcd, nats].map(program => new ProgramWatch(agent, program));
+        const programs = [stores, brokers, masters, partitions, tokens, ...servers];
         const hosts = new SwarmWatch(host => this.onHost(agent, host));
         const tell = (news: Partial<ClusterState>) => {
             if (signal.aborted) return;
             const answers = { stores: stores.found, ring: stores.ring, brokers: brokers.found, masters: masters.found };
-            this.tell({ ...answers, ...news });
+            this.tell({
+                ...answers,
+                kafka: partitions.found,
+                cassandra: tokens.found,
+                roles: servers.flatMap(({ found }) => found),
+                ...news,
+            });
         };
 
         this.#changed = true;

@@ -11,6 +11,8 @@ import type { BrokerStatus } from "./labmq";
 import type { Ring, StoreAnswer } from "./labstore";
 import type { Answering } from "./program-watch";
 import type { Swarm } from "./swarm/swarm";
+import type { CassandraNode } from "./systems/cassandra";
+import type { KafkaPartition } from "./systems/kafka";
 
 export type StoreNode = Answering<StoreAnswer>;
 
@@ -27,6 +29,11 @@ export interface ClusterState {
     brokers: readonly Answering<BrokerStatus>[];
     /** Masters of labmr. */
     masters: readonly Answering<JobStatus>[];
+    /** Brokers of Kafka. */
+    kafka: readonly Answering<KafkaPartition[]>[];
+    cassandra: readonly Answering<CassandraNode>[];
+    /** Servers of Redis, etcd and NATS. */
+    roles: readonly Answering<string>[];
     /** undefined without hosts, and until they have been asked. */
     swarm: Swarm | undefined;
 }

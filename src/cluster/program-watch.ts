@@ -1,6 +1,8 @@
 /** Follows the containers in which a certain program answers on its port. */
 import type { Agent } from "../agent/agent";
 import { limited } from "../base/abort";
+import { ByteReader } from "../base/byte-reader";
+import type { Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
 import { inParallel } from "../base/parallel";
 import type { FaultNode } from "../faults/faults";
@@ -30,8 +32,16 @@ interface Known<Answer> {
     since: number;
 }
 
-/** GET of one path; resolves to the parsed JSON. */
-export type Get = (path: string) => Promise<unknown>;
+/** GET of one path, or POST with a `body`; resolves to the parsed JSON. */
+export type Get = (path: string, body?: string) => Promise<unknown>;
+
+/** For a program that does not speak HTTP: sends a request on a new connection, and has the response read. */
+export type Send = <T>(
+    request: Bytes,
+    read: (response: ByteReader, sendNext: (request: Bytes) => Promise<void>) => Promise<T>,
+) => Promise<T>;
+
+export type AskingAgent = Pick<Agent, "exec" | "http" | "dial">;
 
 /** A program that is alive answers within some hundredths of a second. While an emulated machine is busy, it takes seconds. */
 const PATIENCE_MILLISECONDS = 5_000;
@@ -44,14 +54,17 @@ const ASKED_AT_ONCE = 2;
 
 export interface Program<Answer> {
     port: number;
-    /** Whether a container with this command should have it. No other container gets requests that it does not expect. */
-    isStartedBy(command: string): boolean;
+    /** Whether a container with this command and image should have it. No other container gets requests that it does not expect. */
+    isStartedBy(command: string, image: string): boolean;
     /**
      * `last`: what the same process answered before; `all`: something may have changed that it does not tell. Rejects
      * if something else is on the port.
      */
-    ask(get: Get, last: Answer | undefined, all: boolean): Promise<Answer>;
+    ask(get: Get, last: Answer | undefined, all: boolean, send: Send): Promise<Answer>;
 }
+
+const noAnswer = (name: string): DrydockError =>
+    new DrydockError("cluster.silent", `${name} does not answer.`, "See whether it is running.");
 
 export class ProgramWatch<Answer> {
     readonly #found = new Map<string, Known<Answer>>();
@@ -59,7 +72,7 @@ export class ProgramWatch<Answer> {
     #changed = false;
 
     constructor(
-        private readonly agent: Pick<Agent, "exec" | "http">,
+        private readonly agent: AskingAgent,
         private readonly program: Program<Answer>,
     ) {}
 
@@ -77,7 +90,7 @@ export class ProgramWatch<Answer> {
 
     /** The containers may have changed, or what is in them. */
     follow(nodes: readonly FaultNode[]): void {
-        this.#nodes = nodes.filter(({ command }) => this.program.isStartedBy(command));
+        this.#nodes = nodes.filter(({ command, image = "" }) => this.program.isStartedBy(command, image));
         this.#changed = true;
         for (const name of this.#found.keys()) if (!nodes.some(node => node.name === name)) this.#found.delete(name);
     }
@@ -111,7 +124,7 @@ export class ProgramWatch<Answer> {
         const began = Date.now();
         try {
             const last = known?.pid === pid ? known.answer : undefined;
-            const answer = await this.program.ask(this.#getter(node, signal), last, all);
+            const answer = await this.program.ask(this.#getter(node, signal), last, all, this.#sender(node, signal));
             this.#found.set(name, { answer, pid, running, unanswered: 0, since: began });
         } catch {
             if (signal.aborted || !known) return;
@@ -121,16 +134,42 @@ export class ProgramWatch<Answer> {
         }
     }
 
+    #sender({ name, state, addresses }: FaultNode, signal: AbortSignal): Send {
+        const { port } = this.program;
+        const host = Object.values(addresses)[0];
+        return (request, read) =>
+            limited(
+                async signal => {
+                    if (state !== "running" || host === undefined) throw noAnswer(name);
+                    const { readable, writable } = await this.agent.dial({ network: "tcp", host, port }, signal);
+                    const [response, writer] = [new ByteReader(readable), writable.getWriter()];
+                    signal.addEventListener("abort", () => response.cancel());
+                    try {
+                        await writer.write(request);
+                        return await read(response, next => writer.write(next));
+                    } finally {
+                        response.cancel();
+                        writer.abort().catch(() => undefined); // the connection may have ended already
+                    }
+                },
+                { milliseconds: PATIENCE_MILLISECONDS, late: () => noAnswer(name), signal },
+            );
+    }
+
     #getter({ name, state, pid, addresses }: FaultNode, signal: AbortSignal): Get {
         const { port } = this.program;
         const host = Object.values(addresses)[0];
-        const late = () => new DrydockError("cluster.silent", `${name} does not answer.`, "See whether it is running.");
-        return path =>
+        const late = () => noAnswer(name);
+        return (path, body) =>
             limited(
                 async signal => {
                     if (state !== "running") throw late();
-                    if (host === undefined) return this.#getInside(pid, path, signal);
-                    const request = new Request(`http://${host}:${port}${path}`, { signal });
+                    if (host === undefined) return this.#getInside(pid, path, body, signal);
+                    const request = new Request(`http://${host}:${port}${path}`, {
+                        signal,
+                        method: body ? "POST" : "GET",
+                        body,
+                    });
                     const response = await this.agent.http({ network: "tcp", host, port }, request);
                     return (await response.json()) as unknown;
                 },
@@ -142,10 +181,13 @@ export class ProgramWatch<Answer> {
      * A container that was disconnected from its last network still answers itself. BusyBox starts several times faster
      * than curl, which takes seconds on a busy machine.
      */
-    async #getInside(pid: number, path: string, signal: AbortSignal): Promise<unknown> {
+    async #getInside(pid: number, path: string, body: string | undefined, signal: AbortSignal): Promise<unknown> {
         const url = `http://127.0.0.1:${this.program.port}${path}`;
         const enter = ["nsenter", "--target", String(pid), "--net"];
-        const { stdout } = await this.agent.exec([...enter, "busybox", "wget", "-q", "-O", "-", url], { signal });
+        const post = body ? ["--post-data", body] : [];
+        const { stdout } = await this.agent.exec([...enter, "busybox", "wget", "-q", "-O", "-", ...post, url], {
+            signal,
+        });
         return JSON.parse(stdout) as unknown;
     }
 }

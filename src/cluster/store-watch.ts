@@ -1,12 +1,11 @@
-import type { Agent } from "../agent/agent";
 import { askRing, askStore, type Ring, type StoreAnswer } from "./labstore";
-import { ProgramWatch } from "./program-watch";
+import { ProgramWatch, type AskingAgent } from "./program-watch";
 
 /** Follows the nodes of labstore, and the ring as one of them sees it. */
 export class StoreWatch extends ProgramWatch<StoreAnswer> {
     #ring: Ring | undefined;
 
-    constructor(agent: Pick<Agent, "exec" | "http">) {
+    constructor(agent: AskingAgent) {
         super(agent, {
             port: 7000,
             isStartedBy: command => /\blabstore\b(?!.*\blabm[qr]\b)/.test(command),

@@ -11,6 +11,8 @@ export interface FaultNode {
     name: string;
     /** Entry point and command: "labstore labmr master". */
     command: string;
+    /** As the student named it. */
+    image?: string;
     /** The Compose service and project that it belongs to, if any. */
     service: string | undefined;
     project: string | undefined;

@@ -52,8 +52,9 @@ export function stateOf(seen: Snapshot): FaultState {
             if (cut || delay > 0 || loss > 0) links.push({ from: sender.name, to: receiver.name, cut, delay, loss });
         }
     return {
-        nodes: containers.map(({ name, entrypoint, command, labels, state, pid, networks }) => ({
+        nodes: containers.map(({ name, image, entrypoint, command, labels, state, pid, networks }) => ({
             name,
+            image,
             command: [...entrypoint, ...command].join(" "),
             service: labels["com.docker.compose.service"],
             project: labels["com.docker.compose.project"],

@@ -1,6 +1,6 @@
 /** WebSocket framing for a client without extensions (RFC 6455, section 5). */
 import { type Bytes, concatBytes, encodeText } from "../../base/bytes";
-import type { ByteReader } from "./byte-reader";
+import type { ByteReader } from "../../base/byte-reader";
 import { LARGEST_MESSAGE } from "./protocol";
 
 export const OPCODE = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;

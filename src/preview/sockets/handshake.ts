@@ -4,7 +4,7 @@ import { type Bytes, encodeText, toBase64 } from "../../base/bytes";
 import type { CookieJar } from "../cookies";
 import type { SocketRequest } from "../link-protocol";
 import { guestUrl } from "../translate";
-import type { ByteReader } from "./byte-reader";
+import type { ByteReader } from "../../base/byte-reader";
 
 /** Fixed by the RFC. */
 const ACCEPT_SUFFIX = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";

@@ -7,7 +7,7 @@ import { Signal } from "../../base/store";
 import { type DialGuest, PATIENCE } from "../ask";
 import type { CookieJar } from "../cookies";
 import type { SocketRequest } from "../link-protocol";
-import { ByteReader } from "./byte-reader";
+import { ByteReader } from "../../base/byte-reader";
 import { CLOSE, closeFrame, encodeFrame, incoming, OPCODE, SocketViolation, tooLarge } from "./frames";
 import { handshake } from "./handshake";
 import { InFlight, LARGEST_MESSAGE, type SocketCommand, type SocketEvent } from "./protocol";

@@ -1,9 +1,11 @@
 <script lang="ts">
     import { getWorkbench } from "../context";
     import CommandLine from "./CommandLine.svelte";
+    import CassandraTokens from "./CassandraTokens.svelte";
     import ContainerRows from "./ContainerRows.svelte";
     import CopyTable from "./CopyTable.svelte";
     import Hosts from "./hosts/Hosts.svelte";
+    import KafkaPartitions from "./KafkaPartitions.svelte";
     import LinkControls from "./LinkControls.svelte";
     import LinkMap from "./LinkMap.svelte";
     import RingPicture from "./RingPicture.svelte";
@@ -51,7 +53,9 @@
         {#if view.hosts.length > 0}<div class="part"><Hosts /></div>{/if}
         {#if view.nodes.length > 0}
             <div class="part links">
-                <LinkMap />
+                {#if view.kafka.length > 0}<div class="beside"><KafkaPartitions /></div>{/if}
+                {#if view.cassandra.length > 0}<div class="beside"><CassandraTokens /></div>{/if}
+                <div class="map"><LinkMap /></div>
                 <div class="beside">
                     <LinkControls />
                     <ContainerRows />
@@ -116,10 +120,16 @@
         align-content: start;
         gap: 8px;
     }
-    @container (min-width: 700px) {
+    @container (min-width: 600px) {
         .links {
             grid-template-columns: repeat(2, minmax(0, 1fr));
-            gap: 24px;
+            gap: 0 24px;
+        }
+        .map {
+            grid-area: 1 / 1 / span 3;
+        }
+        .beside:not(:last-child) {
+            margin-bottom: 12px;
         }
     }
     .part + .part {

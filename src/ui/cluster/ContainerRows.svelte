@@ -50,9 +50,10 @@
         {#each view.nodes as node (node.name)}
             {@const apart = cutFrom(node.name)}
             {@const store = view.storeIn(node.name)}
+            {@const role = view.roleOf(node.name)}
             <tr class:down={!isUp(node)}>
                 <th scope="row"
-                    ><b>{view.label(node.name)}</b>{#if view.isPrimary(node.name)}{" "}(primary){/if}
+                    ><b>{view.label(node.name)}</b>{#if role}{" "}({role}){/if}
                     <span class="says"
                         >{#if apart === ""}{says(
                                 node,

@@ -89,6 +89,16 @@ export class ClusterView {
     readonly stores = $derived.by(() => this.state.stores.filter(this.#isShown));
     readonly brokers = $derived.by(() => this.state.brokers.filter(this.#isShown));
     readonly masters = $derived.by(() => this.state.masters.filter(this.#isShown));
+    readonly kafka = $derived.by(() => this.state.kafka.filter(this.#isShown));
+    readonly cassandra = $derived.by(() => this.state.cassandra.filter(this.#isShown));
+
+    /** As the container's program reports it; "" if it has none or does not respond. */
+    roleOf(name: string): string {
+        if (this.isPrimary(name)) return "primary";
+        return (
+            this.state.roles.find(({ container, silent }) => container === name && silent === undefined)?.answer ?? ""
+        );
+    }
 
     /** Containers' names clockwise in the picture: as on the ring, if each node has one position there, else by name. */
     readonly circle = $derived.by((): readonly string[] => {
@@ -110,7 +120,9 @@ export class ClusterView {
 
     /** Since when the program in a container does not answer, milliseconds since 1970, if it does not. */
     answers(name: string): number | "responds" | "slow to respond" | undefined {
-        const found = [...this.stores, ...this.brokers, ...this.masters].find(({ container }) => container === name);
+        const found = [...this.stores, ...this.brokers, ...this.masters, ...this.kafka, ...this.state.roles].find(
+            ({ container }) => container === name,
+        );
         return found && (found.silent ?? (found.current ? "responds" : "slow to respond"));
     }
 

@@ -10,7 +10,7 @@ function guest() {
     const did: string[] = [];
     const lists = { count: 0 };
     const asked: string[] = [];
-    const { http } = agentWith(new Set(), asked);
+    const { http, dial } = agentWith(new Set(), asked);
     const events = new Feed<DockerEvent>(10);
     const engineLost = new Signal<void>();
     const containers = names.map(
@@ -39,6 +39,7 @@ function guest() {
                     did.push(script.startsWith("echo '==> rules") ? "read" : script.replace("set -e\n", ""));
                     return { stdout: "", stderr: "", code: 0 };
                 },
+                dial,
                 http: async (...request: Parameters<typeof http>) => {
                     did.push("ask");
                     return http(...request);

@@ -1,5 +1,5 @@
 /** Answers of real brokers and a real master: broker3 had been killed, and then ten messages were sent. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { labmq, topicsOf } from "../../../src/cluster/labmq";
 import { labmr } from "../../../src/cluster/labmr";
 import recorded from "./recorded-jobs";
@@ -8,7 +8,7 @@ const broker = async (name: "broker1" | "broker2", silent?: number) => ({
     container: name,
     silent,
     current: silent === undefined,
-    answer: await labmq.ask(async () => recorded[name], undefined, true),
+    answer: await labmq.ask(async () => recorded[name], undefined, true, vi.fn()),
 });
 
 test("each partition is shown as its leader knows it", async () => {
@@ -29,7 +29,7 @@ test("without a partition's leader, what the others believe is shown", async () 
 });
 
 test("a job has its tasks, and who works on them", async () => {
-    const { job, workers } = await labmr.ask(async () => recorded.master, undefined, true);
+    const { job, workers } = await labmr.ask(async () => recorded.master, undefined, true, vi.fn());
     expect(workers.map(({ task }) => task)).toEqual(["reduce 0", "reduce 1"]);
     expect(job?.tasks.map(({ stage, state, attempts }) => [stage, state, attempts[0]?.worker])).toEqual([
         ["map", "done", "worker1"],

@@ -50,8 +50,9 @@ export const stores = (): Promise<StoreNode[]> =>
     );
 
 /** An agent in whose guest these nodes run; those in `dead` refuse. `asked` gets "a /status" for each request. */
-export function agentWith(dead: Set<Name>, asked: string[]): Pick<Agent, "exec" | "http"> {
+export function agentWith(dead: Set<Name>, asked: string[]): Pick<Agent, "exec" | "http" | "dial"> {
     return {
+        dial: () => Promise.reject(new Error("labstore speaks only HTTP")),
         exec: async argv => {
             const name = names.find(one =>
                 argv.join(" ").startsWith(`nsenter --target ${pidOf(one)} --net busybox wget `),

@@ -131,6 +131,9 @@ export class FakeCluster extends Store<ClusterState> implements Cluster {
             ring: undefined,
             brokers: [],
             masters: [],
+            kafka: [],
+            cassandra: [],
+            roles: [],
             swarm: undefined,
         });
     }

@@ -1,4 +1,4 @@
-import { type Bytes, concatBytes } from "../../base/bytes";
+import { type Bytes, concatBytes } from "./bytes";
 
 /** Reads a stream in pieces of a given length. */
 export class ByteReader {

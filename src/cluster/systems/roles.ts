@@ -1,0 +1,70 @@
+/** The role that a server of Redis, etcd or NATS says it has, in the system's own word. "" if it has none. */
+import * as v from "valibot";
+import type { ByteReader } from "../../base/byte-reader";
+import { decodeText, encodeText } from "../../base/bytes";
+import { parseImage } from "../../base/image-reference";
+import type { Program } from "../program-watch";
+
+const isImage =
+    (name: string): Program<string>["isStartedBy"] =>
+    (_command, image) =>
+        parseImage(image).repository.endsWith(`/${name}`);
+
+/** Bytes. */
+const LONGEST_LINE = 200;
+
+async function readLine(response: ByteReader): Promise<string> {
+    let line = "";
+    while (!line.endsWith("\n") && line.length < LONGEST_LINE) line += decodeText(await response.read(1));
+    return line.trim();
+}
+
+const REDIS_ROLES = new Map([
+    ["master", "master"],
+    ["slave", "replica"],
+]);
+
+export const redis: Program<string> = {
+    port: 6379,
+    isStartedBy: isImage("redis"),
+    ask: (_get, _last, _all, send) =>
+        send(encodeText("ROLE\r\n"), async response => {
+            // an error, such as that of a server with a password
+            if (!(await readLine(response)).startsWith("*")) return "";
+            await readLine(response); // the length of the next
+            return REDIS_ROLES.get(await readLine(response)) ?? "";
+        }),
+};
+
+const raftRole = (self: string, leader: string | undefined): string =>
+    !leader ? "no leader" : leader === self ? "leader" : "follower";
+
+const etcdStatus = v.object({
+    header: v.object({ member_id: v.string() }),
+    leader: v.optional(v.string()),
+    isLearner: v.optional(v.boolean()),
+});
+
+export const etcd: Program<string> = {
+    port: 2379,
+    isStartedBy: isImage("etcd"),
+    async ask(get) {
+        const { header, leader, isLearner } = v.parse(etcdStatus, await get("/v3/maintenance/status", "{}"));
+        return isLearner ? "learner" : raftRole(header.member_id, leader);
+    },
+};
+
+const natsServer = v.object({
+    server_name: v.string(),
+    jetstream: v.optional(v.object({ meta: v.optional(v.object({ leader: v.optional(v.string()) })) })),
+});
+
+/** In JetStream's meta group. Each stream elects a leader of its own. */
+export const nats: Program<string> = {
+    port: 8222,
+    isStartedBy: isImage("nats"),
+    async ask(get) {
+        const { server_name: name, jetstream } = v.parse(natsServer, await get("/varz"));
+        return jetstream?.meta ? raftRole(name, jetstream.meta.leader).replace(/\w+$/, "meta $&") : "";
+    },
+};
