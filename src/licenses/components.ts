@@ -33,13 +33,19 @@ export interface GoComponent extends Named {
     sum: string | undefined;
 }
 
+/** `name`: "group:artifact". */
+export interface MavenComponent extends Named {
+    kind: "maven";
+}
+
 /** Its origin is not known well enough to get its source. */
 export interface OtherComponent extends Named {
     kind: "other";
     why: string;
 }
 
-export type Component = DebianComponent | PythonComponent | NpmComponent | GoComponent | OtherComponent;
+export type Component =
+    DebianComponent | PythonComponent | NpmComponent | GoComponent | MavenComponent | OtherComponent;
 
 export interface Section {
     title: string;

@@ -75,7 +75,7 @@ function lineOf(component: Component): string {
 
 function detailOf(component: Component): string | undefined {
     if (component.kind === "other") return component.why;
-    if (component.kind === "go") return undefined;
+    if (component.kind === "go" || component.kind === "maven") return undefined;
     if (component.kind !== "debian") return component.license;
     const sources = component.sources.map(({ name, version }) => `${name} ${version}`).join(", ");
     return ["", `${component.name} ${component.version}`].includes(sources) ? undefined : `source: ${sources}`;

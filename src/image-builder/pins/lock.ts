@@ -9,7 +9,7 @@ import { DrydockError } from "../../base/errors";
 import { refuseNewerLock } from "./lock-format";
 import { root } from "../../host/project";
 import type { Debian, Versions } from "./debian";
-import { npmPackage, pipPins, pipWishes, wheel, type PinnedNpmPackage } from "./pinned";
+import { jarPins, jarWishes, npmPackage, pipPins, pipWishes, wheel, type PinnedNpmPackage } from "./pinned";
 
 const versions = v.record(v.string(), v.string());
 
@@ -21,6 +21,10 @@ const wishesSchema = v.object({
     images: v.record(v.string(), v.array(v.string())),
     /** Images that take only the files of their packages, not what those need. */
     filesOnly: v.array(v.string()),
+    /** Java libraries of container images, by the same folders. */
+    jars: v.record(v.string(), jarWishes),
+    /** Wheels of container images, without their dependencies, which come from Debian. */
+    imageWheels: v.record(v.string(), v.array(v.string())),
     /** The npm in the node image, as npm's registry names it: Debian's consists of 380 packages. */
     npmProgram: v.pipe(v.string(), v.regex(/^npm@\d+\.\d+\.\d+$/)),
     yarnProgram: v.pipe(v.string(), v.regex(/^yarn@1\.\d+\.\d+$/)),
@@ -64,6 +68,8 @@ const lockSchema = v.object({
     goModules: v.array(v.string()),
     npmProgram: npmPackage,
     yarnProgram: v.optional(npmPackage),
+    jars: v.optional(v.record(v.string(), jarPins)),
+    imageWheels: v.optional(v.record(v.string(), v.array(wheel))),
 });
 
 export type Wishes = v.InferOutput<typeof wishesSchema>;
@@ -197,6 +203,12 @@ export function differences(before: ImageLock | undefined, after: ImageLock): st
                 .flat()
                 .map(({ filename }) => [`pip: ${filename}`, "pinned"] as [string, string]),
             ...lock.npm.map(({ name, version }) => [`npm: ${name}@${version}`, version] as [string, string]),
+            ...Object.entries(lock.jars ?? {}).flatMap(([folder, pins]) =>
+                Object.entries(pins).map(([name, hash]) => [`${folder}: ${name}`, hash] as const),
+            ),
+            ...Object.entries(lock.imageWheels ?? {}).flatMap(([folder, pins]) =>
+                pins.map(({ filename, sha256 }) => [`${folder}: ${filename}`, sha256] as const),
+            ),
             ...lock.goModules.map(line => {
                 const [path, version] = line.split(" ");
                 return [`go: ${path}@${version}`, version] as [string, string];

@@ -1,4 +1,4 @@
-/** A pinned wheel and a pinned npm package, as they appear in the lock files. */
+/** Pinned wheels, npm packages and jars, as they appear in the lock files. */
 import * as v from "valibot";
 
 export const wheel = v.object({ filename: v.string(), sha256: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)) });
@@ -22,6 +22,20 @@ export const pipWishes = v.object({
 
 export const pipPins = v.object({ wheels: v.array(wheel), sources: v.array(wheel), buildTools: v.array(wheel) });
 
+const coordinates = v.pipe(v.string(), v.regex(/^[\w.-]+(:[\w.*-]+){1,3}$/));
+
+export const jarWishes = v.object({
+    /** "group:artifact:version" */
+    artifacts: v.array(coordinates),
+    /** Dependencies to leave out: "group:artifact", or "group:*". */
+    without: v.array(coordinates),
+});
+
+/** SHA-256 by "group:artifact:version", with ":classifier" if there is one. */
+export const jarPins = v.record(coordinates, wheel.entries.sha256);
+
+export type JarWishes = v.InferOutput<typeof jarWishes>;
+export type JarPins = v.InferOutput<typeof jarPins>;
 export type PipWishes = v.InferOutput<typeof pipWishes>;
 export type PipPins = v.InferOutput<typeof pipPins>;
 export type PinnedWheel = v.InferOutput<typeof wheel>;

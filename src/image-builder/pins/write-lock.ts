@@ -3,6 +3,7 @@ import satisfies from "semver/functions/satisfies";
 import { DrydockError } from "../../base/errors";
 import { openDebian } from "./debian";
 import { resolveGoModules } from "./go-modules";
+import { resolveJars } from "./jars";
 import { differences, lockPath, readLock, readWishes, resolveDebian, saveLock, today, type ImageLock } from "./lock";
 import { resolveNpmPackages, type NpmContext } from "./npm-packages";
 import { resolveNpmProgram } from "./npm-program";
@@ -29,8 +30,17 @@ export async function writeLock(
     context.progress("resolving wheels");
     const wheels = kept?.wheels ?? (await resolveWheels(wishes.wheels, context));
     const pip = await resolvePip(wishes.pip, { python: wishes.wheels.python, wheels }, context);
+    const imageWheels: ImageLock["imageWheels"] = {};
+    for (const [folder, wanted] of Object.entries(wishes.imageWheels))
+        imageWheels[folder] = await resolveWheels(
+            { ...wishes.wheels, requirements: ["--no-deps", ...wanted] },
+            context,
+        );
     context.progress("resolving Go modules");
     const goModules = await resolveGoModules(wishes.goModules, context);
+    context.progress("resolving jars");
+    const jars: ImageLock["jars"] = {};
+    for (const [folder, wanted] of Object.entries(wishes.jars)) jars[folder] = await resolveJars(wanted, context);
     context.progress("resolving npm packages");
     const lock: ImageLock = {
         format: 1,
@@ -42,6 +52,8 @@ export async function writeLock(
         goModules,
         npmProgram: await resolveNpmProgram(wishes.npmProgram, context),
         yarnProgram: await resolveNpmProgram(wishes.yarnProgram, context),
+        jars,
+        imageWheels,
     };
     const changes = differences(before, lock);
     if (changes.length > 0) await saveLock(lock, lockPath);

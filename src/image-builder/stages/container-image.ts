@@ -18,7 +18,9 @@ import {
     type ContainerImage,
 } from "./container-images";
 import { ICU_PACKAGE, icuStage } from "./icu";
+import { imageWheelsStage } from "./image-wheels";
 import type { Inputs } from "./inputs";
+import { jarsStage } from "./jars";
 import { kubernetesProgramsStage } from "./kubernetes";
 
 const HUB = join(root, "vm-images/hub");
@@ -119,6 +121,8 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
     const version = versionOf(image, pinned);
     const refs = refsOf(image, version);
     const withIcu = packages !== undefined && ICU_PACKAGE in packages;
+    const jars = jarsStage(inputs, folder);
+    const wheels = imageWheelsStage(inputs, folder);
     const alpineLike = folder === "alpine-like";
     const ofNothing = packages === undefined && !alpineLike && folder !== "labstore" && image.on === undefined;
     const parent = ofNothing ? undefined : (parts.on ?? parts.debian);
@@ -144,6 +148,8 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             ...(folder === "debian" ? [parts.base, parts.trust] : []),
             ...parents.map(({ stage }) => stage),
             ...(parts.on && parts.debian ? [parts.debian] : []),
+            ...(jars ? [jars] : []),
+            ...(wheels ? [wheels] : []),
             ...(withIcu ? [parts.icu] : []),
             ...(folder === "kubernetes" ? [parts.kubernetes] : []),
         ],
@@ -161,6 +167,8 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             else if (folder === "labstore") await compileLabstore(source, context);
             else if (folder === "debian") await addDebian(source, parts, context);
             if (packages) await addPackages(source, packages, inputs);
+            if (jars) await cp(jars.folder, join(source, "jars"), { recursive: true });
+            if (wheels) await cp(wheels.folder, join(source, "wheels"), { recursive: true });
             if (withIcu)
                 await addFolder(source, "icu", folder =>
                     link(join(parts.icu.folder, "libicudata.so"), join(folder, "libicudata.so")),

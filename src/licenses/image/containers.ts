@@ -16,6 +16,9 @@ const STATUS = "var/lib/dpkg/status";
 /** By the image's folder in vm-images/hub. */
 const REMARKS: Partial<Record<string, string>> = {
     busybox: "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config.",
+    cassandra:
+        "Cassandra and cqlsh are under Apache-2.0. The jars are unchanged, and the source of cqlsh is in /opt/cassandra/pylib.",
+    kafka: "Kafka is under Apache-2.0. Its jars and those of its libraries are unchanged.",
     kubernetes: "Apache-2.0. Compiled by Drydock, with the changes in vm-images/hub/kubernetes/edits.json.",
     node: "npm (Artistic-2.0) is changed by vm-images/hub/node/install.sh. ICU's data is cut to fewer languages.",
     openjdk: "GPL-2.0 with the Classpath exception. Its modules are chosen with jlink.",
@@ -69,11 +72,14 @@ export class ContainerReader {
         const npm = (folder === "node" ? nodePrograms(this.pins) : []).map(one =>
             fromPins({ kind: "npm", license: one.name === "npm" ? "Artistic-2.0" : "BSD-2-Clause", ...one }),
         );
+        const jars = Object.keys(this.pins.jars?.[folder] ?? {}).map(one =>
+            fromPins({ kind: "maven", name: one.split(":", 2).join(":"), version: one.split(":")[2]! }),
+        );
         const unrecorded = Object.entries(pinned)
             .filter(([name]) => !installed.some(one => one.name === name))
             .map(([name, version]) => fromPins({ kind: "debian", name, version, sources: [] }));
         return [
-            { title, remark: REMARKS[folder], components: [...compiled, ...own, ...npm] },
+            { title, remark: REMARKS[folder], components: [...compiled, ...own, ...npm, ...jars] },
             {
                 title: `${title}: further packages of its build`,
                 remark: "It has files of some of these, or was compiled with them. Their versions are the build's pins.",

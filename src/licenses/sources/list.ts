@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { root } from "../../host/project";
+import { fetchJarSource } from "../../image-builder/pins/jars";
 import { run } from "../../image-builder/workshop/program";
 import { hashOf, hashPath } from "../../image-builder/workshop/stage";
 import type { Component, DebianComponent, Named } from "../components";
@@ -52,6 +53,8 @@ export async function listSources(
                 return source("npm", one, into => fetchNpm(one, into, context));
             case "go":
                 return source("go", one, into => fetchGo(one, into, context));
+            case "maven":
+                return source("maven", one, into => fetchJarSource(`${one.name}:${one.version}`, into, context));
             case "other":
                 return source("other", one, () => Promise.reject(new Error(one.why)));
         }
