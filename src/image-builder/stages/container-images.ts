@@ -287,6 +287,25 @@ export const containerImages: readonly ContainerImage[] = [
         preloaded: "nothing",
     },
     {
+        ref: "apache/kafka:4.1.1",
+        folder: "kafka",
+        on: "openjdk",
+        version: "4.1.1",
+        tags: ["latest"],
+        contents: "the event log Apache Kafka 4.1 with its tools, and kcat",
+        // its lesson starts from a checkpoint that has the layer; a new base would mean new checkpoints for all lessons
+        preloaded: "nothing",
+    },
+    {
+        ref: "cassandra:5.0",
+        folder: "cassandra",
+        on: "openjdk",
+        version: "5.0.9",
+        tags: ["latest", "5", "5.0.9"],
+        contents: "the database Apache Cassandra 5.0 with cqlsh and nodetool",
+        preloaded: "nothing",
+    },
+    {
         ref: "docker/dockerfile:1",
         folder: "dockerfile",
         version: "1.7",
