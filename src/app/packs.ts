@@ -2,11 +2,12 @@
 import * as v from "valibot";
 import { delay, limited } from "../base/abort";
 import { DrydockError } from "../base/errors";
-import { KUBERNETES_CHECKPOINT, packPath, packStatusSchema, type PackStatus } from "../base/pack-status";
+import { checkpointPack, packPath, packStatusSchema, type PackStatus } from "../base/pack-status";
 import { Store, type Readable } from "../base/store";
 import type { Bundle } from "../internet/internet";
 import { holdsImage, notBuilt, readUnbuilt, type BuildPack, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { checkpointStem } from "../lesson/cluster/checkpoint-stem";
+import { CLUSTER_NAMES, LARGE_KINDS } from "../lesson/cluster/kinds";
 import type { Lesson } from "../lesson/lesson";
 import { indexesUsedBy } from "../lesson/uses-packages";
 import type { AwaitedPack } from "../ui/packs/awaited-pack";
@@ -17,11 +18,12 @@ const POLL = 1_000;
 /** Milliseconds. The guest's agent gives a request up after five minutes, with a message that explains nothing. */
 const PATIENCE = 270_000;
 
-const CHECKPOINT: UnbuiltPack = {
-    name: KUBERNETES_CHECKPOINT,
-    summary: "the running cluster that Kubernetes lessons start from",
-    repositories: [],
-};
+function largeCheckpointOf(lesson: Lesson): UnbuiltPack | undefined {
+    const kind = LARGE_KINDS.find(one => checkpointStem(lesson) === `cluster-${one}`);
+    if (!kind) return undefined;
+    const summary = `the running cluster that ${CLUSTER_NAMES[kind]} lessons start from`;
+    return { name: checkpointPack(kind), summary, repositories: [] };
+}
 
 /** `fetch`, with a path relative to the site. */
 export type AskServer = (path: string, init: RequestInit) => Promise<Response>;
@@ -60,17 +62,18 @@ export class PagePacks {
         await Promise.all(needed.map(pack => this.#built(pack)));
     }
 
-    /** Whether the lesson starts from Kubernetes' checkpoint, and this server has yet to build it. Never rejects. */
+    /** Whether the lesson starts from a large cluster's checkpoint, and this server has yet to build it. Never rejects. */
     async lacksCheckpoint(lesson: Lesson): Promise<boolean> {
-        if (checkpointStem(lesson) !== "cluster-kubernetes") return false;
+        const checkpoint = largeCheckpointOf(lesson);
+        if (!checkpoint) return false;
         // offline, the checkpoint may be among the downloads
-        const status = await this.#status(CHECKPOINT, "GET").catch(() => undefined);
+        const status = await this.#status(checkpoint, "GET").catch(() => undefined);
         return status !== undefined && status.state !== "built";
     }
 
     /** Resolves when that is no longer so. Rejects if the build fails. */
     async forCheckpoint(lesson: Lesson): Promise<void> {
-        if (await this.lacksCheckpoint(lesson)) await this.#built(CHECKPOINT);
+        if (await this.lacksCheckpoint(lesson)) await this.#built(largeCheckpointOf(lesson)!);
     }
 
     #built(pack: UnbuiltPack): Promise<void> {

@@ -9,6 +9,7 @@ import { asDrydockError, DrydockError, isAbort } from "../base/errors";
 import { Lifetime, type Stop } from "../base/lifetime";
 import { Signal, Store } from "../base/store";
 import { ClusterWatch } from "../cluster/cluster-watch";
+import { advanceClock, setClock, type SetClock } from "../guest/clock";
 import type { ClusterShape } from "../guest/cluster/cluster-ports";
 import { onHost } from "../guest/cluster/on-host";
 import { previewAddress } from "../guest/cluster/preview-address";
@@ -181,10 +182,12 @@ export class Session implements Sandbox {
             this.#stage("agent");
             const open = this.#options.openGuest ?? openGuest;
             const { internet } = this.#options.network;
-            const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key });
+            const { cluster } = this.#lesson.lesson.engine.state.lesson;
+            const set = cluster?.kafka ? advanceClock : setClock;
+            const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock: set });
             lifetime.add(guest.close);
             void guest.agent.end.then(reason => abort.signal.aborted || this.#fail(reason));
-            lifetime.add(watchWallClock(() => void setClock(guest)));
+            lifetime.add(watchWallClock(() => void followClock(guest, set)));
             this.#stage("files");
             this.#guest.resolve(guest); // the first shell starts meanwhile
             lifetime.add(() => this.#lesson.leave());
@@ -348,9 +351,9 @@ const engineStaysAway = (cause: unknown) =>
     );
 
 /** The computer has slept, or its clock was set: set the guest's clock too. */
-async function setClock({ agent }: Guest): Promise<void> {
+async function followClock({ agent }: Guest, set: SetClock): Promise<void> {
     try {
-        await agent.setTime(Date.now());
+        await set(agent, Date.now());
     } catch (thrown) {
         console.warn("The guest's clock could not be set.", thrown); // a dead machine reports itself through its state
     }

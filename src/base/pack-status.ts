@@ -12,7 +12,7 @@ export const packStatusSchema = v.variant("state", [
 
 export type PackStatus = v.InferOutput<typeof packStatusSchema>;
 
-/** The server builds Kubernetes' prebuilt checkpoint on request too, and reports it as a pack of this name. */
-export const KUBERNETES_CHECKPOINT = "kubernetes-checkpoint";
+/** The server builds a large cluster's prebuilt checkpoint on request too, and reports it as a pack of this name. */
+export const checkpointPack = (kind: string): string => `${kind}-checkpoint`;
 
 export const packPath = (name: string): string => `packs/${name}`;

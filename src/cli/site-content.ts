@@ -5,7 +5,8 @@ import { packsOfFrozen } from "../authoring/frozen/needs";
 import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import { readFrozen, verifyFrozen } from "../host/frozen/folder";
-import { CORE, KUBERNETES, packs as allPacks, PIP, withNeeds } from "../image-builder/packs/list";
+import { CORE, packs as allPacks, PIP, withNeeds } from "../image-builder/packs/list";
+import { kindOf, LARGE_KINDS, packWithCheckpoint } from "../lesson/cluster/kinds";
 import { isPlayground } from "../lesson/lesson-address";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";
@@ -61,12 +62,14 @@ export async function siteContent(
         courses.set(course.about.id, files);
     }
     const beyondOwn = [...further, ...others.flatMap(packsOfLesson), ...ofFrozen];
-    const withKubernetes = beyondOwn.includes(KUBERNETES);
-    const all = await ownLessons();
-    const own = all.filter(({ cluster }) => withKubernetes || !cluster?.kubernetes);
-    const withoutLessons = all.filter(lesson => !own.includes(lesson) && !isPlayground(lesson.id)).map(({ id }) => id);
-    if (withoutLessons.length > 0)
-        tell(`These lessons are left out; --pack ${KUBERNETES} adds them: ${withoutLessons.join(", ")}.`);
+    let own = await ownLessons();
+    const withoutLessons: string[] = [];
+    for (const kind of LARGE_KINDS.filter(one => !beyondOwn.includes(one))) {
+        const ids = own.filter(({ id, cluster }) => cluster?.[kind] && !isPlayground(id)).map(({ id }) => id);
+        if (ids.length > 0) tell(`These lessons are left out; --pack ${kind} adds them: ${ids.join(", ")}.`);
+        withoutLessons.push(...ids);
+        own = own.filter(({ cluster }) => !cluster?.[kind]);
+    }
     const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
     const wholeCore = others.length > 0 || asked.includes(CORE) || beyondOwn.includes(PIP);
     return {
@@ -76,6 +79,8 @@ export async function siteContent(
         withoutWheels: wholeCore ? undefined : LARGE_WHEELS,
         courses,
         withoutLessons,
-        ownLessons: own.filter(({ cluster }) => withKubernetes || !cluster).map(({ id }) => id),
+        ownLessons: own
+            .filter(({ cluster }) => !cluster || beyondOwn.includes(packWithCheckpoint(kindOf(cluster))))
+            .map(({ id }) => id),
     };
 }

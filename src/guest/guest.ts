@@ -11,6 +11,7 @@ import { Feed, Signal } from "../base/store";
 import { createDocker } from "../docker/client";
 import type { Docker, DockerEvent } from "../docker/docker";
 import type { Machine, MachineState } from "../vm/machine";
+import { setClock, type SetClock } from "./clock";
 
 /** The agent's raw virtio port. */
 const AGENT_PORT = 1;
@@ -42,6 +43,7 @@ export interface GuestOptions {
     page?: string;
     /** The guest runs on this computer's kernel: its clock and its random numbers are right already. */
     onHostKernel?: boolean;
+    setClock?: SetClock;
 }
 
 /** Resolves when the engine answers. */
@@ -66,7 +68,7 @@ export async function openGuest(machine: Machine, options: GuestOptions): Promis
     try {
         if (!options.onHostKernel)
             await Promise.all([
-                agent.setTime(Date.now()),
+                (options.setClock ?? setClock)(agent, Date.now()),
                 agent.reseed(crypto.getRandomValues(new Uint8Array(SEED_BYTES))),
             ]);
         lifetime.add(agent.serve(options.internet));

@@ -2,6 +2,7 @@
 import { pathToFileURL } from "node:url";
 import type { DrydockError } from "../base/errors";
 import { Store } from "../base/store";
+import type { SetClock } from "../guest/clock";
 import { openGuest, type Guest } from "../guest/guest";
 import { withFrozen } from "../internet/frozen/with-frozen";
 import { memoryStorage, type HubStorage } from "../internet/hub/storage";
@@ -34,6 +35,7 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     watch?: (internet: Internet) => Internet;
     /** As in `GuestOptions`. */
     page?: string | undefined;
+    setClock?: SetClock;
     signal?: AbortSignal;
 }
 
@@ -54,6 +56,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         buildPack,
         mirror,
         watch = internet => internet,
+        setClock,
         ...machineOptions
     } = options;
     const image = options.image ?? (await currentImage());
@@ -85,6 +88,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             internet: watch(withMirror(frozen, mirror)),
             signal,
             page,
+            setClock,
             onHostKernel: native,
         });
     } catch (thrown) {

@@ -41,8 +41,11 @@ export const PLAYGROUND = "playground";
 /** These have the form of a lesson's id, which addresses, backups and class servers accept. */
 export const SWARM_PLAYGROUND = "playground/swarm";
 export const KUBERNETES_PLAYGROUND = "playground/kubernetes";
+export const KAFKA_PLAYGROUND = "playground/kafka";
+export const CASSANDRA_PLAYGROUND = "playground/cassandra";
 
-export const isPlayground = (id: string): boolean => [PLAYGROUND, SWARM_PLAYGROUND, KUBERNETES_PLAYGROUND].includes(id);
+export const isPlayground = (id: string): boolean =>
+    [PLAYGROUND, SWARM_PLAYGROUND, KUBERNETES_PLAYGROUND, KAFKA_PLAYGROUND, CASSANDRA_PLAYGROUND].includes(id);
 
 /** The course of a lesson's id within the page; undefined for the page's own. */
 export const courseOf = (lesson: string): string | undefined => /^@([^/]+)\//.exec(lesson)?.[1];

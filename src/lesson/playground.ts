@@ -1,6 +1,12 @@
 import { onCluster } from "./cluster/on-cluster";
 import type { Lesson } from "./lesson";
-import { KUBERNETES_PLAYGROUND, PLAYGROUND, SWARM_PLAYGROUND } from "./lesson-address";
+import {
+    CASSANDRA_PLAYGROUND,
+    KAFKA_PLAYGROUND,
+    KUBERNETES_PLAYGROUND,
+    PLAYGROUND,
+    SWARM_PLAYGROUND,
+} from "./lesson-address";
 import { USUAL_MEMORY } from "./schema";
 
 /** A lesson without text, steps and files. */
@@ -34,6 +40,20 @@ export const clusterPlaygrounds: readonly Lesson[] = [
         title: "Kubernetes playground",
         summary: "A Kubernetes cluster of one node, with kubectl.",
         cluster: { kubernetes: true },
+    }),
+    onCluster({
+        ...playground,
+        id: KAFKA_PLAYGROUND,
+        title: "Kafka playground",
+        summary: "The brokers kafka1, kafka2 and kafka3, with kcat and Kafka's own tools.",
+        cluster: { kafka: true },
+    }),
+    onCluster({
+        ...playground,
+        id: CASSANDRA_PLAYGROUND,
+        title: "Cassandra playground",
+        summary: "A ring of cassandra1, cassandra2 and cassandra3, with cqlsh and nodetool.",
+        cluster: { cassandra: true },
     }),
 ];
 

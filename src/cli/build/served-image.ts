@@ -1,20 +1,21 @@
 /** The image as a server has it: always the current one, with earlier bases, and packs built while it runs. */
-import { KUBERNETES_CHECKPOINT } from "../../base/pack-status";
+import { checkpointPack } from "../../base/pack-status";
 import { currentImage } from "../../host/current-image";
 import { storedImages } from "../../host/stored-images";
-import { KUBERNETES, packs } from "../../image-builder/packs/list";
+import { packs } from "../../image-builder/packs/list";
 import { seconds, type Reporter } from "../../image-builder/workshop/reporter";
+import { CLUSTER_NAMES, isLargeKind, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
 import { servedNotices } from "../../licenses/notices";
 import type { ServedPacks } from "../../server/pack-routes";
 import type { ServerOptions } from "../../server/server";
 import { canAddPacks, type Builder } from "./builder";
-import { buildKubernetesCheckpoint, hasKubernetesCheckpoint, usesKubernetesCheckpoint } from "./kubernetes-checkpoint";
+import { buildLargeCheckpoint, hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
 import { ownLessons } from "./own-lessons";
 import { PackQueue } from "./pack-queue";
 
 export interface ServedImage {
     options: Pick<ServerOptions, "image" | "earlier" | "packs" | "notices">;
-    /** Builds these packs at low priority, then the base with their layers and the lessons' checkpoints. Kubernetes comes last. */
+    /** Builds these packs at low priority, then the base with their layers and the lessons' checkpoints. Large clusters come last. */
     buildInBackground(names: readonly string[]): Promise<void>;
     close(): Promise<void>;
 }
@@ -24,23 +25,29 @@ const say = (text: string): void => console.error(text);
 const isInImage = async (name: string): Promise<boolean> =>
     (await currentImage()).manifest.packs?.some(pack => pack.name === name) ?? true;
 
+const kindOfCheckpoint = (name: string | undefined): LargeKind | undefined =>
+    LARGE_KINDS.find(kind => checkpointPack(kind) === name);
+
+const titleOf = (kind: LargeKind): string => `${CLUSTER_NAMES[kind]} and its checkpoint`;
+
 /** Rejects as `currentImage` does. */
 export async function openServedImage(builder: Pick<Builder, "image" | "checkpoints" | "close">): Promise<ServedImage> {
     let background: readonly string[] = [];
     // a queue of its own, so that no pack waits behind it
-    const kubernetes = new PackQueue({
-        async build(_name, progress) {
+    const large = new PackQueue({
+        async build(checkpoint, progress) {
+            const kind = kindOfCheckpoint(checkpoint)!;
             const started = performance.now();
             const coming = background.filter(name => queue.status(name)?.state !== "failed");
             const building = { report: reporterTo(progress), background: true };
-            await buildKubernetesCheckpoint(builder, currentImage, coming, building);
-            say(`  ✓ Kubernetes and its checkpoint, ${seconds(performance.now() - started)}`);
+            await buildLargeCheckpoint(kind, builder, currentImage, coming, building);
+            say(`  ✓ ${titleOf(kind)}, ${seconds(performance.now() - started)}`);
         },
         finish: async () => undefined,
-        failed: (_name, cause) => say(`  ✗ Kubernetes and its checkpoint: ${cause}`),
+        failed: (name, cause) => say(`  ✗ ${titleOf(kindOfCheckpoint(name)!)}: ${cause}`),
     });
-    async function wantKubernetes(): Promise<void> {
-        if (!hasKubernetesCheckpoint(await currentImage())) kubernetes.want(KUBERNETES_CHECKPOINT);
+    async function wantCheckpoint(kind: LargeKind): Promise<void> {
+        if (!hasLargeCheckpoint(kind, await currentImage())) large.want(checkpointPack(kind));
     }
     const queue: PackQueue = new PackQueue({
         async build(name, progress) {
@@ -56,11 +63,11 @@ export async function openServedImage(builder: Pick<Builder, "image" | "checkpoi
                 hasBuilt = true;
             });
             await builder.image({ packs: [] }, { report, background: true });
-            const quick = (await ownLessons()).filter(lesson => !usesKubernetesCheckpoint(lesson)).map(({ id }) => id);
+            const quick = (await ownLessons()).filter(lesson => !usesLargeCheckpoint(lesson)).map(({ id }) => id);
             await builder.checkpoints(quick, { report, background: true });
             if (hasBuilt) say("  ✓ The background build is done.");
             // a new base needs a new one
-            if (await isInImage(KUBERNETES)) await wantKubernetes();
+            for (const kind of LARGE_KINDS) if (await isInImage(kind)) await wantCheckpoint(kind);
         },
         failed: (name, cause) =>
             say(
@@ -69,15 +76,17 @@ export async function openServedImage(builder: Pick<Builder, "image" | "checkpoi
     });
     const served: ServedPacks = {
         async status(name) {
-            if (name === KUBERNETES_CHECKPOINT)
-                return hasKubernetesCheckpoint(await currentImage())
+            const kind = kindOfCheckpoint(name);
+            if (kind)
+                return hasLargeCheckpoint(kind, await currentImage())
                     ? { state: "built" }
-                    : (kubernetes.status(name) ?? { state: "idle" });
+                    : (large.status(name) ?? { state: "idle" });
             if (!packs.some(pack => pack.name === name)) return undefined;
             return (await isInImage(name)) ? { state: "built" } : (queue.status(name) ?? { state: "idle" });
         },
         async want(name) {
-            if (name === KUBERNETES_CHECKPOINT) await wantKubernetes();
+            const kind = kindOfCheckpoint(name);
+            if (kind) await wantCheckpoint(kind);
             else if (!(await isInImage(name))) queue.want(name);
         },
     };
@@ -92,16 +101,17 @@ export async function openServedImage(builder: Pick<Builder, "image" | "checkpoi
         async buildInBackground(names) {
             const built = (await currentImage()).manifest.packs?.map(pack => pack.name);
             const lacking = names.filter(name => built?.includes(name) === false);
-            background = lacking.filter(name => name !== KUBERNETES);
+            background = lacking.filter(name => !isLargeKind(name));
             if (background.length > 0) say(`  Building these packs in the background: ${background.join(", ")}.`);
             await queue.start(background);
-            if (!lacking.includes(KUBERNETES)) return;
-            say("  Building Kubernetes and its checkpoint in the background.");
-            await wantKubernetes();
+            for (const kind of lacking.filter(isLargeKind)) {
+                say(`  Building ${titleOf(kind)} in the background.`);
+                await wantCheckpoint(kind);
+            }
         },
         async close() {
             queue.stop();
-            kubernetes.stop();
+            large.stop();
             await builder.close();
         },
     };

@@ -20,9 +20,6 @@ export const CORE = "core";
 /** The images of `bundle add image`. */
 export const ADDED_IMAGES = "added-images";
 
-/** A site has the prebuilt checkpoints of all clusters only with this pack, because they are large. */
-export const KUBERNETES = "kubernetes";
-
 /** Python packages beyond the core's. */
 export const PIP = "pip";
 

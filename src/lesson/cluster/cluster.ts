@@ -1,9 +1,11 @@
-/** The field `cluster`: a lesson runs on several Docker hosts, or on Kubernetes. */
+/** The field `cluster`: a lesson runs on several Docker hosts, on Kubernetes, or beside a data system. */
 import * as v from "valibot";
 import { HOSTS, PLACES, type Host } from "../../base/hosts";
 import { shellWord } from "../../base/shell-word";
-import type { Scene } from "../scene";
+import { cassandraSetup } from "./cassandra-setup";
 import { hostScripts, SCRIPTS } from "./host-scripts";
+import { kafkaSetup } from "./kafka-setup";
+import type { ClusterSetup } from "./setup";
 
 const count = (least: number) =>
     v.pipe(
@@ -29,10 +31,19 @@ export const clusterField = v.pipe(
                     v.optional(v.literal(true)),
                     v.description("true: a Kubernetes cluster of one node runs in the VM, which gets 1024 MB."),
                 ),
+                kafka: v.pipe(
+                    v.optional(v.literal(true)),
+                    v.description("true: three Kafka brokers run in the VM, which gets 1024 MB."),
+                ),
+                cassandra: v.pipe(
+                    v.optional(v.literal(true)),
+                    v.description("true: a ring of three Cassandra nodes runs in the VM, which gets 1024 MB."),
+                ),
             }),
             v.check(
-                ({ hosts, kubernetes }) => (hosts === undefined) !== (kubernetes === undefined),
-                "needs either `hosts` or `kubernetes`",
+                ({ hosts, kubernetes, kafka, cassandra }) =>
+                    [hosts, kubernetes, kafka, cassandra].filter(one => one !== undefined).length === 1,
+                "needs exactly one of `hosts`, `kubernetes`, `kafka` and `cassandra`",
             ),
             v.check(({ hosts = 0, managers = 0 }) => managers <= hosts, "has more `managers` than `hosts`"),
         ),
@@ -86,17 +97,13 @@ const installKubernetes = [
     `first-pods ${POD_IMAGES.join(" ")}`,
 ].map(phase => `/opt/kubernetes/install.sh ${phase}`);
 
-export interface ClusterSetup {
-    /** Starts the cluster, and ends at once in a VM that has it. */
-    scene: Scene;
-    /** That the scene pulls. */
-    images: string[];
-    /** MB, at least. */
-    memory: number;
-}
-
 /** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
-export function setupOf({ hosts, managers = 0 }: LessonCluster, images: readonly string[]): ClusterSetup {
+export function setupOf(
+    { hosts, managers = 0, kafka, cassandra }: LessonCluster,
+    images: readonly string[],
+): ClusterSetup {
+    if (kafka) return kafkaSetup;
+    if (cassandra) return cassandraSetup;
     if (hosts === undefined) {
         const path = "/usr/local/lib/unpack-kubernetes";
         return {

@@ -5,7 +5,7 @@ import { hostsOf, setupOf } from "./cluster";
 export function onCluster(lesson: Lesson): Lesson {
     const { cluster, requires, prepare } = lesson;
     if (!cluster) return lesson;
-    const { scene, images, memory } = setupOf(cluster, requires.images);
+    const { scene, settings = [], images, memory } = setupOf(cluster, requires.images);
     const [on] = hostsOf(cluster);
     const placed = (expect: Expectation[]): Expectation[] => expect.map(one => ({ ...(on && { on }), ...one }));
     const steps = lesson.steps.map((step): Step => ({
@@ -23,7 +23,7 @@ export function onCluster(lesson: Lesson): Lesson {
         },
         prepare: {
             files: [...scene.files, ...(prepare?.files ?? [])],
-            run: [...scene.run, ...(prepare?.run ?? [])],
+            run: [...scene.run, ...settings, ...(prepare?.run ?? [])],
             hidden: prepare?.hidden ?? false,
         },
     };

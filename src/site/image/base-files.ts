@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import type { Bytes } from "../../base/bytes";
 import { openDisk } from "../../host/disk/image-disk";
 import { sha256 } from "../../image-builder/formats/deb-repository";
-import { CLUSTER_KINDS } from "../../lesson/cluster/kinds";
+import { CLUSTER_KINDS, packWithCheckpoint } from "../../lesson/cluster/kinds";
 import { chunkPath } from "../../vm/disk/chunk-table";
 import type { ImageFile, ImageManifest, WasmFile } from "../../vm/image/image";
 import { PAGE_BYTES } from "../../vm/image/saved-state";
@@ -24,8 +24,9 @@ import { rangesOf, unusedChunks } from "./left-out-layers";
  */
 const PREFETCHED = 48;
 
-/** `file`: the name of a prebuilt checkpoint. */
-export const isOfCluster = (file: string): boolean => CLUSTER_KINDS.some(kind => file.startsWith(`cluster-${kind}-`));
+/** `file`: the name of a prebuilt checkpoint. `packs`: those of the site. */
+export const isLeftOut = (file: string, packs: ReadonlySet<string>): boolean =>
+    CLUSTER_KINDS.some(kind => file.startsWith(`cluster-${kind}-`) && !packs.has(packWithCheckpoint(kind)));
 
 type Base = Pick<ImageManifest, "emulator" | "disk" | "snapshot">;
 
@@ -37,7 +38,7 @@ export async function baseFiles(
     folder: string,
     manifest: ImageManifest,
     layers: ReadonlySet<string>,
-    withClusters: boolean,
+    packs: ReadonlySet<string>,
 ): Promise<{ base: Base; files: Map<string, Content> }> {
     const { emulator, bios, vgaBios, kernel, snapshot, precompiled } = manifest;
     const files = new Map<string, Content>();
@@ -65,7 +66,7 @@ export async function baseFiles(
     const prefetch = manifest.disk.prefetch.slice(0, PREFETCHED);
     const pinned = new Set(prefetch);
     for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
-        if (!withClusters && isOfCluster(path)) continue;
+        if (isLeftOut(path, packs)) continue;
         copy(`prepared/${path}`);
         if (!path.endsWith(".point")) continue;
         for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);

@@ -4,7 +4,7 @@ import { DrydockError } from "../../base/errors";
 import { createFileBundle } from "../../host/file-bundle";
 import { sha256 } from "../../image-builder/formats/deb-repository";
 import { EMPTY_INDEXES } from "../../image-builder/packs/assemble";
-import { KUBERNETES, packs as allPacks, PIP, withNeeds, type PackageIndex } from "../../image-builder/packs/list";
+import { packs as allPacks, PIP, withNeeds, type PackageIndex } from "../../image-builder/packs/list";
 import { INDEX_FORMAT } from "../../internet/bundle-index";
 import { readUnbuilt, UNBUILT_PATH, type UnbuiltPack } from "../../internet/packs/unbuilt";
 import { baseIdOf, basePath } from "../../vm/image/base";
@@ -44,7 +44,7 @@ export async function imageFiles(
         );
 
     const hub = await hubPart(folder, packs);
-    const { base, files } = await baseFiles(folder, manifest, hub.layers, packs.has(KUBERNETES));
+    const { base, files } = await baseFiles(folder, manifest, hub.layers, packs);
     for (const digest of Object.keys(hub.catalogue.blobs))
         files.set(blobPath(digest), { file: join(folder, blobPath(digest)) });
     files.set(manifest.internet.hub.path, json(hub.catalogue));

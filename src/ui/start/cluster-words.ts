@@ -1,15 +1,9 @@
 /** What a lesson with a cluster asks of the student's device. */
-import { DOWNLOAD_MEGABYTES, type ClusterKind } from "../../lesson/cluster/kinds";
-
-const NAMES: Record<ClusterKind, string> = {
-    hosts: "Several Docker hosts",
-    swarm: "A swarm",
-    kubernetes: "Kubernetes",
-};
+import { CLUSTER_NAMES, DOWNLOAD_MEGABYTES, type ClusterKind } from "../../lesson/cluster/kinds";
 
 /** `memory`: of the VM, in MB. */
 export const clusterWords = (kind: ClusterKind, memory: number): string =>
-    `${NAMES[kind]} in a VM with ${memory} MB of memory. The first start downloads about ${DOWNLOAD_MEGABYTES[kind]} MB.`;
+    `${CLUSTER_NAMES[kind]} in a VM with ${memory} MB of memory. The first start downloads about ${DOWNLOAD_MEGABYTES[kind]} MB.`;
 
 /** In GB, rounded. Only Chromium tells it, and only in a secure context. */
 const deviceMemory = (): number | undefined => (navigator as Navigator & { deviceMemory?: number }).deviceMemory;

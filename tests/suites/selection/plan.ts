@@ -1,6 +1,6 @@
 /** Which jobs a run has, and why it leaves out the rest. */
 import { usage } from "../../../src/host/usage";
-import { KUBERNETES } from "../../../src/image-builder/packs/list";
+import { isLargeKind } from "../../../src/lesson/cluster/kinds";
 import type { Job, Omission } from "../job";
 import { lessonJob } from "../jobs/lesson";
 import { toolJobs, TSC } from "../jobs/tools";
@@ -57,7 +57,7 @@ export function planRun(choice: Choice, project: Project): Plan {
     const reasons = new Map(tests.map(test => [test, whyNotRun(test, choice, project)]));
     const withClusters = choice.all || choice.record;
     const selected = tests.filter(test => reasons.get(test) === undefined);
-    const slow = withClusters ? [] : selected.filter(({ uses, tests }) => [...uses, ...tests].includes(KUBERNETES));
+    const slow = withClusters ? [] : selected.filter(({ uses, tests }) => [...uses, ...tests].some(isLargeKind));
     plan.jobs.push(
         ...testJobs(selected.filter(test => !slow.includes(test))),
         ...slow.map(({ project: suite, path }) => unrecorded(suite, path)),

@@ -5,12 +5,11 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
 import { deferred } from "../../../src/base/deferred";
-import { KUBERNETES_CHECKPOINT } from "../../../src/base/pack-status";
-import { usesKubernetesCheckpoint } from "../../../src/cli/build/kubernetes-checkpoint";
+import { usesLargeCheckpoint } from "../../../src/cli/build/large-checkpoints";
 import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { openServedImage } from "../../../src/cli/build/served-image";
 import type { BuiltImage } from "../../../src/host/current-image";
-import { KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { KAFKA_PLAYGROUND, KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
 import { playgroundOf } from "../../../src/lesson/playground";
 import { preparedPath } from "../../../src/vm/machine";
 
@@ -34,9 +33,10 @@ async function server(setUp = async () => true, others: Promise<void> = Promise.
             return structuredClone(current) as unknown as BuiltImage;
         },
         async checkpoints(ids) {
-            if (!ids.includes(KUBERNETES_PLAYGROUND)) return others.then(() => void built.push("other checkpoints"));
+            const large = [KUBERNETES_PLAYGROUND, KAFKA_PLAYGROUND].find(id => ids.includes(id));
+            if (!large) return others.then(() => void built.push("other checkpoints"));
             if (!(await setUp())) return;
-            const file = join(current.folder, preparedPath(preparedName(playgroundOf(KUBERNETES_PLAYGROUND)!)!));
+            const file = join(current.folder, preparedPath(preparedName(playgroundOf(large)!)!));
             mkdirSync(dirname(file), { recursive: true });
             writeFileSync(file, "");
             built.push("its checkpoint");
@@ -49,8 +49,8 @@ async function server(setUp = async () => true, others: Promise<void> = Promise.
         rmSync(current.folder, { recursive: true });
     });
     const packs = served.options.packs!;
-    const state = async () => (await packs.status(KUBERNETES_CHECKPOINT))?.state;
-    return { served, built, state, want: () => packs.want(KUBERNETES_CHECKPOINT) };
+    const state = async (name = "kubernetes-checkpoint") => (await packs.status(name))?.state;
+    return { served, built, state, want: () => packs.want("kubernetes-checkpoint") };
 }
 
 test("the background builds Kubernetes after all other packs and checkpoints", async () => {
@@ -59,6 +59,13 @@ test("the background builds Kubernetes after all other packs and checkpoints", a
     await served.buildInBackground(["alpine-like", "etcd", "nginx", "kubernetes", "apt"]);
     await expect.poll(state).toBe("built");
     expect(built.slice(3)).toEqual(["apt", "other checkpoints", "kubernetes", "its checkpoint"]);
+});
+
+test("Kafka comes after Kubernetes", async () => {
+    const { served, built, state } = await server();
+    await served.buildInBackground(["alpine-like", "etcd", "nginx", "kubernetes", "openjdk", "kafka"]);
+    await expect.poll(() => state("kafka-checkpoint")).toBe("built");
+    expect(built.slice(4)).toEqual(["other checkpoints", "kubernetes", "its checkpoint", "kafka", "its checkpoint"]);
 });
 
 test("a student's request does not wait for the other checkpoints", async () => {
@@ -87,7 +94,9 @@ test("a checkpoint for a base that was replaced meanwhile is built again", async
     await expect.poll(state).toBe("built");
 });
 
-test("all of Drydock's Kubernetes lessons share that checkpoint", async () => {
+test("all of Drydock's lessons on large clusters share a playground's checkpoint", async () => {
     const lessons = await ownLessons();
-    expect(lessons.filter(usesKubernetesCheckpoint)).toEqual(lessons.filter(({ cluster }) => cluster?.kubernetes));
+    expect(lessons.filter(usesLargeCheckpoint)).toEqual(
+        lessons.filter(({ cluster }) => cluster?.kubernetes ?? cluster?.kafka ?? cluster?.cassandra),
+    );
 });

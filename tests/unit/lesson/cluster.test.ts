@@ -34,8 +34,8 @@ describe("the field cluster", () => {
     });
 
     test.each([
-        ["{}", "either `hosts` or `kubernetes`"],
-        ["{ hosts: 2, kubernetes: true }", "either `hosts` or `kubernetes`"],
+        ["{}", "exactly one of `hosts`, `kubernetes`"],
+        ["{ hosts: 2, kubernetes: true }", "exactly one of `hosts`, `kubernetes`"],
         ["{ hosts: 4 }", "3 or less"],
         ["{ hosts: 2, managers: 3 }", "more `managers` than `hosts`"],
     ])("refuses %s", (value, reason) => expect(parsed(`cluster: ${value}`).said).toContain(reason));

@@ -3,6 +3,8 @@ import type { ClusterKind } from "../../../lesson/cluster/kinds";
 
 const SERVER = "busybox httpd -f -p 80 -h /etc";
 
+const BROKER = "--bootstrap-server kafka1:9092";
+
 const SWARM = [
     "docker node ls; docker service ls; docker ps",
     `docker service create --name web --replicas 3 -p 8080:80 --init ${SERVER}`,
@@ -25,5 +27,20 @@ export const CLUSTER_COMMANDS: Readonly<Record<ClusterKind, readonly string[]>> 
         "kubectl scale deployment web --replicas 1; kubectl delete pod -l app=web; kubectl get all",
         "kubectl set env deployment web --from configmap/one && kubectl rollout status deployment web",
         "kubectl delete deployment,service web; kubectl get events",
+    ],
+    kafka: [
+        "kcat -b kafka1 -m 60 -L; docker ps",
+        `kafka-topics.sh ${BROKER} --create --topic one --partitions 3 --replication-factor 3`,
+        `kafka-topics.sh ${BROKER} --describe`,
+        "seq -f '%g:value' 100 | kcat -b kafka1 -P -t one -K: && kcat -b kafka1 -C -t one -e",
+        "kcat -b kafka1 -G one -X auto.offset.reset=earliest -e one",
+        `kafka-consumer-groups.sh ${BROKER} --describe --group one`,
+        `kafka-configs.sh ${BROKER} --alter --topic one --add-config min.insync.replicas=2`,
+    ],
+    cassandra: [
+        "nodetool status; docker ps",
+        `cqlsh -e "CREATE KEYSPACE one WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}"`,
+        `cqlsh -k one -e "CREATE TABLE t (a int PRIMARY KEY, b text); CONSISTENCY ALL; INSERT INTO t (a, b) VALUES (1, 'b')"`,
+        "for node in cassandra{1,2,3}; do cqlsh $node -e 'CONSISTENCY QUORUM; SELECT * FROM one.t'; done",
     ],
 };

@@ -28,7 +28,7 @@ async function rehearse({ image, path, kind, memory }: ClusterRehearsal): Promis
     const guest = await openGuest(machine, { internet: createInternet(createFileBundle(image)) });
     await guest.engineReady();
     if (!startedFrom(machine, "prepared")) throw new Error("The VM did not start from the cluster's checkpoint.");
-    const terminals = terminalsOn(guest.agent, kind === "kubernetes" ? undefined : "node1");
+    const terminals = terminalsOn(guest.agent, kind === "hosts" || kind === "swarm" ? "node1" : undefined);
     const shell = await openShell(terminals, { columns: 100, rows: 30 });
     shell.output.pipeTo(new WritableStream()).catch(() => undefined); // it ends with the guest
     for (const command of CLUSTER_COMMANDS[kind]) {

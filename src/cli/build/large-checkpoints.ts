@@ -1,40 +1,43 @@
-/** The prebuilt checkpoint that Kubernetes lessons share with the playground. With its pack it takes a quarter of an hour. */
+/** The prebuilt checkpoints of large clusters, which lessons share with a playground. Each takes a quarter of an hour. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { packsOfLesson } from "../../authoring/lesson-packs";
 import { preparedName } from "../../authoring/prepared/name";
 import { DrydockError } from "../../base/errors";
 import type { BuiltImage } from "../../host/current-image";
+import { kindOf, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
 import type { Lesson } from "../../lesson/lesson";
-import { KUBERNETES_PLAYGROUND } from "../../lesson/lesson-address";
-import { playgroundOf } from "../../lesson/playground";
+import { clusterPlaygrounds } from "../../lesson/playground";
 import { baseIdOf } from "../../vm/image/base";
 import { preparedPath } from "../../vm/machine";
 import type { Builder, Building } from "./builder";
 
-const playground = playgroundOf(KUBERNETES_PLAYGROUND)!;
-const name = preparedName(playground)!;
+const playgroundWith = (kind: LargeKind): Lesson => clusterPlaygrounds.find(one => kindOf(one.cluster!) === kind)!;
+const nameOf = (kind: LargeKind): string => preparedName(playgroundWith(kind))!;
 
-export const usesKubernetesCheckpoint = (lesson: Lesson): boolean => preparedName(lesson) === name;
+export const usesLargeCheckpoint = (lesson: Lesson): boolean =>
+    LARGE_KINDS.some(kind => nameOf(kind) === preparedName(lesson));
 
-export const hasKubernetesCheckpoint = ({ folder }: BuiltImage): boolean =>
-    existsSync(join(folder, preparedPath(name)));
+export const hasLargeCheckpoint = (kind: LargeKind, { folder }: BuiltImage): boolean =>
+    existsSync(join(folder, preparedPath(nameOf(kind))));
 
 /**
  * `coming`: packs that are about to be built anyway. A checkpoint fits one base only, and their layers would make
  * another. Rejects as `Builder.image` does, and with "prepared.failed".
  */
-export async function buildKubernetesCheckpoint(
+export async function buildLargeCheckpoint(
+    kind: LargeKind,
     builder: Pick<Builder, "image" | "checkpoints">,
     currentImage: () => Promise<BuiltImage>,
     coming: readonly string[],
     building: Building,
 ): Promise<void> {
+    const playground = playgroundWith(kind);
     for (;;) {
         const { manifest } = await builder.image({ packs: [...packsOfLesson(playground), ...coming] }, building);
         await builder.checkpoints([playground.id], building);
         const now = await currentImage();
-        if (hasKubernetesCheckpoint(now)) return;
+        if (hasLargeCheckpoint(kind, now)) return;
         // otherwise a pack that a student pulled meanwhile has changed the base
         if (baseIdOf(now.manifest) === baseIdOf(manifest))
             throw new DrydockError(
