@@ -9,8 +9,9 @@ import { solveActions } from "../../../src/lesson/solve-script";
 const lessons = (await chooseLessons([], [])).lessons.map(({ lesson }) => lesson);
 const passes = readPasses(passFile(lessonsFolder));
 
-test("each part ends with a challenge", () => {
+test("each part ends with a challenge, but for the data systems, whose lessons share no cluster", () => {
     const last = new Map(lessons.map(lesson => [lesson.id.split("/")[0], lesson]));
+    last.delete("data");
     expect([...last.values()].map(({ id, challenge }) => [id, challenge])).toEqual(
         [...last.keys()].map(part => [`${part}/challenge`, true]),
     );

@@ -21,14 +21,17 @@ describe("the packs of a site", () => {
         expect(withoutWheels).toContain("django");
     });
 
-    test("cover every lesson that it publishes, and Kubernetes lessons come only with their pack", async () => {
+    test("cover every lesson that it publishes, and those of large clusters come only with their pack", async () => {
         const { packs, withoutLessons = [], ownLessons: prebuilt } = await content();
         const lessons = (await ownLessons()).filter(({ steps }) => steps.length > 0);
         const lacking = lessons.filter(lesson => packsOfLesson(lesson).some(name => !packs.includes(name)));
         expect(withoutLessons).toEqual(lacking.map(({ id }) => id));
-        expect(lacking).toEqual(lessons.filter(({ cluster }) => cluster?.kubernetes));
+        expect(lacking).toEqual(
+            lessons.filter(({ cluster }) => cluster?.kubernetes ?? cluster?.kafka ?? cluster?.cassandra),
+        );
         expect(prebuilt).not.toContain("orchestration/swarm");
-        expect((await content("kubernetes")).withoutLessons).toEqual([]);
+        expect((await content("kubernetes")).withoutLessons).toEqual(["data/kafka", "data/cassandra"]);
+        expect((await content("kubernetes", "kafka", "cassandra")).withoutLessons).toEqual([]);
     });
 
     test("lack only Python packages that no lesson mentions", async () => {

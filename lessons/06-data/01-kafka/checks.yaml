@@ -1,0 +1,269 @@
+topic:
+  goal: the topic orders, with three partitions and three replicas
+  points: 1
+  open: cluster
+  expect:
+    - script:
+        name: the topic orders as described
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          partitions orders
+          again="Delete it with --delete --topic orders, and create it again."
+          [ "$(count 'partition [0-9]')" = 3 ] || fail "orders does not have three partitions. $again"
+          [ "$(count 'replicas: .,.,.,')" = 3 ] || fail "orders does not have three replicas. $again"
+          kafka-topics.sh --bootstrap-server kafka1:9092 --describe --topic orders | grep -qw 'min.insync.replicas=2' ||
+            fail "orders does not have min.insync.replicas=2. $again"
+  wrong:
+    - name: left out the replicas
+      run: ["kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic orders --partitions 3"]
+      code: script.failed
+      undo: ["kafka-topics.sh --bootstrap-server kafka1:9092 --delete --topic orders"]
+  observe:
+    created: { prints: Created topic orders }
+    leaders: { prints: ["Leader: 1", "Leader: 2", "Leader: 3", "Isr:"] }
+  hints:
+    - "Run the first command of the text."
+    - "Without its options, a topic gets one partition and one replica."
+    - "If `orders` exists with other settings, run `kafka-topics.sh --bootstrap-server kafka1:9092 --delete --topic orders` first."
+
+keys:
+  goal: six orders with their customers as keys
+  points: 2
+  needs: [topic]
+  questions:
+    order:
+      ask: "Which messages is a consumer sure to get in the order in which they were written?"
+      choices: ["All six", "Those of the same customer", "None"]
+  expect:
+    - script:
+        name: six messages with keys in orders
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          messages orders
+          [ "$(count '^[0-9]+ [^:]+:')" -lt 6 ] || exit 0
+          [ "$(count '^[0-9]+ :')" = 0 ] || fail "There are messages without a key. Produce them again with -K: as an option."
+          fail "orders has fewer than six messages."
+    - answer:
+        question: order
+        accept: "Those of the same customer"
+        explain: "Only a partition is a log with an order. Which messages share a partition?"
+  wrong:
+    - name: produced without keys
+      run: ["kcat -b kafka1 -P -t orders < orders.txt", "#: answer order = Those of the same customer"]
+      code: script.failed
+  observe:
+    by-key:
+      prints: ["partition 0, offset 0: ada ordered", "partition 0, offset 1: ada paid", "offset 0: ben ordered", "offset 0: ida ordered"]
+      proves: { order: "Those of the same customer" }
+  hints:
+    - "Produce the file, then read the topic."
+    - "Compare the partitions of Ada's two messages, and then those of Ben's."
+    - "Messages with the same key go to the same partition, and stay in order there."
+
+groups:
+  goal: billing and shipping have both read the orders
+  points: 2
+  needs: [keys]
+  questions:
+    second:
+      ask: "Billing has read everything. What does the new group shipping get?"
+      choices: ["Nothing", "Only the asters", "All orders"]
+  expect:
+    - script:
+        name: committed offsets of billing and shipping
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          offsets
+          for group in billing shipping; do
+            [ "$(count "^$group [1-9]")" -gt 0 ] || fail "The group $group has not read any orders yet."
+          done
+    - answer:
+        question: second
+        accept: "All orders"
+        explain: "Billing's reading changed only billing's offsets. The messages are still in the log."
+  observe:
+    billed: { prints: ["ada:ordered tulips", "ida:paid"] }
+    only-new: { prints: "ben:ordered asters", lacks: tulips }
+    shipped: { prints: ["ada:ordered tulips", "ben:ordered asters"], proves: { second: "All orders" } }
+  hints:
+    - "Read the topic once as each group."
+    - "`-C` commits nothing. Only `-G` with a name does."
+    - "Without `-X auto.offset.reset=earliest`, a new group starts at the end and reads nothing."
+
+replay:
+  goal: billing is back at the first order, and shipping is not
+  points: 3
+  needs: [groups]
+  expect:
+    - script:
+        name: the offsets of billing at the beginning of orders
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          offsets
+          [ "$(count '^billing ')" -gt 0 ] || fail "The group billing has no offsets. Set them to the beginning of orders."
+          [ "$(count '^billing [1-9]')" = 0 ] || fail "billing would still skip orders: not all of its offsets are 0."
+          [ "$(count '^shipping [1-9]')" -gt 0 ] || fail "shipping would send all flowers again. Move its offsets to the end."
+  wrong:
+    - name: only a dry run
+      run: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --group billing --topic orders --reset-offsets --to-earliest"]
+      code: script.failed
+    - name: moved every group
+      run: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --all-groups --topic orders --reset-offsets --to-earliest --execute"]
+      code: script.failed
+      undo: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --all-groups --topic orders --reset-offsets --to-latest --execute"]
+  accepts:
+    - name: offset 0 of all topics, through another broker
+      run: ["kafka-consumer-groups.sh --bootstrap-server kafka2:9092 --reset-offsets --group billing --all-topics --to-offset 0 --execute"]
+  observe:
+    no-lag: { prints: ["CURRENT-OFFSET ... LAG", "billing ... orders"] }
+    again: { prints: ["ada:ordered tulips", "ben:ordered asters"] }
+  hints:
+    - "Look for `--reset-offsets` in the help. It needs a group, a topic and a position."
+    - "Without `--execute`, the tool only prints what it would do."
+    - |
+      ```bash run
+      kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --group billing --topic orders --reset-offsets --to-earliest --execute
+      ```
+
+lose-one:
+  goal: kafka3 is lost, and the peonies are ordered all the same
+  points: 2
+  needs: [replay]
+  questions:
+    leader:
+      ask: "kafka3 stops responding. What happens to the partition that it leads?"
+      choices:
+        - "It is unavailable until kafka3 is back"
+        - "Another of its replicas becomes the leader"
+        - "Its messages move to the other partitions"
+  expect:
+    - script:
+        name: an order of peonies, and no in-sync replica on kafka3
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          partitions orders
+          [ "$(count 'isrs: .*3')" = 0 ] || fail "kafka3 still counts as in sync. Pause it, and give the controller a minute."
+          messages orders
+          [ "$(count '[Pp]eonies')" -gt 0 ] || fail "There is no order of peonies yet."
+    - answer:
+        question: leader
+        accept: "Another of its replicas becomes the leader"
+        explain: "Two other brokers have a full copy of that partition. Compare the leaders before and after."
+  observe:
+    two-left:
+      prints: ["2 brokers", "partition 0", "partition 1", "partition 2"]
+      lacks: ["leader 3", "leader -1"]
+      within: 90
+      proves: { leader: "Another of its replicas becomes the leader" }
+  hints:
+    - "Pause kafka3, wait, then produce."
+    - "`kcat -b kafka1 -L -t orders` lists the in-sync replicas after `isrs`."
+    - "Order the peonies when 3 is gone from those lists. For the question: another replica leads."
+
+lose-two:
+  goal: only kafka1 is in sync, and it has taken an order of daisies
+  points: 2
+  needs: [lose-one]
+  questions:
+    alone:
+      ask: "kafka1 is the only in-sync replica. What happens to a message with acks=all?"
+      choices: ["It is confirmed, because all in-sync replicas have it", "It is refused", "It is confirmed, and then dropped"]
+  expect:
+    - script:
+        name: kafka1 as the only in-sync replica
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          partitions orders
+          [ "$(count 'isrs: 1($|, )')" -ge 3 ] || fail "Another broker still counts as in sync. Pause kafka2 and kafka3, and give the controller a minute."
+    - script:
+        name: an order of daisies in the files of kafka1
+        in: kafka1
+        reads: true
+        run: grep -qi daisies /var/lib/kafka/data/orders-?/*.log || { echo "kafka1 has stored no order of daisies. Which acks does it accept now?"; exit 1; }
+    - answer:
+        question: alone
+        accept: "It is refused"
+        explain: "Remember the last option with which you created the topic."
+  observe:
+    one-left: { prints: "1 brokers", lacks: ["leader 2", "leader 3"], within: 90 }
+    refused: { prints: "Not enough in-sync replicas", proves: { alone: "It is refused" } }
+    hidden: { prints: peonies, lacks: [daisies, orchids] }
+  hints:
+    - "Leave kafka3 paused, and pause kafka2 too."
+    - "A write that is sent before the controller has noticed waits for kafka2. Wait until only one broker is listed."
+    - "`min.insync.replicas=2` makes the leader refuse a write with `acks=all`."
+
+recover:
+  goal: three in-sync replicas of every partition
+  points: 1
+  needs: [lose-two]
+  expect:
+    - script:
+        name: three in-sync replicas of each partition of orders
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          partitions orders
+          [ "$(count '^ +broker ')" -ge 3 ] || fail "Not all three brokers are back."
+          [ "$(count 'isrs: .,.,.')" -ge 3 ] || fail "The brokers are back, and still catching up. Check again in a moment."
+  wrong:
+    - name: resumed only one broker
+      run: ["docker unpause kafka2"]
+      code: script.failed
+      undo: ["docker pause kafka2"]
+  observe:
+    visible: { prints: daisies, lacks: orchids }
+  hints:
+    - "The brokers are only paused. Restarting them would take minutes."
+    - "Press **Resume** beside both in the Cluster tab."
+    - |
+      ```bash run
+      docker unpause kafka2 kafka3
+      ```
+
+table:
+  goal: the topic stock, compacted to one count of tulips
+  points: 2
+  needs: [recover]
+  questions:
+    offset:
+      ask: "After compaction, which offset does the remaining count of tulips have?"
+      choices: ["0", "2", "4"]
+  expect:
+    - script:
+        name: one count of tulips in stock, where there were several
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/kafka-checks.sh
+          messages stock
+          [ "$(count '^[1-9][0-9]* tulips:')" -gt 0 ] || fail "stock does not have the counts of stock.txt, with the flowers as keys."
+          [ "$(count '^[0-9]+ tulips:')" = 1 ] ||
+            fail "stock still has several counts of tulips. Compaction needs the topic's three settings, a later message, and up to a minute."
+    - answer:
+        question: offset
+        accept: "4"
+        explain: "The latest count stays, and offsets never change: consumer groups rely on them. Compaction leaves gaps."
+  observe:
+    compacted:
+      prints: ["offset 1: roses 25", "offset 4: tulips 16"]
+      lacks: ["tulips 40", "tulips 28"]
+      within: 90
+      proves: { offset: "4" }
+  hints:
+    - "Create the topic, produce the file, and then one more message."
+    - "The broker looks for logs to compact every 15 seconds."
+    - "If nothing changes within a minute, produce the asters again. For the question: a message keeps its offset."

@@ -1,0 +1,189 @@
+store:
+  goal: three stations in the keyspace trial, with one replica each
+  points: 1
+  open: cluster
+  expect:
+    - script:
+        name: the stations in trial
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/cassandra-checks.sh
+          loaded trial 1 "trial has more than one replica."
+  observe:
+    up: { prints: ["UN ... 172.28.1.2", "UN ... 172.28.1.3", "UN ... 172.28.1.4"], within: 90 }
+  hints:
+    - "Create the keyspace first, then load the file."
+    - "If the file reports an error, load it again: that does no harm."
+
+tokens:
+  goal: find the owner of the airport's row
+  points: 2
+  needs: [store]
+  questions:
+    owner:
+      ask: "Which node stores the airport?"
+      choices: ["cassandra1 (172.28.1.2)", "cassandra2 (172.28.1.3)", "cassandra3 (172.28.1.4)"]
+  expect:
+    - answer:
+        question: owner
+        accept: "cassandra2 (172.28.1.3)"
+        explain: "The owner is not the nearest node, but the first whose token is at least the row's. Mind the minus signs."
+  observe:
+    hashed: { prints: ["airport ... -5821285430212645407", "harbour ... -7553438030979073701", "forest ... 5359287777667179661"] }
+    ring: { prints: ["172.28.1.2 ... -6000000000000000000", "172.28.1.4 ... 6000000000000000000"] }
+    endpoint: { prints: 172.28.1.3, lacks: [172.28.1.2, 172.28.1.4], proves: { owner: "cassandra2 (172.28.1.3)" } }
+  hints:
+    - "In units of 10¹⁸, the nodes are at -6, 0 and 6, and the airport is at -5.8."
+    - "Go upwards from the airport's token until you meet a node."
+
+replicate:
+  goal: the stations in a keyspace weather that survives the loss of two disks
+  points: 3
+  needs: [tokens]
+  expect:
+    - script:
+        name: the stations of weather on every node
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/cassandra-checks.sh
+          loaded weather 3 "Two lost disks could take all replicas of a row in weather."
+          for node in cassandra2 cassandra3; do
+            query $node "SELECT name FROM weather.stations"
+            [ "$(count '^ *(harbour|airport|forest)$')" = 3 ] || fail "$node lacks rows: a new replica starts empty. Load the file again."
+          done
+  wrong:
+    - name: two replicas
+      run: ["cqlsh -e \"CREATE KEYSPACE weather WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}\"", "cqlsh -k weather -f stations.cql"]
+      code: script.failed
+    - name: added a replica, and left it empty
+      run: ["cqlsh -e \"ALTER KEYSPACE weather WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}\""]
+      code: script.failed
+  accepts:
+    - name: two replicas at first, then three in the data centre
+      run:
+        - "cqlsh -e \"CREATE KEYSPACE IF NOT EXISTS weather WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}\""
+        - "cqlsh cassandra2 -e \"alter keyspace weather with replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}\""
+        - "docker exec cassandra2 cqlsh --keyspace weather --file stations.cql"
+  observe:
+    everywhere: { prints: [172.28.1.2, 172.28.1.3, 172.28.1.4] }
+  hints:
+    - "How many copies do you need so that one is left?"
+    - "Adapt the two `cqlsh` commands of the first step."
+    - |
+      ```bash run
+      cqlsh -e "CREATE KEYSPACE weather WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}"
+      cqlsh -k weather -f stations.cql
+      ```
+
+cut:
+  goal: cassandra3 is cut off, and only the others know of the storm
+  points: 2
+  needs: [replicate]
+  questions:
+    majority:
+      ask: "At which levels can cassandra1 still write to weather?"
+      choices: ["Only ONE", "ONE and QUORUM", "ONE, QUORUM and ALL"]
+  expect:
+    - script:
+        name: a wind of 90 on the majority's side only
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/cassandra-checks.sh
+          harbour cassandra1 90 || fail "On cassandra1, the harbour's wind in weather is not 90."
+          ! harbour cassandra3 90 || fail "cassandra3 knows of the storm too. Heal all links, load stations.cql into weather again, and cut both links before you write."
+          status cassandra1
+          [ "$(count '^DN +172.28.1.4')" = 1 ] || fail "cassandra1 still counts cassandra3 as up. Cut both of its links, and wait a minute."
+    - answer:
+        question: majority
+        accept: "ONE and QUORUM"
+        explain: "Two of the three replicas are within reach, and two are a majority."
+  wrong:
+    - name: wrote before the cut
+      run: ["cqlsh -e \"CONSISTENCY ALL; UPDATE weather.stations SET wind = 90 WHERE name = 'harbour'\"", "#: answer majority = ONE and QUORUM"]
+      code: script.failed
+      undo: ["cqlsh -k weather -f stations.cql"]
+  observe:
+    down: { prints: "DN ... 172.28.1.4", within: 120 }
+    lost: { prints: Cannot achieve consistency level ONE }
+    refused: { prints: Cannot achieve consistency level ALL }
+    written: { prints: "harbour ... 90", proves: { majority: "ONE and QUORUM" } }
+  hints:
+    - "Cut the links, wait for `DN`, then write."
+    - "With one link left, gossip about `cassandra3` still gets around."
+
+minority:
+  goal: the harbour's wind is 25 on cassandra3, and still 90 on the other side
+  points: 3
+  needs: [cut]
+  questions:
+    stale:
+      ask: "A ferry asks cassandra3 for the harbour's wind, at the level ONE. What does it get?"
+      choices: ["20", "90", "An error"]
+  expect:
+    - script:
+        name: different winds on the two sides
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/cassandra-checks.sh
+          harbour cassandra1 90 || fail "cassandra1 no longer has 90. With both links cut, write 90 there again, and then 25 on cassandra3."
+          storm=$written
+          harbour cassandra3 25 || fail "On cassandra3, the harbour's wind in weather is not 25. Which level can it achieve alone?"
+          [ "$written" -gt "$storm" ] || fail "The spare sensor reports last. Write 25 on cassandra3 once more."
+    - answer:
+        question: stale
+        accept: "20"
+        explain: "cassandra3 is a replica, so its own copy is enough for ONE. The update has not reached it."
+  wrong:
+    - name: wrote on the majority's side
+      run: ["cqlsh -e \"CONSISTENCY ONE; UPDATE weather.stations SET wind = 25 WHERE name = 'harbour'\"", "#: answer stale = 20"]
+      code: script.failed
+      undo: ["cqlsh -e \"CONSISTENCY QUORUM; UPDATE weather.stations SET wind = 90 WHERE name = 'harbour'\""]
+  accepts:
+    - name: an INSERT at the default level, by address
+      run: ["cqlsh 172.28.1.4 9042 -e \"insert into weather.stations (name, wind) values ('harbour', 25);\"", "#: answer stale = 20"]
+  observe:
+    alone: { prints: ["DN ... 172.28.1.2", "DN ... 172.28.1.3"], within: 120 }
+    old: { prints: "harbour ... 20", proves: { stale: "20" } }
+    no-quorum: { prints: Cannot achieve consistency level QUORUM }
+  hints:
+    - "Adapt the `UPDATE` of the last step. It needs another node, level and value."
+    - "Only one replica is on this side."
+    - |
+      ```bash run
+      cqlsh cassandra3 -e "CONSISTENCY ONE; UPDATE weather.stations SET wind = 25 WHERE name = 'harbour'"
+      ```
+
+heal:
+  goal: all three nodes agree on the harbour's wind
+  points: 2
+  needs: [minority]
+  questions:
+    winner:
+      ask: "Two replicas have 90, and one has 25. What does a read return after the links are back?"
+      choices: ["90, which the majority has", "25, which was written later", "Both, for the client to choose"]
+  expect:
+    - script:
+        name: the same wind on every node
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/cassandra-checks.sh
+          for node in cassandra1 cassandra2 cassandra3; do
+            harbour $node 25 || fail "$node has not caught up. Heal the links, wait for UN, and read at the level ALL."
+          done
+          status cassandra1
+          [ "$(count '^UN')" = 3 ] || fail "Not all three nodes are up yet."
+    - answer:
+        question: winner
+        accept: "25, which was written later"
+        explain: "Replicas do not vote. The coordinator compares the timestamps of their values."
+  observe:
+    back: { prints: "UN ... 172.28.1.4", lacks: DN, within: 120 }
+    latest: { prints: "harbour ... 25", proves: { winner: "25, which was written later" } }
+  hints:
+    - "The nodes find each other again within a minute."
+    - "If you have written another wind since the last step, set it to 25 again."
