@@ -38,17 +38,20 @@ interface Row {
 
 function rowsOf(cluster: Cluster): Row[] {
     const { list } = scenarios[cluster];
-    const either = <T>(swarm: T, kubernetes: T): T => ({ swarm, kubernetes })[cluster];
-    const fault = either("an unplugged host", "a deleted Pod");
+    const either = <T>(swarm: T, kubernetes: T, kafka: T, cassandra = kafka): T =>
+        ({ swarm, kubernetes, kafka, cassandra })[cluster];
+    const fault = either("an unplugged host", "a deleted Pod", "a paused broker", "a paused node");
+    const running = "three replicas running";
+    const work = either(running, running, "100 messages produced and consumed", "a row written to three replicas");
     return [
-        { key: "ready", title: "from opening to a listing of Ready nodes", unit: "s", target: either(15, 20) },
-        { key: "checkpoint", title: "checkpoint download", unit: "MB", target: either(50, 150) },
+        { key: "ready", title: "from opening to a listing of Ready nodes", unit: "s", target: either(15, 20, 30) },
+        { key: "checkpoint", title: "checkpoint download", unit: "MB", target: either(50, 150, 300) },
         { key: "download", title: "all downloads until that listing", unit: "MB" },
-        { key: "memory", title: "guest memory (MemTotal)", unit: "MB", target: either(512, 1024) },
-        { key: "firstList", title: `${list}, first`, unit: "s", target: either(1.5, 2) },
-        { key: "laterList", title: `${list}, median of three later`, unit: "s", target: either(1.5, 2) },
-        { key: "replicas", title: "three replicas running", unit: "s", target: 20 },
-        { key: "recovery", title: `recovery from ${fault}`, unit: "s", target: either(40, 15) },
+        { key: "memory", title: "guest memory (MemTotal)", unit: "MB", target: either(512, 1024, 1536) },
+        { key: "firstList", title: `${list}, first`, unit: "s", target: either(1.5, 2, undefined, 3) },
+        { key: "laterList", title: `${list}, median of three later`, unit: "s", target: either(1.5, 2, undefined, 3) },
+        { key: "replicas", title: work, unit: "s", target: either(20, 20, 10, 3) },
+        { key: "recovery", title: `recovery from ${fault}`, unit: "s", target: either(40, 15, 90) },
     ];
 }
 

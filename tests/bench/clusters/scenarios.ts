@@ -2,9 +2,14 @@
  * What is typed in each cluster's playground. A waiting command shares the one emulated CPU with what it waits for, so
  * none of them repeats `docker` or `kubectl`, which take seconds to start.
  */
-import { KUBERNETES_PLAYGROUND, SWARM_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import {
+    CASSANDRA_PLAYGROUND,
+    KAFKA_PLAYGROUND,
+    KUBERNETES_PLAYGROUND,
+    SWARM_PLAYGROUND,
+} from "../../../src/lesson/lesson-address";
 
-export const CLUSTERS = ["swarm", "kubernetes"] as const;
+export const CLUSTERS = ["swarm", "kubernetes", "kafka", "cassandra"] as const;
 export type Cluster = (typeof CLUSTERS)[number];
 
 export interface Scenario {
@@ -12,13 +17,15 @@ export interface Scenario {
     /** Succeeds if it lists every node as Ready. */
     nodes: string;
     list: string;
-    /** Creates three replicas, and ends when they run. */
+    /** Is not measured. */
+    beforeReplicas?: string;
+    /** Creates three replicas, and ends when they run. For a data system: writes to three replicas. */
     replicas: string;
     /** Is not measured. */
     beforeFault: string;
     /** The button of the Cluster panel that makes the fault, unless `recovery` makes it. */
     button?: string;
-    /** Ends when three replicas run again. */
+    /** Ends when three replicas run again; for a data system, when it has noticed the fault and takes writes. */
     recovery: string;
 }
 
@@ -35,6 +42,12 @@ const untilThreeRun = (nodes: readonly string[]): string => `until ${tasksRun(3,
 
 const CREATE_SERVICE =
     "docker service create -d --name web --replicas 3 -p 8080:80 --init --no-resolve-image busybox httpd -f -h /tmp";
+
+const TOPICS = "kafka-topics.sh --bootstrap-server kafka1:9092";
+const PRODUCE = "seq -f '%g:value' 100 | kcat -b kafka1 -P -t bench -K:";
+
+const writeRow = (level: string): string =>
+    `cqlsh -e "CONSISTENCY ${level}; UPDATE sample.planets SET moons = 0 WHERE name = 'Venus'"`;
 
 export const scenarios: Record<Cluster, Scenario> = {
     swarm: {
@@ -59,5 +72,24 @@ export const scenarios: Record<Cluster, Scenario> = {
         recovery:
             "kubectl delete $pod --wait=false && " +
             "until kubectl wait --for=condition=Ready pod -l 'old!=yes' --timeout=200s; do sleep 2; done",
+    },
+    kafka: {
+        playground: KAFKA_PLAYGROUND,
+        nodes: "kcat -b kafka1 -m 60 -L | grep '3 brokers'",
+        list: `${TOPICS} --list`,
+        beforeReplicas: `${TOPICS} --create --topic bench --partitions 3 --replication-factor 3`,
+        replicas: `${PRODUCE} && kcat -b kafka1 -C -t bench -e -q | wc -l | grep -x 100`,
+        beforeFault: "kcat -b kafka1 -L -t bench | grep 'leader 3'",
+        button: "Pause kafka3",
+        recovery: `until kcat -b kafka1 -L -t bench | grep '2 brokers'; do sleep 2; done; ${PRODUCE}`,
+    },
+    cassandra: {
+        playground: CASSANDRA_PLAYGROUND,
+        nodes: "nodetool status | grep -c ^UN | grep -x 3",
+        list: "cqlsh -e 'SELECT * FROM sample.planets'",
+        replicas: writeRow("ALL"),
+        beforeFault: "nodetool status | grep 'UN.*172.28.1.4'",
+        button: "Pause cassandra3",
+        recovery: `until nodetool status | grep ^DN; do sleep 5; done; ${writeRow("QUORUM")}`,
     },
 };

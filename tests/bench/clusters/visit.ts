@@ -60,6 +60,7 @@ export async function visitCluster(
 
         await read(1);
         const firstList = said("firstList", await time(scenario.list));
+        if (scenario.beforeReplicas) await time(scenario.beforeReplicas);
         await read();
         const replicas = said("replicas", await time(scenario.replicas));
         const later: number[] = [];

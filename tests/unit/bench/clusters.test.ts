@@ -5,9 +5,9 @@ import { clusterOptions } from "../../bench/clusters/options";
 import { scenarios } from "../../bench/clusters/scenarios";
 
 describe("the options", () => {
-    test("all is both clusters, with one visit and a minute of reading", () => {
+    test("all is every cluster, with one visit and a minute of reading", () => {
         expect(clusterOptions({ clusters: "all" })).toEqual({
-            clusters: ["swarm", "kubernetes"],
+            clusters: ["swarm", "kubernetes", "kafka", "cassandra"],
             runs: 1,
             against: undefined,
             reading: 60,
@@ -25,7 +25,7 @@ describe("the options", () => {
     });
 
     test.each<[Record<string, string>, string]>([
-        [{ clusters: "swarm,nomad" }, 'no cluster "nomad". Choose from: swarm, kubernetes, all'],
+        [{ clusters: "swarm,nomad" }, 'no cluster "nomad". Choose from: swarm, kubernetes, kafka, cassandra, all'],
         [{ clusters: "" }, 'no cluster ""'],
         [{ runs: "0" }, "--runs"],
         [{ runs: "1.5" }, "--runs"],
