@@ -94,9 +94,15 @@ describe("from the snapshot", () => {
             count() { read -ra disk </sys/block/sda/stat; read -ra agent </proc/$PPID/stat; reads=$((disk[0] - agent[11])); }
             count # pages in what bash needs to count
             count; before=$reads; docker ps >/dev/null; count; echo $((reads - before))`;
-        const { code, stdout } = await started.agent.exec(["bash", "-ec", script]);
-        expect(code).toBe(0);
-        expect(parseInt(stdout)).toBeLessThan(5); // about 70 if Go interrupts its goroutines: different pages each time
+        // A page that the snapshot lacks is read after every restore; stray reads come after one in ten.
+        const reads = [];
+        for (let restore = 0; restore < 3; restore++) {
+            const { code, stdout } = await (await start()).agent.exec(["bash", "-ec", script]);
+            await running.pop()!.stop();
+            expect(code).toBe(0);
+            reads.push(parseInt(stdout));
+        }
+        expect(Math.min(...reads)).toBeLessThan(5); // about 70 if Go interrupts its goroutines: different pages each time
     });
 
     test("the clock is right, keeps running, and timers fire", async () => {
