@@ -1,4 +1,6 @@
-import { type Bytes, concatBytes } from "./bytes";
+import { type Bytes, concatBytes, decodeText } from "./bytes";
+
+const NEWLINE = 10;
 
 /** Reads a stream in pieces of a given length. */
 export class ByteReader {
@@ -24,6 +26,13 @@ export class ByteReader {
             missing -= part.length;
         }
         return concatBytes(parts);
+    }
+
+    /** Without the white space at its end. A line of more than `longest` bytes comes in pieces. Rejects as `read` does. */
+    async readLine(longest: number): Promise<string> {
+        const bytes: number[] = [];
+        while (bytes.at(-1) !== NEWLINE && bytes.length < longest) bytes.push(...(await this.read(1)));
+        return decodeText(Uint8Array.from(bytes)).trimEnd();
     }
 
     /** Discards everything up to the end of the stream. */

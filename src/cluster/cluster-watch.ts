@@ -16,6 +16,7 @@ import { ProgramWatch, type AskingAgent } from "./program-watch";
 import { StoreWatch } from "./store-watch";
 import { SwarmWatch } from "./swarm/swarm-watch";
 import { cassandra } from "./systems/cassandra";
+import { hdfs } from "./systems/hdfs";
 import { kafka } from "./systems/kafka";
 import { etcd, nats, redis } from "./systems/roles";
 
@@ -53,6 +54,7 @@ const nothing: ClusterState = {
     masters: [],
     kafka: [],
     cassandra: [],
+    hdfs: [],
     roles: [],
     swarm: undefined,
 };
@@ -120,8 +122,9 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
         const masters = new ProgramWatch(agent, labmr);
         const partitions = new ProgramWatch(agent, kafka);
         const tokens = new ProgramWatch(agent, cassandra);
+        const blocks = new ProgramWatch(agent, hdfs);
         const servers = [redis, etcd, nats].map(program => new ProgramWatch(agent, program));
-        const programs = [stores, brokers, masters, partitions, tokens, ...servers];
+        const programs = [stores, brokers, masters, partitions, tokens, blocks, ...servers];
         const hosts = new SwarmWatch(host => this.onHost(agent, host));
         const tell = (news: Partial<ClusterState>) => {
             if (signal.aborted) return;
@@ -130,6 +133,7 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
                 ...answers,
                 kafka: partitions.found,
                 cassandra: tokens.found,
+                hdfs: blocks.found,
                 roles: servers.flatMap(({ found }) => found),
                 ...news,
             });

@@ -12,6 +12,7 @@ import type { Ring, StoreAnswer } from "./labstore";
 import type { Answering } from "./program-watch";
 import type { Swarm } from "./swarm/swarm";
 import type { CassandraNode } from "./systems/cassandra";
+import type { BlockLocations } from "./systems/hdfs";
 import type { KafkaPartition } from "./systems/kafka";
 
 export type StoreNode = Answering<StoreAnswer>;
@@ -32,6 +33,7 @@ export interface ClusterState {
     /** Brokers of Kafka. */
     kafka: readonly Answering<KafkaPartition[]>[];
     cassandra: readonly Answering<CassandraNode>[];
+    hdfs: readonly Answering<BlockLocations>[];
     /** Servers of Redis, etcd and NATS. */
     roles: readonly Answering<string>[];
     /** undefined without hosts, and until they have been asked. */

@@ -1,7 +1,6 @@
 /** The role that a server of Redis, etcd or NATS says it has, in the system's own word. "" if it has none. */
 import * as v from "valibot";
-import type { ByteReader } from "../../base/byte-reader";
-import { decodeText, encodeText } from "../../base/bytes";
+import { encodeText } from "../../base/bytes";
 import { parseImage } from "../../base/image-reference";
 import type { Program } from "../program-watch";
 
@@ -12,12 +11,6 @@ const isImage =
 
 /** Bytes. */
 const LONGEST_LINE = 200;
-
-async function readLine(response: ByteReader): Promise<string> {
-    let line = "";
-    while (!line.endsWith("\n") && line.length < LONGEST_LINE) line += decodeText(await response.read(1));
-    return line.trim();
-}
 
 const REDIS_ROLES = new Map([
     ["master", "master"],
@@ -30,9 +23,9 @@ export const redis: Program<string> = {
     ask: (_get, _last, _all, send) =>
         send(encodeText("ROLE\r\n"), async response => {
             // an error, such as that of a server with a password
-            if (!(await readLine(response)).startsWith("*")) return "";
-            await readLine(response); // the length of the next
-            return REDIS_ROLES.get(await readLine(response)) ?? "";
+            if (!(await response.readLine(LONGEST_LINE)).startsWith("*")) return "";
+            await response.readLine(LONGEST_LINE); // the length of the next
+            return REDIS_ROLES.get(await response.readLine(LONGEST_LINE)) ?? "";
         }),
 };
 

@@ -5,6 +5,7 @@
     import ContainerRows from "./ContainerRows.svelte";
     import CopyTable from "./CopyTable.svelte";
     import Hosts from "./hosts/Hosts.svelte";
+    import HdfsBlocks from "./HdfsBlocks.svelte";
     import KafkaPartitions from "./KafkaPartitions.svelte";
     import LinkControls from "./LinkControls.svelte";
     import LinkMap from "./LinkMap.svelte";
@@ -55,6 +56,7 @@
             <div class="part links">
                 {#if view.kafka.length > 0}<div class="beside"><KafkaPartitions /></div>{/if}
                 {#if view.cassandra.length > 0}<div class="beside"><CassandraTokens /></div>{/if}
+                {#if view.hdfs.length > 0}<div class="beside"><HdfsBlocks /></div>{/if}
                 <div class="map"><LinkMap /></div>
                 <div class="beside">
                     <LinkControls />

@@ -91,6 +91,7 @@ export class ClusterView {
     readonly masters = $derived.by(() => this.state.masters.filter(this.#isShown));
     readonly kafka = $derived.by(() => this.state.kafka.filter(this.#isShown));
     readonly cassandra = $derived.by(() => this.state.cassandra.filter(this.#isShown));
+    readonly hdfs = $derived.by(() => this.state.hdfs.filter(this.#isShown));
 
     /** As the container's program reports it; "" if it has none or does not respond. */
     roleOf(name: string): string {
@@ -120,9 +121,14 @@ export class ClusterView {
 
     /** Since when the program in a container does not answer, milliseconds since 1970, if it does not. */
     answers(name: string): number | "responds" | "slow to respond" | undefined {
-        const found = [...this.stores, ...this.brokers, ...this.masters, ...this.kafka, ...this.state.roles].find(
-            ({ container }) => container === name,
-        );
+        const found = [
+            ...this.stores,
+            ...this.brokers,
+            ...this.masters,
+            ...this.kafka,
+            ...this.hdfs,
+            ...this.state.roles,
+        ].find(({ container }) => container === name);
         return found && (found.silent ?? (found.current ? "responds" : "slow to respond"));
     }
 

@@ -133,6 +133,7 @@ export class FakeCluster extends Store<ClusterState> implements Cluster {
             masters: [],
             kafka: [],
             cassandra: [],
+            hdfs: [],
             roles: [],
             swarm: undefined,
         });
