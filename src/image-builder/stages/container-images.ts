@@ -306,6 +306,15 @@ export const containerImages: readonly ContainerImage[] = [
         preloaded: "nothing",
     },
     {
+        ref: "apache/hadoop:3.4.1",
+        folder: "hadoop",
+        pack: "hdfs",
+        version: "3.4.1",
+        tags: ["latest", "3", "3.4"],
+        contents: "HDFS, the file system of Apache Hadoop 3.4, without YARN",
+        preloaded: "nothing",
+    },
+    {
         ref: "docker/dockerfile:1",
         folder: "dockerfile",
         version: "1.7",

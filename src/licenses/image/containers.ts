@@ -18,6 +18,7 @@ const REMARKS: Partial<Record<string, string>> = {
     busybox: "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config.",
     cassandra:
         "Cassandra and cqlsh are under Apache-2.0. The jars are unchanged, and the source of cqlsh is in /opt/cassandra/pylib.",
+    hadoop: "Hadoop is under Apache-2.0, and its jars are unchanged. OpenJDK's modules are chosen with jlink.",
     kafka: "Kafka is under Apache-2.0. Its jars and those of its libraries are unchanged.",
     kubernetes: "Apache-2.0. Compiled by Drydock, with the changes in vm-images/hub/kubernetes/edits.json.",
     node: "npm (Artistic-2.0) is changed by vm-images/hub/node/install.sh. ICU's data is cut to fewer languages.",

@@ -18,6 +18,14 @@ export interface PromisedConfiguration {
 
 export const USUAL_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+const HADOOP = {
+    PATH: `${USUAL_PATH}:/opt/hadoop/bin`,
+    JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386",
+    HADOOP_HOME: "/opt/hadoop",
+    HADOOP_CONF_DIR: "/etc/hadoop",
+    LANG: "C.UTF-8",
+};
+
 const tcp = (...ports: number[]): string[] => ports.map(port => `${port}/tcp`);
 
 export const configurations: readonly PromisedConfiguration[] = [
@@ -77,6 +85,14 @@ export const configurations: readonly PromisedConfiguration[] = [
             CASSANDRA_CONF: "/etc/cassandra",
             CASSANDRA_VERSION: "$VERSION",
         },
+    },
+    {
+        ref: "apache/hadoop:3.4.1",
+        entrypoint: ["/opt/starter.sh"],
+        command: ["bash"],
+        user: "hadoop",
+        folder: "/opt/hadoop",
+        variables: HADOOP,
     },
     {
         ref: "caddy:2",

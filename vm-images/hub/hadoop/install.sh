@@ -1,0 +1,38 @@
+#!/bin/sh
+# Makes the image of HDFS. Runs in the build, on the host's CPU.
+# shellcheck source=/dev/null
+. /common/packages.sh
+install_packages
+useradd --uid 1000 --home-dir /opt/hadoop hadoop
+install -d /opt/hadoop/bin /opt/hadoop/lib /opt/hadoop/share
+install -d -m 777 /etc/hadoop /data
+install -m 755 /context/starter.sh /opt/
+cd /opt/hadoop || exit
+install -m 755 /context/bin/* bin/
+install -m 644 /context/jvm.options .
+install -m 644 /context/log4j.properties share/
+install -m 644 /context/jars/*.jar lib/
+# Maven has the web interfaces only in this jar.
+(cd share && jar --extract --file "../lib/hadoop-hdfs-$VERSION-tests.jar" webapps)
+rm lib/*-tests.jar
+javac -proc:none -cp 'lib/*' -d /tmp/classes /context/ToolServer.java
+jar --create --file lib/drydock.jar -C /tmp/classes .
+chmod 644 lib/drydock.jar
+
+# Not the runtime of the image openjdk: Hadoop's login needs jdk.security.auth, and nothing here needs a compiler.
+jlink --add-modules java.se,jdk.crypto.ec,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs \
+    --vm=client --no-man-pages --no-header-files --output /tmp/jre
+rm -rf /tmp/jre/legal
+ln -sf /etc/ssl/certs/java/cacerts /tmp/jre/lib/security/cacerts
+drop_packages openjdk-21-jdk-headless libnss3 libnspr4 libpcsclite1
+rm -rf "$JAVA_HOME" /etc/java-21-openjdk /etc/.java
+mv /tmp/jre "$JAVA_HOME"
+
+# The class archive records the jars' order and times. In the layer, every file has the time of the image below.
+touch -r /etc/debian_version lib/*
+printf '%s\n' /opt/hadoop/lib/*.jar | paste -sd: >classpath
+bash /context/list-classes.sh /tmp/classes.list
+# The default address is the kernel's in the guest, where each JVM would relocate a copy of its own.
+java -cp "$(cat classpath)" -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
+HADOOP_OPTS=-Xshare:on hdfs version
+finish
