@@ -43,9 +43,17 @@ export const SWARM_PLAYGROUND = "playground/swarm";
 export const KUBERNETES_PLAYGROUND = "playground/kubernetes";
 export const KAFKA_PLAYGROUND = "playground/kafka";
 export const CASSANDRA_PLAYGROUND = "playground/cassandra";
+export const HDFS_PLAYGROUND = "playground/hdfs";
 
 export const isPlayground = (id: string): boolean =>
-    [PLAYGROUND, SWARM_PLAYGROUND, KUBERNETES_PLAYGROUND, KAFKA_PLAYGROUND, CASSANDRA_PLAYGROUND].includes(id);
+    [
+        PLAYGROUND,
+        SWARM_PLAYGROUND,
+        KUBERNETES_PLAYGROUND,
+        KAFKA_PLAYGROUND,
+        CASSANDRA_PLAYGROUND,
+        HDFS_PLAYGROUND,
+    ].includes(id);
 
 /** The course of a lesson's id within the page; undefined for the page's own. */
 export const courseOf = (lesson: string): string | undefined => /^@([^/]+)\//.exec(lesson)?.[1];

@@ -2,6 +2,7 @@ import { onCluster } from "./cluster/on-cluster";
 import type { Lesson } from "./lesson";
 import {
     CASSANDRA_PLAYGROUND,
+    HDFS_PLAYGROUND,
     KAFKA_PLAYGROUND,
     KUBERNETES_PLAYGROUND,
     PLAYGROUND,
@@ -54,6 +55,13 @@ export const clusterPlaygrounds: readonly Lesson[] = [
         title: "Cassandra playground",
         summary: "A ring of cassandra1, cassandra2 and cassandra3, with cqlsh and nodetool.",
         cluster: { cassandra: true },
+    }),
+    onCluster({
+        ...playground,
+        id: HDFS_PLAYGROUND,
+        title: "HDFS playground",
+        summary: "A NameNode and three DataNodes, with the command hdfs.",
+        cluster: { hdfs: true },
     }),
 ];
 

@@ -3,6 +3,7 @@ import * as v from "valibot";
 import { HOSTS, PLACES, type Host } from "../../base/hosts";
 import { shellWord } from "../../base/shell-word";
 import { cassandraSetup } from "./cassandra-setup";
+import { hdfsSetup } from "./hadoop/hdfs-setup";
 import { hostScripts, SCRIPTS } from "./host-scripts";
 import { kafkaSetup } from "./kafka-setup";
 import type { ClusterSetup } from "./setup";
@@ -39,11 +40,15 @@ export const clusterField = v.pipe(
                     v.optional(v.literal(true)),
                     v.description("true: a ring of three Cassandra nodes runs in the VM, which gets 1024 MB."),
                 ),
+                hdfs: v.pipe(
+                    v.optional(v.literal(true)),
+                    v.description("true: a NameNode and three DataNodes run in the VM, which gets 1024 MB."),
+                ),
             }),
             v.check(
-                ({ hosts, kubernetes, kafka, cassandra }) =>
-                    [hosts, kubernetes, kafka, cassandra].filter(one => one !== undefined).length === 1,
-                "needs exactly one of `hosts`, `kubernetes`, `kafka` and `cassandra`",
+                ({ hosts, kubernetes, kafka, cassandra, hdfs }) =>
+                    [hosts, kubernetes, kafka, cassandra, hdfs].filter(one => one !== undefined).length === 1,
+                "needs exactly one of `hosts`, `kubernetes`, `kafka`, `cassandra` and `hdfs`",
             ),
             v.check(({ hosts = 0, managers = 0 }) => managers <= hosts, "has more `managers` than `hosts`"),
         ),
@@ -99,11 +104,12 @@ const installKubernetes = [
 
 /** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
 export function setupOf(
-    { hosts, managers = 0, kafka, cassandra }: LessonCluster,
+    { hosts, managers = 0, kafka, cassandra, hdfs }: LessonCluster,
     images: readonly string[],
 ): ClusterSetup {
     if (kafka) return kafkaSetup;
     if (cassandra) return cassandraSetup;
+    if (hdfs) return hdfsSetup;
     if (hosts === undefined) {
         const path = "/usr/local/lib/unpack-kubernetes";
         return {

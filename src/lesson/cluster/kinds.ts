@@ -2,7 +2,7 @@
 import type { LessonCluster } from "./cluster";
 
 /** Each has a pack of its name, which takes long to build and to start. A site has it only on request. */
-export const LARGE_KINDS = ["kubernetes", "kafka", "cassandra"] as const;
+export const LARGE_KINDS = ["kubernetes", "kafka", "hdfs", "cassandra"] as const;
 export type LargeKind = (typeof LARGE_KINDS)[number];
 
 export const isLargeKind = (name: string): name is LargeKind => LARGE_KINDS.some(kind => kind === name);
@@ -22,6 +22,7 @@ export const CLUSTER_NAMES: Readonly<Record<ClusterKind, string>> = {
     kubernetes: "Kubernetes",
     kafka: "Kafka",
     cassandra: "Cassandra",
+    hdfs: "HDFS",
 };
 
 /** Roughly what the first start downloads, in MB: `bench --clusters` prints it. */
@@ -31,4 +32,5 @@ export const DOWNLOAD_MEGABYTES: Readonly<Record<ClusterKind, number>> = {
     kubernetes: 220,
     kafka: 220,
     cassandra: 270,
+    hdfs: 270,
 };

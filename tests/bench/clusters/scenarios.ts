@@ -4,12 +4,13 @@
  */
 import {
     CASSANDRA_PLAYGROUND,
+    HDFS_PLAYGROUND,
     KAFKA_PLAYGROUND,
     KUBERNETES_PLAYGROUND,
     SWARM_PLAYGROUND,
 } from "../../../src/lesson/lesson-address";
 
-export const CLUSTERS = ["swarm", "kubernetes", "kafka", "cassandra"] as const;
+export const CLUSTERS = ["swarm", "kubernetes", "kafka", "cassandra", "hdfs"] as const;
 export type Cluster = (typeof CLUSTERS)[number];
 
 export interface Scenario {
@@ -91,5 +92,14 @@ export const scenarios: Record<Cluster, Scenario> = {
         beforeFault: "nodetool status | grep 'UN.*172.28.1.4'",
         button: "Pause cassandra3",
         recovery: `until nodetool status | grep ^DN; do sleep 5; done; ${writeRow("QUORUM")}`,
+    },
+    hdfs: {
+        playground: HDFS_PLAYGROUND,
+        nodes: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
+        list: "hdfs dfs -ls /",
+        replicas: "seq 100 | hdfs dfs -D dfs.replication=3 -put - one",
+        beforeFault: "hdfs dfs -test -s one",
+        button: "Pause datanode3",
+        recovery: "until hdfs dfsadmin -report | grep 'Dead datanodes (1)'; do sleep 5; done; hdfs dfs -cp one two",
     },
 };

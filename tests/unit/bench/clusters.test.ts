@@ -7,7 +7,7 @@ import { scenarios } from "../../bench/clusters/scenarios";
 describe("the options", () => {
     test("all is every cluster, with one visit and a minute of reading", () => {
         expect(clusterOptions({ clusters: "all" })).toEqual({
-            clusters: ["swarm", "kubernetes", "kafka", "cassandra"],
+            clusters: ["swarm", "kubernetes", "kafka", "cassandra", "hdfs"],
             runs: 1,
             against: undefined,
             reading: 60,
@@ -25,7 +25,10 @@ describe("the options", () => {
     });
 
     test.each<[Record<string, string>, string]>([
-        [{ clusters: "swarm,nomad" }, 'no cluster "nomad". Choose from: swarm, kubernetes, kafka, cassandra, all'],
+        [
+            { clusters: "swarm,nomad" },
+            'no cluster "nomad". Choose from: swarm, kubernetes, kafka, cassandra, hdfs, all',
+        ],
         [{ clusters: "" }, 'no cluster ""'],
         [{ runs: "0" }, "--runs"],
         [{ runs: "1.5" }, "--runs"],

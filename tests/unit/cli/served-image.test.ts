@@ -96,7 +96,5 @@ test("a checkpoint for a base that was replaced meanwhile is built again", async
 
 test("all of Drydock's lessons on large clusters share a playground's checkpoint", async () => {
     const lessons = await ownLessons();
-    expect(lessons.filter(usesLargeCheckpoint)).toEqual(
-        lessons.filter(({ cluster }) => cluster?.kubernetes ?? cluster?.kafka ?? cluster?.cassandra),
-    );
+    expect(lessons.filter(usesLargeCheckpoint)).toEqual(lessons.filter(({ cluster }) => cluster && !cluster.hosts));
 });

@@ -26,12 +26,10 @@ describe("the packs of a site", () => {
         const lessons = (await ownLessons()).filter(({ steps }) => steps.length > 0);
         const lacking = lessons.filter(lesson => packsOfLesson(lesson).some(name => !packs.includes(name)));
         expect(withoutLessons).toEqual(lacking.map(({ id }) => id));
-        expect(lacking).toEqual(
-            lessons.filter(({ cluster }) => cluster?.kubernetes ?? cluster?.kafka ?? cluster?.cassandra),
-        );
+        expect(lacking).toEqual(lessons.filter(({ cluster }) => cluster && !cluster.hosts));
         expect(prebuilt).not.toContain("orchestration/swarm");
-        expect((await content("kubernetes")).withoutLessons).toEqual(["data/kafka", "data/cassandra"]);
-        expect((await content("kubernetes", "kafka", "cassandra")).withoutLessons).toEqual([]);
+        expect((await content("kubernetes")).withoutLessons).toEqual(["data/kafka", "data/hdfs", "data/cassandra"]);
+        expect((await content("kubernetes", "kafka", "cassandra", "hdfs")).withoutLessons).toEqual([]);
     });
 
     test("lack only Python packages that no lesson mentions", async () => {

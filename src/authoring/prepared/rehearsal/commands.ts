@@ -43,4 +43,9 @@ export const CLUSTER_COMMANDS: Readonly<Record<ClusterKind, readonly string[]>> 
         `cqlsh -k one -e "CREATE TABLE t (a int PRIMARY KEY, b text); CONSISTENCY ALL; INSERT INTO t (a, b) VALUES (1, 'b')"`,
         "for node in cassandra{1,2,3}; do cqlsh $node -e 'CONSISTENCY QUORUM; SELECT * FROM one.t'; done",
     ],
+    hdfs: [
+        "hdfs dfsadmin -report; docker ps",
+        "seq 30000 >one && hdfs dfs -put one && hdfs dfs -ls && hdfs dfs -cat one | wc",
+        "hdfs fsck / -files -blocks -locations; hdfs dfs -setrep -w 3 one",
+    ],
 };

@@ -1,0 +1,150 @@
+store:
+  goal: the orders are in HDFS, as /shop/orders.txt
+  points: 1
+  open: cluster
+  expect:
+    - script:
+        name: /shop/orders.txt in HDFS
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/hdfs-checks.sh
+          report orders.txt
+          has ' 156000 bytes.*replication=2, 3 block' || fail "/shop/orders.txt should have 156,000 bytes, with the default options. Run the step's commands again."
+  wrong:
+    - name: copied into a local folder
+      run: ["mkdir /shop; seq -f 'order %06g' 12000 > /shop/orders.txt"]
+      code: script.failed
+  accepts:
+    - name: through a pipe, with hadoop fs
+      run: ["hadoop fs -mkdir /shop", "seq -f 'order %06g' 12000 | tee orders.txt | hadoop fs -put - /shop/orders.txt"]
+  observe:
+    nodes: { prints: ["172.29.0.11 ... datanode1", "172.29.0.12 ... datanode2", "172.29.0.13 ... datanode3"] }
+    listed: { prints: "2 hadoop ... 156000 ... /shop/orders.txt" }
+  hints:
+    - "Run all four lines of the second block."
+    - "`/shop` is a folder of HDFS, so `ls /shop` does not find it."
+
+blocks:
+  goal: count the replicas of the orders' blocks
+  points: 2
+  needs: [store]
+  questions:
+    replicas:
+      ask: "How many replicas of blocks do the DataNodes store for it, all together?"
+      choices: ["2", "3", "6", "9"]
+  expect:
+    - answer:
+        question: replicas
+        accept: "6"
+        explain: "Count the blocks first, including the one that is not full. Each is stored twice."
+  observe:
+    three: { prints: ["0. ... len=65536 Live_repl=2", "1. ... len=65536 Live_repl=2", "2. ... len=24928 Live_repl=2"], proves: { replicas: "6" } }
+    disk: { prints: ["datanode ... blk_ ... 65536", "datanode ... blk_ ... 24928"] }
+  hints:
+    - "Two full blocks hold 131,072 bytes."
+    - "Add up the numbers after `Live_repl`."
+
+lose:
+  goal: the DataNode with the receipt is dead, and the other two are alive
+  points: 3
+  needs: [blocks]
+  expect:
+    - script:
+        name: the receipt's block is missing
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/hdfs-checks.sh
+          report receipt.txt
+          has 'replication=1,' || fail "The receipt has several replicas. Store it with the step's command."
+          ! live 3 || fail "The NameNode counts three live DataNodes. If you have paused one, check again in 40 seconds."
+          live 2 || fail "More than one DataNode is dead. Resume those that do not have the receipt."
+          # the NameNode drops a dead node's replicas some seconds after it has stopped counting the node
+          for _ in 1 2 3 4; do has 'MISSING!' || { sleep 5; report receipt.txt; }; done
+          has 'MISSING!' || fail "The receipt is on another DataNode. Resume this one, and look up the block's location."
+  wrong:
+    - name: paused a DataNode without the receipt
+      run:
+        - hdfs dfs -D dfs.replication=1 -put -f receipt.txt /shop/
+        - docker pause datanode$(hdfs fsck /shop/receipt.txt -files -blocks -locations | grep -oP '.(?=:9866)' | tr 123 231)
+        - until hdfs dfsadmin -report -dead | grep 'datanodes (1)'; do sleep 10; done
+      code: script.failed
+      undo:
+        - docker unpause $(docker ps -qf status=paused)
+        - until hdfs dfsadmin -report -dead | grep 'datanodes (0)'; do sleep 5; done
+  hints:
+    - "Adapt the `fsck` command of the last step, or look in the Cluster tab."
+    - "The last digit of a DataNode's address is its number."
+    - "If the address is 172.29.0.12, run `docker pause datanode2`. Check after 45 seconds."
+
+read:
+  goal: a complete copy of the orders, read while the DataNode is dead
+  points: 2
+  needs: [lose]
+  questions:
+    orders:
+      ask: "How much of orders.txt can you still read?"
+      choices: ["Nothing", "About two thirds", "All of it"]
+  expect:
+    - script:
+        name: the orders, from two DataNodes
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/hdfs-checks.sh
+          seq -f 'order %06g' 12000 | cmp -s - /workspace/rescued.txt || fail "rescued.txt does not have the 12,000 orders. Get them from HDFS."
+          report orders.txt
+          live 2 || fail "Exactly one DataNode should be dead in this step."
+          ! has 'Live_repl=1|MISSING!' || fail "The NameNode is still replacing the lost replicas."
+    - answer:
+        question: orders
+        accept: "All of it"
+        explain: "The two replicas of a block are never on the same DataNode."
+  observe:
+    gone: { prints: Could not obtain block }
+    whole: { prints: identical, proves: { orders: "All of it" } }
+    repaired: { prints: Live_repl=2, lacks: Live_repl=1, within: 90 }
+  hints:
+    - "Leave the DataNode paused until the next step."
+    - "`-get` is the opposite of `-put`."
+
+protect:
+  goal: both files survive the loss of any two DataNodes
+  points: 3
+  needs: [read]
+  expect:
+    - script:
+        name: every block on every DataNode
+        reads: true
+        timeout: 90
+        run: |
+          . /usr/local/lib/hdfs-checks.sh
+          for file in orders.txt receipt.txt; do
+            report $file
+            live 3 || fail "A DataNode is still dead. Resume its container."
+            ! has 'replication=[12],' || fail "Two lost DataNodes could take all replicas of a block of $file."
+            ! has 'Live_repl=[12]|MISSING!' || fail "The blocks of $file are still being copied. Check again in a moment."
+          done
+  wrong:
+    - name: only resumed it
+      run:
+        - docker unpause $(docker ps -qf status=paused)
+        - until hdfs dfsadmin -report -dead | grep 'datanodes (0)'; do sleep 5; done
+      code: script.failed
+    - name: only the receipt
+      run: [hdfs dfs -setrep 3 /shop/receipt.txt]
+      code: script.failed
+  accepts:
+    - name: the factor first, file by file
+      run:
+        - hadoop fs -setrep 3 /shop/orders.txt /shop/receipt.txt
+        - docker ps -qf status=paused | xargs -r docker unpause
+        - until hdfs fsck /shop | grep 'Average block replication:.3.0'; do sleep 5; done
+  observe:
+    usage: { prints: "-setrep" }
+    cost: { prints: "156000 ... 468000 ... /shop/orders.txt" }
+  hints:
+    - "`docker unpause` resumes a container. How many replicas leave one after two are lost?"
+    - "Read `hdfs dfs -help setrep`."
+    - "Run `hdfs dfs -setrep -w 3 /shop`."
