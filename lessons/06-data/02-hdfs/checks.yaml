@@ -142,7 +142,6 @@ protect:
         - docker ps -qf status=paused | xargs -r docker unpause
         - until hdfs fsck /shop | grep 'Average block replication:.3.0'; do sleep 5; done
   observe:
-    usage: { prints: "-setrep" }
     cost: { prints: "156000 ... 468000 ... /shop/orders.txt" }
   hints:
     - "`docker unpause` resumes a container. How many replicas leave one after two are lost?"
