@@ -32,5 +32,5 @@ export const DOWNLOAD_MEGABYTES: Readonly<Record<ClusterKind, number>> = {
     kubernetes: 220,
     kafka: 220,
     cassandra: 270,
-    hdfs: 270,
+    hdfs: 280,
 };
