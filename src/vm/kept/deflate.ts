@@ -7,5 +7,13 @@ export const deflate = (bytes: Bytes): Promise<Bytes> => through(bytes, new Comp
 /** Rejects if the bytes are damaged. */
 export const inflate = (bytes: Bytes): Promise<Bytes> => through(bytes, new DecompressionStream(FORMAT));
 
-const through = (bytes: Bytes, stream: CompressionStream | DecompressionStream): Promise<Bytes> =>
-    readAll(new Blob([bytes]).stream().pipeThrough(stream));
+/** Not from a Blob, which Chromium sends to another process and back. */
+function through(bytes: Bytes, stream: CompressionStream | DecompressionStream): Promise<Bytes> {
+    const source = new ReadableStream<Bytes>({
+        start(controller) {
+            controller.enqueue(bytes);
+            controller.close();
+        },
+    });
+    return readAll(source.pipeThrough(stream));
+}

@@ -1,16 +1,17 @@
 /** Puts a point's pages and blocks in place, in a machine that has just been restored from the snapshot. */
 import { inParallel } from "../../base/parallel";
 import { SECTOR_BYTES } from "../disk/overlay";
+import { pointDamaged } from "../errors";
 import { PAGE_BYTES } from "../image/saved-state";
 import { DISK_ENTRY, type PointState } from "./draft";
+import type { OpenPoint } from "./open-point";
 import { KIND, kindOf, numberOf, SAME, type Source } from "./source";
 
 export interface PlaceFrom {
     /** The chunk of the image's disk. */
     loadChunk(chunk: number): Promise<Uint8Array>;
     chunkBytes: number;
-    /** A page that was stored for points. */
-    stored(number: number): Uint8Array;
+    readPages: OpenPoint["readPages"];
     /** A page of the image's disk, if there is a copy of it. */
     copied(number: number): Uint8Array | undefined;
 }
@@ -48,12 +49,16 @@ export async function placePoint({ memory, disk }: PointState, from: PlaceFrom, 
         .map(([source, put]) => [inPlace(numberOf(source)), put] as const);
     for (const [page, put] of moved) put(page);
 
+    const inPacks = new Map<number, Put[]>();
     const inChunks = new Map<number, [at: number, Put][]>();
     for (const [source, put] of puts) {
         const number = numberOf(source);
         if (kindOf(source) === KIND.zero) put(ZEROS);
-        else if (kindOf(source) === KIND.stored) put(from.stored(number));
-        else if (kindOf(source) === KIND.disk) {
+        else if (kindOf(source) === KIND.stored) {
+            const wanted = inPacks.get(number) ?? [];
+            inPacks.set(number, wanted);
+            wanted.push(put);
+        } else if (kindOf(source) === KIND.disk) {
             const copy = from.copied(number);
             if (copy) {
                 put(copy);
@@ -66,6 +71,14 @@ export async function placePoint({ memory, disk }: PointState, from: PlaceFrom, 
             wanted.push([at - chunk * from.chunkBytes, put]);
         }
     }
+    // each part is placed as it is decompressed: all of them together may be a gigabyte
+    await from.readPages((first, pages) => {
+        for (let at = 0, number = first; at < pages.byteLength; at += PAGE_BYTES, number++) {
+            for (const put of inPacks.get(number) ?? []) put(pages.subarray(at, at + PAGE_BYTES));
+            inPacks.delete(number);
+        }
+    });
+    if (inPacks.size > 0) throw pointDamaged("it names pages that it does not have");
     await inParallel(CHUNKS_AT_ONCE, [...inChunks], async ([chunk, wanted]) => {
         const bytes = await from.loadChunk(chunk);
         for (const [at, put] of wanted) put(bytes.subarray(at, at + PAGE_BYTES));

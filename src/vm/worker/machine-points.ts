@@ -84,13 +84,7 @@ export class MachinePoints {
         const namesImage = record.image !== this.#basis.image;
         const checksMac = namesImage && record.onSnapshot;
         const { macAddress } = this.#emulator;
-        const stored = new Map<number, Uint8Array>();
         this.#maker.notePacks(record.packs);
-        await readPages((first, pages) => {
-            this.#maker.noteStored(first, pages);
-            for (let at = 0; at < pages.byteLength; at += PAGE_BYTES)
-                stored.set(first + at / PAGE_BYTES, pages.subarray(at, at + PAGE_BYTES));
-        });
         const { memory, at, bytes } = this.#emulator.guestMemory;
         const copied = new Map<number, Uint8Array>();
         // copies under an image id may be of any build with that id
@@ -106,7 +100,11 @@ export class MachinePoints {
             {
                 loadChunk: chunk => this.#chunks.load(chunk),
                 chunkBytes: this.#chunks.table.chunkBytes,
-                stored: number => stored.get(number)!,
+                readPages: place =>
+                    readPages((first, pages) => {
+                        this.#maker.noteStored(first, pages);
+                        place(first, pages);
+                    }),
                 copied: number => copied.get(number),
             },
             {

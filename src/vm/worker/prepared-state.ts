@@ -6,7 +6,7 @@ import { within } from "../../base/abort";
 import type { Bytes } from "../../base/bytes";
 import { pointDamaged, pointOfOtherImage } from "../errors";
 import { ImageLoader } from "../image/loader";
-import { importFiles } from "../kept/exported";
+import { readFiles } from "../kept/exported";
 import { openPoint, RECORD, type OpenPoint } from "../kept/open-point";
 import type { PointBasis } from "./machine-points";
 import { valueOf, type Settled } from "./settled";
@@ -25,8 +25,7 @@ export async function loadPrepared(
             next.enqueue(bytes);
         },
     });
-    const response = new Response(body.pipeThrough(watching));
-    const files = new Map(await importFiles(await response.blob()));
+    const files = new Map(await readFiles(body.pipeThrough(watching)));
     const record = [...files.keys()].find(name => name.endsWith(RECORD)) ?? "";
     return openPoint(record.slice(0, -RECORD.length), async name => files.get(name));
 }
