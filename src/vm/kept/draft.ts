@@ -1,4 +1,5 @@
 import type { Bytes } from "../../base/bytes";
+import type { NamedFile } from "./exported";
 import type { PointLabel } from "./points";
 
 /** A part of what is stored: the pages from number `first` on are those of a pack. */
@@ -34,6 +35,8 @@ export interface PointDraft {
     state: PointState;
     /** What earlier saves have stored and this point may use. */
     packs: PackUse[];
+    /** The files of those packs that came with a prebuilt checkpoint, and may not be stored yet. */
+    prebuilt?: NamedFile[];
     /** The pages that are new, numbered from behind the last pack on. */
     contents: Bytes[];
 }

@@ -47,7 +47,7 @@ export class PointStore implements KeptPoints {
         const pages = draft.contents.reduce((sum, { byteLength }) => sum + byteLength, 0) / PAGE_BYTES;
         const last = draft.packs.at(-1);
         const pack = pages > 0 ? { name: id + PACK, first: last ? last.first + last.pages : 0, pages } : undefined;
-        const { label, page, image, memory, onSnapshot } = draft;
+        const { label, page, image, memory, onSnapshot, prebuilt = [] } = draft;
         const packs = pack ? [...draft.packs, pack] : draft.packs;
         const files: NamedFile[] = [
             [id + STATE, await writeState(draft.state)],
@@ -56,7 +56,11 @@ export class PointStore implements KeptPoints {
         if (pack) files.unshift([pack.name, await seal(await packPages(draft.contents))]);
         return this.#files.exclusively(async () => {
             const present = await this.#files.list();
-            if (!draft.packs.every(({ name }) => present.has(name))) return undefined;
+            const lacking = new Map([
+                ...prebuilt.filter(([name]) => !present.has(name)),
+                ...(await this.#damagedOf(prebuilt)),
+            ]);
+            if (!draft.packs.every(({ name }) => present.has(name) || lacking.has(name))) return undefined;
             const order = await this.#nextOrder(present);
             const record: PointRecord = {
                 version: RECORD_VERSION,
@@ -69,7 +73,7 @@ export class PointStore implements KeptPoints {
                 onSnapshot,
                 packs,
             };
-            await this.#writeAll([...files, [id + RECORD, await writeRecord(record)]]);
+            await this.#writeAll([...lacking, ...files, [id + RECORD, await writeRecord(record)]]);
             await this.#clear(records => records.filter(found => isReplaced(found, record)).map(({ id }) => id));
             const uncopied = await this.#diskPages.missing(image, diskPagesOf(draft));
             return { point: await this.#listed(id), pack, uncopied };

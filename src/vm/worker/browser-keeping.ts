@@ -10,7 +10,7 @@ import { askWriter } from "./writer-link";
 /** Points in the browser's storage. */
 export const browserKeeping: PointKeeping = {
     open: async id => (await openPoints()).open(id),
-    write: draft => inWriter({ draft }, draft.contents),
+    write: draft => inWriter({ draft }, [...draft.contents, ...(draft.prebuilt ?? []).map(([, bytes]) => bytes)]),
     writeDiskPages: async (image, pages) => void (await inWriter({ image, pages }, [pages.pages])),
 };
 

@@ -5,6 +5,7 @@ import type { GuestDisk } from "../disk/guest-disk";
 import { noPointStorage, pointOfOtherImage } from "../errors";
 import { PAGE_BYTES, type Run } from "../image/saved-state";
 import type { PointDraft } from "../kept/draft";
+import type { NamedFile } from "../kept/exported";
 import { placePoint } from "../kept/place-point";
 import { PointMaker, type Stored } from "../kept/point-maker";
 import type { OpenPoint } from "../kept/open-point";
@@ -27,6 +28,10 @@ export const nowhere: PointKeeping = {
 /** What a point needs to know of its machine. */
 export type PointBasis = Pick<PointDraft, "image" | "memory" | "onSnapshot">;
 
+export interface PreparedPoint extends OpenPoint {
+    files: NamedFile[];
+}
+
 /** A draft before it is known what the ones before it have stored. */
 type TakenPoint = Omit<PointDraft, "packs"> & { stored: Stored };
 
@@ -48,6 +53,8 @@ export class MachinePoints {
     readonly #maker: PointMaker;
     readonly #taking = new Queue();
     readonly #writing = new Queue();
+    /** The files of the prebuilt checkpoint, until the first write. */
+    #prebuilt: NamedFile[] = [];
 
     /** Call it before the guest runs. `runs`: the pages of its memory that are not zero. */
     static async create(
@@ -117,10 +124,10 @@ export class MachinePoints {
             throw pointOfOtherImage(record.image, new Error("its snapshot is of another boot"));
     }
 
-    /** As `restore`, from a point that is not kept where the next ones will be: those store its pages anew. */
-    async restorePrepared(point: OpenPoint): Promise<void> {
+    /** As `restore`, from a point that is not kept where the next ones will be: the first of those stores its packs. */
+    async restorePrepared(point: PreparedPoint): Promise<void> {
         await this.restore(point);
-        this.#maker.forgetStored();
+        if (this.#keeping !== nowhere) this.#prebuilt = [...point.files];
     }
 
     /**
@@ -145,7 +152,8 @@ export class MachinePoints {
 
     async #write({ stored, ...taken }: TakenPoint): Promise<KeptPoint | undefined> {
         if (stored.isBroken) return undefined;
-        const draft = { ...taken, packs: [...stored.packs] };
+        const prebuilt = this.#prebuilt.splice(0).filter(([name]) => stored.packs.some(pack => pack.name === name));
+        const draft = { ...taken, packs: [...stored.packs], prebuilt };
         let written;
         try {
             written = await this.#keeping.write(draft);

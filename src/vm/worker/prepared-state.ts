@@ -7,8 +7,8 @@ import type { Bytes } from "../../base/bytes";
 import { pointDamaged, pointOfOtherImage } from "../errors";
 import { ImageLoader } from "../image/loader";
 import { readFiles } from "../kept/exported";
-import { openPoint, RECORD, type OpenPoint } from "../kept/open-point";
-import type { PointBasis } from "./machine-points";
+import { openPoint, RECORD } from "../kept/open-point";
+import type { PointBasis, PreparedPoint } from "./machine-points";
 import { valueOf, type Settled } from "./settled";
 
 /** `path`: below the image's folder. */
@@ -16,7 +16,7 @@ export async function loadPrepared(
     { base, fetchFile }: Pick<ImageLoader, "base" | "fetchFile">,
     path: string,
     onBytes: () => void = () => undefined,
-): Promise<OpenPoint> {
+): Promise<PreparedPoint> {
     // the name stays when the base changes, and release 318b8ed served it as immutable
     const body = await new ImageLoader(base, fetchFile).open(path, "no-cache");
     const watching = new TransformStream<Bytes, Bytes>({
@@ -27,7 +27,8 @@ export async function loadPrepared(
     });
     const files = new Map(await readFiles(body.pipeThrough(watching)));
     const record = [...files.keys()].find(name => name.endsWith(RECORD)) ?? "";
-    return openPoint(record.slice(0, -RECORD.length), async name => files.get(name));
+    const point = await openPoint(record.slice(0, -RECORD.length), async name => files.get(name));
+    return { ...point, files: [...files] };
 }
 
 /**
@@ -37,10 +38,10 @@ export async function loadPrepared(
  */
 export async function preparedFor(
     basis: PointBasis & { imageId: string },
-    loading: Promise<Settled<OpenPoint>>,
+    loading: Promise<Settled<PreparedPoint>>,
     patience: number,
     heardAt: () => number = () => 0,
-): Promise<OpenPoint | undefined> {
+): Promise<PreparedPoint | undefined> {
     try {
         const point = valueOf(await whileHeard(loading, patience, heardAt));
         const { image, memory, onSnapshot } = point.record;

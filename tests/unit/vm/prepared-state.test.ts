@@ -44,11 +44,37 @@ describe("a prepared state", () => {
         expect(other.contents()).toBe(guest.contents());
         expect(asked).toEqual(["http://image.test/vm/prepared/shop.point no-cache"]);
 
-        // what it brought is not among the student's points, so the first of these has everything
+        // what it brought is not among the student's points, so the first of these stores it, without compressing it again
         const write = vi.spyOn(store, "write");
         const { id } = await other.keep();
         expect(write).toHaveBeenCalledOnce();
+        expect(write.mock.calls[0]![0].contents.map(({ length }) => length)).toEqual([0, 0]);
         expect((await FakeGuest.start(store, id)).contents()).toBe(guest.contents());
+    });
+
+    test.each(["whole", "damaged", "removed"])("can be saved again when an earlier VM's copy is %s", async fate => {
+        const { guest, load } = await prepare();
+        const files = new MemoryPointFiles();
+        const store = new PointStore(files);
+        const [one, other] = [await FakeGuest.start(store), await FakeGuest.start(store)];
+        for (const { points } of [one, other]) await points.restorePrepared(await load());
+        const first = await one.keep();
+        const pack = (await load()).record.packs[0]!.name;
+        if (fate === "damaged") await files.write(pack, new Uint8Array(99));
+        if (fate === "removed") await store.remove(first.id);
+        const { id } = await other.keep();
+        expect((await FakeGuest.start(store, id)).contents()).toBe(guest.contents());
+        expect([...(await files.list()).keys()].filter(name => name.endsWith(".pages"))).toEqual([pack]);
+    });
+
+    test("is saved whole after the first save has failed", async () => {
+        const { guest, load } = await prepare();
+        const store = new PointStore(new MemoryPointFiles());
+        const other = await FakeGuest.start(store);
+        await other.points.restorePrepared(await load());
+        vi.spyOn(store, "write").mockRejectedValueOnce(new Error("full"));
+        await expect(other.keep()).rejects.toThrow("full");
+        expect((await FakeGuest.start(store, (await other.keep()).id)).contents()).toBe(guest.contents());
     });
 
     test.each<[string, (file: Uint8Array<ArrayBuffer>) => Uint8Array<ArrayBuffer>]>([
