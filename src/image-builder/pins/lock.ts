@@ -25,6 +25,8 @@ const wishesSchema = v.object({
     jars: v.record(v.string(), jarWishes),
     /** Wheels of container images, without their dependencies, which come from Debian. */
     imageWheels: v.record(v.string(), v.array(v.string())),
+    /** The same for source distributions: "name==version". */
+    imageSources: v.record(v.string(), v.array(v.string())),
     /** The npm in the node image, as npm's registry names it: Debian's consists of 380 packages. */
     npmProgram: v.pipe(v.string(), v.regex(/^npm@\d+\.\d+\.\d+$/)),
     yarnProgram: v.pipe(v.string(), v.regex(/^yarn@1\.\d+\.\d+$/)),
@@ -70,6 +72,7 @@ const lockSchema = v.object({
     yarnProgram: v.optional(npmPackage),
     jars: v.optional(v.record(v.string(), jarPins)),
     imageWheels: v.optional(v.record(v.string(), v.array(wheel))),
+    imageSources: v.optional(v.record(v.string(), v.array(wheel))),
 });
 
 export type Wishes = v.InferOutput<typeof wishesSchema>;
@@ -206,8 +209,8 @@ export function differences(before: ImageLock | undefined, after: ImageLock): st
             ...Object.entries(lock.jars ?? {}).flatMap(([folder, pins]) =>
                 Object.entries(pins).map(([name, hash]) => [`${folder}: ${name}`, hash] as const),
             ),
-            ...Object.entries(lock.imageWheels ?? {}).flatMap(([folder, pins]) =>
-                pins.map(({ filename, sha256 }) => [`${folder}: ${filename}`, sha256] as const),
+            ...[...Object.entries(lock.imageWheels ?? {}), ...Object.entries(lock.imageSources ?? {})].flatMap(
+                ([folder, pins]) => pins.map(({ filename, sha256 }) => [`${folder}: ${filename}`, sha256] as const),
             ),
             ...lock.goModules.map(line => {
                 const [path, version] = line.split(" ");

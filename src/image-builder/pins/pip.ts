@@ -16,6 +16,22 @@ export const projectOf = ({ filename }: PinnedWheel): string => normalize(filena
 
 const releaseOf = (file: PinnedWheel): string => `${projectOf(file)}==${versionOf(file.filename)}`;
 
+const nameAndVersion = (release: string): [string, string] => release.split("==") as [string, string];
+
+/** Pins the source distribution of each "name==version". */
+export async function resolveSources(releases: readonly string[], context: RunOptions): Promise<PinnedWheel[]> {
+    const folder = await mkdtemp(join(tmpdir(), "drydock-sources-"));
+    try {
+        for (const release of releases) await downloadSource(...nameAndVersion(release), folder, context);
+        const sources: PinnedWheel[] = [];
+        for (const filename of (await readdir(folder)).sort())
+            sources.push({ filename, sha256: sha256(await readFile(join(folder, filename))) });
+        return sources;
+    } finally {
+        await rm(folder, { recursive: true, force: true });
+    }
+}
+
 export async function resolvePip(
     { groups, compiled, buildTools }: PipWishes,
     { python, wheels: core }: { python: string; wheels: readonly PinnedWheel[] },
@@ -23,16 +39,8 @@ export async function resolvePip(
 ): Promise<PipPins> {
     const work = await mkdtemp(join(tmpdir(), "drydock-pip-"));
     try {
-        const folder = join(work, "sources");
-        await mkdir(folder);
-        for (const release of compiled) {
-            const [name, version] = release.split("==") as [string, string];
-            await downloadSource(name, version, folder, context);
-            await writePlaceholder(name, version, work);
-        }
-        const sources: PinnedWheel[] = [];
-        for (const filename of (await readdir(folder)).sort())
-            sources.push({ filename, sha256: sha256(await readFile(join(folder, filename))) });
+        const sources = await resolveSources(compiled, context);
+        for (const release of compiled) await writePlaceholder(...nameAndVersion(release), work);
 
         // Nothing newer than the core has: a lesson must install the same versions with and without this pack.
         const constraints = join(work, "constraints.txt");

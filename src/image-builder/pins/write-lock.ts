@@ -8,7 +8,7 @@ import { differences, lockPath, readLock, readWishes, resolveDebian, saveLock, t
 import { resolveNpmPackages, type NpmContext } from "./npm-packages";
 import { resolveNpmProgram } from "./npm-program";
 import type { PinnedNpmPackage } from "./pinned";
-import { resolvePip } from "./pip";
+import { resolvePip, resolveSources } from "./pip";
 import { resolveWheels } from "./wheels";
 
 /**
@@ -36,6 +36,9 @@ export async function writeLock(
             { ...wishes.wheels, requirements: ["--no-deps", ...wanted] },
             context,
         );
+    const imageSources: ImageLock["imageSources"] = {};
+    for (const [folder, wanted] of Object.entries(wishes.imageSources))
+        imageSources[folder] = await resolveSources(wanted, context);
     context.progress("resolving Go modules");
     const goModules = await resolveGoModules(wishes.goModules, context);
     context.progress("resolving jars");
@@ -54,6 +57,7 @@ export async function writeLock(
         yarnProgram: await resolveNpmProgram(wishes.yarnProgram, context),
         jars,
         imageWheels,
+        imageSources,
     };
     const changes = differences(before, lock);
     if (changes.length > 0) await saveLock(lock, lockPath);

@@ -315,6 +315,15 @@ export const containerImages: readonly ContainerImage[] = [
         preloaded: "nothing",
     },
     {
+        ref: "apache/spark:4.0.1",
+        folder: "spark",
+        on: "hadoop",
+        version: "4.0.1",
+        tags: ["latest"],
+        contents: "Apache Spark 4.0 with PySpark, and JupyterLab",
+        preloaded: "nothing",
+    },
+    {
         ref: "docker/dockerfile:1",
         folder: "dockerfile",
         version: "1.7",

@@ -95,6 +95,14 @@ export const configurations: readonly PromisedConfiguration[] = [
         variables: HADOOP,
     },
     {
+        ref: "apache/spark:4.0.1",
+        entrypoint: ["/opt/starter.sh"],
+        command: ["bash"],
+        user: "spark",
+        folder: "/opt/spark/work-dir",
+        variables: { ...HADOOP, PATH: `${HADOOP.PATH}:/opt/spark/bin`, SPARK_HOME: "/opt/spark" },
+    },
+    {
         ref: "caddy:2",
         command: ["caddy", "run", "--config", "/etc/caddy/Caddyfile", "--adapter", "caddyfile"],
         folder: "/srv",

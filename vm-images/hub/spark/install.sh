@@ -1,0 +1,51 @@
+#!/bin/bash
+# Adds Spark and JupyterLab to the image of HDFS. Runs in the build, on the host's CPU.
+# shellcheck source=/dev/null
+. /common/packages.sh
+install_packages
+# a debugger and a type-aware completer: thousands of files, and too slow to use here
+drop_packages gdb lib{babeltrace1,curl3t64-gnutls,debuginfod1t64,dw1t64,glib2.0-0t64,python3.13,source-highlight-common,source-highlight4t64} \
+    lib{gnutls30t64,ngtcp2-crypto-gnutls8,rtmp1,p11-kit0} python3-{coverage,debugpy,jedi,parso,rich,setuptools,typeshed}
+find /usr/share/python-babel-localedata/locale-data -name '*.dat' ! -name root.dat ! -name en.dat ! -name 'en_US*' -delete
+useradd --system --uid 185 --user-group --create-home spark
+install -d /opt/spark/{conf,jvm/bin} /etc/{jupyter,ipython}
+install -d -o spark -m 775 /opt/spark/{work-dir,work,logs}
+cd /opt/spark || exit
+modules=$(python3 -c 'import site; print(site.getsitepackages()[0])')
+mkdir -p "$modules"
+
+tar -xf "/context/wheels/pyspark-$VERSION.tar.gz" --no-same-owner -C /tmp
+mv /tmp/pyspark-*/deps/{bin,jars,licenses} .
+mv /tmp/pyspark-*/pyspark "$modules"
+ln -s "$modules" python
+rm -r bin/{*.cmd,beeline,docker-image-tool.sh,run-example,spark-connect-shell,spark-shell,spark-sql,sparkR} python/pyspark/{ml,mllib,pandas,sql/connect/proto}
+# Hive, MLlib, Connect, the Scala shell, other cluster managers, RocksDB and 64-bit libraries. Hadoop is in the image below.
+rm -r jars/{algebra,arpack,bcprov,blas,breeze,cats-,connect-repl,curator,datanucleus,derby,hadoop-,JTransforms,jline,kubernetes,lapack}* \
+    jars/{leveldb,netty-tcnative-boringssl,rocksdb,scala-compiler,spire,vertx,zookeeper}* \
+    jars/hive-{beeline,cli,common,exec,jdbc,metastore,serde,service,shims}* jars/spark-{connect,hive,kubernetes,mllib,repl,yarn}*
+
+for wheel in /context/wheels/*.whl; do python3 -m zipfile -e "$wheel" "$modules"; done
+cp -r python/jupyterlab-*.data/data/* /usr/local/
+rm -rf python/*.data python/jupyterlab/{static,schemas,themes,tests,staging/yarn.js}
+install -m 755 /context/jupyter-lab /usr/local/bin/
+install -m 755 /context/java jvm/bin/
+install -m 644 /context/conf/{spark-defaults.conf,log4j2.properties} conf/
+echo JAVA_HOME=/opt/spark/jvm >conf/spark-env.sh
+install -m 644 /context/conf/jupyter_server_config.json /etc/jupyter/
+install -m 644 /context/conf/ipython_config.json /etc/ipython/
+install -D -m 644 -t /usr/local/share/jupyter/lab/settings /context/conf/{overrides,page_config}.json
+install -m 644 /context/python/*.py python/
+chmod -R a+rX . "$modules"
+# The layer's files get another time, so compiled modules must not depend on it.
+find /usr/lib/python3/dist-packages -type d -name tests -prune -exec rm -r {} +
+python3 -m compileall -fq --invalidation-mode unchecked-hash "$modules" /usr/lib/python3*
+
+# as in ../hadoop/install.sh
+touch -r /etc/debian_version jars/*
+printf '%s\n' /opt/spark/jars/*.jar /opt/hadoop/lib/{commons-{beanutils,configuration,net},jetty-util,kerb,re2j,stax2,woodstox}* \
+    /opt/hadoop/lib/hadoop-{annotations,auth,common,hdfs-client,mapreduce,shaded}* | paste -sd: >classpath
+bash /context/list-classes.sh /tmp/classes.list
+java -cp "$(cat classpath)" -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
+SPARK_SUBMIT_OPTS="-Xshare:on -Djdk.net.hosts.file=/tmp/hosts" spark-submit --version
+jupyter lab --version
+finish
