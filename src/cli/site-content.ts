@@ -61,7 +61,7 @@ export async function siteContent(
             files.set(path, { file: join(course.folder, path) });
         courses.set(course.about.id, files);
     }
-    const beyondOwn = [...further, ...others.flatMap(packsOfLesson), ...ofFrozen];
+    const beyondOwn = withNeeds([...further, ...others.flatMap(packsOfLesson), ...ofFrozen]);
     let own = await ownLessons();
     const withoutLessons: string[] = [];
     for (const kind of LARGE_KINDS.filter(one => !beyondOwn.includes(one))) {

@@ -44,6 +44,7 @@ export const KUBERNETES_PLAYGROUND = "playground/kubernetes";
 export const KAFKA_PLAYGROUND = "playground/kafka";
 export const CASSANDRA_PLAYGROUND = "playground/cassandra";
 export const HDFS_PLAYGROUND = "playground/hdfs";
+export const SPARK_PLAYGROUND = "playground/spark";
 
 export const isPlayground = (id: string): boolean =>
     [
@@ -53,6 +54,7 @@ export const isPlayground = (id: string): boolean =>
         KAFKA_PLAYGROUND,
         CASSANDRA_PLAYGROUND,
         HDFS_PLAYGROUND,
+        SPARK_PLAYGROUND,
     ].includes(id);
 
 /** The course of a lesson's id within the page; undefined for the page's own. */

@@ -6,6 +6,7 @@ import {
     KAFKA_PLAYGROUND,
     KUBERNETES_PLAYGROUND,
     PLAYGROUND,
+    SPARK_PLAYGROUND,
     SWARM_PLAYGROUND,
 } from "./lesson-address";
 import { USUAL_MEMORY } from "./schema";
@@ -62,6 +63,13 @@ export const clusterPlaygrounds: readonly Lesson[] = [
         title: "HDFS playground",
         summary: "A NameNode and three DataNodes, with the command hdfs.",
         cluster: { hdfs: true },
+    }),
+    onCluster({
+        ...playground,
+        id: SPARK_PLAYGROUND,
+        title: "Spark playground",
+        summary: "A Spark master, two workers and HDFS, with JupyterLab on port 8888.",
+        cluster: { spark: true },
     }),
 ];
 

@@ -64,7 +64,7 @@ Measures, in one run on this machine:
   --lessons IDS    instead of all this: the wait over these lessons' solutions, in Chromium on a first and a return visit, and
                    under QEMU; "all" for containers/lifecycle, images/flask, compose/counter and distributed/cap
   --clusters NAMES instead of all this: a first visit to each cluster's playground in Chromium, beside the targets: start,
-                   download, memory, a listing, three replicas, recovery; "all" for swarm, kubernetes, kafka, cassandra and hdfs
+                   download, memory, a listing, three replicas, recovery; "all" for swarm, kubernetes, kafka, cassandra, hdfs and spark
   --runs N         with --clusters: so many visits to each (1), of which the median counts
   --against URL    with --lessons or --clusters: also on the Drydock that is served there, such as a release
   --reading N      with --lessons or --clusters: seconds of reading before the first step (60), and an eighth of that before

@@ -4,6 +4,7 @@ import { HOSTS, PLACES, type Host } from "../../base/hosts";
 import { shellWord } from "../../base/shell-word";
 import { cassandraSetup } from "./cassandra-setup";
 import { hdfsSetup } from "./hadoop/hdfs-setup";
+import { sparkSetup } from "./hadoop/spark-setup";
 import { hostScripts, SCRIPTS } from "./host-scripts";
 import { kafkaSetup } from "./kafka-setup";
 import type { ClusterSetup } from "./setup";
@@ -44,11 +45,17 @@ export const clusterField = v.pipe(
                     v.optional(v.literal(true)),
                     v.description("true: a NameNode and three DataNodes run in the VM, which gets 1024 MB."),
                 ),
+                spark: v.pipe(
+                    v.optional(v.literal(true)),
+                    v.description(
+                        "true: Spark with two workers, HDFS and JupyterLab run in the VM, which gets 1536 MB.",
+                    ),
+                ),
             }),
             v.check(
-                ({ hosts, kubernetes, kafka, cassandra, hdfs }) =>
-                    [hosts, kubernetes, kafka, cassandra, hdfs].filter(one => one !== undefined).length === 1,
-                "needs exactly one of `hosts`, `kubernetes`, `kafka`, `cassandra` and `hdfs`",
+                ({ hosts, kubernetes, kafka, cassandra, hdfs, spark }) =>
+                    [hosts, kubernetes, kafka, cassandra, hdfs, spark].filter(one => one !== undefined).length === 1,
+                "needs exactly one of `hosts`, `kubernetes`, `kafka`, `cassandra`, `hdfs` and `spark`",
             ),
             v.check(({ hosts = 0, managers = 0 }) => managers <= hosts, "has more `managers` than `hosts`"),
         ),
@@ -104,12 +111,13 @@ const installKubernetes = [
 
 /** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
 export function setupOf(
-    { hosts, managers = 0, kafka, cassandra, hdfs }: LessonCluster,
+    { hosts, managers = 0, kafka, cassandra, hdfs, spark }: LessonCluster,
     images: readonly string[],
 ): ClusterSetup {
     if (kafka) return kafkaSetup;
     if (cassandra) return cassandraSetup;
     if (hdfs) return hdfsSetup;
+    if (spark) return sparkSetup;
     if (hosts === undefined) {
         const path = "/usr/local/lib/unpack-kubernetes";
         return {

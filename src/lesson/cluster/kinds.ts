@@ -2,7 +2,7 @@
 import type { LessonCluster } from "./cluster";
 
 /** Each has a pack of its name, which takes long to build and to start. A site has it only on request. */
-export const LARGE_KINDS = ["kubernetes", "kafka", "hdfs", "cassandra"] as const;
+export const LARGE_KINDS = ["kubernetes", "kafka", "hdfs", "spark", "cassandra"] as const;
 export type LargeKind = (typeof LARGE_KINDS)[number];
 
 export const isLargeKind = (name: string): name is LargeKind => LARGE_KINDS.some(kind => kind === name);
@@ -23,6 +23,7 @@ export const CLUSTER_NAMES: Readonly<Record<ClusterKind, string>> = {
     kafka: "Kafka",
     cassandra: "Cassandra",
     hdfs: "HDFS",
+    spark: "Spark",
 };
 
 /** Roughly what the first start downloads, in MB: `bench --clusters` prints it. */
@@ -33,4 +34,5 @@ export const DOWNLOAD_MEGABYTES: Readonly<Record<ClusterKind, number>> = {
     kafka: 220,
     cassandra: 270,
     hdfs: 280,
+    spark: 630,
 };

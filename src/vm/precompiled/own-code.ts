@@ -8,6 +8,6 @@ export const FIRST_OWN_INDEX = 32_768;
 
 /** `checkpoint`: as `preparedPath` gives it. undefined for one that has no such code. */
 export const ownCodeFolder = (checkpoint: string): string | undefined =>
-    /^prepared\/cluster-(hosts|swarm|kubernetes|kafka|cassandra|hdfs)-[0-9a-f]+\.point$/.test(checkpoint)
+    /^prepared\/cluster-(hosts|swarm|kubernetes|kafka|cassandra|hdfs|spark)-[0-9a-f]+\.point$/.test(checkpoint)
         ? checkpoint.replace(/\.point$/, ".code/")
         : undefined;

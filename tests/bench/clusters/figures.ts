@@ -38,9 +38,16 @@ interface Row {
 
 function rowsOf(cluster: Cluster): Row[] {
     const { list } = scenarios[cluster];
-    const either = <T>(swarm: T, kubernetes: T, kafka: T, cassandra = kafka, hdfs = kafka): T =>
-        ({ swarm, kubernetes, kafka, cassandra, hdfs })[cluster];
-    const fault = either("an unplugged host", "a deleted Pod", "a paused broker", "a paused node", "a paused DataNode");
+    const either = <T>(swarm: T, kubernetes: T, kafka: T, cassandra = kafka, hdfs = kafka, spark = kafka): T =>
+        ({ swarm, kubernetes, kafka, cassandra, hdfs, spark })[cluster];
+    const fault = either(
+        "an unplugged host",
+        "a deleted Pod",
+        "a paused broker",
+        "a paused node",
+        "a paused DataNode",
+        "a killed worker",
+    );
     const running = "three replicas running";
     const work = either(
         running,
@@ -48,6 +55,7 @@ function rowsOf(cluster: Cluster): Row[] {
         "100 messages produced and consumed",
         "a row written to three replicas",
         "a file written to three replicas",
+        "a word count",
     );
     return [
         { key: "ready", title: "from opening to a listing of Ready nodes", unit: "s", target: either(15, 20, 30) },
@@ -56,7 +64,7 @@ function rowsOf(cluster: Cluster): Row[] {
         { key: "memory", title: "guest memory (MemTotal)", unit: "MB", target: either(512, 1024, 1536) },
         { key: "firstList", title: `${list}, first`, unit: "s", target: either(1.5, 2, undefined, 3) },
         { key: "laterList", title: `${list}, median of three later`, unit: "s", target: either(1.5, 2, undefined, 3) },
-        { key: "replicas", title: work, unit: "s", target: either(20, 20, 10, 3, 90) },
+        { key: "replicas", title: work, unit: "s", target: either(20, 20, 10, 3, 90, 20) },
         { key: "recovery", title: `recovery from ${fault}`, unit: "s", target: either(40, 15, 90) },
     ];
 }

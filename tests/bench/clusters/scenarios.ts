@@ -7,10 +7,11 @@ import {
     HDFS_PLAYGROUND,
     KAFKA_PLAYGROUND,
     KUBERNETES_PLAYGROUND,
+    SPARK_PLAYGROUND,
     SWARM_PLAYGROUND,
 } from "../../../src/lesson/lesson-address";
 
-export const CLUSTERS = ["swarm", "kubernetes", "kafka", "cassandra", "hdfs"] as const;
+export const CLUSTERS = ["swarm", "kubernetes", "kafka", "cassandra", "hdfs", "spark"] as const;
 export type Cluster = (typeof CLUSTERS)[number];
 
 export interface Scenario {
@@ -49,6 +50,8 @@ const PRODUCE = "seq -f '%g:value' 100 | kcat -b kafka1 -P -t bench -K:";
 
 const writeRow = (level: string): string =>
     `cqlsh -e "CONSISTENCY ${level}; UPDATE sample.planets SET moons = 0 WHERE name = 'Venus'"`;
+
+const WORD_COUNT = `cell 'assert text.flatMap(str.split).map(lambda word: (word, 1)).reduceByKey(lambda a, b: a + b).count() == 100'`;
 
 export const scenarios: Record<Cluster, Scenario> = {
     swarm: {
@@ -101,5 +104,14 @@ export const scenarios: Record<Cluster, Scenario> = {
         beforeFault: "hdfs dfs -test -s one",
         button: "Pause datanode3",
         recovery: "until hdfs dfsadmin -report | grep 'Dead datanodes (1)'; do sleep 5; done; hdfs dfs -cp one two",
+    },
+    spark: {
+        playground: SPARK_PLAYGROUND,
+        nodes: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
+        list: "cell sc.version",
+        beforeReplicas: `seq 100 | hdfs dfs -put - one && cell 'text = sc.textFile("one", 2)'`,
+        replicas: WORD_COUNT,
+        beforeFault: "cell 'assert sc.defaultParallelism == 2'",
+        recovery: `docker kill worker2 && ${WORD_COUNT}`,
     },
 };

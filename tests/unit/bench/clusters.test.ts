@@ -7,7 +7,7 @@ import { scenarios } from "../../bench/clusters/scenarios";
 describe("the options", () => {
     test("all is every cluster, with one visit and a minute of reading", () => {
         expect(clusterOptions({ clusters: "all" })).toEqual({
-            clusters: ["swarm", "kubernetes", "kafka", "cassandra", "hdfs"],
+            clusters: ["swarm", "kubernetes", "kafka", "cassandra", "hdfs", "spark"],
             runs: 1,
             against: undefined,
             reading: 60,
@@ -27,7 +27,7 @@ describe("the options", () => {
     test.each<[Record<string, string>, string]>([
         [
             { clusters: "swarm,nomad" },
-            'no cluster "nomad". Choose from: swarm, kubernetes, kafka, cassandra, hdfs, all',
+            'no cluster "nomad". Choose from: swarm, kubernetes, kafka, cassandra, hdfs, spark, all',
         ],
         [{ clusters: "" }, 'no cluster ""'],
         [{ runs: "0" }, "--runs"],

@@ -1,4 +1,4 @@
-/** The setup of a cluster with HDFS: a Compose project whose JVMs start one after another. */
+/** What the setups of HDFS and Spark share: a Compose project whose JVMs start one after another. */
 import type { Scene } from "../../scene";
 
 export const HADOOP_IMAGE = "apache/hadoop:3.4.1";
