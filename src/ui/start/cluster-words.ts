@@ -9,10 +9,10 @@ export const clusterWords = (kind: ClusterKind, memory: number): string =>
 const deviceMemory = (): number | undefined => (navigator as Navigator & { deviceMemory?: number }).deviceMemory;
 
 /**
- * undefined if the device has enough, or does not say. The system, the browser and the VM's disk need at least as much
- * again as the VM. Only a warning, because the figure is rounded.
+ * undefined if the device has enough, or does not say. The system, the browser and the VM's disk need about twice as
+ * much again as the VM. Only a warning, because the figure is rounded.
  */
 export const memoryWarning = (memory: number, gigabytes = deviceMemory()): string | undefined =>
-    gigabytes !== undefined && gigabytes * 1024 <= 2 * memory
+    gigabytes !== undefined && gigabytes * 1024 <= 3 * memory
         ? `This device has about ${gigabytes} GB of memory, which is probably too little for a VM with ${memory} MB.`
         : undefined;
