@@ -79,6 +79,8 @@ export interface V86Cpu {
         pci: { raise_irq(pciId: number): void };
     };
     mem8: Uint8Array;
+    /** 1 while the CPU waits for an interrupt. */
+    in_hlt: Uint8Array;
     /** Low and high half. */
     current_tsc: Uint32Array;
     wasm_memory: WebAssembly.Memory;

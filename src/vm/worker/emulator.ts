@@ -60,6 +60,9 @@ export interface EmulatorOptions {
     crashed: Promise<never>;
 }
 
+/** Milliseconds. A guest with a busy loop is never idle. */
+const IDLE_PATIENCE = 5_000;
+
 export class Emulator {
     readonly ports: RawPorts;
     readonly #emulator: V86;
@@ -241,9 +244,14 @@ export class Emulator {
         useBallast(this.#emulator.v86.cpu.wm.exports, ballast);
     }
 
-    /** The guest reads its time from the TSC, which counts nanoseconds. */
-    skipTime(milliseconds: number): void {
+    /**
+     * The guest reads its time from the TSC, which counts nanoseconds. It waits for an idle CPU: Linux would charge the
+     * time to the running process, and then put that behind all others for as long.
+     */
+    skipTime(milliseconds: number, latest = performance.now() + IDLE_PATIENCE): void {
         const cpu = this.#emulator.v86.cpu;
+        if (!cpu.in_hlt[0] && performance.now() < latest)
+            return void setTimeout(() => this.skipTime(milliseconds, latest));
         cpu.store_current_tsc();
         const now: [number, number] = [cpu.current_tsc[0]!, cpu.current_tsc[1]!];
         cpu.set_tsc(...now); // clears the offset, as in `advance`
