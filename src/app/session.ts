@@ -25,7 +25,7 @@ import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../ui
 import type { KeptPoint, PointLabel } from "../vm/kept/points";
 import { startedFrom, type Machine, type MachineState } from "../vm/machine";
 import { isBusy } from "../vm/busy";
-import { watchWallClock } from "../vm/wall-clock";
+import { watchFreezes, watchWallClock } from "../vm/wall-clock";
 import { takePrepared } from "../engine/prepared-lesson";
 import { GuestWatch } from "../guest/guest-watch";
 import { Lull } from "../guest/lull";
@@ -188,6 +188,7 @@ export class Session implements Sandbox {
             lifetime.add(guest.close);
             void guest.agent.end.then(reason => abort.signal.aborted || this.#fail(reason));
             lifetime.add(watchWallClock(() => void followClock(guest, set)));
+            lifetime.add(watchFreezes(machine, () => void followClock(guest, set)));
             this.#stage("files");
             this.#guest.resolve(guest); // the first shell starts meanwhile
             lifetime.add(() => this.#lesson.leave());

@@ -59,6 +59,7 @@ export type MachineState =
     | {
           kind: "running";
           from: StartedFrom;
+          /** How often its thread was frozen. Each time leaves the guest's time of day behind. */ freezes?: number;
           /** Why the point or the snapshot was not used, if it was wanted. */ fallback?: DrydockError;
           /** The machine has stopped for a reason that may pass, such as a disk waiting for the network. */ warning?:
               DrydockError | undefined;
@@ -113,7 +114,7 @@ export interface Machine extends Readable<MachineState> {
     prefetch(): void;
     /** Drops all compiled code; whatever is hot afterwards is compiled again. */
     forgetCode(): void;
-    /** Moves the guest's clocks ahead, as if its tab had slept: every timer within that time fires now. */
+    /** Moves the guest's clocks ahead at its next idle moment, within five seconds: every timer up to then fires at once. */
     skipTime(milliseconds: number): void;
     statistics(): Promise<MachineStatistics>;
     /**

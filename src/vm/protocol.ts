@@ -50,6 +50,8 @@ export type FromWorker =
     | { kind: "running"; from: StartedFrom; fallback?: WireError }
     /** Something is wrong, but the machine may recover; without `warning`, it has recovered. */
     | { kind: "warning"; warning?: WireError }
+    /** The thread was frozen, and the guest's clocks with it. */
+    | { kind: "thawed" }
     | { kind: "failed"; error: WireError }
     | { kind: "kernel-log"; line: string }
     /** Bytes from the guest; moved. */

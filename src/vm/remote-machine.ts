@@ -208,6 +208,10 @@ export class RemoteMachine implements Machine {
                 if (this.state.kind === "running" || this.state.kind === "starting")
                     this.#state.set({ ...this.state, warning: message.warning && fromWireError(message.warning) });
                 break;
+            case "thawed":
+                if (this.state.kind === "running")
+                    this.#state.set({ ...this.state, freezes: (this.state.freezes ?? 0) + 1 });
+                break;
             case "failed":
                 void this.#fail(fromWireError(message.error));
                 break;

@@ -1,4 +1,5 @@
 import type { Stop } from "../base/lifetime";
+import type { Machine } from "./machine";
 
 /** Milliseconds between two looks, and the difference that counts as a jump: delays on a slow machine do not. */
 const LOOK_EVERY = 5000;
@@ -28,4 +29,14 @@ export function watchWallClock(
         onJump(jump);
     }, LOOK_EVERY);
     return () => clearInterval(timer);
+}
+
+/** Calls `onThaw` after each freeze of the VM's thread. The listener should then set the guest's clock. */
+export function watchFreezes(machine: Pick<Machine, "subscribe">, onThaw: () => void): Stop {
+    let seen: number | undefined;
+    return machine.subscribe(state => {
+        if (state.kind !== "running" || state.freezes === seen) return;
+        seen = state.freezes;
+        onThaw();
+    });
 }

@@ -92,6 +92,8 @@ describe("a machine at work", () => {
         const system = await visit.browser.context.browser()!.newBrowserCDPSession();
         const { processInfo } = await system.send("SystemInfo.getProcessInfo");
         const renderers = processInfo.filter(({ type }) => type === "renderer").map(({ id }) => id);
+        const bootTime = "$(sed -n 's/^btime //p' /proc/stat)";
+        await student.type(`booted=${bootTime}`);
         // a headless browser freezes no tab by itself
         for (const id of renderers) process.kill(id, "SIGSTOP");
         await delay(FREEZE);
@@ -100,6 +102,8 @@ describe("a machine at work", () => {
         await student.type("clear; date +%s");
         const shown = Number(/\d{10}/.exec(await student.terminalText())?.[0]);
         expect(Math.abs(shown - Date.now() / 1000)).toBeLessThan(FREEZE / 2000);
+        // the guest's uptime has not counted the freeze
+        await prints(`echo hidden=$((${bootTime} - booted > ${FREEZE / 2000}))`, "hidden=1");
     });
 
     test("dockerd ends: the page says what that means, and when the engine is back", async () => {

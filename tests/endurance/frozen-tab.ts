@@ -12,8 +12,8 @@ export function testFrozenTab(machine: PlaygroundMachine, cluster: Orchestrator)
         await answers(machine, WEB);
     };
 
-    // The guest's clocks follow the browser's monotonic clock, which runs on while the worker is not scheduled. So all
-    // of them jump, and every heartbeat and timeout is due at once. `pause` does that with `Machine.skipTime`.
+    // All of the guest's clocks jump, and every heartbeat and timeout is due at once. In a browser that happens only
+    // after a short freeze (`hideFreezes`).
     test("frozen tab: it works after the worker has stood still for ten minutes", async () => {
         await start();
         const before = await uptime();

@@ -3,12 +3,15 @@ import { secureContext } from "../../base/secure-context";
 import type { FromWorker, ToWorker } from "../protocol";
 import { showLife } from "../thread-life";
 import { browserKeeping } from "./browser-keeping";
+import { hideFreezes } from "./freezes";
 import { forgetStates, openState, type KeptStates } from "./kept-states";
 import type { StateToWrite } from "./state-writer";
 import { WorkerMachine } from "./worker-machine";
 import { askWriter } from "./writer-link";
 
 declare const self: DedicatedWorkerGlobalScope;
+
+hideFreezes(performance, () => self.postMessage({ kind: "thawed" } satisfies FromWorker));
 
 const states: KeptStates = {
     open: openState,

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
+import { watchFreezes } from "../../../src/vm/wall-clock";
 import { createBrowserMachine } from "../../../src/vm/browser-machine";
 import type { MachineState } from "../../../src/vm/machine";
 import { RemoteMachine } from "../../../src/vm/remote-machine";
@@ -76,6 +77,14 @@ describe("remote machine", () => {
         expect(machine.state).toMatchObject({ kind: "running", warning: { code: "image.unreachable" } });
         worker.say({ kind: "warning" });
         expect(machine.state).toMatchObject({ kind: "running", warning: undefined });
+    });
+
+    test("tells of each freeze once", async () => {
+        const { machine, worker } = await runningMachine();
+        const onThaw = vi.fn();
+        watchFreezes(machine, onThaw);
+        for (const kind of ["warning", "thawed", "warning", "thawed"] as const) worker.say({ kind });
+        expect(onThaw).toHaveBeenCalledTimes(2);
     });
 
     test("passes the kernel's log on", async () => {
