@@ -97,6 +97,7 @@ export class FakeV86 implements V86 {
             last_result: new Int32Array(1),
             fpu_status_word: new Uint16Array(1),
             mxcsr: new Int32Array(1),
+            in_hlt: Uint8Array.of(1),
             current_tsc: new Uint32Array(2),
             wasm_memory: memory,
             wm: { wasm_table: new WebAssembly.Table({ element: "anyfunc", initial: 1040 }), exports: {} },

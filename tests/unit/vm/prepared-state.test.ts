@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi, type MockInstance } from "vitest";
 import { MemoryPointFiles } from "../../../src/vm/kept/point-files";
 import { PointStore } from "../../../src/vm/kept/point-store";
-import type { OpenPoint } from "../../../src/vm/kept/open-point";
+import type { PreparedPoint } from "../../../src/vm/worker/machine-points";
 import { loadPrepared, preparedFor } from "../../../src/vm/worker/prepared-state";
 import { randomNumbers } from "./fake-image";
 import { FakeGuest } from "./kept/fake-guest";
@@ -102,7 +102,7 @@ describe("a prepared state", () => {
     });
 
     test("that does not come is not waited for", async () => {
-        const never = new Promise<{ value: OpenPoint }>(() => undefined);
+        const never = new Promise<{ value: PreparedPoint }>(() => undefined);
         expect(await preparedFor(BASIS, never, 5)).toBeUndefined();
         expect(said).toHaveBeenCalledOnce();
     });
