@@ -19,7 +19,7 @@
         {#if state.kind === "waiting"}
             <p>Setup runs when the machine is ready.</p>
         {:else if state.kind === "setting"}
-            <p>
+            <p class="progress">
                 Running setup{#if acts.length > 1}, {state.act + 1} of {acts.length}{/if}{#if scene.hidden}.{:else}: {@render told(
                         acts[state.act]!,
                     )}{/if}
@@ -66,6 +66,15 @@
     }
     .scene > * {
         min-width: 0;
+    }
+    /* a command can be a whole script; the list shows it in full afterwards */
+    .progress {
+        overflow: hidden;
+        text-overflow: ellipsis;
+    }
+    .progress,
+    .progress code {
+        white-space: nowrap;
     }
     .failed {
         background: var(--warn-soft);
