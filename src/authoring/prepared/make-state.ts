@@ -15,9 +15,18 @@ import type { Machine } from "../../vm/machine";
 import { FolderFiles } from "../../vm/node/folder-files";
 import { createWorkspace } from "../../workspace/create-workspace";
 import { sceneProblem } from "../solve-run";
+import { recompress } from "./recompress";
+
+/** Bytes. Recompressing takes seconds for each megabyte, which is too long for a cluster. */
+const RECOMPRESSED_UP_TO = 12e6;
 
 /** One file, from which a machine can start. Rejects with "prepared.scene-failed". */
 export async function makeState(lesson: Lesson, image?: BuiltImage, signal?: AbortSignal): Promise<Blob> {
+    const checkpoint = await runSetup(lesson, image, signal);
+    return checkpoint.size > RECOMPRESSED_UP_TO ? checkpoint : recompress(checkpoint, signal);
+}
+
+async function runSetup(lesson: Lesson, image?: BuiltImage, signal?: AbortSignal): Promise<Blob> {
     const { id, start, prepare, requires } = lesson;
     const { standIns, memory: leastMemory } = requires;
     const folder = await mkdtemp(join(tmpdir(), "drydock-prepared-"));

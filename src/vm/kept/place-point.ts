@@ -4,14 +4,14 @@ import { SECTOR_BYTES } from "../disk/overlay";
 import { pointDamaged } from "../errors";
 import { PAGE_BYTES } from "../image/saved-state";
 import { DISK_ENTRY, type PointState } from "./draft";
-import type { OpenPoint } from "./open-point";
 import { KIND, kindOf, numberOf, SAME, type Source } from "./source";
+import type { PageVisitor } from "./stored-pages";
 
 export interface PlaceFrom {
     /** The chunk of the image's disk. */
     loadChunk(chunk: number): Promise<Uint8Array>;
     chunkBytes: number;
-    readPages: OpenPoint["readPages"];
+    readPages(visit: PageVisitor): Promise<void>;
     /** A page of the image's disk, if there is a copy of it. */
     copied(number: number): Uint8Array | undefined;
 }

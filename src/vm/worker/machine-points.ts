@@ -11,6 +11,7 @@ import { PointMaker, type Stored } from "../kept/point-maker";
 import type { OpenPoint } from "../kept/open-point";
 import type { PointStore } from "../kept/point-store";
 import type { KeptPoint, PointLabel } from "../kept/points";
+import { readStoredPages } from "../kept/stored-pages";
 import { refuseOtherDisk } from "../kept/version-1-base";
 import { TOUCHED_AT_START, type Emulator } from "./emulator";
 import { settled, valueOf } from "./settled";
@@ -87,7 +88,8 @@ export class MachinePoints {
      * The machine must stand as `basis` says, and not have run yet. Rejects with "point.other-image" if a version 1
      * checkpoint turns out to be of another build (version-1-base.ts); the machine must not run then.
      */
-    async restore({ record, state, readPages, readDiskPages }: OpenPoint): Promise<void> {
+    async restore(point: OpenPoint): Promise<void> {
+        const { record, state, readDiskPages } = point;
         const namesImage = record.image !== this.#basis.image;
         const checksMac = namesImage && record.onSnapshot;
         const { macAddress } = this.#emulator;
@@ -108,7 +110,7 @@ export class MachinePoints {
                 loadChunk: chunk => this.#chunks.load(chunk),
                 chunkBytes: this.#chunks.table.chunkBytes,
                 readPages: place =>
-                    readPages((first, pages) => {
+                    readStoredPages(point, (first, pages) => {
                         this.#maker.noteStored(first, pages);
                         place(first, pages);
                     }),
