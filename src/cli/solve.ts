@@ -182,8 +182,10 @@ async function solveAll(
         recorded?.(solved.passed ? proofOf(solved) : undefined);
         return solved;
     };
+    // otherwise each lesson's run by its text would wait behind all other lessons, and so would its record
+    const inTurn = turns(jobs);
     try {
-        return await Promise.all(wanted.map(solveOne));
+        return await Promise.all(wanted.map(chosen => inTurn(() => solveOne(chosen))));
     } catch (thrown) {
         stop.abort(thrown);
         throw thrown;

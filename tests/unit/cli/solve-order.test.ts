@@ -1,0 +1,28 @@
+import { setTimeout } from "node:timers/promises";
+import { expect, test, vi } from "vitest";
+import { solveLesson } from "../../../src/authoring/solve-lesson";
+import { resultsOf } from "../../../src/authoring/solve-run";
+import { solve } from "../../../src/cli/solve";
+
+vi.mock("../../../src/authoring/solve-lesson");
+vi.mock("../../../src/cli/set-up");
+
+test("a lesson is finished before the next one gets the VM", async () => {
+    const order: string[] = [];
+    vi.mocked(solveLesson).mockImplementation(async (lesson, _how, _news, options) => {
+        for (const run of ["solution", "text"]) order.push(await options!.inRoom!(() => setTimeout(200, run)));
+        const results = resultsOf(lesson, []);
+        return {
+            lesson: lesson.id,
+            seconds: 0,
+            lostMachines: 0,
+            steps: [],
+            results,
+            prose: [],
+            passed: true,
+            ranIn: "vm",
+        };
+    });
+    await solve.run(["images/flask", "images/layers"]);
+    expect(order).toEqual(["solution", "text", "solution", "text"]);
+});
