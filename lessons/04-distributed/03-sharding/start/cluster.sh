@@ -32,9 +32,12 @@ redis-cli --cluster create $(printf '%s:6379 ' "$@") \
     { cat created; exit 1; }
 grep -E '^(Master|Adding)' created
 
-# Each server finds out for itself that all is well.
+# Each server finds out for itself that all is well,
+# and learns the others' names a little later.
 for name; do
     until redis-cli -h $name cluster info | grep -q state:ok
+    do sleep 0.5; done
+    while redis-cli -h $name cluster nodes | grep -qv redis-
     do sleep 0.5; done
 done
 END
