@@ -14,6 +14,10 @@ import { sendBundleFile } from "./bundle-file";
 import { lackingPython, requiredName } from "./python-lacking";
 import { normalizedName, type PythonIndex, readLeftOutPython, versionOf } from "./python-index";
 import { PIP_PATH, pythonPackages, type OfferedFile } from "./python-packages";
+import type { Tell } from "./told";
+
+/** "==2.0.1", "<3,>=2.1" */
+const SPECIFIER = /^[<>=!~][\w.*+,<>=!~-]{1,80}$/;
 
 const JSON_TYPE = "application/vnd.pypi.simple.v1+json";
 const HTML_TYPE = "application/vnd.pypi.simple.v1+html";
@@ -38,6 +42,20 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
         if (unbuilt && !versions.has(name) && !leftOut.includes(name))
             return c.json({ words: `${name} is missing. ${unbuilt.message} ${unbuilt.advice}` });
         return c.json(lackingPython(requirement, versions, standIns?.state ?? false, leftOut));
+    });
+    app.post("/stand-ins", async c => {
+        const { name = "", asked = "", answered = "" } = c.req.query();
+        const project = normalizedName(name);
+        if (
+            !versionsOf(await index())
+                .get(project)
+                ?.includes(answered) ||
+            !SPECIFIER.test(asked)
+        )
+            return c.json({ error: "name a package of python.lab, a requirement and a version" }, 400);
+        const standIn = { asked: project + asked, answered: `${project}==${answered}` };
+        (c.env as { tell: Tell }).tell({ kind: "package-stand-in", standIn });
+        return c.json({});
     });
     app.get("/simple", c => c.redirect("/simple/", 301));
     app.get("/simple/", async c => {

@@ -61,7 +61,7 @@ export type Told =
     | { kind: "missing-image"; image: MissingImage }
     /** Another image answered in the place of the one asked for. */
     | { kind: "stand-in"; standIn: StandIn }
-    /** npm installed another version than the one asked for. */
+    /** npm or pip installed another version than the one asked for. */
     | { kind: "package-stand-in"; standIn: StandIn }
     /** Reported once or more; the last one counts. */
     | { kind: "registry"; act: RegistryAct }

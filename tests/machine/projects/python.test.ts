@@ -79,3 +79,43 @@ ls /usr/local/lib/python3.11/site-packages`,
         ),
     ).toContain("six.py");
 });
+
+test.each(["python:3.13-slim", "python:3.9-alpine"])("%s makes a virtual environment for any user", async image => {
+    const said = await inImage(
+        `--user nobody ${image}`,
+        `python -m venv --upgrade-deps '/tmp/my env' && . '/tmp/my env/bin/activate'
+pip install -q six==1.15.0 && python -m pip freeze && pip --version
+deactivate && ! python -c 'import six' 2>/dev/null`,
+    );
+    expect(said).toMatch(/^six==\S+\npip \S+ from \/tmp\/my env\//m);
+});
+
+test.each([
+    ["", "/usr/local/lib/python3.11/site-packages /usr/local/lib/python3.11/site-packages"],
+    ["--prefix=/install", "/install /usr/local"],
+    ["--user", "/root/.local /root/.local"],
+])("a second stage can copy what `pip install %s` wrote", async (option, paths) => {
+    expect(
+        await sh(`docker build -qt staged - <<'END' && docker run --rm staged python -c 'import six; print(six.PY3)'
+FROM python:3.11 AS build
+RUN pip install ${option} six
+FROM python:3.11-slim
+COPY --from=build ${paths}
+END`),
+    ).toMatch(/^True$/m);
+});
+
+test("a project builds itself with setuptools, inside a virtual environment and outside", async () => {
+    const said = await inSlim(String.raw`cd /srv && echo 'def main(): print("ran")' >tool.py
+printf '[project]\nname="tool"\nversion="1"\nscripts={tool="tool:main"}\n' >pyproject.toml
+python -m venv /venv && /venv/bin/pip install -q -e . && /venv/bin/tool
+pip install -q . && tool`);
+    expect(said).toBe("ran\nran");
+});
+
+test("a lockfile with hashes installs although its substitutes conflict", async () => {
+    const said =
+        await inSlim(String.raw`printf '%s --hash=sha256:${"0".repeat(64)}\n' flask==3.0.0 werkzeug==2.3.7 >locked.txt
+pip install -q --require-hashes -r locked.txt && flask --version`);
+    expect(said).toMatch(/werkzeug 3\S+ answers in its place[^]*instead of yours[^]*^Flask 3/m);
+});

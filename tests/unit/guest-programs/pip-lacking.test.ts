@@ -19,14 +19,19 @@ _pip_start.main()
 const packages = {
     flask: [wheel("flask", "2.0"), wheel("flask", "3.0.1", { requires: ["werkzeug>=3"] })],
     werkzeug: [wheel("werkzeug", "3.0.3")],
+    orm: [wheel("orm", "1.4.5"), wheel("orm", "2.0.5"), wheel("orm", "2.1.0")],
+    admin: [wheel("admin", "5.0", { requires: ["orm>=2"] })],
 };
 const standIns = new Store(false);
 let folder: string;
 let served: Served;
+let told: unknown[];
 
 beforeEach(async () => {
     folder = mkdtempSync(join(tmpdir(), "drydock-pip-lacking-"));
-    served = await serveInternet(createInternet(bundleOf(packages), { standIns }), "python.lab");
+    told = [];
+    const internet = createInternet(bundleOf(packages), { standIns });
+    served = await serveInternet(request => internet(request, one => told.push(one)), "python.lab");
 });
 afterEach(() => {
     standIns.set(false);
@@ -68,6 +73,13 @@ describe("stand-ins off", { timeout: 60_000 }, () => {
         expect(errors).toMatch(
             /No matching distribution found for flask==1\.1\.2\nflask==1\.1\.2 is not in this sandbox, which has flask==2\.0 and flask==3\.0\.1\. Ask for that version, or turn on stand-ins/,
         );
+    });
+
+    test("a requirement with a hash means that file and no other", async () => {
+        const { code, errors } = await pip("-r", requirements(`flask==1.1.2 --hash=sha256:${sha256("x")}\n`));
+        expect(code).toBe(1);
+        expect(errors).toContain("No matching distribution found for flask==1.1.2");
+        expect(errors).not.toContain("in its place");
     });
 
     test("a package", async () => {
@@ -115,10 +127,50 @@ describe("stand-ins on", { timeout: 60_000 }, () => {
         expect(existsSync(join(folder, "site/flask.py"))).toBe(false);
     });
 
-    test("a requirement with a hash means that file and no other", async () => {
-        const { code, errors } = await pip("-r", requirements(`flask==1.1.2 --hash=sha256:${sha256("x")}\n`));
-        expect(code).toBe(1);
-        expect(errors).toContain("No matching distribution found for flask==1.1.2");
-        expect(errors).not.toContain("in its place");
+    test("a substitute keeps the minor series, and the page hears of it", async () => {
+        expect((await pip("ORM==2.0.9")).code).toBe(0);
+        expect(installed("orm")).toContain("2.0.5");
+        expect(told).toEqual([{ kind: "package-stand-in", standIn: { asked: "orm==2.0.9", answered: "orm==2.0.5" } }]);
     });
+
+    test.each([
+        ["orm==1.4.1", "is not in this sandbox"],
+        ["orm==1.4.5", "conflicts with a substitute"],
+    ])("%s moves only as far as another substitute needs", async (pin, why) => {
+        const { code, errors } = await pip("admin==4.0", pin, "flask==2.0");
+        expect(code, errors).toBe(0);
+        expect(errors.split("\n").filter(line => line.includes("in its place"))).toEqual([
+            "admin==4.0 is not in this sandbox; admin 5.0 answers in its place.",
+            `${pin} ${why}; orm 2.0.5 answers in its place.`,
+        ]);
+    });
+
+    test("a conflict of the project's own stays an error", async () => {
+        const { code, errors } = await pip("admin==5.0", "orm==1.4.5");
+        expect(code).toBe(1);
+        expect(errors).toContain("conflicting dependencies");
+    });
+
+    test.each(["3.0.0", "3.0.1"])("a lockfile with another build's hash of %s installs, and says so", async version => {
+        const { code, errors } = await pip("-r", requirements(`flask==${version} --hash=sha256:${sha256("x")}\n`));
+        expect(code, errors).toBe(0);
+        expect(errors).toContain("checked against its hashes instead of yours: flask, werkzeug.");
+        expect(installed("flask")).toContain("3.0.1");
+    });
+
+    test("a file from outside the catalogue must still match its hash", async () => {
+        writeFileSync(join(folder, "own-1.0-py3-none-any.whl"), wheel("own", "1.0").bytes);
+        const locked = requirements(`own==1.0 --hash=sha256:${sha256("x")}\n`);
+        const { code, errors } = await pip("--find-links", folder, "-r", locked);
+        expect(code).toBe(1);
+        expect(errors).toContain("DO NOT MATCH THE HASHES");
+    });
+
+    test.each(["name=orm&asked===1&answered=9", "name=orm&asked=<b>hello</b>&answered=2.0.5", ""])(
+        "the page refuses the report %j",
+        async query => {
+            const response = await fetch(`http://127.0.0.1:${served.port}/stand-ins?${query}`, { method: "POST" });
+            expect([response.status, told]).toEqual([400, []]);
+        },
+    );
 });

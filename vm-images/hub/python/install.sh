@@ -10,9 +10,21 @@ rm -rf /usr/lib/python3.13/test /usr/lib/python3.13/idlelib /usr/lib/python3.13/
 ln -s python3 /usr/bin/python
 # where scripts and settings written for the image of this name find it
 for name in python python3 python3.13; do ln -s /usr/bin/python3.13 /usr/local/bin/$name; done
+# Debian calls the folder dist-packages. Dockerfiles copy site-packages, below the version that they were written for.
+lib=/usr/local/lib/python3.13
+mv $lib/dist-packages $lib/site-packages
+ln -s site-packages $lib/dist-packages
+for minor in 6 7 8 9 10 11 12 14; do ln -s python3.13 /usr/local/lib/python3.$minor; done
 python3 -m zipfile -e /usr/share/python-wheels/pip-*.whl /usr/local/lib/python3.13/dist-packages
 rm -rf /usr/share/python-wheels
-cp /pip/_pip_start.py /usr/local/lib/python3.13/dist-packages
+cp /pip/_pip_*.py $lib/site-packages
+cp -r /pip/ensurepip /usr/lib/python3.13
+# python3-venv would replace it with one that needs the wheel
+echo 'path-exclude=/usr/lib/python3.13/ensurepip/__*__.py' >/etc/dpkg/dpkg.cfg.d/keep-ensurepip
+# With --prefix=/install, Debian's layout is /install/local/bin, which `COPY /install /usr/local` would put out of reach.
+locations=$lib/site-packages/pip/_internal/locations/_sysconfig.py
+sed -i 's/scheme_name = _infer_prefix()/scheme_name = "posix_prefix" if prefix else _infer_prefix()/' $locations
+grep -q '"posix_prefix" if prefix' $locations
 cp /pip/__main__.py /usr/local/lib/python3.13/dist-packages/pip
 for name in pip pip3 pip3.13; do
     install -m 755 /pip/pip /usr/local/bin/$name

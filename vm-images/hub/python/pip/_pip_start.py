@@ -23,7 +23,9 @@ def main():
     table = read_table(TABLE)
     if table:
         patterns, modules, absent = table
-        sys.meta_path.insert(0, Finder(modules))
+        # The table names the system's pip, which must not mix with a virtual environment's.
+        if sys.prefix == sys.base_prefix or not __file__.startswith(sys.prefix):
+            sys.meta_path.insert(0, Finder(modules))
         use_patterns(patterns)
         for name in absent:
             sys.modules.setdefault(name, None)  # Python's own way to say that an import fails
@@ -32,7 +34,7 @@ def main():
 
     lacking = Lacking()
     status = main()
-    if lacking.standing_in:
+    while lacking.muted:
         lacking.muted = False
         status = main()
     lacking.explain()
@@ -49,14 +51,14 @@ class Lacking:
     """
     What the index does not have. Most courses pin versions that python.lab lacks, and "no matching distribution" then reads as if the version
     did not exist. So the page is asked for words. If stand-ins are on, it answers with the versions that there are; pip's error is
-    left out, and pip runs once more with the nearest version of each.
+    left out, and pip runs again with substitutes.
     """
 
     def __init__(self):
         import logging  # only now: pip must be the first to make its loggers
 
         self.words = []
-        self.standing_in = False
+        self.stand_ins = None
         self.muted = False
         for name, filter in (("resolution.resolvelib.factory", self.hear), ("cli.base_command", self.hear_end)):
             logging.getLogger("pip._internal." + name).addFilter(filter)
@@ -71,16 +73,25 @@ class Lacking:
             requirement = ""  # pip does not say which
         else:
             return True
-        words, versions = ask(requirement)
-        if versions and not self.standing_in:
-            self.standing_in = self.muted = True
-            use_nearest(versions)
-        elif requirement:
-            self.words.append(words)
+        self.failed(requirement)
         return not self.muted
 
     def hear_end(self, record):
+        if not (self.muted or self.stand_ins or "--no-index" in sys.argv) and "DO NOT MATCH THE HASHES" in record.getMessage():
+            self.failed("")
         return not self.muted
+
+    def failed(self, requirement: str) -> None:
+        words, versions = ask(requirement)
+        if versions and not self.stand_ins:
+            from _pip_stand_ins import StandIns
+
+            self.stand_ins = StandIns(versions, INDEX[0], report)
+            self.muted = True
+        elif versions and self.stand_ins.loosen():
+            self.muted = True
+        elif requirement:
+            self.words.append(words)
 
     def explain(self):
         for words in self.words:
@@ -89,52 +100,27 @@ class Lacking:
 
 def ask(requirement):
     """What the page says of a requirement that its index cannot meet; all versions by package, if one may stand in for another."""
+    answer = request("GET", "/lacking", requirement=requirement)
+    unanswered = f"python.lab, the package index in this sandbox, does not have {requirement}. curl http://python.lab/ lists all."
+    return answer.get("words", unanswered), answer.get("standIns")
+
+
+def report(name: str, asked: str, answered: str) -> None:
+    request("POST", "/stand-ins", name=name, asked=asked, answered=answered)
+
+
+def request(method: str, path: str, **query: str) -> dict:
+    """The page's response; empty if there is none."""
     import json
     from http.client import HTTPConnection, HTTPException
-    from urllib.parse import quote
+    from urllib.parse import urlencode
 
     try:
         connection = HTTPConnection(*INDEX, timeout=60)
-        connection.request("GET", f"/lacking?requirement={quote(requirement)}")
-        answer = json.load(connection.getresponse())
-        return str(answer["words"]), answer.get("standIns")
-    except (OSError, HTTPException, ValueError, TypeError, LookupError):
-        return f"python.lab, the package index in this sandbox, does not have {requirement}. curl http://python.lab/ lists all.", None
-
-
-def use_nearest(versions):
-    """From now on a requirement that no version meets asks for the nearest one: the next above it, otherwise the newest."""
-    from pip._internal.req.req_install import InstallRequirement
-    from pip._vendor.packaging.specifiers import SpecifierSet
-    from pip._vendor.packaging.utils import canonicalize_name
-    from pip._vendor.packaging.version import InvalidVersion, Version
-
-    usual = InstallRequirement.__init__
-    said = set()
-
-    def wanted(specifier):
-        try:
-            return Version(specifier.version.removesuffix(".*"))
-        except InvalidVersion:
-            return Version("0")
-
-    def begin(self, *words, **more):
-        usual(self, *words, **more)
-        requirement = self.req
-        if requirement is None or self.link or self.hash_options or not self.match_markers():
-            return
-        there = sorted(map(Version, versions.get(canonicalize_name(requirement.name), ())))
-        if not there or any(requirement.specifier.contains(version, prereleases=True) for version in there):
-            return
-        asked = max(map(wanted, requirement.specifier))
-        nearest = next((version for version in there if version >= asked), there[-1])
-        words = f"{requirement.name}{requirement.specifier} is not in this sandbox; {requirement.name} {nearest} answers in its place."
-        if words not in said:
-            print(words, file=sys.stderr, flush=True)
-        said.add(words)
-        requirement.specifier = SpecifierSet(f"=={nearest}")
-
-    InstallRequirement.__init__ = begin
+        connection.request(method, f"{path}?{urlencode(query)}")
+        return dict(json.load(connection.getresponse()))
+    except (OSError, HTTPException, ValueError, TypeError):
+        return {}
 
 
 def read_table(path):
