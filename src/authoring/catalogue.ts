@@ -3,6 +3,7 @@ import { packs } from "../image-builder/packs/list";
 import { readLock, readWishes, type ImageLock, type Wishes } from "../image-builder/pins/lock";
 import { pinnedRefsOf } from "../image-builder/stages/container-image";
 import { nameOf, type ContainerImage } from "../image-builder/stages/container-images";
+import { imageDebs } from "../image-builder/stages/image-debs";
 
 const IN_THE_STORE: Record<ContainerImage["preloaded"], string> = {
     image: "the image",
@@ -41,8 +42,10 @@ function packageRows(wishes: Wishes, lock: ImageLock): string[][] {
     // go.sum also has a line for each go.mod that is only read
     const modules = lock.goModules.filter(line => !line.includes("/go.mod "));
     const pip = lock.pip ? [...lock.pip.wheels, ...lock.pip.sources] : [];
+    const own = imageDebs(lock).map(({ control }) => control.Package);
+    const debs = Object.keys(lock.debian.archive).length + own.length;
     return [
-        row("apt-get", "debian.lab", "debian", wishes.archive, Object.keys(lock.debian.archive).length),
+        row("apt-get", "debian.lab", "debian", [...wishes.archive, ...own], debs),
         row("pip", "python.lab", "python", wishes.wheels.requirements, lock.wheels.length),
         row(
             "pip",

@@ -20,6 +20,7 @@ import { diskStage } from "./stages/disk";
 import { emulatorStage } from "./stages/emulator";
 import { goModulesStage } from "./stages/go-modules";
 import { guestGitStage } from "./stages/guest-git";
+import { imageDebsStage } from "./stages/image-debs";
 import type { Inputs } from "./stages/inputs";
 import { kernelStage } from "./stages/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
@@ -70,7 +71,7 @@ export async function planImage(workshop: Workshop): Promise<Plan> {
     const indexes = {
         python: await wheelsStage(inputs, baseRoot),
         pip: await pipStage(inputs, baseRoot),
-        debian: debsStage(inputs, trust),
+        debian: debsStage(inputs, trust, imageDebsStage(inputs, images)),
         node: npmPackagesStage(inputs),
         go: goModulesStage(inputs),
     };

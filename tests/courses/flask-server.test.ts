@@ -35,12 +35,6 @@ if __name__ == "__main__":
         { type: "curl -fsSL https://get.docker.com -o get-docker.sh" },
         { type: "sudo sh ./get-docker.sh", says: /installed already/ },
         { type: "sudo apt install docker-compose", says: /already the newest version/ },
-        {
-            type: "docker build -t docker-flask:1.0 .",
-            refused: "here",
-            says: /Change FROM to python:3-alpine, which has it/,
-        },
-        { type: "sed -i 's/^FROM .*/FROM python:alpine/; /apk add/d' Dockerfile" },
         { type: "docker build -t docker-flask:1.0 ." },
         { type: "docker images", says: /^docker-flask +1\.0/m },
         { type: "docker run -d -p 5000:5000 docker-flask:1.0" },

@@ -60,6 +60,9 @@ async function layersOf(folder: string): Promise<Map<string, Descriptor>> {
     return new Map(rootfs.diff_ids.map((digest, index) => [digest, layers[index]!]));
 }
 
+export const topLayerOf = async (folder: string): Promise<string> =>
+    blobOf(folder, [...(await layersOf(folder)).values()].at(-1)!.digest);
+
 /**
  * Writes to `folder` a layout of what `buildah push --disable-compression <image> dir:<pushed>` wrote. Layers that come
  * from the image in the layout `base` are named as they are there and not stored again: anyone who has the base has

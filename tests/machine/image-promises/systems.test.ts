@@ -41,7 +41,7 @@ keepPromises([
         inside: {
             ...alpineCommands,
             "apk says what is not here, and ends with 1":
-                "apk add --no-cache git 2>/tmp/said; [ $? = 1 ] && grep -q 'git (no such package)' /tmp/said && grep -q 'git is not in this sandbox' /tmp/said",
+                "apk add --no-cache rust 2>/tmp/said; [ $? = 1 ] && grep -q 'rust (no such package)' /tmp/said && grep -q 'rust is not in this sandbox' /tmp/said",
             "a set of packages comes and goes by its name":
                 "apk add --no-cache --virtual .build-deps tree 'jq=1.7-r0' 2>/tmp/said && grep -q 'the version is not chosen' /tmp/said && jq --version && apk del .build-deps && ! apk info -e jq && ! ls /var/cache/apk/ | grep Packages",
             "what another set needs stays":
@@ -63,7 +63,7 @@ keepPromises([
             "pip installs into this system, from python.lab":
                 "! ls /usr/lib/python3*/EXTERNALLY-MANAGED 2>/dev/null && pip install --no-deps -v itsdangerous | grep python.lab && python -c 'import itsdangerous'",
             "a virtual environment, without pip":
-                "python -m venv --without-pip /tmp/v && /tmp/v/bin/python -c 'import sys; assert sys.prefix == \"/tmp/v\"'",
+                "python -m venv /tmp/v && /tmp/v/bin/pip --version | grep -q /tmp/v && /tmp/v/bin/python -c 'import sys; assert sys.prefix == \"/tmp/v\"'",
         },
     },
     {

@@ -1,0 +1,41 @@
+// @tests-packs apt alpine-like node npm
+/** Projects that install their language with apk or apt, instead of starting from its image. */
+import { describe, expect, test } from "vitest";
+import { nativeIfPossible } from "../machine";
+import { useGuest } from "../test-guest";
+
+const { sh } = useGuest({ native: nativeIfPossible, standIns: true });
+const inImage = (image: string, lines: string) =>
+    sh(`docker run -q --rm -w /srv ${image} sh -ec "$(cat <<'END'\n${lines}\nEND\n)"`);
+
+const APT = "apt-get update -qq; apt-get install -qqy";
+
+describe.each([
+    ["alpine", "apk add --no-cache", "py3-pip"],
+    ["node:18-alpine", "apk add", "py3-pip"],
+    ["python:3.12-alpine", "apk add", "py3-pip"],
+    ["ubuntu", APT, "python3-pip python3-venv"],
+])("%s", (image, install, pip) => {
+    test("installs git, Node.js, npm and yarn", async () => {
+        const said = await inImage(
+            image,
+            `${install} git nodejs npm yarn
+git init -q && npm init -y && npm install cors@2.8.1 && yarn add ms
+node -p 'typeof require("cors") + " " + require("ms")("2s")'`,
+        );
+        expect(said).toMatch(/answers in its place[^]*^function 2000$/m);
+    });
+
+    test("installs Python with pip and venv", async () => {
+        const said = await inImage(
+            image,
+            `${install} python3 ${pip}
+pip install six==1.15.0 && python3 -m venv env && env/bin/pip install flask && env/bin/flask --version`,
+        );
+        expect(said).toMatch(/answers in its place[^]*^Flask 3/m);
+    });
+});
+
+test("the vim of apk has syntax highlighting", async () => {
+    expect(await inImage("alpine", "apk add -q vim; vim -Nes -c 'syntax on' -c q; echo started")).toBe("started");
+});
