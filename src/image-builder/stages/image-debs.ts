@@ -42,7 +42,6 @@ export const imageDebs = ({ npmProgram, yarnProgram, debian }: ImageLock): Image
             Package: "yarn",
             Version: yarnProgram?.version ?? "1",
             Depends: "npm",
-            Provides: "yarnpkg",
             Description: "yarn, as in the node image",
         },
         paths: ["opt/yarn", "usr/local/bin/yarn*", "usr/etc/yarnrc"],

@@ -39,3 +39,12 @@ pip install six==1.15.0 && python3 -m venv env && env/bin/pip install flask && e
 test("the vim of apk has syntax highlighting", async () => {
     expect(await inImage("alpine", "apk add -q vim; vim -Nes -c 'syntax on' -c q; echo started")).toBe("started");
 });
+
+test.each([
+    ["python:3.12-alpine", "pip --version"],
+    ["node:20-alpine", "npm --version; yarn --version"],
+])("%s keeps its own tools when build dependencies are removed", async (image, tools) => {
+    const said = await inImage(image, `apk add --virtual .build python3 py3-pip yarn; apk del .build; ${tools}`);
+    expect(said).toContain("Purging");
+    expect(said).not.toContain("diversion");
+});

@@ -50,6 +50,12 @@ network-timeout 600000
 CONF
 # for `USER node`, as Dockerfiles expect it
 useradd --uid 1000 --user-group --create-home --shell /bin/bash node
+# debian.lab's npm and yarn have the same files, so adding and removing them would delete these. The epoch prevents an upgrade to them.
+for name in npm yarn; do
+    printf '%s\n' "Package: $name" 'Status: install ok installed' 'Maintainer: Drydock' 'Architecture: i386' \
+        "Version: 1:$($name --version)" 'Description: part of this image' '' >>/var/lib/dpkg/status
+    touch /var/lib/dpkg/info/$name.list
+done
 finish
 npm --version
 [ "$(yarn config get registry)" = http://node.lab/ ]

@@ -56,4 +56,16 @@ python3 -B -m compileall -f -q -j 2 --invalidation-mode unchecked-hash /usr/lib/
 python3 -B /pip/compile_plain.py /usr/local/lib/python3.13/dist-packages/pip
 mkdir -p /usr/local/libexec/drydock
 python3 -B /pip/prepare.py /usr/local/libexec/drydock/pip-start
+# debian.lab's py3-pip has the same files, so adding and removing it would delete pip. The epoch prevents an upgrade to it.
+cat >>/var/lib/dpkg/status <<RECORD
+Package: py3-pip
+Status: install ok installed
+Maintainer: Drydock
+Architecture: i386
+Version: 1:$(python3 -Bc 'import pip; print(pip.__version__)')
+Provides: python3-venv
+Description: part of this image
+
+RECORD
+touch /var/lib/dpkg/info/py3-pip.list
 finish
