@@ -10,14 +10,14 @@ import type { Wishes } from "../pins/lock";
 import type { Inputs } from "./inputs";
 
 /** The signed repository that debian.lab serves. Output: debian/ with index.json, dists/ and pool/. */
-export function debsStage({ workshop, lock, wishes, debian }: Inputs, trust: Stage, ofImages: Stage): Stage {
+export function debsStage({ workshop, lock, wishes, debian }: Inputs, trust: Stage, ...ownDebs: Stage[]): Stage {
     const { archive } = lock.debian;
     const { archiveNeeds, archiveWithout } = wishes;
     return defineStage(workshop, {
         name: "debs",
         version: 4,
         inputs: [SUITE, String(DEB_LEVEL), JSON.stringify([archive, archiveNeeds, archiveWithout])],
-        needs: [trust, ofImages],
+        needs: [trust, ...ownDebs],
         async run(context) {
             const work = join(context.out, "work");
             const folder = join(context.out, "debian");
@@ -25,7 +25,7 @@ export function debsStage({ workshop, lock, wishes, debian }: Inputs, trust: Sta
             await mkdir(join(folder, "pool"), { recursive: true });
             context.progress("fetching packages");
             await (await debian()).download(archive, work);
-            await cp(ofImages.folder, work, { recursive: true });
+            for (const own of ownDebs) await cp(own.folder, work, { recursive: true });
             const debs = await repack(work, folder, wishes, context);
             await rm(work, { recursive: true });
             context.progress("signing");
