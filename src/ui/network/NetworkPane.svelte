@@ -5,7 +5,7 @@
     import OnlineSwitch from "./OnlineSwitch.svelte";
     import StandInSwitch from "./StandInSwitch.svelte";
     import TransferRows from "./TransferRows.svelte";
-    import { exchangeTitle, whoWords, type Who } from "./words";
+    import { exchangeWords, whoWords, type Who } from "./words";
 
     const view = getWorkbench().network;
     // most servers have no mirror, and most courses no frozen project
@@ -66,16 +66,7 @@
                     {#if entry.kind === "transfer"}
                         <TransferRows transfer={entry.transfer} />
                     {:else}
-                        {@const { title, place } = exchangeTitle(entry.exchange)}
-                        <tbody
-                            ><ExchangeRow
-                                {title}
-                                detail={[entry.exchange.method === "GET" ? "" : entry.exchange.method, place]
-                                    .filter(part => part !== "")
-                                    .join(" ")}
-                                exchange={entry.exchange}
-                            /></tbody
-                        >
+                        <tbody><ExchangeRow {...exchangeWords(entry.exchange)} exchange={entry.exchange} /></tbody>
                     {/if}
                 {/each}
             </table>

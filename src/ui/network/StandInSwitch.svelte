@@ -13,9 +13,10 @@
     <p>
         <strong id="stand-ins-name">Stand-ins</strong>
         <span id="stand-ins-words"
-            >{#if view.standIns === "lesson"}This lesson lets the nearest image stand in for one that is missing.
-            {:else if on}The nearest image stands in for one that is missing.
-            {:else}Off. A missing image stays missing.{/if}</span
+            >{#if view.standIns === "lesson"}This lesson lets the nearest image or package version stand in for one that
+                is missing.
+            {:else if on}The nearest image or package version stands in for one that is missing.
+            {:else}Off. A missing image or package version stays missing.{/if}</span
         >
     </p>
     <Switch

@@ -123,7 +123,7 @@ export class NetworkView {
 
     #passes(entry: Entry): boolean {
         const exchanges = entry.kind === "transfer" ? entry.transfer.exchanges : [entry.exchange];
-        const title = entry.kind === "transfer" ? transferTitle(entry.transfer) : "";
+        const title = entry.kind === "transfer" ? transferTitle(entry.transfer) : (entry.exchange.standIn?.asked ?? "");
         const wanted = this.words
             .toLowerCase()
             .split(/\s+/)

@@ -148,7 +148,7 @@ function layerWords(step: TransferStep, kind: Transfer["kind"]): string {
 }
 
 /** A short title for a request: the last part of its path, and the place it is in. */
-export function exchangeTitle({ url }: Exchange): { title: string; place: string } {
+function exchangeTitle({ url }: Exchange): { title: string; place: string } {
     const { host, pathname, search } = new URL(url);
     const parts = pathname.split("/").filter(part => part !== "");
     const last = parts.pop();
@@ -157,6 +157,14 @@ export function exchangeTitle({ url }: Exchange): { title: string; place: string
         title: `${readable(last)}${pathname.endsWith("/") ? "/" : ""}${search}`,
         place: `${host}/${parts.map(part => `${readable(part)}/`).join("")}`,
     };
+}
+
+/** A request outside any pull or push. One that reports a substitute package is shown as that substitute. */
+export function exchangeWords(exchange: Exchange): { title: string; detail: string } {
+    const { method, standIn } = exchange;
+    if (standIn) return { title: standIn.asked, detail: `${standIn.answered} in its place` };
+    const { title, place } = exchangeTitle(exchange);
+    return { title, detail: method === "GET" ? place : `${method} ${place}`.trim() };
 }
 
 function readable(part: string): string {

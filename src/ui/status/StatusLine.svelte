@@ -67,7 +67,7 @@
     {#if standIns.length > 0}
         <button
             class="link quiet stand-ins"
-            title="{standIns.map(standInWords).join('\n')}\nOpens the network panel."
+            title={[...standIns.map(standInWords), "Opens the network panel."].join("\n")}
             onclick={showStandIns}
             ><Replace size={14} aria-hidden="true" />{#if standIns.length > 1}{standIns.length} stand-ins{:else}{standIns[0]!
                     .answered} for {standIns[0]!.asked}{/if}</button

@@ -187,6 +187,14 @@ describe("network pane", () => {
         expect(screen.getAllByText(words)).toHaveLength(2);
     });
 
+    test("a substitute package is listed by name, and the filter finds it", async () => {
+        const standIn = { asked: "flask==2.0.1", answered: "flask==2.2.5" };
+        await shown(story().add("POST", "http://python.lab/stand-ins?name=Flask", 200, { standIn }).exchanges);
+        await fireEvent.input(screen.getByLabelText("Filter by address"), { target: { value: "flask==2.0" } });
+        expect(rows()).toHaveLength(2);
+        expect(rows()[1]).toContain("flask==2.0.1 flask==2.2.5 in its place Stand-in");
+    });
+
     test("stand-ins: off, on, and not the student's to turn off where the lesson needs them", async () => {
         const { sandbox } = await shown();
         const toggle = screen.getByRole<HTMLButtonElement>("switch", { name: "Stand-ins" });
@@ -197,7 +205,7 @@ describe("network pane", () => {
         await fireEvent.click(toggle);
         expect(sandbox.network.standIns.state).toBe("off");
         sandbox.network.lessonWantsStandIns(true);
-        await screen.findByText(/This lesson lets the nearest image stand in/);
+        await screen.findByText(/This lesson lets the nearest image or package version stand in/);
         expect([toggle.getAttribute("aria-checked"), toggle.disabled]).toEqual(["true", true]);
     });
 

@@ -46,7 +46,8 @@ describe("the status line", () => {
         expect([workbench.panes.side, workbench.network.who]).toEqual(["network", "stand-in"]);
         const nginx = { standIn: { asked: "nginx:1.25", answered: "nginx" } };
         sandbox.network.exchanges.set([...story.hub("GET", "library/nginx/manifests/1.25", 200, nginx).exchanges]);
-        await screen.findByRole("button", { name: "2 stand-ins" });
+        const both = await screen.findByRole("button", { name: "2 stand-ins" });
+        expect(both.title).toMatch(/^python:3\.8-slim .*\nnginx:1\.25 .*\nOpens the network panel\.$/);
         await expectAccessible(document.body);
     });
 
