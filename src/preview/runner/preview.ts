@@ -80,12 +80,14 @@ export function createRunnerPreview({ http, dial, publisher }: GuestPorts, scrip
     };
     const onLoad = () => {
         const loaded = pane?.contentDocument;
-        if (!pane || failed || loaded?.URL === "about:blank") return;
+        // The error page (about:srcdoc) may finish loading after a retry has begun.
+        if (!pane || failed || loaded?.URL.startsWith("about:")) return;
         top.stop();
         host = loaded && isHostDocument(loaded) ? loaded : undefined;
         if (!host) {
             failed = true;
-            pane.setAttribute("sandbox", "");
+            // Fixed text, and no scripts allowed. An opaque origin would hide its URL from the check above.
+            pane.setAttribute("sandbox", "allow-same-origin");
             pane.srcdoc = pageHtml(pages.noRunner(), colorScheme());
             return;
         }
