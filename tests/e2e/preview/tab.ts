@@ -50,7 +50,15 @@ export class Tab {
             place,
         );
         // the address bar changes when the response begins, before the document is parsed
-        await this.frame.waitForFunction(() => document.readyState !== "loading");
+        const { frame } = this;
+        try {
+            await frame.waitForFunction(() => document.URL !== "about:blank" && document.readyState !== "loading");
+        } catch (thrown) {
+            // The preview replaces the frame when it learns late that the previous page refreshes itself.
+            if (!frame.isDetached()) throw thrown;
+            await this.shown.locator("body > *").first().waitFor({ state: "attached" });
+            return this.arrives(place);
+        }
         return this.frame;
     }
 
