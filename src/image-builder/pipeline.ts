@@ -1,16 +1,18 @@
 /** Builds what a request lacks, and makes an image of it and of every other pack in the cache. */
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rename, rm, utimes } from "node:fs/promises";
+import { mkdir, rename, rm, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../base/errors";
 import { handBack } from "../host/as-root";
-import { cacheFolder, imagesFolder, stagesFolder } from "../host/cache";
-import { makeCurrent, openImage, type BuiltImage } from "../host/current-image";
+import { cacheFolder, imagesFolder } from "../host/cache";
+import { currentImage, makeCurrent, openImage, type BuiltImage } from "../host/current-image";
+import { PREPARED_FOLDER } from "../vm/machine";
+import { shareFolder } from "./formats/chunks";
 import { assemble, describeImage, type ImageContent } from "./packs/assemble";
+import { baseOfImage, bestBase } from "./packs/built-bases";
 import { withNeeds } from "./packs/list";
 import { renewPins } from "./pins/pins";
 import { openAptIn, planImage, type Plan, type PlannedBase } from "./plan";
-import { readBase } from "./stages/base";
 import { withBuildLock } from "./workshop/build-lock";
 import { tidy } from "./workshop/prune";
 import { silentReporter, type Reporter } from "./workshop/reporter";
@@ -28,6 +30,12 @@ export interface BuildRequest {
     force?: boolean;
     /** Use the lock's versions or fail with "image.version-gone". */
     locked?: boolean;
+    /**
+     * For a student's request: adds to the current image, whose base, packs and prebuilt checkpoints all stay. Never
+     * re-pins: fails with "image.version-gone" if the mirror lacks a version that these packs download, and with
+     * "image.outdated" if sources or pins have changed since the current image was built.
+     */
+    onlyAdd?: boolean;
 }
 
 export interface BuildOptions extends BuildRequest {
@@ -50,7 +58,8 @@ export async function buildImage(options: BuildOptions): Promise<BuiltImage> {
     try {
         return await buildPinned(options);
     } catch (thrown) {
-        if (options.locked || !(thrown instanceof DrydockError) || thrown.code !== "image.version-gone") throw thrown;
+        const isGone = thrown instanceof DrydockError && thrown.code === "image.version-gone";
+        if (!isGone || options.locked || options.onlyAdd) throw thrown;
         const { report, signal } = options;
         report.note(
             "Debian has replaced packages since this version of Drydock. Pinning the current ones for this computer ...",
@@ -111,21 +120,13 @@ export async function builtPacks(plan?: Plan): Promise<string[]> {
 
 async function stagesFor(plan: Plan, request: BuildRequest): Promise<{ base: PlannedBase; stages: Stage[] }> {
     const names = withNeeds([...request.packs, ...(await builtPacks(plan))]);
-    const base = request.anyBase ? await bestBase(plan) : await plan.base(names);
     const packs = names.map(name => plan.packs.get(name)!.stage);
-    return { base, stages: [base.stage, ...packs, ...(request.anyBase ? [] : [base.rehearsal])] };
-}
-
-/** Of the bases that the cache has for this source, the one with the most layers; without any, the core's. */
-async function bestBase(plan: Plan): Promise<PlannedBase> {
-    const names = await readdir(stagesFolder()).catch(() => []); // nothing built yet
-    const folders = names.filter(name => /^base-[0-9a-f]+$/.test(name)).map(name => join(stagesFolder(), name));
-    const sets = await Promise.all(folders.map(async folder => (await readBase(folder)).layered));
-    for (const layered of sets.sort((one, other) => other.length - one.length)) {
-        const base = await plan.base(layered);
-        if (base.stage.isBuilt()) return base;
+    if (request.onlyAdd || request.anyBase) {
+        const base = await (request.onlyAdd ? baseOfImage(plan, await currentImage()) : bestBase(plan));
+        return { base, stages: [base.stage, ...packs] };
     }
-    return plan.base([]);
+    const base = await plan.base(names);
+    return { base, stages: [base.stage, ...packs, base.rehearsal] };
 }
 
 /** Plans anew under the lock: another build may have finished a pack, or `bundle add` changed one, in the meantime. */
@@ -133,7 +134,8 @@ function publish(options: BuildOptions): Promise<BuiltImage> {
     const { signal, complete } = options;
     return withBuildLock("images", { report: silentReporter, signal }, async () => {
         const plan = await planQuietly(options);
-        const [built, base] = [await builtPacks(plan), await bestBase(plan)];
+        const extended = options.onlyAdd ? await currentImage() : undefined;
+        const [built, base] = [await builtPacks(plan), await (extended ? baseOfImage(plan, extended) : bestBase(plan))];
         if (!base.stage.isBuilt() || !withNeeds(options.packs).every(name => built.includes(name)))
             throw new DrydockError(
                 "image.source-changed",
@@ -157,10 +159,17 @@ function publish(options: BuildOptions): Promise<BuiltImage> {
             await rename(part, folder);
         }
         const image = await openImage(id);
+        if (extended) await shareCheckpoints(extended, image);
         await complete?.(image);
         await utimes(folder, new Date(), new Date()); // "last used", for prune
         await makeCurrent(id);
         await handBack(imagesFolder());
         return image;
     });
+}
+
+/** From the image and not from their stages: those may be gone, or a lesson may have been edited since. */
+async function shareCheckpoints(from: BuiltImage, to: BuiltImage): Promise<void> {
+    const folder = join(from.folder, PREPARED_FOLDER);
+    if (from.id !== to.id && existsSync(folder)) await shareFolder(folder, join(to.folder, PREPARED_FOLDER));
 }

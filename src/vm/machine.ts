@@ -16,8 +16,10 @@ import type { KeptPoint, PointLabel } from "./kept/points";
  */
 export type StartFrom = "auto" | "snapshot" | "cold" | { point: string };
 
+export const PREPARED_FOLDER = "prepared";
+
 /** Where a prepared state lies below its image's folder. */
-export const preparedPath = (name: string): string => `prepared/${name}.point`;
+export const preparedPath = (name: string): string => `${PREPARED_FOLDER}/${name}.point`;
 
 export type StartedFrom = "point" | "prepared" | "snapshot" | "cold";
 

@@ -21,20 +21,16 @@ export const usesLargeCheckpoint = (lesson: Lesson): boolean =>
 export const hasLargeCheckpoint = (kind: LargeKind, { folder }: BuiltImage): boolean =>
     existsSync(join(folder, preparedPath(nameOf(kind))));
 
-/**
- * `coming`: packs that are about to be built anyway. A checkpoint fits one base only, and their layers would make
- * another. Rejects as `Builder.image` does, and with "prepared.failed".
- */
+/** Only adds to the current image, since a student may ask for it. Rejects as `Builder.image` does, and with "prepared.failed". */
 export async function buildLargeCheckpoint(
     kind: LargeKind,
     builder: Pick<Builder, "image" | "checkpoints">,
     currentImage: () => Promise<BuiltImage>,
-    coming: readonly string[],
     building: Building,
 ): Promise<void> {
     const playground = playgroundWith(kind);
     for (;;) {
-        const { manifest } = await builder.image({ packs: [...packsOfLesson(playground), ...coming] }, building);
+        const { manifest } = await builder.image({ packs: packsOfLesson(playground), onlyAdd: true }, building);
         await builder.checkpoints([playground.id], building);
         const now = await currentImage();
         if (hasLargeCheckpoint(kind, now)) return;

@@ -8,5 +8,5 @@ export async function buildPack(pack: UnbuiltPack): Promise<BuiltImage> {
     const image = await currentImage();
     if (await isFixed(image)) throw await lacksPacks(image, [pack.name]);
     if (!(await canAddPacks(image))) throw notBuilt(pack);
-    return withBuilder((builder, building) => builder.image({ packs: [pack.name], anyBase: true }, building));
+    return withBuilder((builder, building) => builder.image({ packs: [pack.name], onlyAdd: true }, building));
 }

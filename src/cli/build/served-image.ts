@@ -32,15 +32,13 @@ const titleOf = (kind: LargeKind): string => `${CLUSTER_NAMES[kind]} and its che
 
 /** Rejects as `currentImage` does. */
 export async function openServedImage(builder: Pick<Builder, "image" | "checkpoints" | "close">): Promise<ServedImage> {
-    let background: readonly string[] = [];
     // a queue of its own, so that no pack waits behind it
     const large = new PackQueue({
         async build(checkpoint, progress) {
             const kind = kindOfCheckpoint(checkpoint)!;
             const started = performance.now();
-            const coming = background.filter(name => queue.status(name)?.state !== "failed");
             const building = { report: reporterTo(progress), background: true };
-            await buildLargeCheckpoint(kind, builder, currentImage, coming, building);
+            await buildLargeCheckpoint(kind, builder, currentImage, building);
             say(`  ✓ ${titleOf(kind)}, ${seconds(performance.now() - started)}`);
         },
         finish: async () => undefined,
@@ -53,7 +51,7 @@ export async function openServedImage(builder: Pick<Builder, "image" | "checkpoi
         async build(name, progress) {
             if (await isInImage(name)) return; // along with another that needs it
             const started = performance.now();
-            await builder.image({ packs: [name], anyBase: true }, { report: reporterTo(progress), background: true });
+            await builder.image({ packs: [name], onlyAdd: true }, { report: reporterTo(progress), background: true });
             say(`  ✓ pack ${name}, ${seconds(performance.now() - started)}`);
         },
         async finish() {
@@ -101,7 +99,7 @@ export async function openServedImage(builder: Pick<Builder, "image" | "checkpoi
         async buildInBackground(names) {
             const built = (await currentImage()).manifest.packs?.map(pack => pack.name);
             const lacking = names.filter(name => built?.includes(name) === false);
-            background = lacking.filter(name => !isLargeKind(name));
+            const background = lacking.filter(name => !isLargeKind(name));
             if (background.length > 0) say(`  Building these packs in the background: ${background.join(", ")}.`);
             await queue.start(background);
             for (const kind of lacking.filter(isLargeKind)) {

@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type * as bundleLock from "../../../src/image-builder/pins/bundle-lock";
+import { checkingDownloads } from "../../../src/image-builder/pins/check-downloads";
 import { parseSourceVersions, type Debian, type DebianPackage } from "../../../src/image-builder/pins/debian";
 import { pinnedPackages, readLock, readWishes, today } from "../../../src/image-builder/pins/lock";
 import { checkPins, readPins, renewPins } from "../../../src/image-builder/pins/pins";
@@ -90,6 +91,15 @@ test("a dropped source version is reported like a dropped package, and is pinned
     await expect(checkPins(lock, await laterMirror())).rejects.toThrow(/and \d+ more/);
     await renewPins(await laterMirror());
     expect((await readPins()).lock.debian.busybox).toEqual({ busybox: "99" });
+});
+
+test("a build that only adds checks the pins that it downloads, and no others", async () => {
+    const mirror = checkingDownloads(await laterMirror());
+    await mirror.download({ bash: "99" }, cache);
+    await mirror.downloadSource("busybox", "99", cache);
+    const gone = { code: "image.version-gone", advice: expect.stringContaining("image build --all") as string };
+    await expect(mirror.download({ bash: "5" }, cache)).rejects.toMatchObject(gone);
+    await expect(mirror.downloadSource("busybox", "1", cache)).rejects.toMatchObject(gone);
 });
 
 test("the current source version comes before the superseded ones", () => {

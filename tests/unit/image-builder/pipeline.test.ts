@@ -5,11 +5,12 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { pruneCommand } from "../../../src/cli/prune";
-import { currentImage, type BuiltImage } from "../../../src/host/current-image";
+import { currentImage, makeCurrent, type BuiltImage } from "../../../src/host/current-image";
 import { createFileBundle } from "../../../src/host/file-bundle";
 import { storedImages } from "../../../src/host/stored-images";
 import { packs } from "../../../src/image-builder/packs/list";
 import { packStage } from "../../../src/image-builder/packs/pack-stage";
+import { checkAvailable } from "../../../src/image-builder/pins/debian";
 import { buildImage, isBuilt, packKeys, type BuildRequest } from "../../../src/image-builder/pipeline";
 import { planImage, type Plan } from "../../../src/image-builder/plan";
 import { silentReporter } from "../../../src/image-builder/workshop/reporter";
@@ -25,11 +26,18 @@ let ran: string[];
 /** What a stage's key depends on, and whether it fails. */
 let versions: Record<string, string>;
 let broken: string | undefined;
+/** The stage whose pin the mirror has replaced. */
+let gone: string | undefined;
+
+const renewPins = vi.hoisted(() => vi.fn(async (): Promise<string[]> => []));
+vi.mock("../../../src/image-builder/pins/pins", async original => ({ ...(await original<object>()), renewPins }));
+vi.mock("../../../src/image-builder/plan", async original => ({ ...(await original<object>()), openAptIn: vi.fn() }));
 
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-pipeline-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
-    [ran, versions, broken] = [[], {}, undefined];
+    [ran, versions, broken, gone] = [[], {}, undefined, undefined];
+    renewPins.mockClear();
 });
 afterEach(() => {
     vi.unstubAllEnvs();
@@ -46,6 +54,7 @@ async function plan(workshop: Workshop): Promise<Plan> {
             needs,
             async run({ out }) {
                 if (broken === name) throw new Error("it broke");
+                if (gone === name) checkAvailable({ [name]: "1" }, new Map());
                 ran.push(name);
                 for (const [path, content] of Object.entries(files())) {
                     mkdirSync(dirname(join(out, path)), { recursive: true });
@@ -196,6 +205,60 @@ test("two builds at once build each stage once, and the image has the packs of b
 test("an empty lock file of an earlier version stops no build", async () => {
     writeFileSync(join(cache, "build.lock"), "");
     expect(packsOf(await quickly())).toEqual(["core"]);
+});
+
+describe("a student's request", () => {
+    const request = (...packs: string[]) => build({ packs, onlyAdd: true });
+
+    test("adds a large image's pack, and keeps the base, its code and the prebuilt checkpoints", async () => {
+        const before = await build({ packs: ["apt"] });
+        mkdirSync(join(before.folder, "prepared"));
+        writeFileSync(join(before.folder, "prepared/lesson.point"), "state");
+        ran = [];
+        const after = await request("postgres");
+        expect(ran.sort()).toEqual(["alpine-like", "postgres"]);
+        expect(packsOf(after)).toEqual(["core", "apt", "alpine-like", "postgres"]);
+        expect(baseOf(after)).toBe(baseOf(before));
+        expect(after.manifest.precompiled).toEqual(before.manifest.precompiled);
+        expect(readFileSync(join(after.folder, "prepared/lesson.point"), "utf8")).toBe("state");
+    });
+
+    test("keeps the base also if the cache has one with more layers", async () => {
+        const before = await quickly();
+        await build({ packs: ["node"] });
+        await makeCurrent(before.id);
+        expect(baseOf(await request("apt"))).toBe(baseOf(before));
+    });
+
+    test("fails where the owner's build would re-pin Debian, and other packs can still be added", async () => {
+        const before = await quickly("apt");
+        gone = "postgres";
+        await expect(request("postgres")).rejects.toMatchObject({ code: "image.version-gone" });
+        expect(renewPins).not.toHaveBeenCalled();
+        expect((await currentImage()).id).toBe(before.id);
+        expect(packsOf(await request("npm"))).toEqual(expect.arrayContaining(["apt", "npm"]));
+        renewPins.mockImplementationOnce(async () => ((gone = undefined), []));
+        expect(packsOf(await quickly("postgres"))).toContain("postgres");
+    });
+
+    test.each(["apt", "core", "disk", "rehearsal"])("builds nothing once the inputs of %s have changed", async name => {
+        const before = await build({ packs: ["apt"] });
+        [ran, versions[name]] = [[], "changed"];
+        await expect(request("npm")).rejects.toMatchObject({ code: "image.outdated" });
+        expect(ran).toEqual([]);
+        expect((await currentImage()).id).toBe(before.id);
+    });
+
+    test("publishes nothing if a built pack's inputs change during the build", async () => {
+        const before = await quickly("apt");
+        const report = {
+            ...silentReporter,
+            begin: (stage: string) => ((versions.apt = "changed"), silentReporter.begin(stage)),
+        };
+        const building = buildImage({ packs: ["npm"], onlyAdd: true, report, plan });
+        await expect(building).rejects.toMatchObject({ code: "image.outdated" });
+        expect((await currentImage()).id).toBe(before.id);
+    });
 });
 
 describe("earlier bases", () => {
