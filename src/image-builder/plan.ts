@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { cacheFolder } from "../host/cache";
 import type { UnbuiltPack } from "../internet/packs/unbuilt";
 import { bundleImagesStage, parseImageName } from "./bundle/images";
-import { ADDED_IMAGES, CORE, packs, type Pack } from "./packs/list";
+import { ADDED_IMAGES, CORE, packs, type Pack, type PackageIndex } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
 import { openDebian, type Debian } from "./pins/debian";
-import { checkPins, readPins } from "./pins/pins";
+import { checkPins, readPins, type Pins } from "./pins/pins";
 import { rehearsalStage } from "./rehearsal/stage";
 import { baseStage, chunksStage } from "./stages/base";
-import { containerImageStages, pinnedRefsOf } from "./stages/container-image";
-import { repositoryOf } from "./stages/container-images";
+import { biosStage } from "./stages/bios";
+import { pinnedRefsOf } from "./stages/container-image";
+import { repositoryOf, type ContainerImage } from "./stages/container-images";
 import { hubStage } from "./stages/containers";
-import { biosStage, wheelsStage } from "./stages/content";
 import { debianRootStage } from "./stages/debian-root";
 import { debsStage } from "./stages/debs";
 import { diskStage } from "./stages/disk";
@@ -21,6 +21,7 @@ import { emulatorStage } from "./stages/emulator";
 import { goModulesStage } from "./stages/go-modules";
 import { guestGitStage } from "./stages/guest-git";
 import { imageDebsStage } from "./stages/image-debs";
+import { containerImageStages } from "./stages/image-stages";
 import type { Inputs } from "./stages/inputs";
 import { kernelStage } from "./stages/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
@@ -28,6 +29,7 @@ import { pipProjects, pipStage } from "./stages/pip";
 import { agentStage, runtimeStage } from "./stages/programs";
 import { snapshotStage } from "./stages/snapshot";
 import { trustStage } from "./stages/trust";
+import { wheelsStage } from "./stages/wheels";
 import type { Stage, Workshop } from "./workshop/stage";
 
 export interface PlannedPack {
@@ -46,6 +48,8 @@ export interface PlannedBase {
 
 export interface Plan {
     packs: ReadonlyMap<string, PlannedPack>;
+    images: ReadonlyMap<ContainerImage, Stage>;
+    indexes: Readonly<Record<PackageIndex, Stage>>;
     /** The base whose disk has the layers of those of these packs that ask for it. */
     base(withPacks: readonly string[]): Promise<PlannedBase>;
 }
@@ -55,8 +59,9 @@ export async function openAptIn(log: string, signal?: AbortSignal): Promise<Debi
     return openDebian({ log: join(cacheFolder(), "logs", log), signal });
 }
 
-export async function planImage(workshop: Workshop): Promise<Plan> {
-    const { lock, wishes, bundle } = await readPins();
+/** `pins`: this computer's when left out. */
+export async function planImage(workshop: Workshop, pins?: Pins): Promise<Plan> {
+    const { lock, wishes, bundle } = pins ?? (await readPins());
     let opened: Promise<Debian> | undefined;
     const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openAndCheck()) };
     async function openAndCheck(): Promise<Debian> {
@@ -129,16 +134,16 @@ export async function planImage(workshop: Workshop): Promise<Plan> {
             preloaded.map(([image]) => image).filter(image => image.preloaded === "layers"),
         );
         const parts = {
-            emulator: await emulatorStage(inputs),
+            emulator: emulatorStage(inputs),
             bios: await biosStage(inputs),
             kernel: await kernelStage(inputs),
             disk,
         };
-        const snapshot = await snapshotStage(inputs, parts);
+        const snapshot = snapshotStage(inputs, parts);
         const names = layered.map(pack => pack.name);
         const stage = baseStage(inputs, { parts, snapshot, chunks: chunksStage(inputs, disk) }, names);
-        return { stage, rehearsal: await rehearsalStage(inputs, stage, planned.get(CORE)!.stage), disk, snapshot };
+        return { stage, rehearsal: rehearsalStage(inputs, stage, planned.get(CORE)!.stage), disk, snapshot };
     }
 
-    return { packs: planned, base };
+    return { packs: planned, images, indexes, base };
 }

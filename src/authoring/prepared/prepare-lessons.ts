@@ -10,7 +10,6 @@ import { inParallel } from "../../base/parallel";
 import type { BuiltImage } from "../../host/current-image";
 import { share, shareFolder } from "../../image-builder/formats/chunks";
 import { withNeeds } from "../../image-builder/packs/list";
-import { recorderSources } from "../../image-builder/rehearsal/stage";
 import { silentReporter } from "../../image-builder/workshop/reporter";
 import { defineStage, type Stage, type Workshop } from "../../image-builder/workshop/stage";
 import { kindOf } from "../../lesson/cluster/kinds";
@@ -59,7 +58,6 @@ async function wantedIn(
 ): Promise<Wanted[]> {
     const { make = makeState, rehearse = rehearseCluster } = workshop;
     const { packs } = image.manifest;
-    const recorder = await recorderSources();
     const named = new Set<string>();
     return lessons.flatMap(wanting => {
         const [lesson, name] = [prebuiltLesson(wanting), preparedName(wanting)];
@@ -72,7 +70,7 @@ async function wantedIn(
         const checkpoint: Part = {
             stage: defineStage(workshop, {
                 name: `lesson-${lesson.id.replace("/", "-")}`,
-                version: 1,
+                code: ["src/authoring/prepared/make-state.ts"],
                 inputs: [name, baseIdOf(image.manifest), JSON.stringify(needed.map(idOf))],
                 needs: [],
                 async run({ out, signal, progress }) {
@@ -91,8 +89,8 @@ async function wantedIn(
             all.push({
                 stage: defineStage(workshop, {
                     name: `rehearsal-${kind}`,
-                    version: 1,
-                    inputs: [checkpoint.stage.key, JSON.stringify(CLUSTER_COMMANDS[kind]), ...recorder],
+                    code: ["src/authoring/prepared/rehearsal/main.ts"],
+                    inputs: [checkpoint.stage.key, JSON.stringify(CLUSTER_COMMANDS[kind])],
                     needs: [],
                     run: context =>
                         rehearse({ image: image.folder, path, kind, memory: lesson.requires.memory }, context),

@@ -152,7 +152,7 @@ export function bundleImagesStage(
 ): Stage {
     return defineStage(workshop, {
         name: "bundle-images",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(images)],
         needs: [],
         async run({ out, log, signal, progress }) {

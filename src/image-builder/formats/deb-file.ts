@@ -59,7 +59,7 @@ export function writeArchive(members: readonly Member[]): Buffer {
 }
 
 /** Of zstd. Level 19 makes the packages an eighth smaller, and takes over ten times as long. */
-export const DEB_LEVEL = 9;
+const DEB_LEVEL = 9;
 
 interface Context {
     log: string;

@@ -16,9 +16,6 @@ import { attributeLayers, type HistoryEntry } from "./image-history";
 const LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+zstd";
 const LAYER_ENCODER = ["zstd", "-9", "-T0", "--quiet"];
 
-/** Identifies how layers are encoded, for a stage's inputs. */
-export const layerEncoding = LAYER_ENCODER.join(" ");
-
 interface Descriptor {
     mediaType: string;
     digest: string;

@@ -23,7 +23,7 @@ export const readPack = async (folder: string): Promise<PackRecord> =>
 export function packStage(workshop: Workshop, name: string, parts: readonly Stage[]): Stage {
     return defineStage(workshop, {
         name: `pack-${name}`,
-        version: 1,
+        code: [import.meta.filename],
         inputs: [],
         needs: parts,
         async run({ out }) {

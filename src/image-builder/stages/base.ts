@@ -19,8 +19,8 @@ const SHIPPED = 12;
 export function chunksStage({ workshop }: Inputs, disk: Stage): Stage {
     return defineStage(workshop, {
         name: "chunks",
-        version: 1,
-        inputs: [String(CHUNK_BYTES), String(SHIPPED)],
+        code: [import.meta.filename],
+        inputs: [],
         needs: [disk],
         async run(context) {
             const file = await LayeredDisk.open(join(disk.folder, "disk.img"), CHUNK_BYTES);
@@ -51,8 +51,8 @@ export function baseStage(
 ): Stage {
     return defineStage(workshop, {
         name: "base",
-        version: 1,
-        inputs: [String(CHUNK_BYTES), String(MEMORY), ...layered],
+        code: [import.meta.filename],
+        inputs: layered,
         needs: [...Object.values(parts), snapshot, chunks],
         async run(context) {
             const { out } = context;

@@ -4,26 +4,15 @@ import { root } from "../../host/project";
 import type { Versions } from "../pins/debian";
 import { epochOf, NODE_ADDONS, nodePrograms } from "../pins/lock";
 import { fetchNpmProgram } from "../pins/npm-program";
-import { joinLayouts, layerEncoding, writeLayout, writeStacked } from "../formats/oci-folder";
+import { joinLayouts, writeLayout } from "../formats/oci-folder";
 import { run } from "../workshop/program";
-import { buildGo, GO_TESTS } from "../workshop/go";
-import { defineStage, hashPath, type Stage, type StageContext } from "../workshop/stage";
+import { buildGo } from "../workshop/go";
+import { defineStage, type Stage, type StageContext } from "../workshop/stage";
 import { turns } from "../workshop/turns";
-import {
-    alpineLikeImages,
-    containerImages,
-    debianRelease,
-    refsOf,
-    upstreamVersion,
-    type ContainerImage,
-} from "./container-images";
-import { ICU_PACKAGE, icuStage } from "./icu";
-import { imageWheelsStage } from "./image-wheels";
+import { containerImages, debianRelease, refsOf, upstreamVersion, type ContainerImage } from "./container-images";
 import type { Inputs } from "./inputs";
-import { jarsStage } from "./jars";
-import { kubernetesProgramsStage } from "./kubernetes";
 
-const HUB = join(root, "vm-images/hub");
+export const HUB = join(root, "vm-images/hub");
 
 /** The names that the Dockerfiles use. */
 const BASE = "debian:trixie-slim";
@@ -37,50 +26,6 @@ export interface ContainerNeeds {
     /** The files of the smallest Debian, as root.tar. */
     base: Stage;
     trust: Stage;
-}
-
-/**
- * One stage for each image, so that a change rebuilds only that image. Output of each: an OCI layout, without the
- * layers of its base.
- */
-export async function containerImageStages(inputs: Inputs, needs: ContainerNeeds): Promise<Map<ContainerImage, Stage>> {
-    const common = await hashPath(join(HUB, "common"));
-    const icu = icuStage(inputs);
-    const kubernetes = await kubernetesProgramsStage(inputs.workshop);
-    const stages = new Map<ContainerImage, Stage>();
-    const byFolder = new Map<string, Stage>();
-    for (const image of containerImages) {
-        const files = await hashPath(join(HUB, image.folder), GO_TESTS);
-        const [debian, busybox] = [byFolder.get("debian"), byFolder.get("busybox")];
-        const on = image.on === undefined ? undefined : byFolder.get(image.on);
-        const stage = containerImageStage(inputs, image, {
-            files,
-            common,
-            debian,
-            busybox,
-            on,
-            icu,
-            kubernetes,
-            ...needs,
-        });
-        byFolder.set(image.folder, stage);
-        stages.set(image, stage);
-    }
-    for (const image of alpineLikeImages)
-        stages.set(image, stackedStage(inputs, image, byFolder.get(image.below!)!, byFolder.get("alpine-like")!));
-    return stages;
-}
-
-/** An image that is another with one layer on top. The layer is the same for all, so it is pulled once. */
-function stackedStage(inputs: Inputs, image: ContainerImage, below: Stage, top: Stage): Stage {
-    const refs = pinnedRefsOf(image, inputs);
-    return defineStage(inputs.workshop, {
-        name: `hub-${image.folder}`,
-        version: 1,
-        inputs: [JSON.stringify(refs)],
-        needs: [below, top],
-        run: ({ out }) => writeStacked(out, refs, { below: below.folder, top: top.folder }),
-    });
 }
 
 /** All names of an image, known before it is built. */
@@ -107,11 +52,13 @@ interface Parts extends ContainerNeeds {
     busybox: Stage | undefined;
     /** The image below, where that is not the base. */
     on: Stage | undefined;
-    icu: Stage;
+    icu: Stage | undefined;
+    jars: Stage | undefined;
+    wheels: Stage | undefined;
     kubernetes: Stage;
 }
 
-function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts): Stage {
+export function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts): Stage {
     const { workshop, lock } = inputs;
     const { folder } = image;
     const packages = lock.debian.images[folder];
@@ -120,9 +67,7 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
     const pinned = pinnedFor(folder, inputs);
     const version = versionOf(image, pinned);
     const refs = refsOf(image, version);
-    const withIcu = packages !== undefined && ICU_PACKAGE in packages;
-    const jars = jarsStage(inputs, folder);
-    const wheels = imageWheelsStage(inputs, folder);
+    const { icu, jars, wheels } = parts;
     const alpineLike = folder === "alpine-like";
     const ofNothing = packages === undefined && !alpineLike && folder !== "labstore" && image.on === undefined;
     const parent = ofNothing ? undefined : (parts.on ?? parts.debian);
@@ -135,14 +80,12 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
 
     return defineStage(workshop, {
         name: `hub-${folder}`,
-        version: 2,
+        code: [import.meta.filename],
         inputs: [
             parts.files,
-            layerEncoding,
             ...(packages ? [parts.common] : []),
             JSON.stringify([pinned, refs]),
             ...(folder === "node" ? [JSON.stringify([nodePrograms(lock), lock.debian.images[NODE_ADDONS]])] : []),
-            lock.date,
         ],
         needs: [
             ...(folder === "debian" ? [parts.base, parts.trust] : []),
@@ -150,7 +93,7 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             ...(parts.on && parts.debian ? [parts.debian] : []),
             ...(jars ? [jars] : []),
             ...(wheels ? [wheels] : []),
-            ...(withIcu ? [parts.icu] : []),
+            ...(icu ? [icu] : []),
             ...(folder === "kubernetes" ? [parts.kubernetes] : []),
         ],
         turn,
@@ -169,9 +112,9 @@ function containerImageStage(inputs: Inputs, image: ContainerImage, parts: Parts
             if (packages) await addPackages(source, packages, inputs);
             if (jars) await cp(jars.folder, join(source, "jars"), { recursive: true });
             if (wheels) await cp(wheels.folder, join(source, "wheels"), { recursive: true });
-            if (withIcu)
+            if (icu)
                 await addFolder(source, "icu", folder =>
-                    link(join(parts.icu.folder, "libicudata.so"), join(folder, "libicudata.so")),
+                    link(join(icu.folder, "libicudata.so"), join(folder, "libicudata.so")),
                 );
             if (folder === "node") await addNodeTools(source, inputs, context);
 

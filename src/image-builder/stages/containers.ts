@@ -18,7 +18,7 @@ export function hubStage(
 ): Stage {
     return defineStage(workshop, {
         name,
-        version: 5,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(images.map(([image]) => image))],
         needs: images.map(([, stage]) => stage),
         async run({ out }) {

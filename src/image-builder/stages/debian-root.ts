@@ -43,8 +43,8 @@ export async function debianRootStage(
 ): Promise<Stage> {
     return defineStage(workshop, {
         name,
-        version: 1,
-        inputs: [SUITE, lock.date, JSON.stringify(versions), await hashPath(SETTINGS), SET_UP],
+        code: [import.meta.filename],
+        inputs: [SUITE, JSON.stringify(versions), await hashPath(SETTINGS)],
         needs: [trust],
         async run({ out, log, signal, progress }) {
             const tar = join(out, "root.tar");

@@ -1,7 +1,7 @@
 import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
-import { DEB_LEVEL, repackWithZstd } from "../formats/deb-file";
+import { repackWithZstd } from "../formats/deb-file";
 import { fieldsOf, fileNameOf, packagesFile, releaseFile, sha256, type PackedDeb } from "../formats/deb-repository";
 import { ARCHITECTURE, SUITE } from "../pins/debian";
 import { SIGNED_AT, withKeyring } from "../formats/openpgp";
@@ -15,8 +15,8 @@ export function debsStage({ workshop, lock, wishes, debian }: Inputs, trust: Sta
     const { archiveNeeds, archiveWithout } = wishes;
     return defineStage(workshop, {
         name: "debs",
-        version: 4,
-        inputs: [SUITE, String(DEB_LEVEL), JSON.stringify([archive, archiveNeeds, archiveWithout])],
+        code: [import.meta.filename],
+        inputs: [SUITE, JSON.stringify([archive, archiveNeeds, archiveWithout])],
         needs: [trust, ...ownDebs],
         async run(context) {
             const work = join(context.out, "work");

@@ -33,17 +33,8 @@ export async function diskStage(
 ): Promise<Stage> {
     return defineStage(workshop, {
         name: "disk",
-        version: 2,
-        inputs: [
-            PLUGINS.join(" "),
-            FINISH,
-            CLEAN,
-            lock.date,
-            JSON.stringify([preloadedImages, preloadedLayers]),
-            await hashPath(OVERLAY),
-            await hashPath(PRELOAD),
-            String(DISK_BYTES),
-        ],
+        code: [import.meta.filename],
+        inputs: [JSON.stringify([preloadedImages, preloadedLayers]), await hashPath(OVERLAY), await hashPath(PRELOAD)],
         needs: Object.values(needs),
         async run({ out, log, signal, progress }) {
             const context = { log, signal };

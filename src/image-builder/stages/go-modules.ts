@@ -7,7 +7,7 @@ import type { Inputs } from "./inputs";
 export function goModulesStage({ workshop, lock }: Inputs): Stage {
     return defineStage(workshop, {
         name: "go-modules",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(lock.goModules)],
         needs: [],
         run: ({ out, log, signal }) => fetchGoModules(lock.goModules, join(out, "go"), { log, signal }),

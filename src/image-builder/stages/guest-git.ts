@@ -10,7 +10,7 @@ export function guestGitStage({ workshop, lock, wishes, debian }: Inputs): Stage
     const changes = { needs: { git: wishes.archiveNeeds.git! }, without: wishes.archiveWithout.git! };
     return defineStage(workshop, {
         name: "guest-git",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [git, JSON.stringify(changes)],
         needs: [],
         async run(context) {

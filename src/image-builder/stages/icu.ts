@@ -15,7 +15,7 @@ export function icuStage({ workshop, lock, debian }: Inputs): Stage {
     const version = Object.values(lock.debian.images).find(packages => ICU_PACKAGE in packages)?.[ICU_PACKAGE];
     return defineStage(workshop, {
         name: "icu",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [ICU_PACKAGE, version ?? "none"],
         needs: [],
         async run({ out, log, signal }) {

@@ -72,7 +72,7 @@ export function imageDebsStage({ workshop, lock }: Inputs, images: ReadonlyMap<C
     const stageOf = ({ image }: ImageDeb): Stage => [...images].find(([{ folder }]) => folder === image)![1];
     return defineStage(workshop, {
         name: "image-debs",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(debs)],
         needs: [...new Set(debs.map(stageOf))],
         async run(context) {

@@ -11,7 +11,7 @@ export function imageWheelsStage({ workshop, lock, wishes }: Inputs, folder: str
     if (pins.length === 0) return undefined;
     return defineStage(workshop, {
         name: `wheels-${folder}`,
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(pins)],
         needs: [],
         async run({ out, log, signal }) {

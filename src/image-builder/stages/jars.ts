@@ -8,7 +8,7 @@ export function jarsStage({ workshop, lock }: Inputs, folder: string): Stage | u
     if (!pins) return undefined;
     return defineStage(workshop, {
         name: `jars-${folder}`,
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(pins)],
         needs: [],
         run: ({ out, log, signal }) => fetchJars(pins, out, { log, signal }),

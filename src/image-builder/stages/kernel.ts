@@ -18,7 +18,7 @@ const OBJECTS = 1650;
 export async function kernelStage({ workshop, lock, debian }: Inputs): Promise<Stage> {
     return defineStage(workshop, {
         name: "kernel",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(lock.debian.kernelSource), await hashPath(CONFIG), await hashPath(COMPILER)],
         needs: [],
         async run({ out, log, signal, progress }) {

@@ -38,7 +38,7 @@ const PLUGINS = ["main/bridge", "main/loopback", "ipam/host-local"].map(
 export async function kubernetesProgramsStage(workshop: Workshop): Promise<Stage> {
     return defineStage(workshop, {
         name: "kubernetes-programs",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [await hashPath(SOURCE, GO_TESTS), await hashPath(EDITS), KUBERNETES_VERSION],
         needs: [],
         async run(context) {

@@ -7,7 +7,7 @@ import type { Inputs } from "./inputs";
 export function npmPackagesStage({ workshop, lock }: Inputs): Stage {
     return defineStage(workshop, {
         name: "npm-packages",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify(lock.npm)],
         needs: [],
         run: ({ out, log, signal }) => fetchNpmPackages(lock.npm, join(out, "node"), { log, signal }),

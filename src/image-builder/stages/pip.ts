@@ -7,7 +7,7 @@ import { fetchSources, projectOf } from "../pins/pip";
 import { fetchWheels, writeWheelIndex } from "../pins/wheels";
 import { run } from "../workshop/program";
 import { defineStage, hashPath, type Stage } from "../workshop/stage";
-import { ADD_BYTECODE, addBytecode, interpreterPackages } from "./content";
+import { ADD_BYTECODE, addBytecode, interpreterPackages } from "./wheels";
 import type { Inputs } from "./inputs";
 
 const COMPILE = join(root, "vm-images/wheels/compile.sh");
@@ -29,7 +29,7 @@ export async function pipStage(inputs: Inputs, base: Stage): Promise<Stage> {
     const compiled = await compiledWheelsStage(inputs, base);
     return defineStage(workshop, {
         name: "pip-wheels",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [python, JSON.stringify([wheels, interpreter]), await hashPath(ADD_BYTECODE)],
         needs: [base, compiled],
         async run(context) {
@@ -50,7 +50,7 @@ async function compiledWheelsStage({ workshop, lock, wishes, debian }: Inputs, b
     const packages = lock.debian.images["python-full"] ?? {};
     return defineStage(workshop, {
         name: "compiled-wheels",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [JSON.stringify([sources, buildTools, packages]), await hashPath(COMPILE)],
         needs: [base],
         async run(context) {

@@ -15,7 +15,7 @@ const AGENT = join(root, "vm-images/agent");
 export async function runtimeStage({ workshop }: Inputs): Promise<Stage> {
     return defineStage(workshop, {
         name: "runtime",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [await hashPath(RUNTIME)],
         needs: [],
         async run({ out, log, signal }) {
@@ -51,7 +51,7 @@ export async function runtimeStage({ workshop }: Inputs): Promise<Stage> {
 export async function agentStage({ workshop }: Inputs): Promise<Stage> {
     return defineStage(workshop, {
         name: "agent",
-        version: 1,
+        code: [import.meta.filename],
         inputs: [await hashPath(AGENT, GO_TESTS)],
         needs: [],
         async run({ out, log, signal }) {

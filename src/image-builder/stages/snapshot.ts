@@ -8,19 +8,18 @@ import type { Agent } from "../../agent/agent";
 import { until } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
 import { openGuest } from "../../guest/guest";
-import { root } from "../../host/project";
 import type { ImageManifest, SnapshotCode } from "../../vm/image/image";
 import type { Machine } from "../../vm/machine";
 import { createNodeMachine } from "../../vm/node/node-machine";
 import { fillPool, LayeredDisk, placeChunks, planChunks, type ChangedBlock } from "../formats/chunks";
 import { addBytes } from "../formats/manifest-files";
 import { run } from "../workshop/program";
-import { defineStage, hashPath, type Stage, type StageContext } from "../workshop/stage";
+import { defineStage, type Stage, type StageContext } from "../workshop/stage";
 import { addCommonParts, addTable, CHUNK_BYTES, MEMORY, type ImageParts } from "./image-parts";
 import type { Inputs } from "./inputs";
 
-/** What makes the saved code from v86's; wasm-format.ts counts for the emulator already. */
-const CODE = ["compiled-code.ts", "page-pieces.ts", "function-writer.ts", "split-page.ts", "../tuning"];
+/** These make the saved code from v86's, in the VM's thread. */
+const SAVED_CODE = ["src/vm/image/compiled-code.ts", "src/vm/tuning/tuned-modules.ts"];
 
 /** For the draft's chunks, which only this stage reads. */
 const QUICK = 1;
@@ -40,18 +39,11 @@ const BOOT_TIMEOUT = 900_000;
  * (code-0.wasm and so on); state.json, which says what the state unpacks to; and the blocks that the guest wrote
  * (blocks.bin: 8 bytes offset, 4 bytes length, content; little endian).
  */
-export async function snapshotStage({ workshop }: Inputs, parts: ImageParts): Promise<Stage> {
+export function snapshotStage({ workshop }: Inputs, parts: ImageParts): Stage {
     return defineStage(workshop, {
         name: "snapshot",
-        version: 6,
-        inputs: [
-            ONE_PAGE,
-            SHRINK,
-            VISIT.join("\n"),
-            GROWN,
-            PACKER.join(" "),
-            ...(await Promise.all(CODE.map(source => hashPath(join(root, "src/vm/image", source))))),
-        ],
+        code: [import.meta.filename, ...SAVED_CODE],
+        inputs: [],
         needs: Object.values(parts),
         async run(context) {
             const { out, log, signal, progress } = context;

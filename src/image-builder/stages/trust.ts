@@ -14,7 +14,7 @@ import type { Inputs } from "./inputs";
 export function trustStage({ workshop }: Inputs): Stage {
     return defineStage(workshop, {
         name: "trust",
-        version: 1,
+        code: [],
         inputs: [AUTHORITY, ARCHIVE_NAME],
         needs: [],
         permanent: true,

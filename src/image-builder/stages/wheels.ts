@@ -1,4 +1,4 @@
-import { copyFile, cp, mkdir, readdir, rm, stat } from "node:fs/promises";
+import { cp, mkdir, readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../base/errors";
 import { root } from "../../host/project";
@@ -19,7 +19,7 @@ export async function wheelsStage({ workshop, lock, wishes, debian }: Inputs, ba
     const interpreter = interpreterPackages(python, lock.debian.archive);
     return defineStage(workshop, {
         name: "wheels",
-        version: 4,
+        code: [import.meta.filename],
         inputs: [python, JSON.stringify([lock.wheels, interpreter]), await hashPath(ADD_BYTECODE)],
         needs: [base],
         async run(context) {
@@ -69,32 +69,4 @@ export async function addBytecode(
     }
     await cp(join(work, "to"), folder, { recursive: true });
     await rm(work, { recursive: true });
-}
-
-const SEABIOS = "/usr/share/seabios";
-const BIOS_FILES = ["bios.bin", "vgabios-stdvga.bin"];
-
-/** The host's seabios. Output: bios.bin, vgabios-stdvga.bin. */
-export async function biosStage({ workshop }: Inputs): Promise<Stage> {
-    const hashes = await Promise.all(
-        BIOS_FILES.map(name =>
-            hashPath(join(SEABIOS, name)).catch((thrown: unknown) => {
-                throw new DrydockError(
-                    "image.program-missing",
-                    `${SEABIOS}/${name} is missing.`,
-                    "Install Debian's package seabios.",
-                    { cause: thrown },
-                );
-            }),
-        ),
-    );
-    return defineStage(workshop, {
-        name: "bios",
-        version: 1,
-        inputs: hashes,
-        needs: [],
-        run: async ({ out }) => {
-            for (const name of BIOS_FILES) await copyFile(join(SEABIOS, name), join(out, name));
-        },
-    });
 }

@@ -1,6 +1,6 @@
 /**
- * A stage makes one folder from its inputs. The folder's name holds a hash of them (files, pinned versions, keys of
- * earlier stages), so every clone on this machine finds it again as long as nothing has changed. It is written under a
+ * A stage makes one folder from its inputs. The folder's name holds a hash of them (its code, files, pinned versions,
+ * keys of earlier stages), so every clone on this machine finds it again as long as nothing has changed. It is written under a
  * temporary name and renamed when complete: whatever has its final name is complete.
  */
 import { createHash } from "node:crypto";
@@ -12,6 +12,7 @@ import { handBack } from "../../host/as-root";
 import { cacheFolder, stagesFolder } from "../../host/cache";
 import { withBuildLock } from "./build-lock";
 import type { Reporter } from "./reporter";
+import { hashOfStageCode } from "./stage-code";
 
 export interface StageContext {
     /** The folder to fill. Becomes the stage's output. */
@@ -25,6 +26,9 @@ export interface Stage {
     name: string;
     /** Identifies the output: hash of everything that goes in. */
     key: string;
+    /** The same without the earlier stages. */
+    ownKey: string;
+    needs: readonly Stage[];
     /** Where the output is, or will be. */
     folder: string;
     /** The output's folder. Builds what is missing, once, however many ask. */
@@ -36,15 +40,15 @@ export interface Stage {
 
 export interface StageRecipe {
     name: string;
-    /** Raise it when the code below makes something else from the same inputs. */
-    version: number;
+    /** The modules that make the output, usually `import.meta.filename`. What they import counts too: see stage-code.ts. */
+    code: readonly string[];
     /** Strings that identify inputs: pinned versions, content hashes. */
     inputs: readonly string[];
     /** Earlier stages whose output this one reads. */
     needs: readonly Stage[];
     /** Waits for this stage's turn among others of its kind, which would slow each other down. */
     turn?: <T>(job: () => Promise<T>) => Promise<T>;
-    /** Not built again even by force: earlier bases depend on this very output. */
+    /** Not built again by force or for changed code: earlier bases depend on this very output. */
     permanent?: true;
     run(context: StageContext): Promise<void>;
 }
@@ -92,17 +96,16 @@ export async function hashPath(path: string, skip?: RegExp): Promise<string> {
 }
 
 export function defineStage(workshop: Workshop, recipe: StageRecipe): Stage {
-    const key = hashOf(
-        recipe.name,
-        String(recipe.version),
-        ...recipe.inputs,
-        ...recipe.needs.map(stage => stage.key),
-    ).slice(0, 20);
+    // "1" is what releases hashed in the place of the code
+    const own = [recipe.name, recipe.permanent ? "1" : hashOfStageCode(recipe.code), ...recipe.inputs];
+    const key = hashOf(...own, ...recipe.needs.map(stage => stage.key)).slice(0, 20);
     const folder = join(stagesFolder(), `${recipe.name}-${key}`);
     let made: Promise<string> | undefined;
     return {
         name: recipe.name,
         key,
+        ownKey: hashOf(...own).slice(0, 20),
+        needs: recipe.needs,
         folder,
         make: () => (made ??= make(workshop, recipe, folder)),
         isBuilt: () => existsSync(folder),

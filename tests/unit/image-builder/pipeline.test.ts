@@ -49,7 +49,7 @@ async function plan(workshop: Workshop): Promise<Plan> {
     const stage = (name: string, inputs: string[], needs: Stage[], files: () => Record<string, unknown>) =>
         defineStage(workshop, {
             name,
-            version: 1,
+            code: [],
             inputs: [versions[name] ?? "", ...inputs],
             needs,
             async run({ out }) {
@@ -73,6 +73,8 @@ async function plan(workshop: Workshop): Promise<Plan> {
             ...(index && { [`${index}/index.json`]: { version: versions[name] } }),
         }));
     return {
+        images: new Map(),
+        indexes: {} as Plan["indexes"],
         packs: new Map(
             packs.map(({ name, summary, index }) => [
                 name,

@@ -33,15 +33,15 @@ afterEach(() => {
 
 const workshop = (): Workshop => ({ report: silentReporter, signal: stop.signal });
 const stage = (changes: Partial<StageRecipe>) =>
-    defineStage(workshop(), { name: "s", version: 1, inputs: [], needs: [], run: async () => undefined, ...changes });
+    defineStage(workshop(), { name: "s", code: [], inputs: [], needs: [], run: async () => undefined, ...changes });
 
 describe("stage", () => {
-    test("the key follows name, version, inputs and earlier stages, and nothing else", () => {
+    test("the key follows name, code, inputs and earlier stages, and nothing else", () => {
         const key = stage({ inputs: ["a", "b"] }).key;
         expect(stage({ inputs: ["a", "b"] }).key).toBe(key);
         const others = [
             stage({ inputs: ["ab"] }),
-            stage({ inputs: ["a", "b"], version: 2 }),
+            stage({ inputs: ["a", "b"], code: ["src/image-builder/stages/kernel.ts"] }),
             stage({ inputs: ["a", "b"], name: "t" }),
             stage({ inputs: ["a", "b"], needs: [stage({})] }),
         ];
