@@ -34,7 +34,7 @@ export async function pruneCommand(argv: string[]): Promise<number> {
 
 function costOf({ lost, kept }: Pruning): string {
     const row = (fate: string) => (base: StoredBase) =>
-        `  ${fate.padEnd(6)} base ${base.id.slice(0, 12)}, ${base.inUse ? "in use" : `last used ${new Date(base.used).toISOString().slice(0, 10)}`}`;
+        `  ${fate.padEnd(6)} ${base.isBare ? "bare base" : "base"} ${base.id.slice(0, 12)}, ${base.inUse ? "in use" : `last used ${new Date(base.used).toISOString().slice(0, 10)}`}`;
     const cost =
         lost.length === 0
             ? "No base is removed, so every student's checkpoint still resumes."

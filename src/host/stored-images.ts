@@ -1,6 +1,7 @@
 /** All images in the cache. Students' checkpoints need the bases of earlier ones, so they stay until they are pruned. */
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { basesOf } from "../vm/image/bare-base";
 import { baseIdOf } from "../vm/image/base";
 import type { ImageManifest } from "../vm/image/image";
 import { parseManifest } from "../vm/image/manifest";
@@ -37,8 +38,8 @@ export const manifestIn = (folder: string): Promise<ImageManifest | undefined> =
         .then(parseManifest)
         .catch(() => undefined);
 
-/** The ids by which checkpoints may name the base of the image in `folder`. */
+/** The ids by which checkpoints may name the bases of the image in `folder`. */
 export async function namesOfBase(folder: string): Promise<string[]> {
     const manifest = await manifestIn(folder);
-    return manifest ? [baseIdOf(manifest), manifest.id] : [];
+    return manifest ? [...basesOf(manifest).map(baseIdOf), manifest.id] : [];
 }

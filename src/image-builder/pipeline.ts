@@ -1,18 +1,19 @@
 /** Builds what a request lacks, and makes an image of it and of every other pack in the cache. */
 import { existsSync } from "node:fs";
-import { mkdir, rename, rm, utimes } from "node:fs/promises";
+import { mkdir, readdir, rename, rm, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../base/errors";
 import { handBack } from "../host/as-root";
 import { cacheFolder, imagesFolder } from "../host/cache";
 import { currentImage, makeCurrent, openImage, type BuiltImage } from "../host/current-image";
+import { isClusterCheckpoint } from "../vm/image/bare-base";
 import { PREPARED_FOLDER } from "../vm/machine";
 import { shareFolder } from "./formats/chunks";
 import { assemble, describeImage, type ImageContent } from "./packs/assemble";
 import { baseOfImage, bestBase } from "./packs/built-bases";
 import { withNeeds } from "./packs/list";
 import { renewPins } from "./pins/pins";
-import { openAptIn, planImage, type Plan, type PlannedBase } from "./plan";
+import { openAptIn, planImage, type BaseStages, type Plan } from "./plan";
 import { withBuildLock } from "./workshop/build-lock";
 import { tidy } from "./workshop/prune";
 import { silentReporter, type Reporter } from "./workshop/reporter";
@@ -36,6 +37,8 @@ export interface BuildRequest {
      * "image.outdated" if sources or pins have changed since the current image was built.
      */
     onlyAdd?: boolean;
+    /** Also build the bare base, which clusters' prebuilt checkpoints need. */
+    bareBase?: boolean;
 }
 
 export interface BuildOptions extends BuildRequest {
@@ -74,14 +77,14 @@ export async function buildImage(options: BuildOptions): Promise<BuiltImage> {
 }
 
 async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
-    const { report, signal: outer, force, plan: planWith = planImage } = options;
+    const { report, signal: outer, force, onlyAdd, plan: planWith = planImage } = options;
     // when one stage fails, the others are cancelled
     const failing = new AbortController();
     const signal = outer ? AbortSignal.any([outer, failing.signal]) : failing.signal;
-    const plan = await planWith({ report, signal, force });
-    const { base, stages } = await stagesFor(plan, options);
-    const buildsBase = force || !base.stage.isBuilt();
-    if (buildsBase && !base.disk.isBuilt()) await base.snapshot.discard();
+    const plan = await planWith({ report, signal, force, onlyAdd });
+    const { bases, stages } = await stagesFor(plan, options);
+    const newBases = bases.filter(base => force || !base.stage.isBuilt());
+    for (const base of newBases) if (!base.disk.isBuilt()) await base.snapshot.discard();
     const buildsAny = force || stages.some(stage => !stage.isBuilt());
     const made = stages.map(stage => stage.make());
     try {
@@ -92,7 +95,7 @@ async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
         throw thrown;
     }
     // a gigabyte that nothing reads again
-    if (buildsBase) for (const stage of [base.snapshot, base.disk]) await stage.discard();
+    for (const stage of newBases.flatMap(base => [base.snapshot, base.disk])) await stage.discard();
     const image = await publish(options);
     if (buildsAny) await tidy();
     return image;
@@ -118,25 +121,45 @@ export async function builtPacks(plan?: Plan): Promise<string[]> {
     return [...packs.keys()].filter(name => withNeeds([name]).every(one => packs.get(one)!.stage.isBuilt()));
 }
 
-async function stagesFor(plan: Plan, request: BuildRequest): Promise<{ base: PlannedBase; stages: Stage[] }> {
+async function stagesFor(plan: Plan, request: BuildRequest): Promise<{ bases: BaseStages[]; stages: Stage[] }> {
+    const { onlyAdd, anyBase } = request;
     const names = withNeeds([...request.packs, ...(await builtPacks(plan))]);
-    const packs = names.map(name => plan.packs.get(name)!.stage);
-    if (request.onlyAdd || request.anyBase) {
-        const base = await (request.onlyAdd ? baseOfImage(plan, await currentImage()) : bestBase(plan));
-        return { base, stages: [base.stage, ...packs] };
-    }
-    const base = await plan.base(names);
-    return { base, stages: [base.stage, ...packs, base.rehearsal] };
+    const base = await (onlyAdd
+        ? baseOfImage(plan, await currentImage())
+        : anyBase
+          ? bestBase(plan)
+          : plan.base(names));
+    const bases = [base, await bareBaseFor(plan, request)].filter(one => one !== undefined);
+    const stages = [...bases, ...names.map(name => plan.packs.get(name)!)].map(({ stage }) => stage);
+    return { bases, stages: onlyAdd || anyBase ? stages : [...stages, base.rehearsal] };
 }
+
+/** undefined: the image goes without. Clusters' checkpoints on the main base would not start in an image that gains one. */
+async function bareBaseFor(plan: Plan, request: BuildRequest): Promise<BaseStages | undefined> {
+    if (request.onlyAdd && (await runsClustersOnMainBase(await currentImage()))) return undefined;
+    const bareBase = await plan.bareBase();
+    return request.bareBase || bareBase.stage.isBuilt() ? bareBase : undefined;
+}
+
+async function runsClustersOnMainBase({ folder, manifest }: BuiltImage): Promise<boolean> {
+    const names = await readdir(join(folder, PREPARED_FOLDER)).catch(() => []); // none prebuilt yet
+    return !manifest.bareBase && names.some(name => isClusterCheckpoint(`${PREPARED_FOLDER}/${name}`));
+}
+
+/** No other build makes an image current during `work`. */
+export const whileImageStays = <T>(signal: AbortSignal | undefined, work: () => Promise<T>): Promise<T> =>
+    withBuildLock("images", { report: silentReporter, signal }, work);
 
 /** Plans anew under the lock: another build may have finished a pack, or `bundle add` changed one, in the meantime. */
 function publish(options: BuildOptions): Promise<BuiltImage> {
     const { signal, complete } = options;
-    return withBuildLock("images", { report: silentReporter, signal }, async () => {
+    return whileImageStays(signal, async () => {
         const plan = await planQuietly(options);
         const extended = options.onlyAdd ? await currentImage() : undefined;
         const [built, base] = [await builtPacks(plan), await (extended ? baseOfImage(plan, extended) : bestBase(plan))];
-        if (!base.stage.isBuilt() || !withNeeds(options.packs).every(name => built.includes(name)))
+        const bareBase = await bareBaseFor(plan, options);
+        const hasBases = base.stage.isBuilt() && (bareBase?.stage.isBuilt() ?? true);
+        if (!hasBases || !withNeeds(options.packs).every(name => built.includes(name)))
             throw new DrydockError(
                 "image.source-changed",
                 "The image's source files changed during the build.",
@@ -144,6 +167,7 @@ function publish(options: BuildOptions): Promise<BuiltImage> {
             );
         const content: ImageContent = {
             base: base.stage.folder,
+            bareBase: bareBase?.stage.folder,
             packs: built.map(name => plan.packs.get(name)!.stage.folder),
             unbuilt: [...plan.packs].filter(([name]) => !built.includes(name)).map(([, { unbuilt }]) => unbuilt),
             rehearsal: base.rehearsal.isBuilt() ? base.rehearsal.folder : undefined,

@@ -4,8 +4,10 @@ import { join } from "node:path";
 import { cacheFolder } from "../host/cache";
 import type { UnbuiltPack } from "../internet/packs/unbuilt";
 import { bundleImagesStage, parseImageName } from "./bundle/images";
+import { BARE_BASE_IMAGES } from "./packs/bare-images";
 import { ADDED_IMAGES, CORE, packs, type Pack, type PackageIndex } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
+import { checkingDownloads } from "./pins/check-downloads";
 import { openDebian, type Debian } from "./pins/debian";
 import { checkPins, readPins, type Pins } from "./pins/pins";
 import { rehearsalStage } from "./rehearsal/stage";
@@ -38,12 +40,15 @@ export interface PlannedPack {
     unbuilt: UnbuiltPack;
 }
 
-export interface PlannedBase {
+export interface BaseStages {
     stage: Stage;
-    rehearsal: Stage;
     /** Only `stage` reads these. The snapshot fits the very disk that it booted, not another from the same inputs. */
     disk: Stage;
     snapshot: Stage;
+}
+
+export interface PlannedBase extends BaseStages {
+    rehearsal: Stage;
 }
 
 export interface Plan {
@@ -52,6 +57,13 @@ export interface Plan {
     indexes: Readonly<Record<PackageIndex, Stage>>;
     /** The base whose disk has the layers of those of these packs that ask for it. */
     base(withPacks: readonly string[]): Promise<PlannedBase>;
+    /** For clusters: see vm/image/bare-base.ts. */
+    bareBase(): Promise<BaseStages>;
+}
+
+export interface Planning extends Workshop {
+    /** The mirror need only have the pins that a stage downloads, not all. */
+    onlyAdd?: boolean;
 }
 
 export async function openAptIn(log: string, signal?: AbortSignal): Promise<Debian> {
@@ -60,12 +72,13 @@ export async function openAptIn(log: string, signal?: AbortSignal): Promise<Debi
 }
 
 /** `pins`: this computer's when left out. */
-export async function planImage(workshop: Workshop, pins?: Pins): Promise<Plan> {
+export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> {
     const { lock, wishes, bundle } = pins ?? (await readPins());
     let opened: Promise<Debian> | undefined;
     const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openAndCheck()) };
     async function openAndCheck(): Promise<Debian> {
         const debian = await openAptIn("apt.log", workshop.signal);
+        if (workshop.onlyAdd) return checkingDownloads(debian);
         await checkPins(lock, debian);
         return debian;
     }
@@ -116,11 +129,25 @@ export async function planImage(workshop: Workshop, pins?: Pins): Promise<Plan> 
         const layered = packs.filter(
             ({ name, images }) => withPacks.includes(name) && images.some(image => image.preloaded === "layers"),
         );
-        const preloaded = [...images].filter(
-            ([image]) =>
+        const stages = await baseWith(
+            "base",
+            image =>
                 image.preloaded === "image" ||
                 (image.preloaded === "layers" && layered.some(pack => pack.images.includes(image))),
+            layered.map(pack => pack.name),
         );
+        return { ...stages, rehearsal: rehearsalStage(inputs, stages.stage, planned.get(CORE)!.stage) };
+    }
+
+    // a name of its own: a build keeps few outputs of each stage, and new main bases must not displace this one
+    const bareBase = (): Promise<BaseStages> => baseWith("bare-base", ({ ref }) => BARE_BASE_IMAGES.includes(ref), []);
+
+    async function baseWith(
+        name: string,
+        has: (image: ContainerImage) => boolean,
+        layered: string[],
+    ): Promise<BaseStages> {
+        const preloaded = [...images].filter(([image]) => has(image));
         const disk = await diskStage(
             inputs,
             {
@@ -131,7 +158,7 @@ export async function planImage(workshop: Workshop, pins?: Pins): Promise<Plan> 
                 preloaded: hubStage(inputs, "preloaded", preloaded),
                 trust,
             },
-            preloaded.map(([image]) => image).filter(image => image.preloaded === "layers"),
+            preloaded.map(([image]) => image),
         );
         const parts = {
             emulator: emulatorStage(inputs),
@@ -140,10 +167,9 @@ export async function planImage(workshop: Workshop, pins?: Pins): Promise<Plan> 
             disk,
         };
         const snapshot = snapshotStage(inputs, parts);
-        const names = layered.map(pack => pack.name);
-        const stage = baseStage(inputs, { parts, snapshot, chunks: chunksStage(inputs, disk) }, names);
-        return { stage, rehearsal: rehearsalStage(inputs, stage, planned.get(CORE)!.stage), disk, snapshot };
+        const stage = baseStage(inputs, { parts, snapshot, chunks: chunksStage(inputs, disk) }, name, layered);
+        return { stage, disk, snapshot };
     }
 
-    return { packs: planned, images, indexes, base };
+    return { packs: planned, images, indexes, base, bareBase };
 }

@@ -23,6 +23,8 @@ export const planSchema = v.object({
     asked: v.array(v.string()),
     /** The group of the current base. */
     base: v.optional(v.string()),
+    /** The group of the current bare base, which is in `groups` only if a lesson needs it. */
+    bareBase: v.optional(v.string()),
     /** Files of the version before it may still be stored, for tabs that are open. */
     leftovers: v.optional(v.boolean()),
 });
@@ -84,6 +86,9 @@ export const withBasesOf = (plan: Plan, before: Plan | undefined): Plan =>
 /** Without the earlier bases that no checkpoint needs. `manifests`: paths of the manifests that checkpoints ask for. */
 export function withoutUnusedBases(plan: Plan, manifests: readonly string[]): Plan {
     const isUsed = (group: string, files: PlannedFile[]): boolean =>
-        !isBase(group) || group === plan.base || files.some(({ path }) => manifests.includes(path));
+        !isBase(group) ||
+        group === plan.base ||
+        group === plan.bareBase ||
+        files.some(({ path }) => manifests.includes(path));
     return { ...plan, groups: only(plan.groups, isUsed) };
 }

@@ -9,9 +9,11 @@ import { parseCatalogue, type Catalogue } from "../internet/hub/catalogue";
 import { adviceOn } from "../internet/hub/image-families";
 import { parseManifest as parseImageManifest } from "../internet/hub/manifest";
 import { UNBUILT_PATH } from "../internet/packs/unbuilt";
+import { CLUSTER_KINDS } from "../lesson/cluster/kinds";
 import { lessonPath, picturePath, courseOf, isPlayground, usesFrozenOf } from "../lesson/lesson-address";
 import type { SiteFile } from "../site/site-file";
 import { chunkPath, ChunkTable } from "../vm/disk/chunk-table";
+import { basesOf, forClusters, onBase } from "../vm/image/bare-base";
 import { baseIdOf, basePath } from "../vm/image/base";
 import type { ImageManifest } from "../vm/image/image";
 import { parseManifest } from "../vm/image/manifest";
@@ -82,7 +84,8 @@ export class Planner {
         const lists = [IMAGE_FILE, `vm/${UNBUILT_PATH}`, ...listed.map(one => `vm/${one.path}`)];
         this.#groups[VM_GROUP] = this.#matching(path => lists.includes(path));
         plan.base = await this.#base(image, IMAGE_FILE);
-        const current = [baseIdOf(image), image.id];
+        if (image.bareBase) plan.bareBase = baseGroup(baseIdOf(image.bareBase));
+        const current = [...basesOf(image).map(baseIdOf), image.id];
         const preloaded = image.preloaded.map(({ ref }) => ref);
         for (const { id, images, indexes, prebuilt, bases } of lessons) {
             const frozen = await this.#frozen(id);
@@ -98,12 +101,21 @@ export class Planner {
             ];
             for (const repository of repositoriesFor([...preloaded, ...images, ...frozen.images], catalogue))
                 groups.push(await this.#repository(repository));
-            for (const path of bases.filter(base => !current.includes(base)).map(manifestPath))
-                if (this.#file(path).length > 0)
-                    groups.push(await this.#base(parseManifest(decodeText(await this.#read(path))), path));
-            plan.lessons[id] = groups;
+            const isCluster = CLUSTER_KINDS.some(kind => prebuilt === `cluster-${kind}`);
+            for (const base of isCluster ? [baseIdOf(forClusters(image)), ...bases] : bases)
+                groups.push(...(await this.#baseNamed(base, image)));
+            plan.lessons[id] = [...new Set(groups)];
         }
         return { ...plan, asked: current };
+    }
+
+    /** Its group; none if the site no longer has it. */
+    async #baseNamed(id: string, image: ImageManifest): Promise<string[]> {
+        const source = onBase(image, id) ? IMAGE_FILE : manifestPath(id);
+        if (this.#file(source).length === 0) return [];
+        const served = source === IMAGE_FILE ? image : parseManifest(decodeText(await this.#read(source)));
+        const manifest = onBase(served, id);
+        return manifest ? [await this.#base(manifest, source, manifest === served)] : [];
     }
 
     /** A server writes them on request, so the list cannot describe them. */
@@ -168,17 +180,17 @@ export class Planner {
     }
 
     /** With the whole disk: root in the guest can read every block. `source`: where the site has this manifest. */
-    async #base(manifest: ImageManifest, source: string): Promise<string> {
+    async #base(manifest: ImageManifest, source: string, isMain = true): Promise<string> {
         const { disk } = manifest;
         const group = baseGroup(baseIdOf(manifest));
         // the manifest under each name by which a checkpoint asks for it, once this base is an earlier one
-        const names = [baseIdOf(manifest), manifest.id].map(manifestPath);
+        const names = [baseIdOf(manifest), ...(isMain ? [manifest.id] : [])].map(manifestPath);
         const manifests = this.#file(source).flatMap(file => [file, ...names.map(path => ({ ...file, path }))]);
         if (!this.#groups[group]) {
             const table = new ChunkTable(await this.#read(`vm/${disk.table.path}`), disk.chunkBytes);
             const hashes = new Set(Array.from({ length: table.length }, (_, chunk) => table.hash(chunk)));
             const paths = [
-                ...pathsIn({ ...manifest, internet: undefined }),
+                ...pathsIn({ ...manifest, internet: undefined, bareBase: undefined }),
                 ...[...hashes].flatMap(hash => (hash === undefined ? [] : chunkPath(hash))),
             ];
             this.#groups[group] = paths.flatMap(path => this.#file(`vm/${path}`));

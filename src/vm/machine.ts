@@ -39,6 +39,8 @@ export interface MachineOptions {
      * there when it would start from the snapshot; if the state cannot be used, only the console says so.
      */
     prepared?: string;
+    /** Starts on the image's bare base, if it has one. A cluster's prebuilt checkpoint in `prepared` implies it. */
+    bareBase?: boolean;
     /**
      * The folder for kept points under Node; without it, none can be kept. Machines can share one on Linux only.
      * Browsers have a place of their own.

@@ -16,6 +16,7 @@ export interface StartOptions {
     leastMemory?: number;
     boot: NonNullable<MachineOptions["boot"]>;
     prepared?: string;
+    bareBase?: boolean;
     commandLine: string;
     /** Whether `save` should return compiled code. */
     keepCode?: boolean;

@@ -158,7 +158,7 @@ export class RemoteMachine implements Machine {
 
     #launch(): void {
         const { boot = "auto", image, memory, leastMemory, pointsFolder, commandLine = "" } = this.#options;
-        const { keepCode, onKernelLog } = this.#options;
+        const { bareBase, keepCode, onKernelLog } = this.#options;
         try {
             const link = (this.#link = this.#open());
             const isCurrent = () => link === this.#link;
@@ -175,6 +175,7 @@ export class RemoteMachine implements Machine {
                     boot: this.#withoutPoint ? "auto" : boot,
                     pointsFolder,
                     prepared: this.#prepared,
+                    bareBase,
                     commandLine,
                     keepCode,
                     kernelLog: onKernelLog !== undefined,

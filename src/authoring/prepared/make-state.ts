@@ -6,8 +6,7 @@ import { until } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
 import { LESSON_SCENE, sceneMark } from "../../engine/lesson-scenes";
 import { setScene } from "../../engine/scene";
-import type { BuiltImage } from "../../host/current-image";
-import { openHeadless } from "../../host/headless";
+import { openHeadless, type HeadlessOptions } from "../../host/headless";
 import type { Lesson } from "../../lesson/lesson";
 import { createMemoryStorage } from "../../storage/memory";
 import { PointStore } from "../../vm/kept/point-store";
@@ -20,18 +19,20 @@ import { recompress } from "./recompress";
 /** Bytes. Recompressing takes seconds for each megabyte, which is too long for a cluster. */
 const RECOMPRESSED_UP_TO = 12e6;
 
+type SetupOptions = Pick<HeadlessOptions, "image" | "bareBase" | "signal">;
+
 /** One file, from which a machine can start. Rejects with "prepared.scene-failed". */
-export async function makeState(lesson: Lesson, image?: BuiltImage, signal?: AbortSignal): Promise<Blob> {
-    const checkpoint = await runSetup(lesson, image, signal);
-    return checkpoint.size > RECOMPRESSED_UP_TO ? checkpoint : recompress(checkpoint, signal);
+export async function makeState(lesson: Lesson, options: SetupOptions = {}): Promise<Blob> {
+    const checkpoint = await runSetup(lesson, options);
+    return checkpoint.size > RECOMPRESSED_UP_TO ? checkpoint : recompress(checkpoint, options.signal);
 }
 
-async function runSetup(lesson: Lesson, image?: BuiltImage, signal?: AbortSignal): Promise<Blob> {
+async function runSetup(lesson: Lesson, { image, bareBase, signal }: SetupOptions): Promise<Blob> {
     const { id, start, prepare, requires } = lesson;
     const { standIns, memory: leastMemory } = requires;
     const folder = await mkdtemp(join(tmpdir(), "drydock-prepared-"));
     try {
-        const guest = await openHeadless({ image, signal, standIns, leastMemory, pointsFolder: folder });
+        const guest = await openHeadless({ image, bareBase, signal, standIns, leastMemory, pointsFolder: folder });
         try {
             await guest.engineReady(signal);
             const { agent, machine } = guest;

@@ -1,6 +1,6 @@
 /**
- * Prebuilt checkpoints of lessons. Each is cached by itself, for one base and the lesson's packs, and linked into every
- * image that has these. A lesson without one runs its setup when it is opened, so a failure here stops nothing.
+ * Prebuilt checkpoints of lessons. Each is cached by itself, for what it takes from an image (checkpoint-inputs.ts), and
+ * linked into every image that has the same. A lesson without one runs its setup when it is opened, so a failure here stops nothing.
  */
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
@@ -14,10 +14,11 @@ import { silentReporter } from "../../image-builder/workshop/reporter";
 import { defineStage, type Stage, type Workshop } from "../../image-builder/workshop/stage";
 import { kindOf } from "../../lesson/cluster/kinds";
 import type { Lesson } from "../../lesson/lesson";
-import { baseIdOf } from "../../vm/image/base";
+import { isClusterCheckpoint } from "../../vm/image/bare-base";
 import { preparedPath } from "../../vm/machine";
 import { OWN_CODE_INDEX, ownCodeFolder } from "../../vm/precompiled/own-code";
 import { packsOfLesson } from "../lesson-packs";
+import { clusterInputs, lessonInputs, packIdIn } from "./checkpoint-inputs";
 import { makeState } from "./make-state";
 import { prebuiltLesson, preparedName } from "./name";
 import { CLUSTER_COMMANDS } from "./rehearsal/commands";
@@ -57,25 +58,24 @@ async function wantedIn(
     workshop: Omit<Preparing, "atOnce">,
 ): Promise<Wanted[]> {
     const { make = makeState, rehearse = rehearseCluster } = workshop;
-    const { packs } = image.manifest;
     const named = new Set<string>();
-    return lessons.flatMap(wanting => {
+    const wanted = lessons.map(async (wanting): Promise<Wanted[]> => {
         const [lesson, name] = [prebuiltLesson(wanting), preparedName(wanting)];
         if (!lesson || name === undefined || named.has(name)) return [];
         named.add(name);
         const path = preparedPath(name);
         const file = join(image.folder, path);
-        const needed = withNeeds(packsOfLesson(lesson));
-        const idOf = (pack: string) => (packs ? packs.find(one => one.name === pack)?.id : image.id);
+        const bareBase = isClusterCheckpoint(path);
+        const taken = bareBase ? await clusterInputs(image, lesson) : lessonInputs(image, lesson);
         const checkpoint: Part = {
             stage: defineStage(workshop, {
                 name: `lesson-${lesson.id.replace("/", "-")}`,
                 code: ["src/authoring/prepared/make-state.ts"],
-                inputs: [name, baseIdOf(image.manifest), JSON.stringify(needed.map(idOf))],
+                inputs: [name, ...taken],
                 needs: [],
                 async run({ out, signal, progress }) {
                     progress("prebuilding its checkpoint");
-                    await writeFile(join(out, FILE), (await make(lesson, image, signal)).stream());
+                    await writeFile(join(out, FILE), (await make(lesson, { image, bareBase, signal })).stream());
                 },
             }),
             file,
@@ -102,8 +102,10 @@ async function wantedIn(
         }
         const parts = all.filter(part => !existsSync(part.file));
         if (parts.length === 0) return [];
-        return [{ lesson: wanting, parts, lacking: needed.filter(pack => idOf(pack) === undefined) }];
+        const lacking = withNeeds(packsOfLesson(lesson)).filter(pack => packIdIn(image, pack) === undefined);
+        return [{ lesson: wanting, parts, lacking }];
     });
+    return (await Promise.all(wanted)).flat();
 }
 
 async function link(part: Part): Promise<void> {

@@ -8,6 +8,7 @@ import { root } from "../../host/project";
 import { isBuilt, type BuildRequest } from "../../image-builder/pipeline";
 import { imageHostPackages } from "../../image-builder/workshop/host-packages";
 import { createReporter, type Reporter } from "../../image-builder/workshop/reporter";
+import { sharesCheckpoint } from "../../lesson/cluster/on-cluster";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";
@@ -45,10 +46,17 @@ export class Builder {
         return currentImage();
     }
 
-    /** Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. */
-    async checkpoints(ids: readonly string[] | "all", { report, background = false }: Building): Promise<void> {
+    /**
+     * Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. If a
+     * cluster is among them, it adds the bare base first, as a student's request would.
+     */
+    async checkpoints(ids: readonly string[] | "all", building: Building): Promise<void> {
+        const { report, background = false } = building;
         const lessons = (await ownLessons()).filter(({ id }) => ids === "all" || ids.includes(id));
-        const lacking = await linkPrebuilt(await currentImage(), lessons);
+        const image = await currentImage();
+        const lacking = await linkPrebuilt(image, lessons);
+        if (lacking.some(sharesCheckpoint) && !image.manifest.bareBase && (await canAddPacks(image)))
+            await this.image({ packs: [], onlyAdd: true, bareBase: true }, building);
         if (lacking.length > 0)
             await this.#plain.run({ kind: "checkpoints", lessons: lacking.map(({ id }) => id), background }, report);
     }
@@ -80,4 +88,4 @@ export async function withBuilder<T>(
 export const canAddPacks = async (image: BuiltImage): Promise<boolean> =>
     image.manifest.packs !== undefined &&
     !(await isFixed(image)) &&
-    (await isBuilt({ packs: [], anyBase: true }).catch(() => false)); // no build tools
+    (await isBuilt({ packs: [], onlyAdd: true }).catch(() => false)); // outdated, or no build tools

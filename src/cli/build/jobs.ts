@@ -1,7 +1,7 @@
 /** What a build worker does, and the messages between it and its parent: one line of JSON each. */
 import { linkPrebuilt, prepareLessons } from "../../authoring/prepared/prepare-lessons";
 import { currentImage } from "../../host/current-image";
-import { buildImage, type BuildRequest } from "../../image-builder/pipeline";
+import { buildImage, whileImageStays, type BuildRequest } from "../../image-builder/pipeline";
 import type { Reporter } from "../../image-builder/workshop/reporter";
 import { ownLessons } from "./own-lessons";
 
@@ -33,6 +33,6 @@ export async function runJob(job: Job, report: Reporter, signal: AbortSignal): P
         const chosen = lessons.filter(({ id }) => job.lessons.includes(id));
         await prepareLessons(await currentImage(), chosen, { report, signal, atOnce: job.background ? 1 : 2 });
         // a pack may have been built meanwhile, which makes another image current
-        await linkPrebuilt(await currentImage(), chosen);
+        await whileImageStays(signal, async () => linkPrebuilt(await currentImage(), chosen));
     }
 }

@@ -8,7 +8,6 @@ import type { BuiltImage } from "../../host/current-image";
 import { kindOf, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
 import type { Lesson } from "../../lesson/lesson";
 import { clusterPlaygrounds } from "../../lesson/playground";
-import { baseIdOf } from "../../vm/image/base";
 import { preparedPath } from "../../vm/machine";
 import type { Builder, Building } from "./builder";
 
@@ -29,17 +28,12 @@ export async function buildLargeCheckpoint(
     building: Building,
 ): Promise<void> {
     const playground = playgroundWith(kind);
-    for (;;) {
-        const { manifest } = await builder.image({ packs: packsOfLesson(playground), onlyAdd: true }, building);
-        await builder.checkpoints([playground.id], building);
-        const now = await currentImage();
-        if (hasLargeCheckpoint(kind, now)) return;
-        // otherwise a pack that a student pulled meanwhile has changed the base
-        if (baseIdOf(now.manifest) === baseIdOf(manifest))
-            throw new DrydockError(
-                "prepared.failed",
-                "The cluster's setup failed.",
-                "Its message is above. Until it succeeds, each student's VM runs the setup itself.",
-            );
-    }
+    await builder.image({ packs: packsOfLesson(playground), onlyAdd: true }, building);
+    await builder.checkpoints([playground.id], building);
+    if (!hasLargeCheckpoint(kind, await currentImage()))
+        throw new DrydockError(
+            "prepared.failed",
+            "The cluster's setup failed.",
+            "Its message is above. Until it succeeds, each student's VM runs the setup itself.",
+        );
 }

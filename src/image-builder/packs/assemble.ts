@@ -5,8 +5,9 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { INDEX_FORMAT } from "../../internet/bundle-index";
 import { UNBUILT_PATH, type UnbuiltPack } from "../../internet/packs/unbuilt";
+import { ChunkTable } from "../../vm/disk/chunk-table";
 import { baseIdOf } from "../../vm/image/base";
-import type { ImageFile, ImageManifest } from "../../vm/image/image";
+import type { BaseManifest, ImageFile, ImageManifest } from "../../vm/image/image";
 import { mergeHub } from "../bundle/images";
 import { shareFolder } from "../formats/chunks";
 import { readRehearsal } from "../rehearsal/record";
@@ -18,6 +19,7 @@ import { readPack } from "./pack-stage";
 export interface ImageContent {
     /** Folders of finished stages. */
     base: string;
+    bareBase?: string | undefined;
     packs: readonly string[];
     unbuilt: readonly UnbuiltPack[];
     /** undefined: not rehearsed yet, so nothing is prefetched or precompiled. */
@@ -39,12 +41,31 @@ export async function describeImage(content: ImageContent): Promise<Omit<ImageMa
     const packs = await Promise.all(content.packs.map(readPack));
     const { reads, precompiled } = content.rehearsal === undefined ? {} : await readRehearsal(content.rehearsal);
     const prefetch = reads?.chunks ?? [];
-    const id = hashOf(baseIdOf(manifest), JSON.stringify([packs, content.unbuilt, prefetch, precompiled])).slice(0, 20);
-    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...(precompiled && { precompiled }), packs };
+    const bareBase =
+        content.bareBase === undefined ? undefined : await describeBare(content.bareBase, content.base, prefetch);
+    const bases = (bareBase ? [manifest, bareBase] : [manifest]).map(baseIdOf);
+    const id = hashOf(...bases, JSON.stringify([packs, content.unbuilt, prefetch, precompiled])).slice(0, 20);
+    const optional = { ...(precompiled && { precompiled }), ...(bareBase && { bareBase }) };
+    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...optional, packs };
+}
+
+/** It has no rehearsal of its own, so it prefetches those of the main base's chunks that its disk has in the same place. */
+async function describeBare(folder: string, main: string, prefetch: readonly number[]): Promise<BaseManifest> {
+    const { manifest } = await readBase(folder);
+    if (prefetch.length === 0) return manifest;
+    const [own, other] = [await tableOf(folder), await tableOf(main)];
+    const shared = prefetch.filter(chunk => own.hash(chunk) === other.hash(chunk));
+    return { ...manifest, disk: { ...manifest.disk, prefetch: shared } };
+}
+
+async function tableOf(base: string): Promise<ChunkTable> {
+    const { table, chunkBytes } = (await readBase(base)).manifest.disk;
+    return new ChunkTable(await readFile(join(base, table.path)), chunkBytes);
 }
 
 export async function assemble(folder: string, content: ImageContent): Promise<void> {
-    for (const name of ["files", "disk"]) await shareFolder(join(content.base, name), join(folder, name));
+    for (const base of [content.base, content.bareBase].filter(one => one !== undefined))
+        for (const name of ["files", "disk"]) await shareFolder(join(base, name), join(folder, name));
     for (const pack of content.packs)
         for (const name of await readdir(join(pack, "internet"))) {
             const [from, to] = [join(pack, "internet", name), join(folder, "internet", name)];

@@ -5,7 +5,8 @@ import { DrydockError } from "../../base/errors";
 import { stagesFolder } from "../../host/cache";
 import type { BuiltImage } from "../../host/current-image";
 import { baseIdOf } from "../../vm/image/base";
-import type { Plan, PlannedBase } from "../plan";
+import type { BaseManifest } from "../../vm/image/image";
+import type { BaseStages, Plan, PlannedBase } from "../plan";
 import { readBase } from "../stages/base";
 import { readPack } from "./pack-stage";
 
@@ -32,13 +33,17 @@ export async function baseOfImage(plan: Plan, { manifest }: BuiltImage): Promise
         const stage = plan.packs.get(name)?.stage;
         if (!stage?.isBuilt() || (await readPack(stage.folder)).id !== id) throw outdated(`the pack ${name}`);
     }
+    if (manifest.bareBase && !(await gives(await plan.bareBase(), manifest.bareBase))) throw outdated("the bare base");
     for await (const base of builtBases(plan)) {
-        if (baseIdOf((await readBase(base.stage.folder)).manifest) !== baseIdOf(manifest)) continue;
+        if (!(await gives(base, manifest))) continue;
         if (manifest.precompiled && !base.rehearsal.isBuilt()) throw outdated("the precompiled code");
         return base;
     }
     throw outdated("the base");
 }
+
+const gives = async ({ stage }: BaseStages, base: BaseManifest): Promise<boolean> =>
+    stage.isBuilt() && baseIdOf((await readBase(stage.folder)).manifest) === baseIdOf(base);
 
 const outdated = (part: string): DrydockError =>
     new DrydockError(

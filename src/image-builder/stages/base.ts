@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { PACKING, packFolder } from "../../host/packed-files";
-import type { ImageManifest } from "../../vm/image/image";
+import type { BaseManifest } from "../../vm/image/image";
 import { fillPool, LayeredDisk, placeChunks, planChunks } from "../formats/chunks";
 import { addFile, addFiles } from "../formats/manifest-files";
 import { defineStage, type Stage } from "../workshop/stage";
@@ -35,7 +35,7 @@ export function chunksStage({ workshop }: Inputs, disk: Stage): Stage {
 
 /** base.json */
 export interface BaseRecord {
-    manifest: Omit<ImageManifest, "id" | "internet" | "packs">;
+    manifest: BaseManifest;
     /** The packs whose layers are preloaded on its disk. */
     layered: string[];
 }
@@ -47,10 +47,11 @@ export const readBase = async (folder: string): Promise<BaseRecord> =>
 export function baseStage(
     { workshop }: Inputs,
     { parts, snapshot, chunks }: { parts: ImageParts; snapshot: Stage; chunks: Stage },
+    name: string,
     layered: readonly string[],
 ): Stage {
     return defineStage(workshop, {
-        name: "base",
+        name,
         code: [import.meta.filename],
         inputs: layered,
         needs: [...Object.values(parts), snapshot, chunks],

@@ -5,7 +5,7 @@ import { epochOf } from "../pins/lock";
 import { run } from "../workshop/program";
 import { defineStage, hashPath, type Stage } from "../workshop/stage";
 import { preload } from "./preload";
-import { containerImages, type ContainerImage } from "./container-images";
+import type { ContainerImage } from "./container-images";
 import type { Inputs } from "./inputs";
 
 const OVERLAY = join(root, "vm-images/rootfs");
@@ -23,14 +23,14 @@ export interface Preloaded {
     contents: string;
 }
 
-const preloadedImages = containerImages.filter(image => image.preloaded === "image");
-
 /** Root, our files and the container images in one ext4. Output: disk.img, preloaded.json. */
 export async function diskStage(
     { workshop, lock }: Inputs,
     needs: { guestRoot: Stage; git: Stage; runtime: Stage; agent: Stage; preloaded: Stage; trust: Stage },
-    preloadedLayers: readonly ContainerImage[],
+    preloaded: readonly ContainerImage[],
 ): Promise<Stage> {
+    const preloadedImages = preloaded.filter(image => image.preloaded === "image");
+    const preloadedLayers = preloaded.filter(image => image.preloaded === "layers");
     return defineStage(workshop, {
         name: "disk",
         code: [import.meta.filename],
@@ -92,7 +92,7 @@ export async function diskStage(
                 ...context,
                 onPull: ref => progress(`filling the engine's store: ${ref}`),
             });
-            await writeFile(join(out, "preloaded.json"), JSON.stringify(preloadedFrom(shown)));
+            await writeFile(join(out, "preloaded.json"), JSON.stringify(preloadedFrom(shown, preloadedImages)));
 
             progress("writing the file system");
             await run("bash", ["-ec", CLEAN, tree], context);
@@ -147,13 +147,13 @@ rm -f "$0"/usr/lib/i386-linux-gnu/libcrun.a "$0"/var/lib/dpkg/*-old
 `;
 
 /** Reads the last line that preload.sh printed. */
-export function preloadedFrom(output: string): Preloaded[] {
+export function preloadedFrom(output: string, images: readonly ContainerImage[]): Preloaded[] {
     const inspected = JSON.parse(output.trimEnd().split("\n").at(-1)!) as {
         Id: string;
         RepoTags: string[];
         Size: number;
     }[];
-    return preloadedImages.map(({ ref, contents }) => {
+    return images.map(({ ref, contents }) => {
         const found = inspected.find(image => image.RepoTags.includes(ref));
         if (!found) throw new Error(`the engine's store lacks ${ref}`);
         return { ref, digest: found.Id, bytes: found.Size, contents };

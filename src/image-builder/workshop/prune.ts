@@ -15,13 +15,19 @@ const GRACE = 24 * 3600_000;
 
 export interface StoredBase {
     id: string;
-    /** When an image on it last became current, in milliseconds since 1970. */
+    isBare: boolean;
+    /** When an image with it last became current, in milliseconds since 1970. */
     used: number;
+    inUse: boolean;
+}
+
+interface MainBase extends StoredBase {
     /** Of the images on it, the most recently used first. */
     folders: string[];
     /** Those of them that nothing needs any more. */
     superseded: string[];
-    inUse: boolean;
+    /** Those that these images have. One goes with the last main base that lists it. */
+    bareBases: StoredBase[];
 }
 
 export interface Pruning {
@@ -45,7 +51,17 @@ export async function planPruning(keep: number): Promise<Pruning> {
         ...kept.flatMap(base => base.superseded),
         ...(await oldStages(keep)),
     ];
-    return { lost, kept, folders, ...(await freedBy(folders)) };
+    const keptBare = bareBasesOf(kept);
+    const lostBare = bareBasesOf(lost).filter(({ id }) => !keptBare.some(one => one.id === id));
+    return { lost: [...lost, ...lostBare], kept: [...kept, ...keptBare], folders, ...(await freedBy(folders)) };
+}
+
+/** Each once, with its latest use. */
+function bareBasesOf(bases: readonly MainBase[]): StoredBase[] {
+    const all = bases.flatMap(base => base.bareBases).sort((one, other) => other.used - one.used);
+    return all
+        .filter((base, place) => all.findIndex(({ id }) => id === base.id) === place)
+        .map(base => ({ ...base, inUse: all.some(({ id, inUse }) => id === base.id && inUse) }));
 }
 
 export async function prune({ folders, chunks }: Pick<Pruning, "folders" | "chunks">): Promise<void> {
@@ -63,20 +79,32 @@ export async function tidy(): Promise<void> {
 }
 
 /** The most recently used first. */
-async function storedBases(): Promise<StoredBase[]> {
+async function storedBases(): Promise<MainBase[]> {
     const inUse = await imagesInUse();
-    const bases = new Map<string, StoredBase>();
+    const bases = new Map<string, MainBase>();
     /** For each base, when the image that followed this one was assembled. */
     const successor = new Map<string, number>();
     for (const { id, folder, used, created } of await storedImages()) {
         const manifest = await manifestIn(folder);
         const baseId = manifest ? baseIdOf(manifest) : id;
-        const base = bases.get(baseId) ?? { id: baseId, used, folders: [], superseded: [], inUse: false };
+        const base = bases.get(baseId) ?? {
+            id: baseId,
+            isBare: false,
+            used,
+            inUse: false,
+            folders: [],
+            superseded: [],
+            bareBases: [],
+        };
+        const bareId = manifest?.bareBase && baseIdOf(manifest.bareBase);
+        const addsBase =
+            base.folders.length === 0 || (bareId !== undefined && !base.bareBases.some(one => one.id === bareId));
         // checkpoints name an image from before there were packs by its own id, so no other replaces it
-        const replaceable = base.folders.length > 0 && manifest?.packs !== undefined && !inUse.includes(id);
+        const replaceable = !addsBase && manifest?.packs !== undefined && !inUse.includes(id);
         if (replaceable && Math.max(used, successor.get(baseId)!) < Date.now() - GRACE) base.superseded.push(folder);
         successor.set(baseId, created);
         base.folders.push(folder);
+        if (bareId !== undefined) base.bareBases.push({ id: bareId, isBare: true, used, inUse: inUse.includes(id) });
         base.inUse ||= inUse.includes(id);
         bases.set(baseId, base);
     }

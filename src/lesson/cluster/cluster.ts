@@ -81,11 +81,11 @@ export const hostOfTerminal = (cluster: LessonCluster | undefined, terminal: num
 const KUBERNETES_MEMORY = 1024;
 const KUBERNETES_IMAGE = "kubernetes:1.34";
 
-/** Pods start from these without a pull. Any other image takes a few seconds more, once. */
-const POD_IMAGES = ["busybox:latest", "nginx:latest", "python:3.13-slim"];
+/** Pods start from these without a pull. The checkpoint is rebuilt when one of them changes. */
+const POD_IMAGES = ["busybox:latest", "nginx:latest"];
 
-/** The VM's engine has these from the start, so naming them must not make another checkpoint. */
-const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$|^python:3\.13-slim$/;
+/** Even the bare base has these, so naming them must not make another checkpoint. */
+const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$/;
 
 /**
  * The pull's temporary file goes to memory: on the disk it would stay in every checkpoint. The programs stay below

@@ -7,13 +7,15 @@ import { openDisk } from "../../host/disk/image-disk";
 import { sha256 } from "../../image-builder/formats/deb-repository";
 import { CLUSTER_KINDS, packWithCheckpoint } from "../../lesson/cluster/kinds";
 import { chunkPath } from "../../vm/disk/chunk-table";
-import type { ImageFile, ImageManifest, WasmFile } from "../../vm/image/image";
+import { isClusterCheckpoint } from "../../vm/image/bare-base";
+import type { BaseManifest, ImageFile, ImageManifest, WasmFile } from "../../vm/image/image";
 import { PAGE_BYTES } from "../../vm/image/saved-state";
 import { DISK_ENTRY } from "../../vm/kept/draft";
 import { importFiles } from "../../vm/kept/exported";
 import { STATE } from "../../vm/kept/open-point";
 import { KIND, kindOf, numberOf } from "../../vm/kept/source";
 import { readState } from "../../vm/kept/state-file";
+import { PREPARED_FOLDER } from "../../vm/machine";
 import { filesBelow } from "../files-below";
 import type { Content } from "../site-options";
 import { rangesOf, unusedChunks } from "./left-out-layers";
@@ -31,16 +33,40 @@ export const isLeftOut = (file: string, packs: ReadonlySet<string>): boolean =>
 type Base = Pick<ImageManifest, "emulator" | "disk" | "snapshot">;
 
 /**
- * With the prebuilt checkpoints. `files`: by path in the image; `base`: the fields of the manifest that differ. `layers`:
- * the diff ids of the site's images.
+ * With the prebuilt checkpoints, and the bare base if a cluster's is among them. `files`: by path in the image; `bases`:
+ * the fields of the manifest that differ. `layers`: the diff ids of the site's images.
  */
 export async function baseFiles(
     folder: string,
     manifest: ImageManifest,
     layers: ReadonlySet<string>,
     packs: ReadonlySet<string>,
+): Promise<{ bases: Base & Pick<ImageManifest, "bareBase">; files: Map<string, Content> }> {
+    const { precompiled, bareBase } = manifest;
+    const code = precompiled ? [precompiled.keys, ...precompiled.modules].map(({ path }) => path) : [];
+    const names = [...(await filesBelow(join(folder, PREPARED_FOLDER))).keys()];
+    const prebuilt = names.filter(name => !isLeftOut(name, packs)).map(name => `${PREPARED_FOLDER}/${name}`);
+    const checkpoints = prebuilt.filter(path => path.endsWith(".point"));
+    const onBare = bareBase ? checkpoints.filter(isClusterCheckpoint) : [];
+    const onMain = checkpoints.filter(path => !onBare.includes(path));
+    const main = await filesOfBase(folder, manifest, layers, onMain);
+    // it has no layers to leave out, so its checkpoints pin no chunks
+    const bare = bareBase && onBare.length > 0 ? await filesOfBase(folder, bareBase, layers, []) : undefined;
+    const copied = [...code, ...prebuilt].map((path): [string, Content] => [path, { file: join(folder, path) }]);
+    return {
+        files: new Map([...main.files, ...(bare?.files ?? []), ...copied]),
+        bases: { ...main.base, bareBase: bare && { ...bareBase!, ...bare.base } },
+    };
+}
+
+/** `checkpoints`: paths of the prebuilt ones on it. */
+async function filesOfBase(
+    folder: string,
+    manifest: BaseManifest,
+    layers: ReadonlySet<string>,
+    checkpoints: readonly string[],
 ): Promise<{ base: Base; files: Map<string, Content> }> {
-    const { emulator, bios, vgaBios, kernel, snapshot, precompiled } = manifest;
+    const { emulator, bios, vgaBios, kernel, snapshot } = manifest;
     const files = new Map<string, Content>();
     const copy = (path: string, to = path): void => void files.set(to, { file: join(folder, path) });
     const add = (name: string, content: Uint8Array): ImageFile => {
@@ -56,7 +82,6 @@ export async function baseFiles(
     };
 
     for (const { path } of [bios, vgaBios, kernel, manifest.disk.table, snapshot.file]) copy(path);
-    for (const { path } of precompiled ? [precompiled.keys, ...precompiled.modules] : []) copy(path);
     // Browsers import a script only if the host calls it one, and many hosts do not know ".mjs". Node needs the package.json.
     const module = { ...emulator.module, path: emulator.module.path.replace(/\.mjs$/, ".js") };
     copy(emulator.module.path, module.path);
@@ -65,12 +90,8 @@ export async function baseFiles(
     const disk = await openDisk(folder, manifest);
     const prefetch = manifest.disk.prefetch.slice(0, PREFETCHED);
     const pinned = new Set(prefetch);
-    for (const [path, { file }] of await filesBelow(join(folder, "prepared"))) {
-        if (isLeftOut(path, packs)) continue;
-        copy(`prepared/${path}`);
-        if (!path.endsWith(".point")) continue;
-        for (const chunk of await chunksNamedBy(file, manifest.disk.chunkBytes)) pinned.add(chunk);
-    }
+    for (const path of checkpoints)
+        for (const chunk of await chunksNamedBy(join(folder, path), manifest.disk.chunkBytes)) pinned.add(chunk);
     const unused = await unusedChunks(disk, layers, pinned);
     const isUnused = new Set(unused.chunks);
     for (let chunk = 0; chunk < disk.table.length; chunk++) {

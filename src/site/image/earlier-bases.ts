@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { openDisk } from "../../host/disk/image-disk";
 import { manifestIn } from "../../host/stored-images";
 import { chunkPath } from "../../vm/disk/chunk-table";
@@ -35,6 +35,8 @@ export async function completeBases(
             .catch(() => undefined); // no VM can resume on it
         if (!published?.disk.leftOut) continue;
         const id = baseIdOf(published);
+        // the same manifest under its bare base's name, which lacks nothing
+        if (published.bareBase && basename(file, ".json") === baseIdOf(published.bareBase)) continue;
         const sources = stored.filter(({ manifest }) => manifest && baseIdOf(manifest) === id);
         const source = sources.find(({ manifest }) => !manifest!.disk.leftOut) ?? sources[0];
         if (!source) {

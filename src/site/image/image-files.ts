@@ -7,6 +7,7 @@ import { EMPTY_INDEXES } from "../../image-builder/packs/assemble";
 import { packs as allPacks, PIP, withNeeds, type PackageIndex } from "../../image-builder/packs/list";
 import { INDEX_FORMAT } from "../../internet/bundle-index";
 import { readUnbuilt, UNBUILT_PATH, type UnbuiltPack } from "../../internet/packs/unbuilt";
+import { basesOf } from "../../vm/image/bare-base";
 import { baseIdOf, basePath } from "../../vm/image/base";
 import type { ImageFile, ImageManifest } from "../../vm/image/image";
 import { bytesOf } from "../content";
@@ -44,7 +45,7 @@ export async function imageFiles(
         );
 
     const hub = await hubPart(folder, packs);
-    const { base, files } = await baseFiles(folder, manifest, hub.layers, packs);
+    const { bases, files } = await baseFiles(folder, manifest, hub.layers, packs);
     for (const digest of Object.keys(hub.catalogue.blobs))
         files.set(blobPath(digest), { file: join(folder, blobPath(digest)) });
     files.set(manifest.internet.hub.path, json(hub.catalogue));
@@ -62,13 +63,13 @@ export async function imageFiles(
     }
     const described: ImageManifest = {
         ...manifest,
-        ...base,
+        ...bases,
         internet,
         packs: manifest.packs?.filter(({ name }) => packs.has(name)),
     };
     const id = sha256(json({ ...described, id: unbuilt })).slice(0, 20);
     files.set("image.json", json({ ...described, id }));
-    files.set(basePath(baseIdOf(manifest)), json({ ...described, id }));
+    for (const base of basesOf(described)) files.set(basePath(baseIdOf(base)), json({ ...described, id }));
     // checkpoints of release 318b8ed name such an image by its own id
     if (!manifest.packs) files.set(basePath(manifest.id), json(described));
     return { id, packs: [...packs], files, layers: hub.layers };

@@ -13,6 +13,7 @@ import { noteOrigin } from "../../host/image-origin";
 import { storedImages } from "../../host/stored-images";
 import { withBuildLock } from "../../image-builder/workshop/build-lock";
 import type { Reporter } from "../../image-builder/workshop/reporter";
+import { basesOf } from "../../vm/image/bare-base";
 import type { ImageFile, ImageManifest } from "../../vm/image/image";
 import { refuseUnknownEmulator } from "../../vm/image/known-emulator";
 import { parseManifest } from "../../vm/image/manifest";
@@ -70,7 +71,7 @@ export async function takeImage(source: SiteSource, taking: Taking): Promise<{ i
             await Promise.allSettled(running);
             throw (thrown as NodeJS.ErrnoException).syscall === undefined ? thrown : cannotWrite(thrown);
         }
-        for (const { path, sha256 } of filesOf(manifest))
+        for (const { path, sha256 } of basesOf(manifest).flatMap(filesOf))
             if (saved.get(path)?.sha256 !== sha256)
                 throw unusable(source, `${IMAGE}${path} is missing, or is not the file that ${MANIFEST} names`);
         await install(staging, folder, saved, source);
@@ -130,7 +131,7 @@ function readManifest(source: SiteSource, text: string): ImageManifest {
     let manifest: ImageManifest;
     try {
         manifest = parseManifest(text);
-        refuseUnknownEmulator(manifest.emulator);
+        for (const { emulator } of basesOf(manifest)) refuseUnknownEmulator(emulator);
     } catch (thrown) {
         throw new DrydockError(
             "image.other-version",

@@ -1,7 +1,7 @@
 /** Finds the base that a checkpoint names, among those that a site serves. */
 import { DrydockError } from "../../base/errors";
 import { pointOfOtherImage } from "../errors";
-import { baseIdOf } from "./base";
+import { onBase } from "./bare-base";
 import type { ImageManifest } from "./image";
 import { refuseUnknownEmulator } from "./known-emulator";
 import type { ImageLoader } from "./loader";
@@ -21,11 +21,12 @@ export async function findBase(
     current: ImageManifest,
     id: string,
 ): Promise<ImageManifest> {
-    const isNamed = (manifest: ImageManifest): boolean => id === baseIdOf(manifest) || id === manifest.id;
-    if (isNamed(current)) return current;
+    const own = onBase(current, id);
+    if (own) return own;
     try {
-        const earlier = PLAIN_ID.test(id) ? await loader.baseManifest(id) : undefined;
-        if (!earlier || !isNamed(earlier)) throw pointOfOtherImage(id);
+        const served = PLAIN_ID.test(id) ? await loader.baseManifest(id) : undefined;
+        const earlier = served && onBase(served, id);
+        if (!earlier) throw pointOfOtherImage(id);
         refuseUnknownEmulator(earlier.emulator);
         return earlier;
     } catch (thrown) {

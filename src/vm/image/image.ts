@@ -98,7 +98,12 @@ export interface ImageManifest {
     packs?: { name: string; id: string; bytes: number }[];
     /** When the base was built. */
     builtAt: string;
+    /** Where clusters run, if the image has it: see bare-base.ts. Its files are in the same folders. */
+    bareBase?: BaseManifest;
 }
+
+/** The fields that describe a base. */
+export type BaseManifest = Omit<ImageManifest, "id" | "precompiled" | "internet" | "packs" | "bareBase">;
 
 /** Where an image's files come from. */
 export interface ImageSource {

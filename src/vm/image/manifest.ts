@@ -21,9 +21,8 @@ export const precompiled = v.object({
     modules: v.array(v.object({ ...file.entries, rawBytes: moduleBytes })),
 });
 
-const manifest = v.object({
+const base = v.object({
     format: v.literal(IMAGE_FORMAT),
-    id: v.string(),
     emulator: v.object({ version: v.string(), module: file, wasm }),
     bios: file,
     vgaBios: file,
@@ -37,11 +36,17 @@ const manifest = v.object({
         leftOut: v.optional(v.object({ ranges: v.array(v.tuple([count, positive])), blocks: file })),
     }),
     snapshot: v.object({ file, raw: v.object({ bytes: positive, sha256 }), memory: positive, code: v.optional(code) }),
-    precompiled: v.optional(precompiled),
     preloaded: v.array(v.object({ ref: v.string(), digest: v.string(), bytes: count, contents: v.string() })),
+    builtAt: v.string(),
+});
+
+const manifest = v.object({
+    ...base.entries,
+    id: v.string(),
+    precompiled: v.optional(precompiled),
     internet: v.object({ python: file, pip: v.exactOptional(file), debian: file, node: file, go: file, hub: file }),
     packs: v.optional(v.array(v.object({ name: v.string(), id: v.string(), bytes: count }))),
-    builtAt: v.string(),
+    bareBase: v.optional(base),
 });
 
 /** `text`: the contents of image.json. Throws "image.wrong-format", naming the first field that is wrong. */
@@ -57,11 +62,16 @@ export function parseManifest(text: string): ImageManifest {
         const issue = result.issues[0];
         throw wrongFormat(`${v.getDotPath(issue) ?? "image.json"}: ${issue.message}`);
     }
-    const { disk } = result.output;
+    const { disk, bareBase } = result.output;
+    checkDisk(disk);
+    if (bareBase) checkDisk(bareBase.disk);
+    return result.output;
+}
+
+function checkDisk(disk: ImageManifest["disk"]): void {
     if (disk.bytes % disk.chunkBytes !== 0) throw wrongFormat("disk.bytes is not a multiple of disk.chunkBytes");
     if (disk.table.bytes !== (disk.bytes / disk.chunkBytes) * 16)
         throw wrongFormat("disk.table does not have 16 bytes for each chunk");
     if ((disk.leftOut?.ranges.reduce((sum, [, chunks]) => sum + chunks, 0) ?? 0) > disk.bytes / disk.chunkBytes)
         throw wrongFormat("disk.leftOut has more chunks than the disk");
-    return result.output;
 }

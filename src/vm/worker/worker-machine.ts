@@ -178,7 +178,7 @@ export class WorkerMachine {
         const keeping = this.#scope.points?.(options.pointsFolder);
         const opening =
             typeof options.boot === "object" ? settled((keeping ?? nowhere).open(options.boot.point)) : undefined;
-        const { manifest, point } = await startingBase(loader, opening);
+        const { manifest, point } = await startingBase(loader, opening, options);
         const memory =
             point?.record.memory ?? options.memory ?? Math.max(options.leastMemory ?? 0, manifest.snapshot.memory);
 

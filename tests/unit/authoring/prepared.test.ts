@@ -11,6 +11,7 @@ import type { Lesson } from "../../../src/lesson/lesson";
 import { parseCourse } from "../../../src/lesson/parse";
 import { playgroundOf } from "../../../src/lesson/playground";
 import { course, kinds } from "../lesson/fixture";
+import { writeIn } from "../offline/tiny-image";
 import { manifest } from "../vm/fake-manifest";
 
 let folder: string;
@@ -37,6 +38,7 @@ const shop = lesson("distributed/shop", "docker compose up -d");
 /** `packs`: the content id of each. */
 function image(id: string, packs: Record<string, string> = { labstore: "1" }, snapshot = "a"): BuiltImage {
     const plain = manifest();
+    writeIn(join(folder, "images", id), plain.internet.hub.path, '{"format":1,"repositories":[],"blobs":{}}');
     return {
         id,
         folder: join(folder, "images", id),

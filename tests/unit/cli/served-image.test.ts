@@ -13,15 +13,14 @@ import { KAFKA_PLAYGROUND, KUBERNETES_PLAYGROUND } from "../../../src/lesson/les
 import { playgroundOf } from "../../../src/lesson/playground";
 import { preparedPath } from "../../../src/vm/machine";
 
-const current = vi.hoisted(() => ({ folder: "", manifest: { base: "first", packs: [] as { name: string }[] } }));
+const current = vi.hoisted(() => ({ folder: "", manifest: { packs: [] as { name: string }[] } }));
 vi.mock("../../../src/host/current-image", () => ({ currentImage: async () => structuredClone(current) }));
 vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => true }));
-vi.mock("../../../src/vm/image/base", () => ({ baseIdOf: ({ base }: { base: string }) => base }));
 
 /** `setUp` resolves to whether the cluster's setup succeeds. */
 async function server(setUp = async () => true, others: Promise<void> = Promise.resolve()) {
     current.folder = mkdtempSync(join(tmpdir(), "drydock-served-"));
-    current.manifest = { base: "first", packs: [] };
+    current.manifest = { packs: [] };
     const quiet = vi.spyOn(console, "error").mockImplementation(() => undefined);
     const built: string[] = [];
     const served = await openServedImage({
@@ -85,13 +84,6 @@ test("a setup that fails is reported, and not repeated", async () => {
     await want();
     await expect.poll(state).toBe("failed");
     expect(setUp).toHaveBeenCalledOnce();
-});
-
-test("a checkpoint for a base that was replaced meanwhile is built again", async () => {
-    const setUp = vi.fn(async () => true).mockImplementationOnce(async () => ((current.manifest.base = "next"), false));
-    const { state, want } = await server(setUp);
-    await want();
-    await expect.poll(state).toBe("built");
 });
 
 test("all of Drydock's lessons on large clusters share a playground's checkpoint", async () => {

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { GO_VERSION } from "../../../src/image-builder/pins/go-modules";
 import { checkAvailable, parsePackages } from "../../../src/image-builder/pins/debian";
 import { differences, epochOf, readLock, readWishes, type ImageLock } from "../../../src/image-builder/pins/lock";
+import { containerImages } from "../../../src/image-builder/stages/container-images";
 import { checkInstalled } from "../../../src/image-builder/stages/debian-root";
 import { preloadedFrom } from "../../../src/image-builder/stages/disk";
 import { normalize } from "../../../src/image-builder/pins/wheels";
@@ -122,11 +123,12 @@ test("what the engine holds is read from its own words", () => {
             Size: index,
         })),
     );
-    const found = preloadedFrom(`Loaded image: x\n${line}\n`);
+    const images = containerImages.filter(image => image.preloaded === "image");
+    const found = preloadedFrom(`Loaded image: x\n${line}\n`, images);
     expect(found.map(({ ref, digest, bytes }) => ({ ref, digest, bytes }))[3]).toEqual({
         ref: "python:3.13-slim",
         digest: "sha256:3",
         bytes: 3,
     });
-    expect(() => preloadedFrom("[]")).toThrow("hello-world");
+    expect(() => preloadedFrom("[]", images)).toThrow("hello-world");
 });

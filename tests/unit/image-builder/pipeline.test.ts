@@ -4,18 +4,23 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, w
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { packsOfLesson } from "../../../src/authoring/lesson-packs";
+import { prepareLessons } from "../../../src/authoring/prepared/prepare-lessons";
 import { pruneCommand } from "../../../src/cli/prune";
 import { currentImage, makeCurrent, type BuiltImage } from "../../../src/host/current-image";
 import { createFileBundle } from "../../../src/host/file-bundle";
 import { storedImages } from "../../../src/host/stored-images";
-import { packs } from "../../../src/image-builder/packs/list";
+import { packs, type Pack } from "../../../src/image-builder/packs/list";
 import { packStage } from "../../../src/image-builder/packs/pack-stage";
 import { checkAvailable } from "../../../src/image-builder/pins/debian";
 import { buildImage, isBuilt, packKeys, type BuildRequest } from "../../../src/image-builder/pipeline";
-import { planImage, type Plan } from "../../../src/image-builder/plan";
+import { planImage, type BaseStages, type Plan } from "../../../src/image-builder/plan";
+import { repositoryOf, type ContainerImage } from "../../../src/image-builder/stages/container-images";
 import { silentReporter } from "../../../src/image-builder/workshop/reporter";
-import { defineStage, type Stage, type Workshop } from "../../../src/image-builder/workshop/stage";
+import { defineStage, hashOf, type Stage, type Workshop } from "../../../src/image-builder/workshop/stage";
 import { readUnbuilt } from "../../../src/internet/packs/unbuilt";
+import type { Lesson } from "../../../src/lesson/lesson";
+import { clusterPlaygrounds, playground } from "../../../src/lesson/playground";
 import { baseIdOf } from "../../../src/vm/image/base";
 import { parseManifest } from "../../../src/vm/image/manifest";
 import { manifest } from "../vm/fake-manifest";
@@ -62,52 +67,66 @@ async function plan(workshop: Workshop): Promise<Plan> {
                 }
             },
         });
-    const content = (name: string, index?: string) =>
-        stage(name, [], [], () => ({
-            "hub/catalogue.json": {
-                format: 1,
-                repositories: [{ name: `library/${name}`, description: "", tags: {}, manifests: {} }],
-                blobs: {},
-            },
-            [`hub/blobs/sha256/${Buffer.from(name).toString("hex")}`]: name,
-            ...(index && { [`${index}/index.json`]: { version: versions[name] } }),
-        }));
+    const versionOf = ({ below, folder }: ContainerImage): string => versions[`image ${below ?? folder}`] ?? "";
+    const content = ({ name, index, images }: Pack) =>
+        stage(name, images.map(versionOf), [], () => {
+            const digests = images.map(image => `sha256:${hashOf(image.ref, versionOf(image))}`);
+            const repositories = images.map((image, at) => ({
+                name: repositoryOf(image),
+                description: "",
+                tags: { [image.ref.split(":")[1]!]: digests[at] },
+                manifests: { [digests[at]!]: "application/json" },
+            }));
+            return {
+                "hub/catalogue.json": {
+                    format: 1,
+                    repositories,
+                    blobs: Object.fromEntries(digests.map(one => [one, 1])),
+                },
+                [`hub/blobs/sha256/${Buffer.from(name).toString("hex")}`]: name,
+                ...(index && { [`${index}/index.json`]: { version: versions[name] } }),
+            };
+        });
+    /** The disks of two bases differ in their last four chunks. */
+    function baseStages(prefix: string, inputs: string[], layered: string[]): BaseStages {
+        const disk = stage(`${prefix}disk`, inputs, [], () => ({}));
+        const snapshot = stage(`${prefix}snapshot`, [], [disk], () => ({}));
+        const base = stage(`${prefix}base`, [], [disk, snapshot], () => {
+            // as in a real build, no two snapshots are the same
+            const sha256 = randomBytes(32).toString("hex");
+            const { id: _id, internet: _internet, ...plain } = manifest();
+            plain.snapshot.raw = { bytes: 1, sha256 };
+            plain.disk = { ...plain.disk, table: { ...plain.disk.table, path: `files/${sha256}.bin` }, prefetch: [] };
+            return {
+                "base.json": { manifest: plain, layered },
+                [plain.disk.table.path]: "same".repeat(16) + sha256,
+                [`files/${sha256.slice(0, 16)}-state.zst`]: "x".repeat(1e6),
+                "disk/ab/ab.zst": "chunk",
+            };
+        });
+        return { stage: base, disk, snapshot };
+    }
     return {
         images: new Map(),
         indexes: {} as Plan["indexes"],
         packs: new Map(
-            packs.map(({ name, summary, index }) => [
-                name,
-                {
-                    stage: packStage(workshop, name, [content(name, index)]),
-                    unbuilt: { name, summary, index, repositories: [] },
-                },
-            ]),
+            packs.map(pack => {
+                const { name, summary, index } = pack;
+                const unbuilt = { name, summary, index, repositories: [] };
+                return [name, { stage: packStage(workshop, name, [content(pack)]), unbuilt }];
+            }),
         ),
         async base(withPacks) {
             const layered = ["node", "postgres"].filter(name => withPacks.includes(name));
-            const disk = stage("disk", layered, [], () => ({}));
-            const snapshot = stage("snapshot", [], [disk], () => ({}));
-            const base = stage("base", [], [disk, snapshot], () => {
-                // as in a real build, no two snapshots are the same
-                const sha256 = randomBytes(32).toString("hex");
-                const { id: _id, internet: _internet, ...plain } = manifest();
-                return {
-                    "base.json": {
-                        manifest: { ...plain, snapshot: { ...plain.snapshot, raw: { bytes: 1, sha256 } } },
-                        layered,
-                    },
-                    [`files/${sha256.slice(0, 16)}-state.zst`]: "x".repeat(1e6),
-                    "disk/ab/ab.zst": "chunk",
-                };
-            });
+            const stages = baseStages("", [versions["image python"] ?? "", ...layered], layered);
             const keys = { path: "files/0123456789abcdef-code-keys.json", bytes: 2, sha256: "0".repeat(64) };
-            const rehearsal = stage("rehearsal", [], [base], () => ({
-                "rehearsal.json": { reads: { chunks: [3], bytes: [] }, precompiled: { keys, modules: [] } },
+            const rehearsal = stage("rehearsal", [], [stages.stage], () => ({
+                "rehearsal.json": { reads: { chunks: [3, 6], bytes: [] }, precompiled: { keys, modules: [] } },
                 [keys.path]: [],
             }));
-            return { stage: base, rehearsal, disk, snapshot };
+            return { ...stages, rehearsal };
         },
+        bareBase: async () => baseStages("bare-", [], []),
     };
 }
 
@@ -115,6 +134,7 @@ const build = (request: BuildRequest) => buildImage({ ...request, report: silent
 const quickly = (...packs: string[]) => build({ packs, anyBase: true });
 const packsOf = ({ manifest }: BuiltImage) => manifest.packs!.map(pack => pack.name);
 const baseOf = ({ manifest }: BuiltImage) => baseIdOf(manifest);
+const bareBaseOf = ({ manifest }: BuiltImage) => manifest.bareBase && baseIdOf(manifest.bareBase);
 const storedIds = async () => (await storedImages()).map(image => image.id);
 
 test("the core alone is a whole image, which names what it lacks", async () => {
@@ -153,7 +173,7 @@ test("a base with the layers of large images replaces the core's, which stays in
     expect(await isBuilt({ packs: [], plan })).toBe(false);
     const layered = await build({ packs: [] });
     expect(baseOf(layered)).not.toBe(baseOf(first));
-    expect(layered.manifest.disk.prefetch).toEqual([3]);
+    expect(layered.manifest.disk.prefetch).toEqual([3, 6]);
     expect(existsSync(join(layered.folder, layered.manifest.precompiled!.keys.path))).toBe(true);
     expect(baseOf(await quickly("postgres"))).toBe(baseOf(layered));
     expect(await storedIds()).toContain(first.id);
@@ -263,6 +283,89 @@ describe("a student's request", () => {
     });
 });
 
+describe("the bare base", () => {
+    const addIt = () => build({ packs: [], onlyAdd: true, bareBase: true });
+
+    test("is built only on request, and stays when the main base changes, however often", async () => {
+        const without = await build({ packs: [] });
+        expect(bareBaseOf(without)).toBeUndefined();
+        ran = [];
+        const image = await addIt();
+        expect(ran).toEqual(["bare-disk", "bare-snapshot", "bare-base"]);
+        expect(baseOf(image)).toBe(baseOf(without));
+        expect(parseManifest(readFileSync(join(image.folder, "image.json"), "utf8"))).toEqual(image.manifest);
+        expect(existsSync(join(image.folder, image.manifest.bareBase!.disk.table.path))).toBe(true);
+        expect(image.manifest.bareBase!.disk.prefetch).toEqual([3]);
+        for (const version of ["1", "2", "3", "4"]) {
+            versions.disk = version;
+            expect(bareBaseOf(await quickly())).toBe(bareBaseOf(image));
+        }
+    });
+
+    test("is not replaced by a student's request", async () => {
+        await quickly();
+        await addIt();
+        versions["bare-disk"] = "changed";
+        await expect(addIt()).rejects.toMatchObject({ code: "image.outdated" });
+    });
+
+    test("is not added to an image that has a cluster's checkpoint on its main base", async () => {
+        const before = await quickly();
+        mkdirSync(join(before.folder, "prepared"));
+        writeFileSync(join(before.folder, "prepared/cluster-swarm-0a1b.point"), "state");
+        expect((await addIt()).id).toBe(before.id);
+    });
+});
+
+describe("prebuilt checkpoints", () => {
+    const small: Lesson = {
+        ...playground,
+        id: "a/b",
+        ahead: true,
+        prepare: { run: ["true"], files: [], hidden: false },
+    };
+    const lessons = [small, ...clusterPlaygrounds];
+    const buildAll = () => build({ packs: lessons.flatMap(packsOfLesson), bareBase: true });
+
+    /** Those that had to be built for the image, each with its base. */
+    async function builtFor(image: BuiltImage): Promise<string[]> {
+        const built: string[] = [];
+        await prepareLessons(image, lessons, {
+            report: { ...silentReporter, note: text => expect.unreachable(text) },
+            signal: new AbortController().signal,
+            atOnce: 1,
+            make: async ({ id }, options) => (
+                built.push(`${id} on ${options?.bareBase ? "bare" : "main"}`),
+                new Blob([id])
+            ),
+            rehearse: async (_, { out }) => writeFileSync(join(out, "index.json"), ""),
+        });
+        return built;
+    }
+    beforeEach(async () => void expect(await builtFor(await buildAll())).toHaveLength(lessons.length), 60_000);
+
+    test("a change to the Python image rebuilds that of no cluster", async () => {
+        [ran, versions["image python"]] = [[], "with another pip"];
+        expect(await builtFor(await buildAll())).toEqual(["a/b on main"]);
+        expect(ran).toEqual(expect.arrayContaining(["core", "alpine-like", "base"]));
+    });
+
+    test("a change to Kafka's image rebuilds Kafka's alone", async () => {
+        versions["image kafka"] = "changed";
+        expect(await builtFor(await buildAll())).toEqual(["cluster/kafka on bare"]);
+    });
+
+    test("a new bare base rebuilds those of all clusters", async () => {
+        versions["bare-disk"] = "changed";
+        expect(await builtFor(await buildAll())).toHaveLength(clusterPlaygrounds.length);
+    });
+
+    test("a pull of an unbuilt image rebuilds none, and the next base with its layers that of no cluster", async () => {
+        expect(await builtFor(await build({ packs: ["postgres"], onlyAdd: true }))).toEqual([]);
+        expect(await builtFor(await build({ packs: [] }))).toEqual(["a/b on main"]);
+    });
+});
+
 describe("earlier bases", () => {
     const age = (image: BuiltImage, days: number) => {
         const then = new Date(Date.now() - days * 86_400_000);
@@ -287,6 +390,21 @@ describe("earlier bases", () => {
         await quickly("npm");
         expect(images.map(image => existsSync(image.folder))).toEqual([true, true, true, true, false]);
         expect(existsSync(superseding.folder)).toBe(true);
+    });
+
+    test("builds remove no bare base, and prune says which it removes", async () => {
+        const first = await build({ packs: [], bareBase: true });
+        versions["bare-disk"] = "2";
+        const second = await build({ packs: [], bareBase: true });
+        age(first, 9);
+        age(second, 8);
+        await quickly("apt");
+        expect(await storedIds()).toContain(first.id);
+        versions.disk = "2";
+        await quickly();
+        const said = await pruned("--keep", "1", "--dry-run");
+        expect(said).toContain(`remove bare base ${bareBaseOf(first)!.slice(0, 12)}`);
+        expect(said).toContain(`keep   bare base ${bareBaseOf(second)!.slice(0, 12)}, in use`);
     });
 
     test("prune says whose checkpoints it costs, and --dry-run removes nothing", async () => {
