@@ -15,7 +15,7 @@ import { Responder } from "../../../src/offline/worker/responder";
 import { startServer, type RunningServer } from "../../../src/server/server";
 import { sha256 } from "../internet/wheels";
 import { FakeCaches } from "./fake-caches";
-import { chunkOf, layerOf, writeIn, writeTinyImage } from "./tiny-image";
+import { addBareBase, chunkOf, layerOf, writeIn, writeTinyImage } from "./tiny-image";
 
 const NEEDS: Record<string, { images: string[]; indexes: string[]; prebuilt?: string }> = {
     "part/plain": { images: [], indexes: [] },
@@ -373,6 +373,28 @@ test("a download has the earlier base of its lesson's checkpoint", async () => {
     await visit().add(["part/plain"]);
     expect(await offline(chunkOf("first"))).toBe("first");
     expect(JSON.parse((await offline(`vm/bases/${firstBase}.json`))!)).toMatchObject({ format: 2 });
+});
+
+describe("the bare base", () => {
+    let bareBase: string;
+    beforeEach(() => void (bareBase = addBareBase(image, ["shared", "bare"])));
+
+    test("is downloaded only with a cluster's lesson, and stays after a page load", async () => {
+        await visit().add(["part/plain"]);
+        expect(await offline(chunkOf("bare"))).toBeUndefined();
+        await visit().add(["part/redis"]);
+        await visit().sync();
+        expect(await offline(chunkOf("bare"))).toBe("bare");
+    });
+
+    test("of an earlier image is downloaded for a checkpoint on it, without that image's main base", async () => {
+        earlier = [image];
+        updateSite();
+        checkpoints = [{ lesson: "part/redis", base: bareBase }];
+        await visit().add(["part/redis"]);
+        expect([await offline(chunkOf("bare")), await offline(chunkOf("first"))]).toEqual(["bare", undefined]);
+        expect(JSON.parse((await offline(`vm/bases/${bareBase}.json`))!)).toHaveProperty("bareBase");
+    });
 });
 
 describe("with a download, a file with a fixed name", () => {

@@ -1,6 +1,6 @@
 /** An image with the layout of a real one, whose files are a few bytes each. No VM starts from it. */
 import { createHash } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chunkPath } from "../../../src/vm/disk/chunk-table";
 import { baseIdOf } from "../../../src/vm/image/base";
@@ -66,4 +66,14 @@ export function writeTinyImage(folder: string, chunks: readonly string[]): strin
     };
     write("image.json", JSON.stringify(manifest));
     return baseIdOf(manifest);
+}
+
+/** Gives the image in `folder` a bare base with these chunks. Returns its id. */
+export function addBareBase(folder: string, chunks: readonly string[]): string {
+    const read = () => JSON.parse(readFileSync(join(folder, "image.json"), "utf8")) as ImageManifest;
+    const main = read();
+    const id = writeTinyImage(folder, chunks);
+    const { id: _id, internet: _internet, ...bareBase } = read();
+    writeIn(folder, "image.json", JSON.stringify({ ...main, bareBase }));
+    return id;
 }

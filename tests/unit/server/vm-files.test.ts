@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { startServer, type RunningServer } from "../../../src/server/server";
 import { findVmFile } from "../../../src/server/vm-files";
 import { baseIdOf } from "../../../src/vm/image/base";
-import { manifest } from "../vm/fake-manifest";
+import { baseWith, manifest } from "../vm/fake-manifest";
 
 const folder = mkdtempSync(join(tmpdir(), "drydock-vm-files-"));
 const plain = manifest();
@@ -27,7 +27,7 @@ beforeAll(async () => {
     const files = {
         "new/image.json": { ...plain, id: "new" },
         "newer/image.json": { ...plain, id: "newer" },
-        "old/image.json": earlier,
+        "old/image.json": { ...earlier, bareBase: baseWith("b") },
         "old/disk/ee/eeee.zst": "an earlier chunk",
         "old/prepared/gone.point": "an earlier checkpoint",
         ...Object.fromEntries([...byContent, ...byName].map(path => [`new/${path}`, path])),
@@ -67,6 +67,7 @@ test.each(["image.json", "bases/0ld.json", ...byName])("%s is revalidated", asyn
 test("an earlier base is found by its content or its image's id, with its files", async () => {
     expect(await idAt(`vm/bases/${baseIdOf(earlier)}.json`)).toBe("0ld");
     expect(await idAt("vm/bases/0ld.json")).toBe("0ld");
+    expect(await idAt(`vm/bases/${baseIdOf(baseWith("b"))}.json`)).toBe("0ld");
     expect(await idAt(`vm/bases/${baseIdOf(plain)}.json`)).toBe("new");
     expect(await (await get("vm/disk/ee/eeee.zst")).json()).toBe("an earlier chunk");
 });

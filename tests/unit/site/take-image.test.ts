@@ -227,6 +227,12 @@ describe("refuses, by name, and leaves the current image alone:", () => {
     test("a file that the manifest needs and the list lacks", () =>
         refuses(publish(SECOND, { list: site => delete site.files["vm/bios"] }), "image.site-unusable", "vm/bios"));
 
+    test("a file that only the bare base needs and the list lacks", () => {
+        const addBareBase = (manifest: ImageManifest) =>
+            void (manifest.bareBase = { ...manifest, bios: { ...manifest.bios, path: "bare-bios" } });
+        return refuses(publish(SECOND, { manifest: addBareBase }), "image.site-unusable", "vm/bare-bios");
+    });
+
     test.each(["vm/../../out", "vm/a\\..\\..\\out", "vm/C:out", "/vm/out"])("the path %s", path =>
         refuses(
             publish(SECOND, { list: site => (site.files[path] = site.files["vm/bios"]!) }),

@@ -1,4 +1,4 @@
-import { IMAGE_FORMAT, type ImageFile, type ImageManifest } from "../../../src/vm/image/image";
+import { IMAGE_FORMAT, type BaseManifest, type ImageFile, type ImageManifest } from "../../../src/vm/image/image";
 import { KNOWN_EMULATOR } from "../../../src/vm/image/known-emulator";
 
 const file = (path: string, bytes = 10): ImageFile => ({ path, bytes, sha256: "0".repeat(64) });
@@ -27,3 +27,9 @@ export const manifest = (): ImageManifest => ({
     },
     builtAt: "2026-11-21T00:00:00Z",
 });
+
+/** Another base for each hexadecimal digit. */
+export function baseWith(digit: string): BaseManifest {
+    const { id: _id, internet: _internet, ...base } = manifest();
+    return { ...base, snapshot: { ...base.snapshot, raw: { bytes: 100, sha256: digit.repeat(64) } } };
+}

@@ -1,0 +1,7 @@
+// @tests-packs core
+// @prebuilt playground/swarm
+// @slow
+import { test } from "vitest";
+import { listsItsNodes } from "./open-playground";
+
+test("the Swarm playground opens from its prebuilt checkpoint and lists its nodes", () => listsItsNodes("swarm", "on"));
