@@ -5,6 +5,7 @@
 import { concatBytes, type Bytes } from "../base/bytes";
 import type { Duplex } from "../base/duplex";
 import { agentGone, agentSilent } from "./failures";
+import { timeLimit } from "./time-limit";
 
 /** As in the agent's link.go. 0xFF occurs only at the start. */
 const MAGIC = Uint8Array.of(
@@ -53,9 +54,8 @@ export async function takeOver(port: Duplex, timeout: number, signal?: AbortSign
     let giveUp: (reason: unknown) => void = () => undefined;
     const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
     givenUp.catch(() => undefined);
-    const end = setTimeout(
-        () => giveUp(agentSilent(`no agent answered on the port within ${timeout / 1000} s`)),
-        timeout,
+    const answered = timeLimit(timeout, () =>
+        giveUp(agentSilent(`no agent answered on the port within ${timeout / 1000} s`)),
     );
     const onAbort = () => giveUp(signal?.reason);
     signal?.addEventListener("abort", onAbort, { once: true });
@@ -86,7 +86,7 @@ export async function takeOver(port: Duplex, timeout: number, signal?: AbortSign
     } finally {
         over = true;
         clearTimeout(timer);
-        clearTimeout(end);
+        answered();
         signal?.removeEventListener("abort", onAbort);
         reader.releaseLock();
         writer.releaseLock();

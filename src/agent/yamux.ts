@@ -7,6 +7,7 @@ import { deferred } from "../base/deferred";
 import type { Duplex } from "../base/duplex";
 import type { Stop } from "../base/lifetime";
 import { agentGone, agentSilent, badReply, streamReset } from "./failures";
+import { timeLimit } from "./time-limit";
 import { YamuxStream, type StreamCarrier } from "./yamux-stream";
 
 const HEADER_BYTES = 12;
@@ -72,13 +73,13 @@ export class YamuxSession implements StreamCarrier {
 
     /** Calls `late` after `milliseconds` in which the peer could have answered. */
     limit(milliseconds: number, late: () => void): Stop {
-        let timer: ReturnType<typeof setTimeout>;
+        let stop: Stop;
         const wait = () => {
             const before = this.#stills;
-            timer = setTimeout(() => (this.#still || this.#stills !== before ? wait() : late()), milliseconds);
+            stop = timeLimit(milliseconds, () => (this.#still || this.#stills !== before ? wait() : late()));
         };
         wait();
-        return () => clearTimeout(timer);
+        return () => stop();
     }
 
     /**

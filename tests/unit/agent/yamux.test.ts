@@ -173,6 +173,18 @@ describe("a yamux session", () => {
             expect(await session.end).toMatchObject({ code: "agent.silent" });
         });
 
+        test("of a frozen tab an operation does not time out", () => {
+            vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+            const { session } = openSession();
+            const late = vi.fn();
+            session.limit(60_000, late);
+            vi.runOnlyPendingTimers(); // at the thaw, every timer is overdue
+            vi.advanceTimersByTime(54_000);
+            expect(late).not.toHaveBeenCalled();
+            vi.advanceTimersByTime(1_000);
+            expect(late).toHaveBeenCalledOnce();
+        });
+
         test("of a machine that stands still nothing ends, and no time counts", async () => {
             vi.useFakeTimers({ toFake: ["setInterval", "clearInterval", "setTimeout", "clearTimeout"] });
             const { session } = openSession();
