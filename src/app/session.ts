@@ -9,7 +9,7 @@ import { asDrydockError, DrydockError, isAbort } from "../base/errors";
 import { Lifetime, type Stop } from "../base/lifetime";
 import { Signal, Store } from "../base/store";
 import { ClusterWatch } from "../cluster/cluster-watch";
-import { advanceClock, setClock, type SetClock } from "../guest/clock";
+import { clockSetterFor } from "../guest/clock";
 import type { ClusterShape } from "../guest/cluster/cluster-ports";
 import { onHost } from "../guest/cluster/on-host";
 import { previewAddress } from "../guest/cluster/preview-address";
@@ -25,7 +25,6 @@ import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../ui
 import type { KeptPoint, PointLabel } from "../vm/kept/points";
 import { startedFrom, type Machine, type MachineState } from "../vm/machine";
 import { isBusy } from "../vm/busy";
-import { watchFreezes, watchWallClock } from "../vm/wall-clock";
 import { takePrepared } from "../engine/prepared-lesson";
 import { GuestWatch } from "../guest/guest-watch";
 import { Lull } from "../guest/lull";
@@ -182,13 +181,10 @@ export class Session implements Sandbox {
             this.#stage("agent");
             const open = this.#options.openGuest ?? openGuest;
             const { internet } = this.#options.network;
-            const { cluster } = this.#lesson.lesson.engine.state.lesson;
-            const set = cluster?.kafka ? advanceClock : setClock;
-            const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock: set });
+            const setClock = clockSetterFor(this.#lesson.lesson.engine.state.lesson.cluster);
+            const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });
             lifetime.add(guest.close);
             void guest.agent.end.then(reason => abort.signal.aborted || this.#fail(reason));
-            lifetime.add(watchWallClock(() => void followClock(guest, set)));
-            lifetime.add(watchFreezes(machine, () => void followClock(guest, set)));
             this.#stage("files");
             this.#guest.resolve(guest); // the first shell starts meanwhile
             lifetime.add(() => this.#lesson.leave());
@@ -350,15 +346,6 @@ const engineStaysAway = (cause: unknown) =>
         "Save what you need from the terminal, then restart the machine. Files in the editor are kept.",
         { cause },
     );
-
-/** The computer has slept, or its clock was set: set the guest's clock too. */
-async function followClock({ agent }: Guest, set: SetClock): Promise<void> {
-    try {
-        await set(agent, Date.now());
-    } catch (thrown) {
-        console.warn("The guest's clock could not be set.", thrown); // a dead machine reports itself through its state
-    }
-}
 
 /** A deferred promise that may reject without anybody waiting for it. */
 function promised<T>(): Deferred<T> {

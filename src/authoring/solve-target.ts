@@ -14,6 +14,7 @@ import { setScene } from "../engine/scene";
 import { createStepChecker } from "../engine/step-checker";
 import { memoryStorage } from "../internet/hub/storage";
 import { createMemoryStorage } from "../storage/memory";
+import { clockSetterFor } from "../guest/clock";
 import type { Guest } from "../guest/guest";
 import { terminalsOn } from "../guest/cluster/on-host";
 import { hostOfTerminal } from "../lesson/cluster/cluster";
@@ -84,12 +85,13 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
     const pointsFolder = await mkdtemp(join(tmpdir(), "drydock-solve-"));
     const hub = memoryStorage(); // the browser keeps it beside the machine
     const page = toHex(crypto.getRandomValues(new Uint8Array(16)));
+    const setClock = clockSetterFor(lesson.cluster);
 
     const joined = async (
         options: Pick<MachineOptions, "boot" | "leastMemory" | "prepared">,
         shellOf: (guest: Guest) => Promise<Shell>,
     ): Promise<Joined> => {
-        const guest = await openHeadless({ signal, standIns, hub, native, page, pointsFolder, ...options });
+        const guest = await openHeadless({ signal, standIns, hub, native, page, pointsFolder, setClock, ...options });
         const lifetime = new Lifetime();
         lifetime.add(guest.close);
         try {

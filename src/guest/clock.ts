@@ -1,4 +1,7 @@
 import type { Agent } from "../agent/agent";
+import type { Stop } from "../base/lifetime";
+import type { Machine } from "../vm/machine";
+import { watchFreezes, watchWallClock } from "../vm/wall-clock";
 
 export type SetClock = (agent: Pick<Agent, "setTime" | "exec">, milliseconds: number) => Promise<void>;
 
@@ -12,3 +15,18 @@ export const advanceClock: SetClock = async (agent, milliseconds) => {
     const took = performance.now() - began;
     if (milliseconds > Number(stdout) + took) await agent.setTime(Math.round(milliseconds + took));
 };
+
+/** How the clock of a VM with this cluster is set. */
+export const clockSetterFor = (cluster: { kafka?: boolean | undefined } | undefined): SetClock =>
+    cluster?.kafka ? advanceClock : setClock;
+
+/** Sets the guest's time of day again after the VM was frozen, the computer has slept, or its clock was set. */
+export function followClock(machine: Pick<Machine, "subscribe">, agent: Parameters<SetClock>[0], set: SetClock): Stop {
+    const follow = (): void =>
+        // a dead machine reports itself through its state
+        void set(agent, Date.now()).catch((thrown: unknown) =>
+            console.warn("The guest's clock could not be set.", thrown),
+        );
+    const stops = [watchWallClock(follow), watchFreezes(machine, follow)];
+    return () => stops.forEach(stop => stop());
+}

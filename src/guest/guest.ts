@@ -11,7 +11,7 @@ import { Feed, Signal } from "../base/store";
 import { createDocker } from "../docker/client";
 import type { Docker, DockerEvent } from "../docker/docker";
 import type { Machine, MachineState } from "../vm/machine";
-import { setClock, type SetClock } from "./clock";
+import { followClock, setClock, type SetClock } from "./clock";
 
 /** The agent's raw virtio port. */
 const AGENT_PORT = 1;
@@ -56,7 +56,10 @@ export async function engineAnswers(docker: Docker, signal?: AbortSignal): Promi
     });
 }
 
-/** Starts `machine` unless it is running, connects, sets the clock and reseeds the guest's random numbers. */
+/**
+ * Starts `machine` unless it is running, connects, and reseeds the guest's random numbers. The guest's clock is set, and
+ * follows this computer's until `close`.
+ */
 export async function openGuest(machine: Machine, options: GuestOptions): Promise<Guest> {
     if (machine.state.kind === "off") await machine.start(options.signal);
     const agent = await connectAgent(machine.port(AGENT_PORT), { signal: options.signal, page: options.page });
@@ -66,11 +69,15 @@ export async function openGuest(machine: Machine, options: GuestOptions): Promis
     lifetime.add(machine.subscribe(follow));
     follow(machine.state);
     try {
-        if (!options.onHostKernel)
+        if (!options.onHostKernel) {
+            const set = options.setClock ?? setClock;
+            // first, so that a freeze while the clock is being set is not missed
+            lifetime.add(followClock(machine, agent, set));
             await Promise.all([
-                (options.setClock ?? setClock)(agent, Date.now()),
+                set(agent, Date.now()),
                 agent.reseed(crypto.getRandomValues(new Uint8Array(SEED_BYTES))),
             ]);
+        }
         lifetime.add(agent.serve(options.internet));
     } catch (thrown) {
         lifetime.end();

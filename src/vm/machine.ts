@@ -118,7 +118,10 @@ export interface Machine extends Readable<MachineState> {
     prefetch(): void;
     /** Drops all compiled code; whatever is hot afterwards is compiled again. */
     forgetCode(): void;
-    /** Moves the guest's clocks ahead at its next idle moment, within five seconds: every timer up to then fires at once. */
+    /**
+     * Moves the guest's clocks ahead at its next idle moment, within five seconds: every timer up to then fires at once.
+     * This simulates a student's pause, for `solve --pause`. A frozen tab is different: see `hideFreezes`.
+     */
     skipTime(milliseconds: number): void;
     statistics(): Promise<MachineStatistics>;
     /**

@@ -18,7 +18,7 @@ export interface Clocks {
  */
 export function watchWallClock(
     onJump: (milliseconds: number) => void,
-    clocks: Clocks = { wall: Date.now, monotonic: () => performance.now() },
+    clocks: Clocks = { wall: () => Date.now(), monotonic: () => performance.now() },
 ): Stop {
     let difference = clocks.wall() - clocks.monotonic();
     const timer = setInterval(() => {
