@@ -1,31 +1,31 @@
-/** Ten minutes in which the VM does not run, as the guest sees them. */
-import { expect, test } from "vitest";
+/** The browser freezes the tab, or the computer sleeps, while an app runs in the cluster. */
+import { test } from "vitest";
+import { freezeTab, SHORT_FREEZE, stopProcess, suspendComputer } from "../machine/frozen-tab";
 import { answers, stillWorks, WEB, type Orchestrator } from "./orchestrator";
 import type { PlaygroundMachine } from "./playground-machine";
 
-const SECONDS = 600;
+export const TEN_MINUTES = 600;
+
+export async function survives(
+    machine: PlaygroundMachine,
+    cluster: Orchestrator,
+    disturb: () => Promise<void> | void,
+): Promise<void> {
+    machine.discardAfterTest();
+    await cluster.create(WEB, 3);
+    await answers(machine, WEB);
+    await disturb();
+    await stillWorks(machine, cluster);
+}
 
 export function testFrozenTab(machine: PlaygroundMachine, cluster: Orchestrator): void {
-    const uptime = async () => parseFloat(await machine.vm("cat /proc/uptime"));
-    const start = async () => {
-        await cluster.create(WEB, 3);
-        await answers(machine, WEB);
-    };
+    test("frozen tab: it works after a freeze of ten minutes", () =>
+        survives(machine, cluster, () => freezeTab(machine.vm, TEN_MINUTES)));
 
-    // All of the guest's clocks jump, and every heartbeat and timeout is due at once. In a browser that happens only
-    // after a short freeze (`hideFreezes`).
-    test("frozen tab: it works after the worker has stood still for ten minutes", async () => {
-        await start();
-        const before = await uptime();
-        await machine.target.pause(SECONDS);
-        expect((await uptime()) - before).toBeGreaterThanOrEqual(SECONDS);
-        await stillWorks(machine, cluster);
-    });
+    // All of the guest's clocks jump, and every heartbeat and timeout in that time is due at once.
+    test("frozen tab: it works after a short freeze, which its timers count", () =>
+        survives(machine, cluster, () => stopProcess(SHORT_FREEZE)));
 
-    // Sleep stops the monotonic clock too. No timer is due, and the page sets only the time of day (`watchWallClock`).
-    test("frozen tab: it works after the computer has slept for ten minutes", async () => {
-        await start();
-        await machine.vm(`date -s '+${SECONDS} seconds'`);
-        await stillWorks(machine, cluster);
-    });
+    test("frozen tab: it works after the computer has slept for ten minutes", () =>
+        survives(machine, cluster, () => suspendComputer(machine.vm, TEN_MINUTES)));
 }

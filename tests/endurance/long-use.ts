@@ -1,6 +1,8 @@
 /** Rounds of what students do, until the VM has been in use for DRYDOCK_ENDURANCE_MINUTES. */
-import { beforeAll, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { delay } from "../../src/base/abort";
+import { freezeTab } from "../machine/frozen-tab";
+import { survives, TEN_MINUTES } from "./frozen-tab";
 import { answers, WEB, type Orchestrator } from "./orchestrator";
 import type { PlaygroundMachine } from "./playground-machine";
 
@@ -24,15 +26,16 @@ function enduranceMinutes(): number {
 export function testLongUse(machine: PlaygroundMachine, cluster: Orchestrator): void {
     const minutes = enduranceMinutes();
     const duration = minutes * 60_000;
-    let began = 0;
-    beforeAll(() => void (began = performance.now()));
     const available = async () =>
         Math.floor(Number(/\d+/.exec(await machine.vm("grep MemAvailable /proc/meminfo"))?.[0]) / 1024);
     const kills = async () =>
         (await machine.vm("dmesg")).split("\n").filter(line => /out of memory|oom-kill/i.test(line));
 
     test(`long use: it stays healthy for ${minutes} minutes`, { timeout: duration + LAST_ROUND }, async () => {
-        await cluster.nodesAreReady();
+        const began = performance.now();
+        // what a freeze does to a cluster may show only much later
+        await survives(machine, cluster, () => freezeTab(machine.vm, TEN_MINUTES));
+        await cluster.clear();
         const components = await cluster.components();
         const atStart = await available();
         console.log(`${atStart} MB available at the start`);

@@ -43,6 +43,7 @@ test.each([
     ["a day behind", "-1 day"],
     ["two years ahead", "+2 years"],
 ])("restore: it works with the clock %s", async (name, shift) => {
+    machine.discardAfterTest();
     await swarm.create(WEB, 3);
     await machine.target.reload!(name);
     await machine.vm(`date -s '${shift}'`);

@@ -3,7 +3,7 @@ import { cp, mkdtemp, open, readFile, rm, symlink, truncate, writeFile } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, describe, expect, test } from "vitest";
 import type { Agent } from "../../src/agent/agent";
 import { until } from "../../src/base/abort";
 import type { ImageManifest, SnapshotCode } from "../../src/vm/image/image";
@@ -13,6 +13,7 @@ import { HEADER, Reader, SECTION } from "../../src/vm/image/wasm-format";
 import { openGuest } from "../../src/guest/guest";
 import { createNodeMachine, openThread } from "../../src/vm/node/node-machine";
 import { RemoteMachine, type WorkerLink } from "../../src/vm/remote-machine";
+import { freezeTab, LONG_FREEZE, suspendComputer } from "./frozen-tab";
 import { imageBase, startMachine, type StartedMachine } from "./machine";
 
 const running: StartedMachine[] = [];
@@ -26,6 +27,42 @@ const shell = async (agent: Agent, command: string) => {
     if (code !== 0) throw new Error(`${command}: ${code}\n${stderr}`);
     return stdout.trim();
 };
+
+const uptime = async (agent: Agent): Promise<number> => parseFloat(await shell(agent, "cat /proc/uptime"));
+
+/** Whether a timer fires: if none does, this never ends. */
+async function expectTimerFires(agent: Agent): Promise<void> {
+    expect((await agent.exec(["timeout", "0.1", "tail", "-f", "/dev/null"])).code).toBe(124);
+}
+
+/**
+ * The guest reads its clock after the host has asked and before the host has the response. So the time between two
+ * readings has bounds that hold however slow either of them is.
+ */
+async function expectHostsPace(agent: Agent): Promise<void> {
+    const read = async () => ({ asked: performance.now(), guest: await uptime(agent), answered: performance.now() });
+    const first = await read();
+    const last = await until(
+        async () => {
+            const next = await read();
+            return next.guest - first.guest >= 3 ? next : undefined;
+        },
+        { every: 100, timeout: 120_000, what: "Three seconds of the guest's uptime" },
+    );
+    const counted = (last.guest - first.guest) * 1_000;
+    const resolution = 10; // of /proc/uptime, in milliseconds
+    // the kernel's calibration of the TSC may be off by a little
+    expect(counted + resolution).toBeGreaterThan((last.asked - first.answered) * 0.99);
+    expect(counted - resolution).toBeLessThan((last.answered - first.asked) * 1.01);
+}
+
+/** Resolves when a process has set a timer for this many seconds. `ended` resolves when that has fired. */
+async function setTimer(agent: Agent, seconds: number): Promise<{ ended: Promise<string> }> {
+    const ended = shell(agent, `sleep ${seconds}; echo fired`);
+    ended.catch(() => undefined); // the machine may stop first
+    await shell(agent, `until grep -qs '^State:.S' /proc/$(pgrep -fx 'sleep ${seconds}')/status; do :; done`);
+    return { ended };
+}
 
 afterEach(async () => {
     await Promise.all(running.splice(0).map(started => started.stop()));
@@ -77,13 +114,8 @@ async function ownCopy(folder: string, path: string): Promise<string> {
 }
 
 describe("from the snapshot", () => {
-    let started: StartedMachine;
-    beforeAll(async () => {
-        started = await startMachine();
-    });
-    afterAll(() => started.stop());
-
     test("the agent answers and the engine is up", async () => {
+        const started = await start();
         expect(started.machine.state).toEqual({ kind: "running", from: "snapshot" });
         expect(await started.docker.ping()).toBe(true);
     });
@@ -105,46 +137,54 @@ describe("from the snapshot", () => {
         expect(Math.min(...reads)).toBeLessThan(5); // about 70 if Go interrupts its goroutines: different pages each time
     });
 
-    test("the clock is right, keeps running, and timers fire", async () => {
-        const guestTime = async () => Number(await shell(started.agent, "date +%s.%N"));
-        const before = Date.now() / 1000;
-        const first = await guestTime();
-        expect(Math.abs(first - before)).toBeLessThan(30);
-        await shell(started.agent, "sleep 1");
-        const host = Date.now() / 1000 - before;
-        const guest = (await guestTime()) - first;
-        expect(guest).toBeGreaterThan(0.9);
-        expect(Math.abs(guest - host)).toBeLessThan(10);
-        // if the clock stood still, this would stay at its first number
-        const ticks = "awk '{print $1}' /proc/uptime";
-        const uptime = Number(await shell(started.agent, ticks));
-        await until(async () => (Number(await shell(started.agent, ticks)) > uptime ? true : undefined), {
-            every: 100,
-            timeout: 20_000,
-            what: "the uptime's next step",
-        });
+    test("the clock is set, keeps the host's pace, and timers fire", async () => {
+        const opened = Math.floor(Date.now() / 1_000);
+        const { agent } = await start();
+        const time = Number(await shell(agent, "date +%s"));
+        expect(time).toBeGreaterThanOrEqual(opened);
+        expect(time).toBeLessThanOrEqual(Math.ceil(Date.now() / 1_000));
+        await expectHostsPace(agent);
+        await expectTimerFires(agent);
     });
 
-    test("time can be skipped: a long sleep ends, and timers still fire", async () => {
-        const uptime = async () => Number(await shell(started.agent, "cut -d' ' -f1 /proc/uptime"));
-        const sleeping = shell(started.agent, "sleep 3000; echo awake");
-        await shell(started.agent, "until pgrep -fx 'sleep 3000'; do :; done; sleep 1");
-        const before = await uptime();
-        started.machine.skipTime(3_600_000);
-        expect(await sleeping).toBe("awake");
-        expect((await uptime()) - before).toBeCloseTo(3_600, -3);
-        await shell(started.agent, "sleep 1");
-        await started.agent.setTime(Date.now());
+    test("a frozen tab: the guest's timers do not count it, a busy process continues, and the clock is set", async () => {
+        const { agent, machine } = await start();
+        const sh = (line: string) => shell(agent, line);
+        const busy = sh("touch /tmp/busy; while [ -e /tmp/busy ]; do :; done; echo continued");
+        await sh("until [ -e /tmp/busy ]; do :; done");
+        await freezeTab(sh, LONG_FREEZE);
+        expect(machine.state).toMatchObject({ freezes: 1 });
+        await sh("rm /tmp/busy");
+        expect(await busy).toBe("continued");
+        await expectHostsPace(agent);
+        await expectTimerFires(agent);
+    });
+
+    test("a computer that has slept: the clock is set, and no timer fires early", async () => {
+        const { agent } = await start();
+        await setTimer(agent, 3_000);
+        await suspendComputer(line => shell(agent, line), 3_600);
+        expect(await shell(agent, "pgrep -cfx 'sleep 3000'")).toBe("1");
+    });
+
+    test("time can be skipped for solve --pause: a long timer fires, and so do later ones", async () => {
+        const { agent, machine } = await start();
+        const { ended } = await setTimer(agent, 3_000);
+        const before = await uptime(agent);
+        machine.skipTime(3_600_000);
+        expect(await ended).toBe("fired");
+        expect((await uptime(agent)) - before).toBeCloseTo(3_600, -3);
+        await expectTimerFires(agent);
     });
 
     test("the clock can be set", async () => {
-        const past = Date.UTC(2030, 0, 1);
-        await started.agent.setTime(past);
+        const started = await start();
+        await started.agent.setTime(Date.UTC(2030, 0, 1));
         expect(await shell(started.agent, "date -u +%Y")).toBe("2030");
-        await started.agent.setTime(Date.now());
     });
 
     test("statistics grow with what the guest does", async () => {
+        const started = await start();
         const before = await started.machine.statistics();
         await shell(
             started.agent,
@@ -159,6 +199,7 @@ describe("from the snapshot", () => {
     });
 
     test("its disk is read ahead when the page says so, and not in a machine beside it that nobody told", async () => {
+        const started = await start();
         const fetched = async ({ machine }: StartedMachine) => (await machine.statistics()).diskChunksFetched;
         const untold = await start();
         const before = { told: await fetched(started), untold: await fetched(untold) };
@@ -172,6 +213,7 @@ describe("from the snapshot", () => {
     });
 
     test("what is written to the disk is read back from it", async () => {
+        const started = await start();
         const sum = "cksum </root/data";
         const noise = createHash("shake256", { outputLength: 9_000_000 }).update("disk").digest();
         await started.agent.files.write("/root/data", new Uint8Array(noise));
@@ -181,12 +223,14 @@ describe("from the snapshot", () => {
     });
 
     test("8 MB through the port arrive whole, both ways", async () => {
+        const started = await start();
         const bytes = new Uint8Array(8 << 20).map((_, at) => (at * 31) ^ (at >> 11));
         await started.agent.files.write("/root/large", bytes);
         expect(Buffer.from(await started.agent.files.read("/root/large")).equals(Buffer.from(bytes))).toBe(true);
     });
 
     test("a flood that nobody reads blocks the guest's program, not the machine", async () => {
+        const started = await start();
         const flood = await started.agent.spawn(["yes", "flood"]);
         await until(async () => ((await shell(started.agent, "echo alive")) === "alive" ? true : undefined), {
             every: 10,
@@ -247,12 +291,7 @@ describe("the snapshot's compiled code", () => {
         const { started, compiled } = await compiledAtStart();
         expect(compiled).toBeGreaterThan(100);
         await started.engineReady();
-        // measured with the restored counter: a second is a second
-        const [before, after] = (await shell(started.agent, "date +%s%N; sleep 1; date +%s%N"))
-            .split("\n")
-            .map(Number) as [number, number];
-        expect((after - before) / 1e9).toBeGreaterThanOrEqual(1);
-        expect((after - before) / 1e9).toBeLessThan(30);
+        await expectHostsPace(started.agent); // the restored code brings its own reading of the TSC
         expect(await shell(started.agent, "docker run --rm busybox echo compiled")).toBe("compiled");
     });
 

@@ -1,31 +1,30 @@
 // @tests-packs cassandra
 // @prebuilt playground/cassandra
 /** The image by itself, and the ring that lessons start from. */
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openTarget, type OpenTarget } from "../../../src/authoring/solve-target";
-import { plainText } from "../../../src/base/plain-text";
+import { beforeEach, describe, expect, test } from "vitest";
 import { cassandra } from "../../../src/cluster/systems/cassandra";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import { CASSANDRA_PLAYGROUND } from "../../../src/lesson/lesson-address";
-import { playgroundOf } from "../../../src/lesson/playground";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
+import { PATIENCE, testClocks, usePlayground } from "../playground";
 import { useGuest } from "../test-guest";
 import { describeFiles } from "./describe-files";
 
 describeFiles(packNamed("cassandra"));
 
-const PATIENCE = { timeout: 500_000, interval: 3_000 };
-
 describe("the image", () => {
-    const guest = useGuest({ native: nativeIfPossible });
+    const guest = useGuest({ native: nativeIfPossible, perTest: true });
     const { sh } = guest;
     const started = () => expect.poll(() => sh("docker exec one nodetool status || true"), PATIENCE).toMatch(/^UN/m);
 
-    test("takes the usual variables, fits its class archive, and tells the Cluster panel its tokens", async () => {
+    beforeEach(async () => {
         await sh(`docker run -qd --name one -e "CASSANDRA_CLUSTER_NAME=Ada's: ring" -e CASSANDRA_NUM_TOKENS=2 \\
             -e CASSANDRA_ENDPOINT_SNITCH=GossipingPropertyFileSnitch -e CASSANDRA_DC=north -e JVM_OPTS=-Xshare:on cassandra`);
         await started();
+    });
+
+    test("takes the usual variables, fits its class archive, and tells the Cluster panel its tokens", async () => {
         const { one } = await reports(guest, cassandra);
         expect(one?.cluster_name).toBe("Ada's: ring");
         expect(one?.tokens).toHaveLength(2);
@@ -47,23 +46,16 @@ describe("the image", () => {
 });
 
 describe("the ring", () => {
-    const lesson = playgroundOf(CASSANDRA_PLAYGROUND)!;
-    let target: OpenTarget;
-    const said = async (line: string) => plainText((await target.type(line)).output).trim();
+    const playground = usePlayground(CASSANDRA_PLAYGROUND);
+    const { said } = playground;
     const stillWorks = async (name: string) => {
         const write = `cqlsh -e "CONSISTENCY ALL; UPDATE sample.planets SET moons = 7 WHERE name = '${name}'"; echo $?`;
         await expect.poll(() => said(write), PATIENCE).toMatch(/^0$/m);
         expect(await said("cqlsh cassandra3 -e 'SELECT * FROM sample.planets'")).toContain(name);
     };
 
-    beforeAll(async () => {
-        target = await openTarget(lesson);
-        expect(await target.prepare(lesson.prepare!)).toBeUndefined();
-    }, 4_800_000);
-    afterAll(() => target?.close());
-
     test("each call of the resident cqlsh has its own keyspace, level, directory and status", async () => {
-        await target.write("my files/a.cql", "USE sample;\nCONSISTENCY TWO;\nSELECT * FROM planets;\n");
+        await playground.target.write("my files/a.cql", "USE sample;\nCONSISTENCY TWO;\nSELECT * FROM planets;\n");
         expect(await said("(cd 'my files' && cqlsh -f a.cql)")).toContain("Mars");
         const next = await said("cqlsh -e 'CONSISTENCY; SELECT * FROM planets' 2>errors; echo $?");
         expect(next).toMatch(/level is ONE\.\s+2$/);
@@ -71,19 +63,11 @@ describe("the ring", () => {
     });
 
     test("a tool says so if its node is paused, or unknown", async () => {
+        playground.discardAfterTest(); // the others take the node for down for a while
         const paused = await said("docker pause cassandra2; cqlsh 172.28.1.3; docker unpause cassandra2");
         expect(paused).toContain("cassandra2 is paused");
         expect(await said("nodetool -h cassandra4 status")).toContain("There is no node cassandra4");
     });
 
-    test("works after the VM has stood still for ten minutes", async () => {
-        await target.pause(600);
-        await stillWorks("frozen");
-    });
-
-    test.each(["+1 year", "-1 day"])("works after a restore with another clock: %s", async shift => {
-        await target.reload!("clock");
-        expect((await target.type(`date -s '${shift}'`)).code).toBe(0);
-        await stillWorks(shift);
-    });
+    testClocks(playground, stillWorks);
 });

@@ -1,31 +1,34 @@
 // @tests-packs hdfs
 // @prebuilt playground/hdfs
 /** The image by itself, and the cluster that lessons start from. */
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { hdfs } from "../../../src/cluster/systems/hdfs";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import { HDFS_PLAYGROUND } from "../../../src/lesson/lesson-address";
-import { PATIENCE, usePlayground } from "../cluster-roles/playground";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
+import { PATIENCE, testClocks, usePlayground } from "../playground";
 import { useGuest } from "../test-guest";
 import { describeFiles } from "./describe-files";
 
 describeFiles(packNamed("hdfs"));
 
 describe("the image", () => {
-    const guest = useGuest({ native: nativeIfPossible });
+    const guest = useGuest({ native: nativeIfPossible, perTest: true });
     const { sh } = guest;
     const RUN = "docker run -qd --network lab -e CORE-SITE.XML_fs.defaultFS=hdfs://name -e HADOOP_OPTS=-Xshare:on";
     const eventually = (command: string) => expect.poll(() => sh(`docker exec data hdfs ${command} || true`), PATIENCE);
 
-    test("takes the usual variables, fits its class archive, and tells the Cluster panel its blocks", async () => {
+    beforeEach(async () => {
         await sh(`docker network create --subnet 172.30.0.0/24 lab
             ${RUN} --name name -e ENSURE_NAMENODE_DIR=/tmp/hadoop-hadoop/dfs/name -e HDFS-SITE.XML_dfs.namenode.safemode.extension=0 apache/hadoop:3 hdfs namenode
             ${RUN} --name data --ip 172.30.0.9 -e 'HDFS-SITE.XML_my_text=<a> & b=c' apache/hadoop:3 hdfs datanode`);
         await eventually("dfsadmin -report").toContain("Live datanodes (1)");
-        expect(await sh("docker exec data hdfs getconf -confKey my_text")).toBe("<a> & b=c");
         await sh("echo kept | docker exec -i data hadoop fs -put - '/viele Grüße'");
+    });
+
+    test("takes the usual variables, fits its class archive, and tells the Cluster panel its blocks", async () => {
+        expect(await sh("docker exec data hdfs getconf -confKey my_text")).toBe("<a> & b=c");
         expect(await reports(guest, hdfs)).toEqual({
             name: { complete: true, blocks: [{ file: "/viele Grüße", index: 0, addresses: ["172.30.0.9"] }] },
         });
@@ -38,7 +41,8 @@ describe("the image", () => {
 });
 
 describe("the cluster", () => {
-    const { said, testClocks } = usePlayground(HDFS_PLAYGROUND);
+    const playground = usePlayground(HDFS_PLAYGROUND);
+    const { said } = playground;
 
     test("each call of the resident tools has its own directory, options, streams and status", async () => {
         await said(
@@ -50,7 +54,7 @@ describe("the cluster", () => {
         expect(await said("echo unread | { hdfs dfs -test -e a; cat; }")).toBe("unread");
     });
 
-    testClocks(async name => {
+    testClocks(playground, async name => {
         const roundTrip = `echo '${name}' | hdfs dfs -D dfs.replication=3 -put -f - c && hdfs dfs -cat c`;
         await expect.poll(() => said(roundTrip), PATIENCE).toBe(name);
         await expect.poll(() => said("hdfs fsck c -files -blocks"), PATIENCE).toContain("Live_repl=3");

@@ -1,10 +1,8 @@
 // @tests-packs kafka
 // @prebuilt playground/kafka
 /** The image by itself, and the cluster that lessons start from. */
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
-import { openTarget, type OpenTarget } from "../../../src/authoring/solve-target";
-import { plainText } from "../../../src/base/plain-text";
 import { kafka } from "../../../src/cluster/systems/kafka";
 import { advanceClock } from "../../../src/guest/clock";
 import { openHeadless } from "../../../src/host/headless";
@@ -14,12 +12,11 @@ import { playgroundOf } from "../../../src/lesson/playground";
 import { preparedPath } from "../../../src/vm/machine";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
+import { PATIENCE, testClocks, usePlayground } from "../playground";
 import { useGuest } from "../test-guest";
 import { describeFiles } from "./describe-files";
 
 describeFiles(packNamed("kafka"));
-
-const PATIENCE = { timeout: 500_000, interval: 3_000 };
 
 describe("the image", () => {
     const guest = useGuest({ native: nativeIfPossible });
@@ -54,17 +51,12 @@ describe("the image", () => {
 });
 
 describe("the cluster", () => {
-    const lesson = playgroundOf(KAFKA_PLAYGROUND)!;
     const TOPICS = "kafka-topics.sh --bootstrap-server kafka1:9092";
-    let target: OpenTarget;
-    const sh = async (line: string) => {
-        const { code, output } = await target.type(line);
-        expect(code, `${line}\n${output}`).toBe(0);
-        return plainText(output).trim();
-    };
+    const playground = usePlayground(KAFKA_PLAYGROUND, () => fill("old"));
+    const { sh } = playground;
     const inSync = (topic: string) =>
         expect.poll(() => sh(`kcat -b kafka1 -m 60 -L -t ${topic} | grep -c 'isrs: .,.,.'`), PATIENCE).toBe("3");
-    const fill = async (topic: string) => {
+    const fill = async (topic: string): Promise<void> => {
         await sh(`${TOPICS} --create --topic ${topic} --partitions 3 --replication-factor 3`);
         await sh(`seq -f '%g:value' 100 | kcat -b kafka2 -m 60 -P -t ${topic} -K:`);
     };
@@ -76,15 +68,8 @@ describe("the cluster", () => {
         await inSync(topic);
     };
 
-    beforeAll(async () => {
-        target = await openTarget(lesson);
-        expect(await target.prepare(lesson.prepare!)).toBeUndefined();
-        await fill("old");
-    }, 2_400_000);
-    afterAll(() => target?.close());
-
     test("a tool in the shared JVM has its own status, streams and working directory", async () => {
-        await target.write("my files/client.properties", "client.id=mine\n");
+        await playground.target.write("my files/client.properties", "client.id=mine\n");
         expect(await sh(`(cd 'my files' && ${TOPICS} --command-config client.properties --list)`)).toContain("old");
         expect(await sh(`${TOPICS} --describe --topic 'no such' 2>errors; echo $?`)).toMatch(
             /^Error.*'no such'.*\s+1$/,
@@ -97,16 +82,7 @@ describe("the cluster", () => {
         expect(said).toContain("docker unpause client");
     });
 
-    test("works after the VM has stood still for ten minutes", async () => {
-        await target.pause(600);
-        await stillWorks("frozen");
-    });
-
-    test("works after a restore with the clock a year ahead", async () => {
-        await target.reload!("ahead");
-        await sh("date -s '+1 year'");
-        await stillWorks("ahead");
-    });
+    testClocks(playground, stillWorks, ["+1 year"]);
 });
 
 test("the cluster works on a computer whose clock is behind its checkpoint", async () => {

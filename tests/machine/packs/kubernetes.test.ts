@@ -1,14 +1,13 @@
 // @tests-packs kubernetes etcd nginx
-/** What lessons and students expect of the cluster. It starts from its prebuilt checkpoint if the image has one. */
+// @prebuilt playground/kubernetes
+/** What lessons and students expect of the cluster. */
 import * as v from "valibot";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openTarget, type OpenTarget } from "../../../src/authoring/solve-target";
-import { plainText } from "../../../src/base/plain-text";
+import { describe, expect, test } from "vitest";
 import { checkKinds } from "../../../src/checks/registry";
 import { packNamed } from "../../../src/image-builder/packs/list";
-import { onCluster } from "../../../src/lesson/cluster/on-cluster";
 import type { Step } from "../../../src/lesson/lesson";
-import { playground } from "../../../src/lesson/playground";
+import { KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { usePlayground } from "../playground";
 import { describeFiles } from "./describe-files";
 
 describeFiles(packNamed("kubernetes"));
@@ -53,32 +52,25 @@ spec:
 `;
 
 describe("the cluster", { timeout: 600_000 }, () => {
-    const lesson = onCluster({ ...playground, cluster: { kubernetes: true } });
-    let target: OpenTarget;
-    const sh = async (line: string) => {
-        const { code, output } = await target.type(line);
-        expect(code, `${line}\n${output}`).toBe(0);
-        return plainText(output).trim();
-    };
+    const playground = usePlayground(KUBERNETES_PLAYGROUND, deploy);
+    const { sh } = playground;
     const fetched = (address: string) => sh(`curl -sf --retry 30 --retry-delay 2 --retry-all-errors -m 10 ${address}`);
 
     const verdict = async (fields: object) => {
         const spec = v.parse(checkKinds.get("kubernetes")!.schema, fields);
         const step = { expect: [{ kind: "kubernetes", spec }], why: {} } as unknown as Step;
-        const { result } = (await target.check(step, { commands: [], answers: new Map(), began: 0 }))[0]!;
+        const { result } = (await playground.target.check(step, { commands: [], answers: new Map(), began: 0 }))[0]!;
         return "code" in result ? result.code : result.status;
     };
 
-    beforeAll(async () => {
-        target = await openTarget(lesson);
-        expect(await target.prepare(lesson.prepare!)).toBeUndefined();
+    async function deploy(): Promise<void> {
+        const { target } = playground;
         await target.write("Dockerfile", 'FROM busybox\nCOPY index.html /www/\nCMD ["httpd", "-f", "-h", "/www"]\n');
         await target.write("index.html", "built here\n");
         await target.write("all.yaml", MANIFEST);
         await sh("docker build -q -t built:1 . && kubectl apply -f all.yaml");
         await sh("kubectl wait --for=condition=Ready pod/web --timeout=300s");
-    }, 2_400_000);
-    afterAll(() => target?.close());
+    }
 
     test("a Pod runs an image that Docker built, and its NodePort answers", async () => {
         expect(await fetched("localhost:30080")).toBe("built here");
@@ -143,7 +135,8 @@ describe("the cluster", { timeout: 600_000 }, () => {
         ["a day behind", "-1 day"],
         ["two years ahead", "+2 years"],
     ])("a Job completes after a restore with the clock %s", async (name, shift) => {
-        await target.reload!(name);
+        playground.discardAfterTest();
+        await playground.target.reload!(name);
         const job = name.replaceAll(" ", "-");
         await sh(`date -s '${shift}' && kubectl create job ${job} --image=busybox -- wget -qO- web`);
         await sh(`kubectl wait --for=condition=Complete job/${job} --timeout=300s`);

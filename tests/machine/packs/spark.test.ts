@@ -4,8 +4,8 @@
 import { describe, expect, test } from "vitest";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import { SPARK_PLAYGROUND } from "../../../src/lesson/lesson-address";
-import { usePlayground } from "../cluster-roles/playground";
 import { nativeIfPossible } from "../machine";
+import { testClocks, usePlayground } from "../playground";
 import { useGuest } from "../test-guest";
 import { describeFiles } from "./describe-files";
 
@@ -27,7 +27,8 @@ END`);
 });
 
 describe("the cluster", () => {
-    const { said, testClocks } = usePlayground(SPARK_PLAYGROUND);
+    const playground = usePlayground(SPARK_PLAYGROUND);
+    const { said } = playground;
 
     test("cell keeps variables, reports errors, and interrupts the kernel when it is ended", async () => {
         expect(await said(`echo 'word = "Grüße"' | cell; cell word`)).toBe("'Grüße'");
@@ -35,7 +36,7 @@ describe("the cluster", () => {
         expect(await said("timeout 15 cell 'import time; time.sleep(9999)'; cell '6 * 7'")).toBe("42");
     });
 
-    testClocks(async () => {
+    testClocks(playground, async () => {
         const hosts = "sc.parallelize([1, 2], 2).map(lambda _: os.uname().nodename).collect()";
         expect(await said(`cell 'import os; print(*sorted(${hosts}))'`)).toContain("worker1 worker2");
     });
