@@ -24,7 +24,7 @@ import type { GoneBases } from "./site-image";
 type KeptLesson = Pick<LessonInHand, "engine" | "workspace">;
 
 export interface MachineKeeperOptions {
-    session: Pick<Session, "state" | "subscribe" | "keep" | "busy" | "commandsWait" | "worked" | "typed" | "renewed">;
+    session: Pick<Session, "state" | "subscribe" | "keep" | "busy" | "inputHold" | "worked" | "typed" | "renewed">;
     points: () => Promise<KeptPoints>;
     /** The lesson that the machine is in. */
     present(): KeptLesson;
@@ -119,7 +119,7 @@ export class MachineKeeper implements KeptMachines {
             before = now;
             if (!more || this.#options.present().engine !== engine) return;
             if (finished) return void this.#keepLatest();
-            void this.#keepQuietly({ reason: "step", step: current }, this.#options.session.commandsWait.hold());
+            void this.#keepQuietly({ reason: "step", step: current }, this.#options.session.inputHold.hold());
         });
     }
 
@@ -260,11 +260,11 @@ export class MachineKeeper implements KeptMachines {
     /** Never rejects. */
     async #keepQuietly(
         label: Pick<PointLabel, "reason"> & { step?: string },
-        releaseCommands = () => true,
+        releaseInput = () => true,
     ): Promise<boolean> {
         try {
             if (this.#options.session.state.kind !== "ready") return false;
-            await this.#keep(label, releaseCommands);
+            await this.#keep(label, releaseInput);
             return true;
         } catch (thrown) {
             const error = problem(thrown);
@@ -273,13 +273,13 @@ export class MachineKeeper implements KeptMachines {
             this.#options.onProblem(error);
             return false;
         } finally {
-            releaseCommands();
+            releaseInput();
         }
     }
 
-    #keep(label: Pick<PointLabel, "reason" | "name"> & { step?: string }, releaseCommands = () => true): Promise<void> {
+    #keep(label: Pick<PointLabel, "reason" | "name"> & { step?: string }, releaseInput = () => true): Promise<void> {
         const taken = deferred<void>();
-        const onTaken = () => (taken.resolve(), releaseCommands());
+        const onTaken = () => (taken.resolve(), releaseInput());
         const kept = this.#turn.then(() => this.#keepNow(label, onTaken));
         const ended = kept.catch(() => undefined); // the caller gets the error
         this.#turn = Promise.race([taken.promise, ended]); // the next does not wait until this one is written
@@ -287,7 +287,7 @@ export class MachineKeeper implements KeptMachines {
         return kept;
     }
 
-    /** `onTaken` is called when the guest stands still; false: it is not as it was when it should be kept. */
+    /** `onTaken` is called when the guest stands still; false: input has reached it since the step began. */
     async #keepNow(
         label: Pick<PointLabel, "reason" | "name"> & { step?: string },
         onTaken: () => boolean,
@@ -310,7 +310,7 @@ export class MachineKeeper implements KeptMachines {
             if (machine !== this.#machines && present().engine !== engine)
                 throw new DOMException("The lesson has left this machine.", "AbortError");
             const { at } = await session.keep({ step: current, ...label, lesson: lesson.id }, life => {
-                if (!onTaken()) throw new DOMException("Commands have begun since.", "AbortError");
+                if (!onTaken()) throw new DOMException("The student has skipped this checkpoint.", "AbortError");
                 const now = { at: Date.now(), engine: engine.memory, files: workspace.contents() };
                 return writePageMemory(amend({ ...life, ...now, terminals: terminals() }));
             });

@@ -28,7 +28,7 @@ import { isBusy } from "../vm/busy";
 import { takePrepared } from "../engine/prepared-lesson";
 import { GuestWatch } from "../guest/guest-watch";
 import { Lull } from "../guest/lull";
-import { CommandsWait } from "./commands-wait";
+import { InputHold } from "./input-hold";
 import { LessonInGuest, type GuestLesson } from "./lesson-in-guest";
 import { mark } from "./marks";
 import { newLife, type MachineLife } from "./machine-life";
@@ -91,7 +91,7 @@ export class Session implements Sandbox {
     readonly worked = new Signal<{ command: string; running: boolean }>();
     /** A terminal has received input: for a running command, or else at the shell's prompt. */
     readonly typed = new Signal<{ running: boolean }>();
-    readonly commandsWait = new CommandsWait(this.typed);
+    readonly inputHold = new InputHold();
     /** Another machine takes the place of the last one. */
     readonly renewed = new Signal<void>();
     #end: Stop = () => undefined;

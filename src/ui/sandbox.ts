@@ -67,8 +67,8 @@ export interface Sandbox extends Readable<SandboxState> {
     readonly warmUp: Readable<"idle" | "running" | "done">;
     /** Set while the machine waits, for example for a piece of its disk that the network does not deliver. */
     readonly stall: Readable<Stall | undefined>;
-    /** True for a moment after a step has passed: the machine is kept as it is before another command begins. */
-    readonly commandsWait: Readable<boolean>;
+    /** True after a step has passed, until the VM has paused for the next one's checkpoint. `skip` gives that up. */
+    readonly inputHold: Readable<boolean> & { skip(): void };
     /** Waits for the prompt. Rejects if the machine has failed or the signal aborts. */
     openShell(options: {
         terminal: number;

@@ -1,5 +1,6 @@
 <script lang="ts">
     import X from "@lucide/svelte/icons/x";
+    import { delay } from "../../base/abort";
     import Sentence from "../lesson/Sentence.svelte";
     import { waitsForInput } from "./held-by";
     import type { TerminalTab } from "./terminal-tab.svelte";
@@ -7,6 +8,8 @@
 
     /** What a terminal has to say below its lines: which commands wait, and for what; or something about the last one. */
     let { tab, terminals }: { tab: TerminalTab; terminals: Terminals } = $props();
+    /** Milliseconds. Input is usually held for less, and the note would only flash. */
+    const HELD_NOTE_AFTER = 700;
     const inside = $derived(tab.holder !== undefined && waitsForInput(tab.holder));
     const queued = $derived(tab.queued.join("; "));
 
@@ -17,7 +20,14 @@
     }
 </script>
 
-{#if tab.queued.length > 0}
+{#if tab.isHeld}
+    {#await delay(HELD_NOTE_AFTER) then}
+        <div class="note" role="status">
+            <span>Saving this step's checkpoint. Your input is sent right afterwards.</span>
+            <button class="button" onclick={() => tab.skipCheckpoint()}>Skip checkpoint</button>
+        </div>
+    {/await}
+{:else if tab.queued.length > 0}
     <div class="note" role="status">
         <span>
             {#if tab.holder === undefined}Runs in a moment: <code>{queued}</code>

@@ -18,3 +18,6 @@ export function withControl(text: string): string {
     if (text === " ") return "\0";
     return /^[a-z@[\\\]^_]$/i.test(text) ? String.fromCharCode(text.toUpperCase().charCodeAt(0) & 0x1f) : text;
 }
+
+/** Whether the terminal sends this by itself, to a program that has asked for its type, cursor, state or focus. */
+export const isTerminalReply = (data: string): boolean => /^\x1b\[(?:[?>]?[\d;]*[cnR]|[IO])$/.test(data);

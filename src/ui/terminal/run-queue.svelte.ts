@@ -61,7 +61,7 @@ export class RunQueue {
             for (let next = this.#waiting[0]; next && !over(); next = this.#waiting[0]) {
                 if (next.interrupt && shell.state.state.kind === "running") this.send(INTERRUPT);
                 await stateOf(shell, kind => kind === "prompt", signal);
-                await reached(this.parts.sandbox.commandsWait, waits => !waits, signal);
+                await reached(this.parts.sandbox.inputHold, held => !held, signal);
                 await this.#emptyPrompt(shell, signal);
                 if (shell.state.state.kind !== "prompt") continue;
                 if (over() || this.#waiting[0] !== next) continue;

@@ -8,7 +8,7 @@ import { Unicode11Addon } from "@xterm/addon-unicode11";
 import { WebLinksAddon } from "@xterm/addon-web-links";
 import { Terminal, type ITheme } from "@xterm/xterm";
 import "@xterm/xterm/css/xterm.css";
-import type { Bytes } from "../../base/bytes";
+import { concatBytes, decodeText, encodeText, type Bytes } from "../../base/bytes";
 import { Lifetime } from "../../base/lifetime";
 import type { Finder } from "./finder";
 import type { Found } from "./found";
@@ -93,6 +93,8 @@ export class Screen {
     readonly #serialize = new SerializeAddon();
     readonly #lifetime = new Lifetime();
     readonly #pacer = new Pacer((chunk, parsed) => this.#terminal.write(chunk, parsed));
+    /** Written, but still with the pacer or in xterm.js's own queue. */
+    readonly #unparsed: (Bytes | string)[] = [];
     readonly #options: ScreenOptions;
     #finder: Promise<Finder> | undefined;
     #dark: boolean;
@@ -185,12 +187,20 @@ export class Screen {
     }
 
     write(chunk: Bytes | string, parsed?: () => void): void {
-        this.#pacer.write(chunk, parsed);
+        this.#unparsed.push(chunk);
+        this.#pacer.write(chunk, () => {
+            this.#unparsed.shift();
+            parsed?.();
+        });
     }
 
-    /** A text that shows the same when it is written to an empty screen: last lines, colours, modes. */
+    /**
+     * A text that shows the same when it is written to an empty screen: last lines, colours, modes. It covers all that
+     * was written, whether or not that is drawn yet.
+     */
     get text(): string {
-        return this.#serialize.serialize({ scrollback: KEPT_LINES });
+        const unparsed = this.#unparsed.map(chunk => (typeof chunk === "string" ? encodeText(chunk) : chunk));
+        return this.#serialize.serialize({ scrollback: KEPT_LINES }) + decodeText(concatBytes(unparsed));
     }
 
     focus(): void {

@@ -7,13 +7,14 @@ import { hostOfTerminal, type LessonCluster } from "../../lesson/cluster/cluster
 import type { Notices } from "../common/notices.svelte";
 import { explain } from "../common/explain";
 import type { Settings } from "../common/settings.svelte";
+import { Watched } from "../common/watched.svelte";
 import type { Sandbox, TerminalShell } from "../sandbox";
 import type { Found } from "./found";
 import { withControl, type TouchKey } from "./keys";
 import { newShell, TIDY, type NewShell } from "./new-shell";
-import { Outbox } from "./outbox";
+import { Outbox } from "./outbox.svelte";
 import { placeOfTerminal } from "./places";
-import { pump, type Sink } from "./pump";
+import { pump } from "./pump";
 import { remarkOn, type Remark } from "./remark";
 import { entered, INTERRUPT, RunQueue, SET_ASIDE } from "./run-queue.svelte";
 import type { Screen, ScreenOptions } from "./screen";
@@ -67,7 +68,10 @@ export interface TerminalMemory {
     active: boolean;
     /** As `Screen.text`. */
     screen: string;
-    /** As of what the screen shows. undefined: the shell had ended, or there was none yet. */
+    /**
+     * As of the output that the page had read, and so of the commands that it had counted: output after that is read
+     * again on a restore. undefined: the shell had ended, or there was none yet.
+     */
     shell?: ShellMemory | undefined;
 }
 
@@ -87,9 +91,7 @@ export class TerminalTab {
     #phase = $state<TerminalPhase>("waiting");
     #screen = $state.raw<TerminalScreen>();
     #shell: TerminalShell | undefined;
-    /** The shell as of the output that the screen has taken. */
-    #seen: ShellMemory | undefined;
-    /** What the tab continues, until the screen shows it. */
+    /** What the tab continues, until it knows whether the machine still has that shell. */
     #recalled: RecalledTerminal | undefined;
     #wantsFocus = false;
     #found = $state.raw<Found>();
@@ -103,6 +105,7 @@ export class TerminalTab {
     readonly #line = new TypedLine();
     readonly #queue: RunQueue;
     readonly #outbox: Outbox;
+    readonly #inputHold: Watched<boolean>;
     #end = new AbortController();
 
     constructor(
@@ -112,7 +115,8 @@ export class TerminalTab {
     ) {
         this.#recalled = recalled;
         this.#queue = new RunQueue(parts, this.#line, data => this.#type(data));
-        this.#outbox = new Outbox(parts.sandbox.commandsWait, thrown => {
+        this.#inputHold = new Watched(parts.sandbox.inputHold);
+        this.#outbox = new Outbox(parts.sandbox.inputHold, thrown => {
             if (!this.#end.signal.aborted) explain(parts.notices, thrown);
         });
     }
@@ -121,7 +125,7 @@ export class TerminalTab {
     memory(active: boolean): TerminalMemory {
         const { number } = this;
         if (this.#recalled) return { ...this.#recalled, active };
-        return { number, active, screen: this.#screen?.text ?? "", shell: this.#seen };
+        return { number, active, screen: this.#screen?.text ?? "", shell: this.#shell?.memory };
     }
 
     get title(): string {
@@ -157,6 +161,16 @@ export class TerminalTab {
 
     get queued(): readonly string[] {
         return this.#queue.texts;
+    }
+
+    /** Whether keys or commands wait for a step's checkpoint. */
+    get isHeld(): boolean {
+        return this.#inputHold.state && (!this.#outbox.isEmpty || this.queued.length > 0);
+    }
+
+    skipCheckpoint(): void {
+        this.parts.sandbox.inputHold.skip();
+        this.focus();
     }
 
     /** What the last search has found. */
@@ -218,10 +232,10 @@ export class TerminalTab {
         try {
             const screen = await this.#makeScreen();
             if (signal.aborted) return;
-            const shell = (await this.#resume(screen, signal)) ?? (await this.#open(screen, signal));
+            const resumed = await this.#resume(screen, signal).finally(() => (this.#recalled = undefined));
+            const shell = resumed ?? (await this.#open(screen, signal));
             this.#shell = shell;
             this.#outbox.open(shell);
-            this.#seen ??= shell.memory;
             if (shell.state.state.kind === "running") this.#holder = shell.state.state.command.trim();
             shell.state.subscribe(state => {
                 if (!signal.aborted) this.#holder = state.kind === "running" ? state.command.trim() : undefined;
@@ -236,16 +250,7 @@ export class TerminalTab {
             shell.resize(screen.size.columns, screen.size.rows);
             this.#phase = "open";
             void this.#queue.type(shell, signal);
-            const sink: Sink = {
-                write: (chunk, parsed) => {
-                    const { memory } = shell;
-                    screen.write(chunk, () => {
-                        this.#seen = memory;
-                        parsed();
-                    });
-                },
-            };
-            await pump(shell.output, sink, signal);
+            await pump(shell.output, screen, signal);
             const code = await shell.exit;
             if (signal.aborted) return;
             screen.write(
@@ -259,7 +264,6 @@ export class TerminalTab {
         }
         this.#shell = undefined;
         this.#outbox.close();
-        this.#seen = undefined;
         this.#phase = "ended";
     }
 
@@ -271,8 +275,7 @@ export class TerminalTab {
     async #resume(screen: TerminalScreen, signal: AbortSignal): Promise<TerminalShell | undefined> {
         const recalled = this.#recalled;
         if (!recalled) return undefined;
-        this.#seen = recalled.shell;
-        screen.write(recalled.screen, () => (this.#recalled = undefined));
+        screen.write(recalled.screen);
         if (!recalled.shell) {
             if (recalled.screen !== "") screen.write(newShell("ended"));
             return undefined;
@@ -280,10 +283,8 @@ export class TerminalTab {
         this.#outbox.expect();
         const options = { terminal: this.number, ...screen.size, signal };
         const shell = await this.parts.sandbox.resumeShell(options, recalled.shell);
-        if (!shell) {
-            this.#seen = undefined;
-            screen.write(newShell("lost"));
-        } else if (shell.state.state.kind === "prompt") {
+        if (!shell) screen.write(newShell("lost"));
+        else if (shell.state.state.kind === "prompt") {
             if (recalled.emptyPrompt) this.#outbox.sendFirst(SET_ASIDE);
             else this.#line.resume();
         }
@@ -341,7 +342,6 @@ export class TerminalTab {
         this.#shell?.close();
         this.#shell = undefined;
         this.#outbox.close();
-        this.#seen = undefined;
         this.#recalled = undefined;
         this.#holder = undefined;
         this.#remark = undefined;

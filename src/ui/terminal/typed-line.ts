@@ -1,3 +1,5 @@
+import { isTerminalReply } from "./keys";
+
 /** What the student has typed at the prompt and not run, as far as their keys tell. */
 export class TypedLine {
     #text = "";
@@ -24,7 +26,7 @@ export class TypedLine {
     }
 
     take(data: string): void {
-        if (/^\x1b\[(?:[?>]?[\d;]*[cnR]|[IO])$/.test(data)) return; // the terminal answers a program
+        if (isTerminalReply(data)) return;
         // pasted lines stand at the prompt until Enter is pressed
         const pasted = /^\x1b\[200~(.*)\x1b\[201~$/s.exec(data)?.[1];
         if (pasted !== undefined) this.#text += pasted;

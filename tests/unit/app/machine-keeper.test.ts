@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { lastPoint, readNote, writeNote } from "../../../src/app/last-machine";
-import { CommandsWait } from "../../../src/app/commands-wait";
+import { InputHold } from "../../../src/app/input-hold";
 import { MachineKeeper } from "../../../src/app/machine-keeper";
 import { newLife } from "../../../src/app/machine-life";
 import { recalled, recallLesson } from "../../../src/app/recall";
@@ -27,15 +27,14 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
     const engine = await createEngine({ lesson, progress: storage.progress, check: passes });
     const workspace = await createWorkspace({ lesson: lesson.id, start: lesson.start, store: storage.workspace });
     const life = newLife();
-    const typed = new Signal<{ running: boolean }>();
     const states = new Store<SandboxState>({ kind: "starting", stage: "agent", loaded: 0, total: 0 });
     const session = {
         state: { kind: "ready", docker: true, fallback: undefined } as SandboxState,
         subscribe: (listener: (state: SandboxState) => void) => states.subscribe(listener),
         worked: new Signal<{ command: string; running: boolean }>(),
-        typed,
+        typed: new Signal<{ running: boolean }>(),
         renewed: new Signal<void>(),
-        commandsWait: new CommandsWait(typed),
+        inputHold: new InputHold(),
         refuses: undefined as DrydockError | undefined,
         busy: async () => false,
         async keep(label: PointLabel, page: (of: typeof life) => string) {
@@ -122,7 +121,7 @@ describe("the keeper of machines", () => {
         await expect.poll(leaves).toBe(true);
     });
 
-    test("commands wait until the start of a step is kept", async () => {
+    test("input is held until the start of a step is kept", async () => {
         const { keeper, engine, session, labels } = await opened();
         const earlier = deferred<void>();
         const keep = vi.spyOn(session, "keep").mockImplementationOnce(async () => {
@@ -131,22 +130,22 @@ describe("the keeper of machines", () => {
         });
         const named = keeper.keep("mine").catch(() => undefined);
         await expect.poll(() => keep.mock.calls).toHaveLength(1);
-        expect(session.commandsWait.state).toBe(false);
+        expect(session.inputHold.state).toBe(false);
         await engine.check("write");
-        expect(session.commandsWait.state).toBe(true);
+        expect(session.inputHold.state).toBe(true);
         earlier.resolve();
         await named;
         await expect.poll(labels).toEqual(["step build"]);
-        expect(session.commandsWait.state).toBe(false);
+        expect(session.inputHold.state).toBe(false);
         session.refuses = full;
         await engine.check("build");
-        await expect.poll(() => session.commandsWait.state).toBe(false);
+        await expect.poll(() => session.inputHold.state).toBe(false);
     });
 
     test.each([
-        ["is not saved as the start of a step once the student has typed", true, []],
-        ["is saved as the start of a step if the student has typed nothing", false, ["step build"]],
-    ])("a late checkpoint %s", async (_name, types, saved) => {
+        ["is saved as the start of a step, however long input has to be held", false, ["step build"]],
+        ["is not saved as the start of a step once the student has skipped it", true, []],
+    ])("a late checkpoint %s", async (_name, skips, saved) => {
         const { keeper, engine, session, labels, problems } = await opened();
         vi.useFakeTimers();
         try {
@@ -154,13 +153,15 @@ describe("the keeper of machines", () => {
             vi.spyOn(session, "keep").mockReturnValueOnce(earlier.promise);
             const named = keeper.keep("mine").catch(() => undefined);
             await engine.check("write");
-            await vi.advanceTimersByTimeAsync(10_000);
-            expect(session.commandsWait.state).toBe(false); // the student is not kept waiting for ever
-            if (types) session.typed.emit({ running: false });
+            await vi.advanceTimersByTimeAsync(600_000);
+            expect(session.inputHold.state).toBe(true);
+            if (skips) session.inputHold.skip();
+            expect(session.inputHold.state).toBe(!skips);
             earlier.reject(full);
             await named;
             await keeper.idle();
             expect((await labels()).filter(label => label.startsWith("step"))).toEqual(saved);
+            expect(session.inputHold.state).toBe(false);
             expect(problems).toEqual([]);
         } finally {
             vi.useRealTimers();

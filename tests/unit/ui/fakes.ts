@@ -2,6 +2,7 @@
  * In-memory parts for the interface's tests: they implement our seams; the workspace and the engine are the real ones.
  */
 import type { ShellEvent, ShellMemory, ShellState } from "../../../src/agent/shell";
+import { InputHold } from "../../../src/app/input-hold";
 import { encodeText, type Bytes } from "../../../src/base/bytes";
 import { Signal, Store } from "../../../src/base/store";
 import type { ContainerDetails } from "../../../src/docker/docker";
@@ -187,7 +188,7 @@ export class FakeSandbox extends Store<SandboxState> implements Sandbox {
     readonly usage = new Store<GuestUsage | undefined>(undefined);
     readonly warmUp = new Store<"idle" | "running" | "done">("idle");
     readonly stall = new Store<Stall | undefined>(undefined);
-    readonly commandsWait = new Store(false);
+    readonly inputHold = new InputHold();
     readonly shells: FakeShell[] = [];
     restarts = 0;
     /** Numbers of terminals that the machine was kept with. */

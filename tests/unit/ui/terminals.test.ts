@@ -91,20 +91,32 @@ describe("terminals", () => {
         await waitFor(() => expect(sandbox.shells[0]?.typed).toEqual(["\u0005\u0015", "l", "s"]));
     });
 
-    test("a command that is entered while the machine is being kept begins afterwards", async () => {
-        let press: ((data: string) => void) | undefined;
-        const { workbench, sandbox } = await makeWorkbench(makeLesson([makeStep("one")]), {
-            onScreen: options => (press = options.onData),
-        });
-        workbench.start();
-        await waitFor(() => expect(workbench.terminals.active?.phase).toBe("open"));
+    test("nothing that is typed reaches the shell before a step's checkpoint; the terminal's own replies do", async () => {
+        const { sandbox, type } = await typing();
         const { typed } = sandbox.shells[0]!;
-        sandbox.commandsWait.set(true);
-        for (const key of ["l", "s", "\r", "p"]) press!(key);
-        expect(typed).toEqual(["l", "s"]);
-        sandbox.commandsWait.set(false);
-        expect(typed).toEqual(["l", "s", "\r", "p"]);
+        const release = sandbox.inputHold.hold();
+        for (const key of ["\u0003", "l", "\x1b[1;1R", "s", "\r", "p"]) type(key);
+        expect(typed).toEqual(["\x1b[1;1R"]);
+        expect(release()).toBe(true);
+        expect(typed.slice(1)).toEqual(["\u0003", "l", "s", "\r", "p"]);
     });
+
+    test.each(["typed", "run"])(
+        "a command that is %s says which checkpoint it waits for, and can skip it",
+        async how => {
+            const { workbench, sandbox, type } = await typing();
+            const release = sandbox.inputHold.hold();
+            if (how === "typed") type("ls\r");
+            else void workbench.terminals.run("ls");
+            await screen.findByText(/Saving this step's checkpoint/, {}, { timeout: 20_000 });
+            await expectAccessible(document.body);
+            expect(sandbox.shells[0]!.typed).toEqual([]);
+            screen.getByRole("button", { name: "Skip checkpoint" }).click();
+            await waitFor(() => expect(sandbox.shells[0]!.typed).toEqual(["ls\r"]));
+            await waitFor(() => expect(screen.queryByRole("status")).toBeNull());
+            expect(release()).toBe(false);
+        },
+    );
 
     test("a shell that had ended before is replaced, and the screen says so", async () => {
         await opened({ terminals: [{ number: 1, active: true, screen: "(press Enter for a new one)" }] });

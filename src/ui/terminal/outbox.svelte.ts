@@ -2,17 +2,22 @@
 import type { Stop } from "../../base/lifetime";
 import type { Readable } from "../../base/store";
 import type { TerminalShell } from "../sandbox";
+import { isTerminalReply } from "./keys";
 
 export class Outbox {
     #shell: Pick<TerminalShell, "write"> | undefined;
     #expected = false;
-    #waiting: string[] = [];
+    #waiting = $state.raw<readonly string[]>([]);
     #stop: Stop | undefined;
 
     constructor(
-        private readonly commandsWait: Readable<boolean>,
+        private readonly inputHold: Readable<boolean>,
         private readonly onError: (thrown: unknown) => void,
     ) {}
+
+    get isEmpty(): boolean {
+        return this.#waiting.length === 0;
+    }
 
     /** A shell is on its way: what is typed from now on is for it. */
     expect(): void {
@@ -21,7 +26,7 @@ export class Outbox {
 
     open(shell: Pick<TerminalShell, "write">): void {
         this.#shell = shell;
-        this.#stop = this.commandsWait.subscribe(() => this.#flush());
+        this.#stop = this.inputHold.subscribe(() => this.#flush());
         this.#flush();
     }
 
@@ -35,18 +40,21 @@ export class Outbox {
 
     send(data: string): void {
         if (!this.#shell && !this.#expected) return;
-        const begins = /[\r\n]/.test(data);
-        if (!this.#shell || this.#waiting.length > 0 || (begins && this.commandsWait.state)) this.#waiting.push(data);
-        else this.#write(data);
+        // nobody has typed a reply, and the program that asked for it waits only briefly
+        if (this.#shell && (!this.inputHold.state || isTerminalReply(data))) this.#write(data);
+        else this.#waiting = [...this.#waiting, data];
     }
 
     /** For what must come before all that waits. */
     sendFirst(data: string): void {
-        this.#waiting.unshift(data);
+        this.#waiting = [data, ...this.#waiting];
     }
 
     #flush(): void {
-        if (!this.commandsWait.state) for (const data of this.#waiting.splice(0)) this.#write(data);
+        if (this.inputHold.state) return;
+        const waiting = this.#waiting;
+        this.#waiting = [];
+        for (const data of waiting) this.#write(data);
     }
 
     #write(data: string): void {
