@@ -69,7 +69,7 @@ export class DrivenStudent {
         return this.sees(".xterm-rows", text);
     }
 
-    /** Types a command that must exit with status 0. */
+    /** Types a command that must be the next to exit, with status 0. */
     async run(command: string): Promise<void> {
         const exited = () =>
             this.driver.evaluate(() =>
@@ -81,13 +81,10 @@ export class DrivenStudent {
         await this.click(".xterm-screen");
         await this.driver.type(command);
         await this.driver.press("Enter");
-        // by its beginning: after a reload, the page may count the last command of the restored terminal once more
-        const found = async () =>
-            (await exited()).slice(before).find(one => one.command.startsWith(command.slice(0, 8)));
-        const { code } = await this.waitFor(command, found, VM_PATIENCE);
-        if (code === 0) return;
+        const next = await this.waitFor(command, async () => (await exited())[before], VM_PATIENCE);
+        if (next.command === command && next.code === 0) return;
         const shown = await this.driver.evaluate(() => document.querySelector<HTMLElement>(".xterm-rows")?.innerText);
-        throw new Error(`${command} exited with ${code}:\n${shown}`);
+        throw new Error(`After typing "${command}", "${next.command}" exited with ${next.code}:\n${shown}`);
     }
 
     async openStep(title: string): Promise<void> {
