@@ -60,14 +60,24 @@ export default defineConfig({
         previewRunner({ plugins: [notePackages()] }),
         offlineWorker([notePackages()]),
     ],
-    // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
-    resolve: { alias: { "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker" } },
+    resolve: {
+        alias: {
+            // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
+            "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker",
+            // as dockerfile-language-service imports it
+            "./dockerRegistryClient": join(import.meta.dirname, "src/ui/editor/dockerfile-registry-client.ts"),
+        },
+    },
     build: {
         outDir: "../../dist",
         emptyOutDir: true,
         target: "es2022",
         sourcemap: true,
+        // kB. The largest chunks are Monaco's layers and its YAML worker (1,060), which load after the VM has started.
+        chunkSizeWarningLimit: 1_200,
         rolldownOptions: {
+            // it reports on the computer's load, not on the page
+            checks: { bundlerTimings: false },
             input: documents,
             output: { codeSplitting: { groups: [loader, runtime, ...editorLayers, libraries] } },
         },
