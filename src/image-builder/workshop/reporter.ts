@@ -1,4 +1,5 @@
 /** What a build tells the person who waits for it. */
+import { LiveLines } from "./live-lines";
 
 export interface StageReport {
     /** A few words on how far the stage is: "18 of 61 MB". The latest is shown. */
@@ -30,13 +31,6 @@ interface Line {
     started: number;
 }
 
-/** Milliseconds between two updates of the live lines. */
-const REDRAW = 200;
-/**
- * Without a terminal, a long stage prints a line this often, in milliseconds: a log must show that the build is alive.
- */
-const HEARTBEAT = 20_000;
-
 /**
  * Live lines on a terminal (one for each running stage), plain lines elsewhere. Finally, a table of the stages that
  * were built.
@@ -44,47 +38,18 @@ const HEARTBEAT = 20_000;
 export function createReporter(out: NodeJS.WriteStream): Reporter {
     const running = new Set<Line>();
     const finished: { stage: string; how: string; milliseconds: number }[] = [];
-    const live = out.isTTY === true;
-    let drawn = 0;
-
-    const clear = () => {
-        if (drawn > 0) out.write(`\x1b[${drawn}A\x1b[J`);
-        drawn = 0;
-    };
-    const draw = () => {
-        if (!live) return;
-        clear();
-        const columns = out.columns ?? 80;
-        for (const line of running) {
-            out.write(
-                `${`  ${line.stage.padEnd(14)} ${seconds(Date.now() - line.started).padStart(12)}  ${line.text}`.slice(0, columns - 1)}\n`,
-            );
-            drawn++;
-        }
-    };
-    const say = (text: string) => {
-        clear();
-        out.write(`${text}\n`);
-        draw();
-    };
-    const timer = setInterval(
-        () => {
-            if (live) draw();
-            else
-                for (const line of running)
-                    out.write(
-                        `  ${line.stage}: ${seconds(Date.now() - line.started)}${line.text ? `, ${line.text}` : ""}\n`,
-                    );
-        },
-        live ? REDRAW : HEARTBEAT,
+    const live = new LiveLines(out, () =>
+        [...running].map(({ stage, started, text }) =>
+            `  ${stage.padEnd(14)} ${seconds(Date.now() - started).padStart(12)}  ${text}`.trimEnd(),
+        ),
     );
-    timer.unref();
+    const say = (text: string): void => live.say(text);
 
     return {
         begin(stage) {
             const line: Line = { stage, text: "", started: Date.now() };
             running.add(line);
-            if (!live) out.write(`  ${stage} ...\n`);
+            if (!live.isLive) say(`  ${stage} ...`);
             const finish = (how: string) => {
                 running.delete(line);
                 const milliseconds = Date.now() - line.started;
@@ -103,8 +68,7 @@ export function createReporter(out: NodeJS.WriteStream): Reporter {
         },
         note: say,
         end() {
-            clearInterval(timer);
-            clear();
+            live.end();
             const built = finished.filter(stage => stage.how === "built");
             if (built.length > 0) {
                 out.write("\n");

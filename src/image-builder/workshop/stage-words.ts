@@ -1,0 +1,36 @@
+/** What a stage does, for people who wait for it and know neither its name nor its key. */
+
+const WORDS: readonly (readonly [RegExp, string])[] = [
+    [/^kernel$/, "Compiling the Linux kernel"],
+    [/^(guest-root|guest-git)$/, "Installing Debian and Docker"],
+    [/^(agent|runtime)$/, "Compiling Drydock's programs for the VM"],
+    [/^(emulator|bios)$/, "Preparing the emulator"],
+    [/^trust$/, "Creating certificates"],
+    [/^base-root$/, "Installing Debian for the container images"],
+    [/^hub-(.+)$/, "Building the $1 image"],
+    [/^(bundle-images|images-.+|pack-.+|preloaded)$/, "Packing images and packages"],
+    [/^(wheels|wheels-.+|pip-wheels|compiled-wheels)$/, "Fetching Python packages"],
+    [/^(debs|image-debs|icu)$/, "Fetching Debian packages"],
+    [/^npm-packages$/, "Fetching npm packages"],
+    [/^go-modules$/, "Fetching Go modules"],
+    [/^jars-.+$/, "Fetching Java libraries"],
+    [/^kubernetes-programs$/, "Compiling Kubernetes"],
+    [/^(disk|chunks)$/, "Writing the VM's disk"],
+    [/^snapshot$/, "Booting the VM for its snapshot"],
+    [/^base$/, "Compressing the VM image"],
+    [/^rehearsal(-.+)?$/, "Precompiling common commands"],
+    [/^lesson-playground-.+$/, "Starting the cluster for its checkpoint"],
+    [/^lesson-.+$/, "Running a lesson's setup for its checkpoint"],
+    [/^.+\.download$/, "Downloading the VM image"],
+];
+
+/** "kernel" for the folder or lock "kernel-8313f2daceaeaf46b883". */
+export const stageOfFolder = (folder: string): string => folder.replace(/-[0-9a-f]{20}$/, "");
+
+/** `progress`: the stage's own report. Only a count is taken from it: the rest is output of build tools. */
+export function stageWords(stage: string, progress = ""): string {
+    const known = WORDS.find(([pattern]) => pattern.test(stage));
+    const words = known ? stage.replace(...known) : "Building a part of the VM image";
+    const count = /\b\d+( %| of \d+)/.exec(progress)?.[0];
+    return count === undefined ? words : `${words}, ${count}`;
+}
