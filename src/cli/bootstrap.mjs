@@ -6,13 +6,22 @@ import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { homedir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { whyNoBuild } from "../host/build-host.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
+const argv = process.argv.slice(2);
+const { engines, version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+
+if (argv[0] === "--version") {
+    console.log(version);
+    process.exit(0);
+}
+
 // `engines` has the form "^20.19.0 || ^22.13.0 || >=24.0.0": the versions that every locked package accepts.
-const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const ranges = engines.node.split(" || ").map(range => {
     const [major, minor] = range.match(/\d+/g).map(Number);
     return { major, minor, open: range.startsWith(">=") };
@@ -28,10 +37,26 @@ if (!ranges.some(range => (major === range.major ? minor >= range.minor : range.
     process.exit(1);
 }
 
+/** Whether the command is certain to build the VM image. The command line itself refuses the other cases. */
+function buildsImage() {
+    if (argv.includes("--help") || argv.includes("-h")) return false;
+    if ((argv[0] === "image" && argv[1] === "build") || argv.join(" ") === "test") return true;
+    // These take an image from `image use` if the cache (src/host/cache.ts) has one. Under sudo it is another user's.
+    if (!["start", "site"].includes(argv[0]) || process.env.SUDO_UID) return false;
+    const { DRYDOCK_CACHE, XDG_CACHE_HOME } = process.env;
+    const cache = DRYDOCK_CACHE || join(XDG_CACHE_HOME || join(homedir(), ".cache"), "drydock");
+    return !existsSync(join(cache, "images", "current"));
+}
+
 function installPackages(lock) {
     const digest = createHash("sha256").update(readFileSync(lock)).digest("hex");
     const mark = join(root, "node_modules", ".drydock-installed");
     if (existsSync(mark) && readFileSync(mark, "utf8") === digest) return;
+    const why = whyNoBuild();
+    if (why && buildsImage()) {
+        console.error(`${why.message}\n${why.advice}   [${why.code}]`);
+        process.exit(1);
+    }
     console.error("Installing npm packages (once; about half a minute) ...");
     // npm is a .cmd file on Windows, which only a shell can start
     const install = spawnSync("npm ci --no-audit --no-fund --loglevel=error", {
@@ -69,7 +94,7 @@ const child = spawn(
         pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href,
         "--disable-warning=ExperimentalWarning",
         join(root, "src/cli/main.ts"),
-        ...process.argv.slice(2),
+        ...argv,
     ],
     { env, stdio: "inherit" },
 );

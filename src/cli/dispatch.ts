@@ -5,17 +5,17 @@ import type { Command } from "./command";
 /** By name. Each is loaded only when needed. */
 export type Commands = Record<string, () => Promise<Command>>;
 
-/** Resolves to the exit status. */
-export async function dispatch(commands: Commands, argv: string[]): Promise<number> {
+/** Resolves to the exit status. `more`: further lines of the help. */
+export async function dispatch(commands: Commands, argv: string[], more: readonly string[] = []): Promise<number> {
     try {
-        return await run(commands, argv);
+        return await run(commands, argv, more);
     } catch (thrown) {
         explain(thrown);
         return 1;
     }
 }
 
-async function run(commands: Commands, argv: string[]): Promise<number> {
+async function run(commands: Commands, argv: string[], more: readonly string[]): Promise<number> {
     const [name, ...rest] = argv;
     if (name === undefined || name === "--help" || name === "-h" || name === "help") {
         console.log("Drydock: a real Docker engine in a browser tab.\n\nnpm run drydock -- <command> [options]\n");
@@ -24,6 +24,7 @@ async function run(commands: Commands, argv: string[]): Promise<number> {
             console.log(`  ${command.name.padEnd(9)} ${command.summary}`);
         }
         console.log("\n`npm run drydock -- <command> --help` explains a command.");
+        for (const line of more) console.log(line);
         return name === undefined ? 2 : 0;
     }
     const load = Object.hasOwn(commands, name) ? commands[name] : undefined;

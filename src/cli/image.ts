@@ -13,7 +13,6 @@ import { packNamed, packs } from "../image-builder/packs/list";
 import { writeLock } from "../image-builder/pins/write-lock";
 import { createReporter, megabytes } from "../image-builder/workshop/reporter";
 import { withBuilder } from "./build/builder";
-import { requireBuildHost } from "./build/fixed-image";
 import { useImage } from "./image-use";
 import { pruneCommand } from "./prune";
 
@@ -23,7 +22,7 @@ export const image: Command = {
     help: `npm run drydock -- image <build|packs|prepare|use|lock|prune|packages>
 
   build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
-                 named packs ("core" alone is the least). Needs Linux and root, and calls sudo
+                 named packs ("core" alone is the least). Needs x86-64 Linux and root, and calls sudo
     --all        everything: the lessons' prebuilt checkpoints too
     --force      build every stage again
     --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
@@ -87,7 +86,6 @@ async function build(argv: string[]): Promise<number> {
     });
     if (values.all && positionals.length > 0) throw usage("image", "--all builds every pack, so name none");
     const wanted = (positionals.length > 0 ? positionals.map(packNamed) : packs).map(pack => pack.name);
-    requireBuildHost();
     installDebianPackages(await imageHostPackages());
     const built = await withBuilder(async (builder, building) => {
         const built = await builder.image({ packs: wanted, force: values.force, locked: values.locked }, building);

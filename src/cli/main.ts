@@ -37,4 +37,7 @@ const commands: Commands = {
 if (!isCheckout) for (const name of ["test", "bench", "page"]) delete commands[name];
 
 printCommandAs(typedCommand());
-process.exitCode = await dispatch(commands, process.argv.slice(2));
+// bootstrap.mjs handles --version, before it installs anything
+process.exitCode = await dispatch(commands, process.argv.slice(2), [
+    "`npm run drydock -- --version` prints the version.",
+]);

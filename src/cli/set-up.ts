@@ -10,7 +10,7 @@ import { ensureGo } from "../image-builder/workshop/go-toolchain";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { ensurePage } from "../server/page";
 import { withBuilder, type Builder } from "./build/builder";
-import { fixedImage, isFixed, lacksPacks, missingPacks, requireBuildHost } from "./build/fixed-image";
+import { fixedImage, isFixed, lacksPacks, missingPacks } from "./build/fixed-image";
 
 export interface Needs {
     image?: boolean;
@@ -29,7 +29,6 @@ export interface Needs {
 }
 
 export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
-    if (needs.image) requireBuildHost();
     const packages = new Set<string>();
     if (needs.browser && !findProgram("chromium")) packages.add("chromium");
     if (needs.skopeo && !findProgram("skopeo")) packages.add("skopeo");

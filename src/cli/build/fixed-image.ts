@@ -1,24 +1,13 @@
 /** Images to which no pack can be added here: those taken from a site, and all on a system that cannot build. */
 import { DrydockError } from "../../base/errors";
+import { whyNoBuild } from "../../host/build-host.mjs";
 import { currentImage, type BuiltImage } from "../../host/current-image";
 import { originOf } from "../../host/image-origin";
 import type { Lesson } from "../../lesson/lesson";
 import { packsOfLesson } from "../../authoring/lesson-packs";
 
-const canBuild = (): boolean => process.platform === "linux";
-
-/** Throws "image.needs-linux". */
-export function requireBuildHost(): void {
-    if (!canBuild())
-        throw new DrydockError(
-            "image.needs-linux",
-            "The VM image can only be built on Linux.",
-            "Take the image of a published Drydock site instead: npm run drydock -- image use FOLDER|URL",
-        );
-}
-
 export const isFixed = async ({ folder }: BuiltImage): Promise<boolean> =>
-    !canBuild() || (await originOf(folder)) !== undefined;
+    whyNoBuild() !== undefined || (await originOf(folder)) !== undefined;
 
 /** The current image, if it is to be used as it is; undefined if one is to be built or brought up to date. */
 export async function fixedImage(): Promise<BuiltImage | undefined> {

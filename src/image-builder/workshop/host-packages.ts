@@ -2,6 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { DrydockError } from "../../base/errors";
+import { whyNoBuild } from "../../host/build-host.mjs";
 
 export interface HostNeed {
     /** A program on PATH, or an absolute path that must exist. */
@@ -57,10 +59,15 @@ export function findHostProgram(name: string): string | undefined {
 const present = (need: string): boolean =>
     need.startsWith("/") ? existsSync(need) : findHostProgram(need) !== undefined;
 
-/** Debian packages that still have to be installed. `agentOnly`: only what the guest agent's native tests need. */
+/**
+ * Debian packages that still have to be installed. `agentOnly`: only what the guest agent's native tests need. Otherwise
+ * it rejects with "image.needs-linux" on a computer that no package would enable to build.
+ */
 export async function imageHostPackages(options: { agentOnly?: boolean } = {}): Promise<string[]> {
     const missing = new Set<string>();
     if (!options.agentOnly) {
+        const why = whyNoBuild();
+        if (why) throw new DrydockError(why.code, why.message, why.advice);
         for (const need of hostPackages) if (!present(need.find)) missing.add(need.debianPackage);
         if (!pipPython()) missing.add("python3-pip");
     }

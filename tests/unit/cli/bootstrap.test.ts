@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { satisfies } from "semver";
@@ -7,6 +7,7 @@ import { afterAll, expect, test } from "vitest";
 import { root } from "../../../src/host/project";
 
 interface Package {
+    version?: string;
     engines?: { node?: string };
 }
 
@@ -26,20 +27,38 @@ test("`engines` allows exactly the versions that every locked package accepts", 
 const clone = mkdtempSync(join(tmpdir(), "drydock-bootstrap-"));
 afterAll(() => rmSync(clone, { recursive: true }));
 
-/** What bootstrap.mjs prints in a fresh clone under that version. It finds no npm, so it installs nothing. */
-function startWith(version: string): string {
-    for (const path of ["package.json", "package-lock.json", "src/cli/bootstrap.mjs"])
-        cpSync(join(root, path), join(clone, path));
-    const pretend = join(clone, "version.cjs");
-    writeFileSync(pretend, `Object.defineProperty(process.versions, "node", { value: "${version}" });`);
-    const argv = ["--require", pretend, join(clone, "src/cli/bootstrap.mjs")];
-    return spawnSync(process.execPath, argv, { encoding: "utf8", env: { PATH: clone } }).stderr;
+const SCRIPTS = ["src/cli/bootstrap.mjs", "src/host/build-host.mjs"];
+
+interface Computer {
+    node?: string;
+    platform?: string;
+    arch?: string;
+    hasImage?: boolean;
+}
+
+/** What bootstrap.mjs prints in a fresh clone on that computer. It finds no npm, so it installs nothing. */
+function run(argv: string[], { node = "24.0.0", platform = "linux", arch = "x64", hasImage }: Computer = {}): string {
+    for (const path of ["package.json", "package-lock.json", ...SCRIPTS]) cpSync(join(root, path), join(clone, path));
+    const pretend = join(clone, "computer.cjs");
+    writeFileSync(
+        pretend,
+        `Object.defineProperty(process.versions, "node", { value: "${node}" });
+        Object.defineProperties(process, { platform: { value: "${platform}" }, arch: { value: "${arch}" } });`,
+    );
+    const cache = mkdtempSync(join(clone, "cache-"));
+    mkdirSync(join(cache, "images"));
+    if (hasImage) writeFileSync(join(cache, "images/current"), "0123\n");
+    const { stdout, stderr } = spawnSync(process.execPath, ["--require", pretend, join(clone, SCRIPTS[0]!), ...argv], {
+        encoding: "utf8",
+        env: { PATH: clone, DRYDOCK_CACHE: cache },
+    });
+    return stdout + stderr;
 }
 
 test.each(["18.19.1", "20.18.3", "20.19.0", "21.7.3", "22.12.0", "22.13.0", "23.11.0", "24.0.0", "25.1.0"])(
     "the first command agrees with `engines` about Node.js %s",
     version => {
-        expect(startWith(version)).toContain(
+        expect(run([], { node: version })).toContain(
             satisfies(version, range)
                 ? "Installing npm packages"
                 : `does not run on Node.js ${version}. Install one of these versions and try again: 20.x from 20.19, `,
@@ -48,6 +67,33 @@ test.each(["18.19.1", "20.18.3", "20.19.0", "21.7.3", "22.12.0", "22.13.0", "23.
 );
 
 test("the first command uses nothing that stops an old Node.js before the message", () => {
-    const code = read("src/cli/bootstrap.mjs").replace(/\/\/.*/g, "");
+    const code = SCRIPTS.map(read).join("").replace(/\/\/.*/g, "");
     expect(code).not.toMatch(/\?\?|\?\.|import\.meta\.(dirname|filename)|\bawait\b/);
+});
+
+test("--version installs nothing", () => {
+    expect(run(["--version"])).toBe(`${(JSON.parse(read("package.json")) as Package).version}\n`);
+});
+
+test.each<[string, Computer, string]>([
+    ["start", { arch: "arm64" }, "Linux on arm64"],
+    ["start --port 80", { platform: "darwin", arch: "arm64" }, "macOS on arm64"],
+    ["site out", { platform: "win32" }, "Windows on x64"],
+    ["test", { platform: "darwin" }, "macOS on x64"],
+    ["image build", { arch: "arm64", hasImage: true }, "Linux on arm64"],
+])("`%s` on %j names the way that works, before it installs anything", (command, computer, words) => {
+    const printed = run(command.split(" "), computer);
+    expect(printed).toContain(`this is ${words}.`);
+    expect(printed).toContain("image use FOLDER|URL");
+    expect(printed).not.toContain("Installing");
+});
+
+test.each<[string, Computer]>([
+    ["start", {}],
+    ["start", { platform: "darwin", hasImage: true }],
+    ["start --help", { platform: "darwin" }],
+    ["image use site", { arch: "arm64" }],
+    ["test --only unit", { arch: "arm64" }],
+])("`%s` on %j installs the packages", (command, computer) => {
+    expect(run(command.split(" "), computer)).toContain("Installing npm packages");
 });

@@ -281,7 +281,12 @@ test("nothing is built for a taken image, and a missing pack is named", async ()
     });
 });
 
-test.each(["win32", "darwin"] as const)("on %s, the advice is to take an image", async platform => {
+test.each([
+    ["win32", "x64"],
+    ["darwin", "x64"],
+    ["linux", "arm64"],
+] as const)("on %s with %s, the advice is to take an image", async (platform, arch) => {
+    vi.spyOn(process, "arch", "get").mockReturnValue(arch);
     vi.spyOn(process, "platform", "get").mockReturnValue(platform);
     await expect(setUp({ image: true })).rejects.toMatchObject({
         code: "image.needs-linux",
