@@ -12,6 +12,8 @@ const configSchema = v.object({
     author: v.optional(v.boolean(), false),
     /** The server runs a class, and /class/ responds. */
     class: v.optional(v.boolean()),
+    /** The server is still building the VM image. */
+    imagePending: v.optional(v.boolean()),
     /** The server is a pull-through cache, and /mirror/ responds. */
     mirror: v.optional(v.boolean()),
 });

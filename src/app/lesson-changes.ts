@@ -136,9 +136,10 @@ export class LessonChanges {
         this.#opened.set(id, next);
         workbench.change(next, step);
         if (fresh) {
-            const restarted = session.restart(needsOf(lesson));
+            // not awaited: its start may wait for a long build on the server, and the student may leave meanwhile
+            void session.restart(needsOf(lesson));
             workbench.terminals.restartAll();
-            await Promise.all([session.change(next), restarted]);
+            await session.change(next);
         } else {
             if (usesFiles(before) || usesFiles(lesson))
                 workbench.notices.say(

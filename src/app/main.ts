@@ -5,7 +5,7 @@ import "../ui/theme.css";
 import { mount } from "svelte";
 import { delay } from "../base/abort";
 import { breath } from "../base/breath";
-import { DrydockError, messageOf } from "../base/errors";
+import { DrydockError, isAbort, messageOf } from "../base/errors";
 import { profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
 import { frozenCourses } from "../internet/frozen/courses";
@@ -166,7 +166,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     if (location.hash.length < 2) history.replaceState(history.state, "", addressOf(loaded.lesson.id));
     const standIns = new StandInChoice(kept);
     const bundle = createHttpBundle(base);
-    const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init));
+    const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init), config.imagePending);
     const internet = createInternet(explainBundle(bundle, tell), {
         buildPack: packs.build,
         hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
@@ -208,12 +208,13 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const last = begun ? begun.point : await lastPoint(loaded.lesson.id, openPoints);
     const point = mayResume(last) ? last : undefined;
     // without the prebuilt checkpoint, the first script's VM would run the cluster's setup for many minutes
-    const isEarly = !point && (await packs.lacksCheckpoint(loaded.lesson));
+    const isEarly = config.imagePending || (!point && (await packs.lacksCheckpoint(loaded.lesson)));
     if (isEarly) begun = await stopped(first);
-    const beforeStart = (): Promise<void> =>
-        packs
-            .forCheckpoint((changes?.present ?? present).engine.state.lesson)
-            .catch((thrown: unknown) => explain(notices, thrown));
+    const beforeStart = (from?: KeptPoint): Promise<void> =>
+        packs.forVm(from ? undefined : (changes?.present ?? present).engine.state.lesson).catch((thrown: unknown) => {
+            if (isAbort(thrown)) throw thrown; // another VM has replaced this one
+            explain(notices, thrown);
+        });
     const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : undefined;
     const presentId = () => (changes?.present ?? present).engine.state.lesson.id;
     /** For the lesson that is open. */
@@ -310,7 +311,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper: keeper!, tell }));
     const starting =
         begun ??
-        startMachine(machineFor(needs, point && { point: point.id }), point, isEarly ? beforeStart() : undefined);
+        startMachine(machineFor(needs, point && { point: point.id }), point, isEarly ? beforeStart(point) : undefined);
     handIns.follow({ lessons: changes, saveFiles: () => workbench.saveOrStay(), session }, starting, memory);
     void session
         .start(recalled(starting, present, memory, tell))

@@ -1,8 +1,10 @@
-/** Asks the server for the packs that a lesson or a command needs, and follows their builds. */
+/** Asks the server for the image, the packs and the checkpoint that a lesson or a command needs, and follows their builds. */
 import * as v from "valibot";
-import { delay, limited } from "../base/abort";
+import { abortable, delay, limited } from "../base/abort";
+import { deferred } from "../base/deferred";
 import { DrydockError } from "../base/errors";
-import { checkpointPack, packPath, packStatusSchema, type PackStatus } from "../base/pack-status";
+import { aboutTime } from "../base/estimate";
+import { checkpointPack, IMAGE_PACK, packPath, packStatusSchema, type PackStatus } from "../base/pack-status";
 import { Store, type Readable } from "../base/store";
 import type { Bundle } from "../internet/internet";
 import { holdsImage, notBuilt, readUnbuilt, type BuildPack, type UnbuiltPack } from "../internet/packs/unbuilt";
@@ -18,12 +20,26 @@ const POLL = 1_000;
 /** Milliseconds. The guest's agent gives a request up after five minutes, with a message that explains nothing. */
 const PATIENCE = 270_000;
 
-function largeCheckpointOf(lesson: Lesson): UnbuiltPack | undefined {
+/** What is followed, with the words for it. */
+type Subject = UnbuiltPack & Pick<AwaitedPack, "title" | "holdsVm">;
+
+const IMAGE: Subject = { name: IMAGE_PACK, summary: "", repositories: [], title: "the VM image", holdsVm: true };
+
+const subjectOf = (pack: UnbuiltPack): Subject => ({
+    ...pack,
+    title: pack.index === undefined ? pack.name : pack.summary,
+    holdsVm: false,
+});
+
+function largeCheckpointOf(lesson: Lesson): Subject | undefined {
     const kind = LARGE_KINDS.find(one => checkpointStem(lesson) === `cluster-${one}`);
     if (!kind) return undefined;
-    const summary = `the running cluster that ${CLUSTER_NAMES[kind]} lessons start from`;
-    return { name: checkpointPack(kind), summary, repositories: [] };
+    const title = `the ${CLUSTER_NAMES[kind]} cluster`;
+    return { name: checkpointPack(kind), summary: title, repositories: [], title, holdsVm: true };
 }
+
+const needsConfirmation = (status: PackStatus | undefined): status is PackStatus & { state: "idle" | "failed" } =>
+    (status?.state === "idle" || status?.state === "failed") && status.confirm === true;
 
 /** `fetch`, with a path relative to the site. */
 export type AskServer = (path: string, init: RequestInit) => Promise<Response>;
@@ -31,11 +47,20 @@ export type AskServer = (path: string, init: RequestInit) => Promise<Response>;
 export class PagePacks {
     readonly #awaited = new Store<readonly AwaitedPack[]>([]);
     readonly #builds = new Map<string, Promise<void>>();
+    readonly #image: Promise<void>;
+    /** Ends the wait of a VM that another has replaced. */
+    #starting = new AbortController();
+    /** The button of what that VM waits for. It outlives a poll, during which the student may press it. */
+    #chosen = deferred<boolean>();
 
+    /** `isImagePending`: the server is still building the VM image, and all else waits for that. */
     constructor(
         private readonly bundle: Bundle,
         private readonly ask: AskServer,
-    ) {}
+        isImagePending = false,
+    ) {
+        this.#image = isImagePending ? this.#followImage().finally(() => this.#hide(IMAGE)) : Promise.resolve();
+    }
 
     get awaited(): Readable<readonly AwaitedPack[]> {
         return this.#awaited;
@@ -55,6 +80,9 @@ export class PagePacks {
 
     /** Resolves when the lesson's packs are built. Rejects with the first failure; the other builds continue. */
     async forLesson(lesson: Lesson): Promise<void> {
+        await this.#image;
+        // they are built with its checkpoint, if the student confirms that
+        if (needsConfirmation(await this.#checkpointStatus(lesson))) return;
         const indexes = indexesUsedBy(lesson);
         const needed = (await readUnbuilt(this.bundle)).filter(
             pack => indexes.includes(pack.index ?? "") || lesson.requires.images.some(ref => holdsImage(pack, ref)),
@@ -64,51 +92,125 @@ export class PagePacks {
 
     /** Whether the lesson starts from a large cluster's checkpoint, and this server has yet to build it. Never rejects. */
     async lacksCheckpoint(lesson: Lesson): Promise<boolean> {
-        const checkpoint = largeCheckpointOf(lesson);
-        if (!checkpoint) return false;
-        // offline, the checkpoint may be among the downloads
-        const status = await this.#status(checkpoint, "GET").catch(() => undefined);
+        const status = await this.#checkpointStatus(lesson);
         return status !== undefined && status.state !== "built";
     }
 
-    /** Resolves when that is no longer so. Rejects if the build fails. */
-    async forCheckpoint(lesson: Lesson): Promise<void> {
-        if (await this.lacksCheckpoint(lesson)) await this.#built(largeCheckpointOf(lesson)!);
+    /**
+     * Resolves when a VM can start: the server has the image and, for a fresh VM of this lesson, its checkpoint. Rejects if
+     * the checkpoint's build fails, and with an AbortError at the next call.
+     */
+    async forVm(lesson: Lesson | undefined): Promise<void> {
+        this.#starting.abort();
+        const { signal } = (this.#starting = new AbortController());
+        await abortable(this.#image, signal);
+        if (!lesson || !(await this.lacksCheckpoint(lesson))) return;
+        const checkpoint = largeCheckpointOf(lesson)!;
+        this.#chosen = deferred(); // an earlier press was not meant for this build
+        try {
+            await this.#confirmed(checkpoint, signal);
+            await this.#follow(checkpoint, signal);
+        } finally {
+            this.#hide(checkpoint);
+        }
+    }
+
+    /** Resolves when the server has all that the lesson needs. Nobody can confirm a long build here, so it rejects instead. */
+    async forDownload(lesson: Lesson): Promise<void> {
+        const status = await this.#checkpointStatus(lesson);
+        if (needsConfirmation(status))
+            throw new DrydockError(
+                "pack.not-built",
+                `"${lesson.title}" needs ${largeCheckpointOf(lesson)!.title}, which the server has not built yet.`,
+                `Download other lessons or parts, or open this lesson and have it built, which takes ${aboutTime(status.seconds ?? 0)}.`,
+            );
+        const lacks = status !== undefined && status.state !== "built";
+        await Promise.all([this.forLesson(lesson), lacks && this.#follow(largeCheckpointOf(lesson)!)]);
+    }
+
+    /** undefined: the lesson needs none, or the server does not say. Offline, the checkpoint may be among the downloads. */
+    async #checkpointStatus(lesson: Lesson): Promise<PackStatus | undefined> {
+        const checkpoint = largeCheckpointOf(lesson);
+        return checkpoint && this.#status(checkpoint, "GET").catch(() => undefined);
     }
 
     #built(pack: UnbuiltPack): Promise<void> {
+        const subject = subjectOf(pack);
         const build =
             this.#builds.get(pack.name) ??
-            this.#follow(pack).finally(() => {
+            this.#follow(subject).finally(() => {
                 this.#builds.delete(pack.name);
-                this.#awaited.set(this.#awaited.state.filter(one => one.name !== pack.name));
+                this.#hide(subject);
             });
         this.#builds.set(pack.name, build);
         return build;
     }
 
-    async #follow(pack: UnbuiltPack): Promise<void> {
-        let status = await this.#status(pack, "POST");
+    /** Resolves when the student agrees to the build, or it needs no agreement: somebody else may start it meanwhile. */
+    async #confirmed(pack: Subject, signal: AbortSignal): Promise<void> {
+        for (;;) {
+            const status = await this.#status(pack, "GET", signal);
+            if (!needsConfirmation(status)) return;
+            const chosen = await this.#showAndWait(signal, build => ({
+                ...pack,
+                state: "offered",
+                seconds: status.seconds,
+                build,
+            }));
+            if (chosen) return;
+        }
+    }
+
+    async #follow(pack: Subject, signal?: AbortSignal): Promise<void> {
+        let status = await this.#status(pack, "POST", signal);
         while (status.state !== "built") {
             if (status.state === "failed")
                 throw new DrydockError(
                     "pack.failed",
-                    `The server could not build the pack ${pack.name}: ${status.cause}`,
-                    "Tell whoever hosts Drydock; the server's terminal has the details. The next pull tries again.",
+                    `The server could not build ${pack.holdsVm ? pack.title : `the pack ${pack.name}`}: ${status.cause}`,
+                    "Tell whoever hosts Drydock; the server's terminal has the details. The next request tries again.",
                 );
-            this.#show(pack, status.state === "building" ? status.progress : "waiting for its turn");
-            await delay(POLL);
+            const progress = status.state === "building" ? status.progress : "Waiting for another build";
+            this.#show({ ...pack, state: "building", progress, seconds: status.seconds });
+            await delay(POLL, signal);
             // idle: the server was restarted, and has forgotten the request
-            status = await this.#status(pack, status.state === "idle" ? "POST" : "GET");
+            status = await this.#status(pack, status.state === "idle" ? "POST" : "GET", signal);
         }
     }
 
-    #show({ name, summary }: UnbuiltPack, progress: string): void {
-        const shown = new Map(this.#awaited.state.map(one => [one.name, one]));
-        this.#awaited.set([...shown.set(name, { name, summary, progress }).values()]);
+    /** Never rejects: nothing works without the image, so the page waits through a failure and a restart of the server. */
+    async #followImage(): Promise<void> {
+        const away: PackStatus = { state: "building", progress: "The server does not respond. Is it still running?" };
+        for (let method: "GET" | "POST" = "GET"; ;) {
+            const status: PackStatus = await this.#status(IMAGE, method).catch(() => away);
+            if (status.state === "built") return;
+            const chosen: boolean = await this.#showAndWait(undefined, build =>
+                status.state === "failed"
+                    ? { ...IMAGE, ...status, build }
+                    : { ...IMAGE, progress: "Starting", ...status, state: "building" },
+            );
+            method = chosen ? "POST" : "GET";
+        }
     }
 
-    async #status(pack: UnbuiltPack, method: "GET" | "POST"): Promise<PackStatus> {
+    /** Waits until the next poll is due. True, and sooner, if the student has chosen to build it. */
+    async #showAndWait(signal: AbortSignal | undefined, shown: (build: () => void) => AwaitedPack): Promise<boolean> {
+        this.#show(shown(() => this.#chosen.resolve(true)));
+        const chosen = await Promise.race([this.#chosen.promise, delay(POLL, signal).then(() => false)]);
+        if (chosen) this.#chosen = deferred();
+        return chosen;
+    }
+
+    #show(pack: AwaitedPack): void {
+        const shown = new Map(this.#awaited.state.map(one => [one.name, one]));
+        this.#awaited.set([...shown.set(pack.name, pack).values()]);
+    }
+
+    #hide({ name }: Subject): void {
+        this.#awaited.set(this.#awaited.state.filter(one => one.name !== name));
+    }
+
+    async #status(pack: UnbuiltPack, method: "GET" | "POST", signal?: AbortSignal): Promise<PackStatus> {
         let response: Response;
         try {
             response = await this.ask(packPath(pack.name), { method, headers: { "X-Drydock": "1" } });
@@ -122,6 +224,7 @@ export class PagePacks {
         }
         // a server that builds nothing responds with an error or a web page
         const status = v.safeParse(packStatusSchema, await response.json().catch(() => undefined));
+        signal?.throwIfAborted();
         if (status.success) return status.output;
         if ((await readUnbuilt(this.bundle)).some(one => one.name === pack.name)) throw notBuilt(pack);
         return { state: "built" };

@@ -12,7 +12,9 @@ import { installDebianPackages } from "../host/debian-packages";
 import { packNamed, packs } from "../image-builder/packs/list";
 import { writeLock } from "../image-builder/pins/write-lock";
 import { createReporter, megabytes } from "../image-builder/workshop/reporter";
+import { LARGE_KINDS } from "../lesson/cluster/kinds";
 import { withBuilder } from "./build/builder";
+import { prepareCommand } from "./image-prepare";
 import { useImage } from "./image-use";
 import { pruneCommand } from "./prune";
 
@@ -28,7 +30,9 @@ export const image: Command = {
     --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
     --json       print {id, folder} at the end
   packs          list the packs, and which of them the current image has
-  prepare        prebuild lesson checkpoints for the current image; \`start\` does it too
+  prepare        prebuild lesson checkpoints for the current image; \`start\` does it too, except for the data systems
+  prepare KIND…  build these clusters' packs and checkpoints, also beside a running server, and first say how long that takes:
+                 ${LARGE_KINDS.join(", ")}
   use FOLDER|URL take the image of a published or served site instead of building one: on any system, without root. Verifies
                  every file, resumes if it was interrupted, and changes nothing if it fails. The image has the site's packs.
                  \`start\` uses it from then on, until you run \`image build\`
@@ -51,8 +55,7 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
                 console.log(listPacks(await currentImage()));
                 return 0;
             case "prepare":
-                await withBuilder((builder, building) => builder.checkpoints("all", building));
-                return 0;
+                return prepareCommand(rest);
             case "use":
                 return useImage(rest);
             case "lock":

@@ -1,6 +1,4 @@
 /** `npm run drydock -- serve` */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../base/errors";
 import { ownCourse, readCourses } from "../authoring/course-folder";
@@ -11,11 +9,11 @@ import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "./mirror";
 import { port } from "./port";
 import { Builder } from "./build/builder";
 import { warnOfMissingPacks } from "./build/fixed-image";
-import { openServedImage } from "./build/served-image";
+import { openServedImage, type ServedImage } from "./build/served-image";
 import { servedMirror } from "../mirror/route";
 import type { Origins } from "../server/headers";
 import { ensurePage } from "../server/page";
-import { requireCheckout, root } from "../host/project";
+import { projectVersion, requireCheckout } from "../host/project";
 import { interrupted } from "../host/interrupted";
 import { usage } from "../host/usage";
 import { secondOriginFlags, secondOriginOf } from "../server/second-origin";
@@ -85,46 +83,59 @@ export const serve: Command = {
     name: "serve",
     summary: "serve the page, the VM image and the preview",
     help,
-    run: async argv => serveUntilInterrupted(serveOptions(argv), new Builder()),
+    run: async argv => serveUntilInterrupted(serveOptions(argv), () => openServedImage(new Builder())),
 };
 
-/** `background`: packs to build once the address is printed. Closes the builder. */
+/** `background`: packs to build once the address is printed. */
 export async function serveUntilInterrupted(
     options: ReturnType<typeof serveOptions>,
-    builder: Builder,
+    openImage: () => Promise<ServedImage>,
     background?: readonly string[],
 ): Promise<number> {
     if (options.dev) requireCheckout("--dev");
     const courses = await ServedCourses.open(options.courses, text => console.error(text));
-    const image = await openServedImage(builder);
-    await warnOfMissingPacks(async () =>
-        [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()].flatMap(
-            lessonsOf,
-        ),
-    );
-    const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
-    const development = options.dev ? await (await import("../server/develop")).develop() : undefined;
-    const dist = development?.dist ?? (await ensurePage());
-    const mirror = await openMirror(options.mirror);
-    const server = await startServer({
-        ...image.options,
-        ...servedMirror(mirror),
-        port: options.port,
-        previewPort: options.previewPort,
-        secondOrigin: options.secondOrigin,
-        host: options.host,
-        dist,
-        courses,
-        version,
-        middleware: development?.middleware,
-    });
-    announce(server, options.json, options.secondOrigin);
-    if (background) void image.buildInBackground(background);
-    await interrupted();
-    mirror?.close();
-    await Promise.all([image.close(), server.close()]);
-    await development?.close();
-    return 0;
+    const ended = new AbortController();
+    const page = options.dev ? undefined : ensurePage({ signal: ended.signal });
+    page?.catch(() => undefined); // it is awaited below, unless something else fails first
+    let image: ServedImage | undefined;
+    try {
+        image = await openImage();
+        await warnOfMissingPacks(async () =>
+            [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()].flatMap(
+                lessonsOf,
+            ),
+        );
+        const development = options.dev ? await (await import("../server/develop")).develop() : undefined;
+        const dist = development?.dist ?? (await page!);
+        const mirror = await openMirror(options.mirror);
+        const server = await startServer({
+            ...image.options,
+            ...servedMirror(mirror),
+            port: options.port,
+            previewPort: options.previewPort,
+            secondOrigin: options.secondOrigin,
+            host: options.host,
+            dist,
+            courses,
+            version: projectVersion(),
+            middleware: development?.middleware,
+        });
+        announce(server, options.json, options.secondOrigin);
+        if (image.options.isImagePending?.() && !image.hasFailed())
+            console.error("  You can read the lessons now. The page starts the VM when its image is built.\n");
+        if (background) void image.buildInBackground(background);
+        await interrupted();
+        mirror?.close();
+        const status = image.hasFailed() ? 1 : 0;
+        // at once: Ctrl-C ends the builds too, and that is no failure
+        await Promise.all([image.close(), server.close()]);
+        await development?.close();
+        return status;
+    } catch (thrown) {
+        ended.abort();
+        await image?.close();
+        throw thrown;
+    }
 }
 
 function announce({ url, previewUrl }: RunningServer, json: boolean, second: Origins | undefined): void {

@@ -1,5 +1,5 @@
 /**
- * Sets up what `npm start` and `npm test` need: Debian packages, the VM image with its packs and prebuilt checkpoints,
+ * Sets up what `npm test` and `site` need: Debian packages, the VM image with its packs and prebuilt checkpoints,
  * and the built page. What is already there is not done again.
  */
 import { devNull } from "node:os";
@@ -9,15 +9,13 @@ import { findProgram, installDebianPackages } from "../host/debian-packages";
 import { ensureGo } from "../image-builder/workshop/go-toolchain";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
 import { ensurePage } from "../server/page";
-import { withBuilder, type Builder } from "./build/builder";
+import { withBuilder } from "./build/builder";
 import { fixedImage, isFixed, lacksPacks, missingPacks } from "./build/fixed-image";
 
 export interface Needs {
     image?: boolean;
     /** Beyond the core. */
     packs?: readonly string[];
-    /** As in `BuildRequest`. */
-    anyBase?: boolean;
     /** Ids of lessons whose checkpoints are prebuilt. Their packs must be among `packs`. */
     prebuilt?: readonly string[];
     page?: boolean;
@@ -28,7 +26,7 @@ export interface Needs {
     skopeo?: boolean;
 }
 
-export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
+export async function setUp(needs: Needs): Promise<void> {
     const packages = new Set<string>();
     if (needs.browser && !findProgram("chromium")) packages.add("chromium");
     if (needs.skopeo && !findProgram("skopeo")) packages.add("skopeo");
@@ -39,9 +37,9 @@ export async function setUp(needs: Needs, shared?: Builder): Promise<void> {
     if (needs.agent) process.env.PATH = [dirname(await ensureGo({ log: devNull })), process.env.PATH].join(delimiter);
     const buildImage = () =>
         withBuilder(async (builder, building) => {
-            await builder.image({ packs: needs.packs ?? [], anyBase: needs.anyBase }, building);
+            await builder.image({ packs: needs.packs ?? [] }, building);
             if (needs.prebuilt?.length) await builder.checkpoints(needs.prebuilt, building);
-        }, shared);
+        });
     // the page takes the CPU time that the image's stages leave
     await Promise.all([needs.image && buildImage(), needs.page && ensurePage({ lowPriority: needs.image })]);
 }

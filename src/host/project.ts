@@ -1,9 +1,12 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { DrydockError } from "../base/errors";
 
 /** The folder that holds package.json. */
 export const root = resolve(import.meta.dirname, "../..");
+
+export const projectVersion = (): string =>
+    (JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string }).version;
 
 /**
  * False for an installed package, which comes with its page built, has no tests and no development tools, and is never

@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { constants, setPriority } from "node:os";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { DrydockError } from "../base/errors";
 import { handBack } from "../host/as-root";
 import { PACKING, packFolder } from "../host/packed-files";
@@ -25,11 +26,17 @@ function fingerprint(): string {
     return hash.digest("hex");
 }
 
+interface PageOptions {
+    lowPriority?: boolean;
+    /** Ends Vite. */
+    signal?: AbortSignal;
+}
+
 /**
  * Builds `dist/` unless it was built from exactly these sources, or came with the installed package. Rejects with
  * "page.build-failed" or "page.missing".
  */
-export async function ensurePage({ lowPriority = false } = {}): Promise<string> {
+export async function ensurePage({ lowPriority, signal }: PageOptions = {}): Promise<string> {
     const folder = join(root, "dist");
     if (!isCheckout) {
         if (existsSync(mark)) return folder;
@@ -52,8 +59,11 @@ export async function ensurePage({ lowPriority = false } = {}): Promise<string> 
     const vite = spawn(process.execPath, [join(root, "node_modules/vite/bin/vite.js"), "build", "--logLevel", "warn"], {
         cwd: root,
         env,
-        stdio: ["ignore", "inherit", "inherit"],
+        stdio: ["ignore", "pipe", "pipe"],
+        signal,
     });
+    // through the console, where a progress view makes room for it; standard output may belong to --json
+    for (const input of [vite.stdout, vite.stderr]) createInterface({ input }).on("line", line => console.error(line));
     if (lowPriority && vite.pid !== undefined) setPriority(vite.pid, constants.priority.PRIORITY_LOW);
     const [status] = (await once(vite, "close")) as [number | null];
     if (status !== 0)

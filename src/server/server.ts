@@ -50,6 +50,8 @@ export interface ServerOptions extends ServedImages {
     site?: ServedSite;
     /** Builds the packs that the image lacks. */
     packs?: ServedPacks;
+    /** Whether the image is still being built. None is served meanwhile: one from earlier sources may not fit the page. */
+    isImagePending?: () => boolean;
     /** Courses beside the page's own, below /courses/<id>/. */
     courses?: ServedFiles;
     version?: string;
@@ -200,6 +202,8 @@ async function servePage(
         return options.middleware(request, response);
     if (refused(request, response)) return;
     if (path === "/config.json") return sendConfig(response, origins, options);
+    if (options.isImagePending?.() && /^\/(vm\/|site\.json$|NOTICES\.txt$)/.test(path))
+        return plain(response, 503, "The server is still building the VM image.");
     if (options.notices && path === "/NOTICES.txt") return plain(response, 200, await options.notices(options.dist));
     if (!(await isPublished(options.site, path))) return plain(response, 404, "There is no such page.");
     if (path === "/site.json" && !options.author && !(await locate(options.dist, path)))
@@ -271,7 +275,7 @@ async function sendConfig(response: ServerResponse, origins: Origins, options: S
         previewOrigins: origins.previews,
         previewOrigin: origins.previews[0], // the first release's field
         version: options.version ?? "development",
-        image: await currentImageId(options),
+        ...(options.isImagePending?.() ? { imagePending: true } : { image: await currentImageId(options) }),
         courses: options.courses?.ids ?? [],
         ...(frozen.length > 0 && { frozen }),
         ...(options.author && { author: true }),

@@ -4,6 +4,7 @@
     import AuthorStrip from "./author/AuthorStrip.svelte";
     import { oneByOne } from "./common/one-by-one.svelte";
     import QuestionDialog from "./common/QuestionDialog.svelte";
+    import { Watched } from "./common/watched.svelte";
     import { setWorkbench } from "./context";
     import DiffDialog from "./editor/DiffDialog.svelte";
     import DropZone from "./editor/transfer/DropZone.svelte";
@@ -14,6 +15,7 @@
     import KeptDialog from "./kept/KeptDialog.svelte";
     import Layout from "./Layout.svelte";
     import type { AwaitedPack } from "./packs/awaited-pack";
+    import { setVmWait } from "./packs/context";
     import PackStrip from "./packs/PackStrip.svelte";
     import SearchDialog from "./search/SearchDialog.svelte";
     import FailurePanel from "./status/FailurePanel.svelte";
@@ -25,6 +27,8 @@
 
     let { workbench, packs }: { workbench: Workbench; packs?: Readable<readonly AwaitedPack[]> } = $props();
     setWorkbench(untrack(() => workbench));
+    const awaited = untrack(() => packs && new Watched(packs));
+    setVmWait(() => awaited?.state.find(pack => pack.holdsVm));
     /** After the frame come the panes, then what is not visible at first. */
     const parts = oneByOne(2);
     const skips = [
@@ -49,7 +53,7 @@
     <Header />
     <FailurePanel />
     {#if workbench.author}<AuthorStrip news={workbench.author} />{/if}
-    {#if packs}<PackStrip {packs} />{/if}
+    {#if awaited}<PackStrip packs={awaited.state} />{/if}
     {#if parts.made === 0}<main class="space"></main>{:else}<Layout />{/if}
     <StatusLine />
 </div>

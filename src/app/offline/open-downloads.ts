@@ -54,7 +54,7 @@ function lessonsFor({ lessons, openPoints }: Pick<OfflineOptions, "lessons" | "o
                 if (!(thrown instanceof DrydockError && thrown.code === "lesson.missing")) throw thrown;
             });
             if (!loaded) return undefined;
-            if (build) await Promise.all([packs.forLesson(loaded.lesson), packs.forCheckpoint(loaded.lesson)]);
+            if (build) await packs.forDownload(loaded.lesson);
             const { lesson } = loaded;
             return { images: lesson.requires.images, indexes: indexesUsedBy(lesson), prebuilt: checkpointStem(lesson) };
         },

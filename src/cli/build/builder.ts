@@ -66,18 +66,15 @@ export class Builder {
     }
 }
 
-/** Shows the stages of `work` on the terminal. Without a `shared` builder, one is made for it and closed. */
-export async function withBuilder<T>(
-    work: (builder: Builder, building: Building) => Promise<T>,
-    shared?: Builder,
-): Promise<T> {
-    const builder = shared ?? new Builder();
+/** Shows the stages of `work` on the terminal. A builder is made for it and closed. */
+export async function withBuilder<T>(work: (builder: Builder, building: Building) => Promise<T>): Promise<T> {
+    const builder = new Builder();
     const report = createReporter(process.stderr);
     try {
         return await work(builder, { report });
     } finally {
         report.end();
-        if (!shared) await builder.close();
+        await builder.close();
     }
 }
 

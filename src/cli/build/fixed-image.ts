@@ -15,6 +15,8 @@ export async function fixedImage(): Promise<BuiltImage | undefined> {
     return image && (await isFixed(image)) ? image : undefined;
 }
 
+export const packsIn = ({ manifest }: BuiltImage): string[] => manifest.packs?.map(pack => pack.name) ?? [];
+
 /** An image without a list of packs is older than packs, and has everything. */
 export const missingPacks = ({ manifest }: BuiltImage, packs: readonly string[]): string[] =>
     [...new Set(packs)].filter(name => manifest.packs?.some(pack => pack.name === name) === false);

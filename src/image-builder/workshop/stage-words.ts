@@ -17,7 +17,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^kubernetes-programs$/, "Compiling Kubernetes"],
     [/^(disk|chunks)$/, "Writing the VM's disk"],
     [/^snapshot$/, "Booting the VM for its snapshot"],
-    [/^base$/, "Compressing the VM image"],
+    [/^(bare-)?base$/, "Compressing the VM image"],
     [/^rehearsal(-.+)?$/, "Precompiling common commands"],
     [/^lesson-playground-.+$/, "Starting the cluster for its checkpoint"],
     [/^lesson-.+$/, "Running a lesson's setup for its checkpoint"],
@@ -27,10 +27,13 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
 /** "kernel" for the folder or lock "kernel-8313f2daceaeaf46b883". */
 export const stageOfFolder = (folder: string): string => folder.replace(/-[0-9a-f]{20}$/, "");
 
-/** `progress`: the stage's own report. Only a count is taken from it: the rest is output of build tools. */
-export function stageWords(stage: string, progress = ""): string {
+export function stageWords(stage: string): string {
     const known = WORDS.find(([pattern]) => pattern.test(stage));
-    const words = known ? stage.replace(...known) : "Building a part of the VM image";
+    return known ? stage.replace(...known) : "Building a part of the VM image";
+}
+
+/** `progress`: a stage's own report. Only a count is taken from it: the rest is output of build tools. */
+export function withCount(words: string, progress = ""): string {
     const count = /\b\d+( %| of \d+)/.exec(progress)?.[0];
     return count === undefined ? words : `${words}, ${count}`;
 }

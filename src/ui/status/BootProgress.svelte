@@ -2,23 +2,29 @@
     import Check from "@lucide/svelte/icons/check";
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
     import { getWorkbench } from "../context";
-    import { bootLines } from "./boot-words";
+    import { getVmWait } from "../packs/context";
+    import { bootLines, buildLines } from "./boot-words";
 
     /** `queued`: commands to type as soon as there is a prompt. */
     let { queued = [], onforget }: { queued?: readonly string[]; onforget?: () => void } = $props();
 
     const workbench = getWorkbench();
     const state = $derived(workbench.machine.state);
-    const lines = $derived(bootLines(state));
+    const wait = $derived.by(getVmWait());
+    const lines = $derived(wait ? buildLines(wait) : bootLines(state));
 </script>
 
 <div class="boot">
     {#if state.kind === "failed"}
         <p>The machine is not running.</p>
-    {:else if lines.length === 0}
+    {:else if !wait && lines.length === 0}
         <p>Opening a shell.</p>
     {:else}
-        <p>A computer with Docker is starting in this page. You can already read the lesson and edit files.</p>
+        <p>
+            {wait
+                ? `The VM starts when the server has built ${wait.title}.`
+                : "A computer with Docker is starting in this page."} You can already read the lesson and edit files.
+        </p>
         <ol>
             {#each lines as line (line.words)}
                 <li class={line.state}>

@@ -7,11 +7,14 @@
     import { getClassSlots } from "../class/slots";
     import { ago, elapsed, memory, percent } from "../common/format";
     import { getWorkbench } from "../context";
-    import { bootSentence, stallWords } from "./boot-words";
+    import { getVmWait } from "../packs/context";
+    import { bootSentence, buildSentence, stallWords } from "./boot-words";
 
     const workbench = getWorkbench();
     const inClass = getClassSlots();
     const machine = $derived(workbench.machine.state);
+    const wait = $derived.by(getVmWait());
+    const sentence = $derived(wait ? buildSentence(wait) : bootSentence(machine));
     const usage = $derived(workbench.machine.usage);
     const saved = $derived(workbench.saved);
     const stall = $derived(workbench.machine.stall);
@@ -47,7 +50,7 @@
                 size={14}
                 aria-hidden="true"
             />{:else}<CircleDashed size={14} aria-hidden="true" />{/if}
-        <span>{stall ? `${stallWords} · ${elapsed(now - stall.since)}` : bootSentence(machine)}</span>
+        <span>{stall ? `${stallWords} · ${elapsed(now - stall.since)}` : sentence}</span>
         {#if fraction !== undefined}<progress value={fraction} max="1" aria-label="Loaded"></progress>{/if}
         {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}>Restart</button
             >{/if}
@@ -95,9 +98,9 @@
     <div class="visually-hidden" role="status">
         {stall
             ? `${stall.error.message} ${stall.error.advice}`
-            : machine.kind === "starting"
+            : machine.kind === "starting" && !wait
               ? "The machine is starting."
-              : bootSentence(machine)}
+              : sentence}
     </div>
 </footer>
 

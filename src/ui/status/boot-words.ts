@@ -1,4 +1,5 @@
 import { megabytes, percent } from "../common/format";
+import type { AwaitedPack } from "../packs/awaited-pack";
 import type { SandboxState } from "../sandbox";
 
 export type BootStage = Extract<SandboxState, { kind: "starting" }>["stage"];
@@ -39,6 +40,15 @@ export function bootLines(state: SandboxState): BootLine[] {
         detail: index === at ? amount(state.loaded, state.total) : "",
     }));
 }
+
+/** In the place of those, while the VM waits for a build on the server. */
+export function buildLines(wait: AwaitedPack): BootLine[] {
+    if (wait.state !== "building") return [];
+    return (wait.steps ?? [{ words: wait.progress, state: "now" as const }]).map(step => ({ ...step, detail: "" }));
+}
+
+export const buildSentence = ({ state, title }: AwaitedPack): string =>
+    state === "building" ? `Waiting for ${title}` : "The VM has not started";
 
 /** The machine is paused until a piece of its disk arrives. */
 export const stallWords = "Waiting for the network";

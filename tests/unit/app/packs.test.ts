@@ -1,6 +1,6 @@
 /** Requests of the guest, and lessons, that need a pack which the image does not have yet. */
 import { afterEach, expect, test, vi } from "vitest";
-import { PagePacks } from "../../../src/app/packs";
+import { PagePacks, type AskServer } from "../../../src/app/packs";
 import { encodeText } from "../../../src/base/bytes";
 import { DrydockError } from "../../../src/base/errors";
 import type { PackStatus } from "../../../src/base/pack-status";
@@ -136,16 +136,31 @@ test("an index of a newer format is refused", async () => {
 });
 
 /** The page, with a server that gives these statuses in turn and then stays with the last. */
-function page(...statuses: PackStatus[]) {
+const page = (...statuses: PackStatus[]) => open(false, statuses);
+
+/** An Error: the server does not respond. */
+function open(isImagePending: boolean, statuses: (PackStatus | Error)[]) {
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     const asked: string[] = [];
     const shown: string[] = [];
-    const packs = new PagePacks(site().bundle, async (path, { method }) => {
+    const ask: AskServer = async (path, { method }) => {
         asked.push(`${method} ${path}`);
         const status = statuses.length > 1 ? statuses.shift() : statuses[0];
+        if (status instanceof Error) throw status;
         return status ? Response.json(status) : new Response("No such page.", { status: 404 });
-    });
-    packs.awaited.subscribe(list => shown.push(list.map(one => `${one.name}: ${one.progress}`).join()));
+    };
+    const packs = new PagePacks(site().bundle, ask, isImagePending);
+    packs.awaited.subscribe(list =>
+        shown.push(list.map(one => `${one.name}: ${one.state === "building" ? one.progress : one.state}`).join()),
+    );
+    /** Waits for the bar's button. */
+    async function button(): Promise<() => void> {
+        for (;;) {
+            const [first] = packs.awaited.state;
+            if (first && first.state !== "building") return first.build;
+            await vi.advanceTimersByTimeAsync(1000);
+        }
+    }
     async function outcome(waiting: Promise<void>): Promise<unknown> {
         let result: unknown;
         waiting.then(
@@ -155,7 +170,7 @@ function page(...statuses: PackStatus[]) {
         while (result === undefined) await vi.advanceTimersByTimeAsync(1000);
         return result;
     }
-    return { packs, asked, shown, outcome };
+    return { packs, asked, shown, button, outcome };
 }
 
 test("a lesson asks for its packs, and the page shows their progress until they are built", async () => {
@@ -169,7 +184,7 @@ test("a lesson asks for its packs, and the page shows their progress until they 
     const requires = { ...lesson.requires, images: ["busybox", "redis:8"] };
     expect(await outcome(packs.forLesson({ ...lesson, requires }))).toBe("built");
     expect(asked).toEqual(["POST", "GET", "POST", "GET"].map(method => `${method} packs/redis`));
-    expect([...new Set(shown)]).toEqual(["redis: waiting for its turn", "redis: compressing", ""]);
+    expect([...new Set(shown)]).toEqual(["redis: Waiting for another build", "redis: compressing", ""]);
 });
 
 test.each<[string, PackStatus[], string]>([
@@ -186,11 +201,12 @@ const kubernetes = playgroundOf("playground/kubernetes")!;
 test("a Kubernetes lesson asks for its checkpoint, and the page shows the progress", async () => {
     const { packs, asked, shown, outcome } = page(
         { state: "idle" },
+        { state: "idle" },
         { state: "building", progress: "compiling" },
         { state: "built" },
     );
-    expect(await outcome(packs.forCheckpoint(kubernetes))).toBe("built");
-    expect(asked).toEqual(["GET", "POST", "GET"].map(method => `${method} packs/kubernetes-checkpoint`));
+    expect(await outcome(packs.forVm(kubernetes))).toBe("built");
+    expect(asked).toEqual(["GET", "GET", "POST", "GET"].map(method => `${method} packs/kubernetes-checkpoint`));
     expect([...new Set(shown)]).toEqual(["kubernetes-checkpoint: compiling", ""]);
 });
 
@@ -205,4 +221,61 @@ test("nothing waits for a checkpoint that is built, that no server builds, or th
     const larger = { ...kubernetes, id: "@other/part/big", requires: { ...kubernetes.requires, memory: 2048 } };
     expect(await packs.lacksCheckpoint(larger)).toBe(false);
     expect(await packs.lacksCheckpoint(playgroundOf("playground/swarm")!)).toBe(false);
+});
+
+const kafka = playgroundOf("playground/kafka")!;
+const offer: PackStatus = { state: "idle", seconds: 2_700, confirm: true };
+
+test("a data system is requested only when the student confirms", async () => {
+    const statuses = [offer];
+    const { packs, asked, button, outcome } = open(false, statuses);
+    const starting = packs.forVm(kafka);
+    const images = ["redis:8"];
+    expect(await outcome(packs.forLesson({ ...kafka, requires: { ...kafka.requires, images } }))).toBe("built");
+    const build = await button();
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(packs.awaited.state).toMatchObject([{ title: "the Kafka cluster", state: "offered", seconds: 2_700 }]);
+    expect(new Set(asked)).toEqual(new Set(["GET packs/kafka-checkpoint"]));
+    build();
+    await vi.waitFor(() => expect(asked).toContain("POST packs/kafka-checkpoint"));
+    statuses[0] = { state: "built" };
+    expect(await outcome(starting)).toBe("built");
+});
+
+test("a data system that somebody else has confirmed is followed without a question", async () => {
+    const { packs, shown, outcome } = page(offer, offer, { state: "queued" }, { state: "built" });
+    expect(await outcome(packs.forVm(kafka))).toBe("built");
+    expect(shown).toEqual(["kafka-checkpoint: offered", ""]);
+});
+
+test("the offer ends with its VM", async () => {
+    const { packs, button, outcome } = page(offer);
+    const first = packs.forVm(kafka);
+    await button();
+    void packs.forVm(undefined);
+    expect(await outcome(first)).toMatchObject({ name: "AbortError" });
+    expect(packs.awaited.state).toEqual([]);
+});
+
+test("an offline download starts no data system's build, and says how long it would take", async () => {
+    const { packs, asked, outcome } = page(offer);
+    expect(await outcome(packs.forDownload(kafka))).toMatchObject({ advice: expect.stringContaining("45 minutes") });
+    expect(asked).toEqual(["GET packs/kafka-checkpoint"]);
+});
+
+test("the VM waits for the image through a restart of the server and a failed build", async () => {
+    const statuses: (PackStatus | Error)[] = [
+        { state: "building", progress: "compiling" },
+        new TypeError("Failed to fetch"),
+        { state: "failed", cause: "no space left" },
+    ];
+    const { packs, asked, shown, button, outcome } = open(true, statuses);
+    const starting = packs.forVm(undefined);
+    const retry = await button();
+    expect(shown).toEqual(["core: compiling", expect.stringContaining("does not respond"), "core: failed"]);
+    expect(asked).not.toContain("POST packs/core");
+    statuses[0] = { state: "built" };
+    retry();
+    expect(await outcome(starting)).toBe("built");
+    expect([asked.at(-1), shown.at(-1)]).toEqual(["POST packs/core", ""]);
 });

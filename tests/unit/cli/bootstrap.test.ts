@@ -67,7 +67,9 @@ test.each(["18.19.1", "20.18.3", "20.19.0", "21.7.3", "22.12.0", "22.13.0", "23.
 );
 
 test("the first command uses nothing that stops an old Node.js before the message", () => {
-    const code = SCRIPTS.map(read).join("").replace(/\/\/.*/g, "");
+    const code = SCRIPTS.map(read)
+        .join("")
+        .replace(/\/\/.*/g, "");
     expect(code).not.toMatch(/\?\?|\?\.|import\.meta\.(dirname|filename)|\bawait\b/);
 });
 

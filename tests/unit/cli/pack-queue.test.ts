@@ -6,16 +6,16 @@ import { PackQueue, RETRY_AFTER } from "../../../src/cli/build/pack-queue";
 /** A queue whose builds end when the test says so. */
 function open() {
     const events: string[] = [];
+    const requested: string[] = [];
     const running = new Map<string, ReturnType<typeof deferred<void>>>();
     const clock = { now: 0 };
     const queue = new PackQueue({
-        build(name, progress) {
+        build(name, isRequested) {
             events.push(name);
-            progress(`${name}: compressing`);
+            if (isRequested) requested.push(name);
             running.set(name, deferred());
             return running.get(name)!.promise;
         },
-        finish: async () => void events.push("finish"),
         failed: (name, cause) => events.push(`${name} failed: ${cause}`),
         now: () => clock.now,
     });
@@ -26,26 +26,26 @@ function open() {
         else running.get(name)!.resolve();
         await settle();
     }
-    return { queue, events, end, settle, clock };
+    return { queue, events, requested, end, settle, clock };
 }
 
-test("the background builds one pack at a time, in order, and finishes once", async () => {
+test("the background builds one pack at a time, in order", async () => {
     const { queue, events, end, settle } = open();
     const done = queue.start(["node", "redis"]);
     await settle();
     expect([queue.status("node"), queue.status("redis"), queue.status("gcc")]).toEqual([
-        { state: "building", progress: "node: compressing" },
+        { state: "building" },
         { state: "queued" },
         undefined,
     ]);
     await end("node");
     await end("redis");
     await done;
-    expect(events).toEqual(["node", "redis", "finish"]);
+    expect(events).toEqual(["node", "redis"]);
 });
 
 test("a pack that a student waits for starts at once, and only once however many ask", async () => {
-    const { queue, events, end, settle } = open();
+    const { queue, events, requested, end, settle } = open();
     const done = queue.start(["node", "redis", "etcd"]);
     await settle();
     for (const name of ["etcd", "etcd", "node"]) queue.want(name);
@@ -54,17 +54,29 @@ test("a pack that a student waits for starts at once, and only once however many
     expect(events).toEqual(["node", "etcd"]);
     for (const name of ["etcd", "node", "redis"]) await end(name);
     await done;
-    expect(events).toEqual(["node", "etcd", "redis", "finish"]);
+    expect(events).toEqual(["node", "etcd", "redis"]);
+    expect(requested).toEqual(["etcd"]);
 });
 
-test("packs that are wanted later get one new base together", async () => {
+test("requests are built in their order, and each knows those ahead of it", async () => {
     const { queue, events, end } = open();
-    await queue.start([]);
     queue.want("postgres");
     queue.want("gcc");
+    expect(["postgres", "gcc", "ruby"].map(name => queue.ahead(name))).toEqual([[], ["postgres"], ["postgres", "gcc"]]);
     await end("postgres");
+    expect(queue.ahead("gcc")).toEqual([]);
     await end("gcc");
-    expect(events).toEqual(["finish", "postgres", "gcc", "finish"]);
+    expect(events).toEqual(["postgres", "gcc"]);
+});
+
+test("the background is done only when a pack that a student took from its list is", async () => {
+    const { queue, events, end } = open();
+    const done = queue.start(["node", "redis"]).then(() => events.push("done"));
+    queue.want("redis");
+    await end("node");
+    expect(events).not.toContain("done");
+    await end("redis");
+    await done;
 });
 
 test("a failed pack names its cause, stops no other, and is retried only after a while", async () => {
@@ -81,7 +93,6 @@ test("a failed pack names its cause, stops no other, and is retried only after a
         "node",
         "node failed: buildah failed:\nStep 1\nno such package See the log.",
         "redis",
-        "finish",
     ]);
     queue.want("node");
     await settle();

@@ -1,14 +1,19 @@
-/** When a server builds Kubernetes, with a builder that only takes notes. */
+/** What a server builds and when, with a builder that only takes notes. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
 import { deferred } from "../../../src/base/deferred";
+import { DrydockError } from "../../../src/base/errors";
+import type { InstallTools } from "../../../src/cli/build/core-build";
+import { backgroundPacks } from "../../../src/cli/build/costs";
 import { usesLargeCheckpoint } from "../../../src/cli/build/large-checkpoints";
 import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { openServedImage } from "../../../src/cli/build/served-image";
 import type { BuiltImage } from "../../../src/host/current-image";
+import type { BuildRequest } from "../../../src/image-builder/pipeline";
+import type { Reporter } from "../../../src/image-builder/workshop/reporter";
 import { KAFKA_PLAYGROUND, KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
 import { playgroundOf } from "../../../src/lesson/playground";
 import { preparedPath } from "../../../src/vm/machine";
@@ -16,40 +21,64 @@ import { preparedPath } from "../../../src/vm/machine";
 const current = vi.hoisted(() => ({ folder: "", manifest: { packs: [] as { name: string }[] } }));
 vi.mock("../../../src/host/current-image", () => ({ currentImage: async () => structuredClone(current) }));
 vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => true }));
+// reading the course takes seconds
+vi.mock(import("../../../src/cli/build/own-lessons"), async original => {
+    const lessons = await (await original()).ownLessons();
+    return { ownLessons: async () => lessons };
+});
 
-/** `setUp` resolves to whether the cluster's setup succeeds. */
-async function server(setUp = async () => true, others: Promise<void> = Promise.resolve()) {
+interface Fakes {
+    /** Resolves to whether the cluster's setup succeeds. */
+    setUp?: () => Promise<boolean>;
+    /** When the other checkpoints are done. */
+    others?: Promise<void>;
+    /** Runs at the start of each build of an image. */
+    stages?: (report: Reporter) => Promise<void>;
+    installTools?: InstallTools;
+}
+
+async function server({ setUp = async () => true, others = Promise.resolve(), stages, installTools }: Fakes = {}) {
     current.folder = mkdtempSync(join(tmpdir(), "drydock-served-"));
     current.manifest = { packs: [] };
-    const quiet = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    vi.stubEnv("DRYDOCK_CACHE", current.folder);
+    let printed = "";
+    const quiet = vi.spyOn(process.stderr, "write").mockImplementation(text => Boolean((printed += String(text))));
+    const requests: BuildRequest[] = [];
     const built: string[] = [];
-    const served = await openServedImage({
-        async image({ packs }) {
-            for (const name of packs.filter(name => !built.includes(name))) {
-                built.push(name);
-                current.manifest.packs.push({ name });
-            }
-            return structuredClone(current) as unknown as BuiltImage;
+    const served = await openServedImage(
+        {
+            async image(request, { report }) {
+                requests.push(request);
+                await stages?.(report);
+                for (const name of request.packs.filter(name => !built.includes(name))) {
+                    built.push(name);
+                    current.manifest.packs.push({ name });
+                }
+                return structuredClone(current) as unknown as BuiltImage;
+            },
+            async checkpoints(ids) {
+                const large = [KUBERNETES_PLAYGROUND, KAFKA_PLAYGROUND].find(id => ids.includes(id));
+                if (!large) return others.then(() => void built.push("other checkpoints"));
+                if (!(await setUp())) return;
+                const file = join(current.folder, preparedPath(preparedName(playgroundOf(large)!)!));
+                mkdirSync(dirname(file), { recursive: true });
+                writeFileSync(file, "");
+                built.push("its checkpoint");
+            },
+            close: async () => undefined,
         },
-        async checkpoints(ids) {
-            const large = [KUBERNETES_PLAYGROUND, KAFKA_PLAYGROUND].find(id => ids.includes(id));
-            if (!large) return others.then(() => void built.push("other checkpoints"));
-            if (!(await setUp())) return;
-            const file = join(current.folder, preparedPath(preparedName(playgroundOf(large)!)!));
-            mkdirSync(dirname(file), { recursive: true });
-            writeFileSync(file, "");
-            built.push("its checkpoint");
-        },
-        close: async () => undefined,
-    });
+        installTools,
+    );
     onTestFinished(async () => {
         await served.close();
         quiet.mockRestore();
+        vi.unstubAllEnvs();
         rmSync(current.folder, { recursive: true });
     });
     const packs = served.options.packs!;
     const state = async (name = "kubernetes-checkpoint") => (await packs.status(name))?.state;
-    return { served, built, state, want: () => packs.want("kubernetes-checkpoint") };
+    const want = (name = "kubernetes-checkpoint") => packs.want(name);
+    return { served, packs, built, requests, state, want, printed: () => printed };
 }
 
 test("the background builds Kubernetes after all other packs and checkpoints", async () => {
@@ -60,16 +89,92 @@ test("the background builds Kubernetes after all other packs and checkpoints", a
     expect(built.slice(3)).toEqual(["apt", "other checkpoints", "kubernetes", "its checkpoint"]);
 });
 
-test("Kafka comes after Kubernetes", async () => {
-    const { served, built, state } = await server();
-    await served.buildInBackground(["alpine-like", "etcd", "nginx", "kubernetes", "openjdk", "kafka"]);
+test("the background has Parts 1 to 5, and no data system", async () => {
+    const names = backgroundPacks(await ownLessons());
+    expect(names).toEqual(expect.arrayContaining(["nginx", "labstore", "kubernetes", "apt"]));
+    expect(names.filter(name => /kafka|cassandra|hdfs|spark|openjdk/.test(name))).toEqual([]);
+    const { served, state } = await server();
+    await served.buildInBackground([...names, "kafka"]);
+    await expect.poll(state).toBe("built");
+    expect([await state("kafka"), await state("kafka-checkpoint")]).toEqual(["built", "idle"]);
+});
+
+test("a data system's checkpoint says what it costs, and is built when asked", async () => {
+    const { packs, state, want } = await server();
+    const kafka = await packs.status("kafka-checkpoint");
+    expect(kafka).toMatchObject({ state: "idle", confirm: true, seconds: expect.toSatisfy(time => time > 35 * 60) });
+    expect(await packs.status("kubernetes-checkpoint")).toMatchObject({ confirm: false });
+    await want("kafka-checkpoint");
     await expect.poll(() => state("kafka-checkpoint")).toBe("built");
-    expect(built.slice(4)).toEqual(["other checkpoints", "kubernetes", "its checkpoint", "kafka", "its checkpoint"]);
+});
+
+test("a student's pull only adds its pack, and starts no base and no checkpoint", async () => {
+    const { built, requests, state, want } = await server();
+    for (const name of ["postgres", "kubernetes"]) {
+        await want(name);
+        await expect.poll(() => state(name)).toBe("built");
+    }
+    expect(requests).toEqual(["postgres", "kubernetes"].map(name => ({ packs: [name], onlyAdd: true })));
+    expect(built).toEqual(["postgres", "kubernetes"]);
+});
+
+test("students read what is being built and how long it takes, with the requests ahead of theirs", async () => {
+    const { packs, want } = await server({
+        stages: report => (report.begin("hub-redis").progress("compressing"), deferred<void>().promise),
+    });
+    const alone = (await packs.status("memcached")) as { seconds: number };
+    await want("redis");
+    await want("memcached");
+    await expect
+        .poll(() => packs.status("redis"))
+        .toEqual({ state: "building", progress: "Building the redis image", seconds: expect.any(Number) });
+    expect(await packs.status("memcached")).toEqual({
+        state: "queued",
+        seconds: expect.toSatisfy(time => time > alone.seconds),
+    });
+});
+
+test("the image is pending through its tools and its stages, and the background follows it", async () => {
+    const [tools, kernel] = [deferred<void>(), deferred<void>()];
+    const { served, packs, requests, state, want } = await server({
+        installTools: installing => (installing(), tools.promise),
+        stages: report => (report.begin("kernel").progress("compiling, 50 %"), kernel.promise),
+    });
+    const background = served.buildInBackground(["apt"]);
+    expect(await packs.status("core")).toMatchObject({ state: "building", progress: "Installing the build tools" });
+    tools.resolve();
+    await expect.poll(() => packs.status("core")).toMatchObject({ progress: "Compiling the Linux kernel, 50 %" });
+    await want("redis");
+    expect([served.options.isImagePending!(), await state("redis"), requests.length]).toEqual([true, "queued", 1]);
+    kernel.resolve();
+    await background;
+    expect([served.options.isImagePending!(), await state("apt"), await state("redis")]).toEqual([
+        false,
+        "built",
+        "idle",
+    ]);
+});
+
+test("an image that the cache has is never pending, and nothing is printed", async () => {
+    const { served, printed } = await server({ installTools: async () => undefined });
+    expect([served.options.isImagePending!(), printed()]).toEqual([false, ""]);
+});
+
+test("a failed image names its cause, and is built again only on request", async () => {
+    const stages = vi.fn(async () => undefined);
+    stages.mockRejectedValueOnce(new DrydockError("image.no-space", "The disk is full.", "Free 10 GB."));
+    const { served, packs, want, printed } = await server({ installTools: async () => undefined, stages });
+    expect(await packs.status("core")).toEqual({ state: "failed", cause: "The disk is full." });
+    expect(printed()).toContain("The disk is full. Free 10 GB.");
+    expect(served.hasFailed()).toBe(true);
+    await want("core");
+    await expect.poll(served.options.isImagePending!).toBe(false);
+    expect(stages).toHaveBeenCalledTimes(2);
 });
 
 test("a student's request does not wait for the other checkpoints", async () => {
     const others = deferred<void>();
-    const { served, built, state, want } = await server(undefined, others.promise);
+    const { served, built, state, want } = await server({ others: others.promise });
     const background = served.buildInBackground(["kubernetes", "apt"]);
     await want();
     await expect.poll(state).toBe("built");
@@ -80,7 +185,7 @@ test("a student's request does not wait for the other checkpoints", async () => 
 
 test("a setup that fails is reported, and not repeated", async () => {
     const setUp = vi.fn(async () => false);
-    const { state, want } = await server(setUp);
+    const { state, want } = await server({ setUp });
     await want();
     await expect.poll(state).toBe("failed");
     expect(setUp).toHaveBeenCalledOnce();

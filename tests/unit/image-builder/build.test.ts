@@ -209,6 +209,7 @@ describe("what a build says", () => {
             ["prune", "--keep", "none"],
             ["prune", "--keep", "0"],
             ["build", "--all", "redis"],
+            ["prepare", "redis"],
         ])
             await expect(image.run(argv)).rejects.toMatchObject({ code: "cli.usage" });
     });

@@ -1,0 +1,135 @@
+/** The packs and the large clusters' checkpoints that a server builds: when a student asks, and in the background. */
+import { aboutTime } from "../../base/estimate";
+import { checkpointPack, type PackStatus } from "../../base/pack-status";
+import { currentImage, type BuiltImage } from "../../host/current-image";
+import { packs } from "../../image-builder/packs/list";
+import { CLUSTER_NAMES, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
+import type { ServedPacks } from "../../server/pack-routes";
+import type { BuildView } from "./build-view";
+import type { Builder } from "./builder";
+import { checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";
+import { causeOf } from "./failures";
+import { missingPacks, packsIn } from "./fixed-image";
+import { buildLargeCheckpoint, hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
+import { ownLessons } from "./own-lessons";
+import { PackQueue, type PackWork } from "./pack-queue";
+import type { WatchedBuild } from "./watched-build";
+
+const kindOfCheckpoint = (name: string): LargeKind | undefined =>
+    LARGE_KINDS.find(kind => checkpointPack(kind) === name);
+
+export const isServedPack = (name: string): boolean =>
+    kindOfCheckpoint(name) !== undefined || packs.some(pack => pack.name === name);
+
+function titleOf(name: string): string {
+    const kind = kindOfCheckpoint(name);
+    return kind ? `the ${CLUSTER_NAMES[kind]} cluster` : `the pack ${name}`;
+}
+
+function isIn(image: BuiltImage, name: string): boolean {
+    const kind = kindOfCheckpoint(name);
+    return kind ? hasLargeCheckpoint(kind, image) : missingPacks(image, [name]).length === 0;
+}
+
+function secondsOf(name: string, image: BuiltImage): number {
+    const kind = kindOfCheckpoint(name);
+    return kind ? checkpointSeconds(kind, image) : packsSeconds([name], packsIn(image));
+}
+
+/** There must be a current image by the first call. */
+export class PackBuilds implements ServedPacks {
+    readonly #running = new Map<string, WatchedBuild>();
+    readonly #packs: PackQueue;
+    /** A queue of its own, so that no pack waits behind a checkpoint. */
+    readonly #checkpoints: PackQueue;
+    #isStopped = false;
+
+    constructor(
+        private readonly builder: Pick<Builder, "image" | "checkpoints">,
+        private readonly view: BuildView,
+    ) {
+        const work: PackWork = {
+            build: (name, isRequested) => this.#build(name, isRequested),
+            failed: (name, cause) => view.say(`  ✗ Could not build ${titleOf(name)}: ${cause}`),
+        };
+        this.#packs = new PackQueue(work);
+        this.#checkpoints = new PackQueue(work);
+    }
+
+    async status(name: string): Promise<PackStatus | undefined> {
+        if (!isServedPack(name)) return undefined;
+        const image = await currentImage();
+        if (isIn(image, name)) return { state: "built" };
+        const queue = this.#queueOf(name);
+        const left = (one: string): number => this.#running.get(one)?.secondsLeft ?? secondsOf(one, image);
+        const status = queue.status(name) ?? { state: "idle" as const };
+        if (status.state === "building")
+            return { ...status, progress: this.#running.get(name)?.words ?? "Starting", seconds: left(name) };
+        const seconds = [...queue.ahead(name), name].reduce((all, one) => all + left(one), 0);
+        if (status.state === "queued") return { ...status, seconds };
+        return { ...status, seconds, confirm: isDataSystem(kindOfCheckpoint(name) ?? "") };
+    }
+
+    async want(name: string): Promise<void> {
+        if (!isIn(await currentImage(), name)) this.#queueOf(name).want(name);
+    }
+
+    /** Builds these packs, a base with their layers and the lessons' checkpoints; then Kubernetes, if it is among them. */
+    async inBackground(names: readonly string[]): Promise<void> {
+        const image = await currentImage();
+        const lacking = missingPacks(image, names).filter(name => name !== "kubernetes");
+        const last = names.includes("kubernetes") ? [checkpointPack("kubernetes")] : [];
+        const seconds =
+            (lacking.length > 0 ? packsSeconds(lacking, packsIn(image)) + speedUpSeconds(image) : 0) +
+            last.reduce((all, name) => all + (isIn(image, name) ? 0 : secondsOf(name, image)), 0);
+        if (seconds > 0)
+            this.view.say(
+                `  The VM is ready. What later lessons need is built in the background: ${aboutTime(seconds)}.\n` +
+                    "  `npm run drydock -- status` lists it.",
+            );
+        await this.#packs.start(lacking);
+        await this.#speedUp();
+        for (const name of last) await this.want(name);
+    }
+
+    stop(): void {
+        this.#isStopped = true;
+        this.#packs.stop();
+        this.#checkpoints.stop();
+    }
+
+    #queueOf(name: string): PackQueue {
+        return kindOfCheckpoint(name) ? this.#checkpoints : this.#packs;
+    }
+
+    async #build(name: string, isRequested: boolean): Promise<void> {
+        const image = await currentImage();
+        if (isIn(image, name)) return; // along with another that needs it
+        const kind = kindOfCheckpoint(name);
+        try {
+            await this.view.watch({ title: titleOf(name), seconds: secondsOf(name, image) }, report => {
+                this.#running.set(name, report);
+                const building = { report, background: true };
+                if (kind) return buildLargeCheckpoint(kind, this.builder, currentImage, building);
+                const how = isRequested ? { onlyAdd: true } : { anyBase: true };
+                return this.builder.image({ packs: [name], ...how }, building);
+            });
+        } finally {
+            this.#running.delete(name);
+        }
+    }
+
+    async #speedUp(): Promise<void> {
+        if (this.#isStopped) return;
+        try {
+            const shown = { title: "the lessons' checkpoints", seconds: speedUpSeconds(await currentImage()) };
+            await this.view.watch(shown, async report => {
+                await this.builder.image({ packs: [] }, { report, background: true });
+                const quick = (await ownLessons()).filter(lesson => !usesLargeCheckpoint(lesson)).map(({ id }) => id);
+                if (!this.#isStopped) await this.builder.checkpoints(quick, { report, background: true });
+            });
+        } catch (thrown) {
+            if (!this.#isStopped) this.view.say(`  ✗ Pulls and lesson setups stay slower: ${causeOf(thrown)}`);
+        }
+    }
+}
