@@ -12,6 +12,7 @@ async function fromTests(path: string, name: string): Promise<Command> {
 
 const commands: Commands = {
     start: async () => (await import("./start")).start,
+    status: async () => (await import("./status")).status,
     test: () => fromTests("suites/command.ts", "test"),
     bundle: async () => (await import("./bundle")).bundle,
     image: async () => (await import("./image")).image,

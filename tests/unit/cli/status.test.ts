@@ -1,0 +1,84 @@
+/** `status` on a cache that the test lays out. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { BuildStatus } from "../../../src/cli/build/build-status";
+import { status } from "../../../src/cli/status";
+import { makeCurrent } from "../../../src/host/current-image";
+import { noteOrigin } from "../../../src/host/image-origin";
+import { tryBuildLock } from "../../../src/image-builder/workshop/build-lock";
+import { IMAGE_FORMAT } from "../../../src/vm/image/image";
+
+const host = vi.hoisted(() => ({ isUpToDate: true }));
+vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => host.isUpToDate }));
+// reading the course takes seconds
+vi.mock(import("../../../src/cli/build/own-lessons"), async original => {
+    const lessons = await (await original()).ownLessons();
+    return { ownLessons: async () => lessons };
+});
+
+let cache: string;
+beforeEach(() => {
+    cache = mkdtempSync(join(tmpdir(), "drydock-status-"));
+    vi.stubEnv("DRYDOCK_CACHE", cache);
+    vi.spyOn(process, "arch", "get").mockReturnValue("x64");
+    host.isUpToDate = true;
+});
+afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+    rmSync(cache, { recursive: true });
+});
+
+async function run(...argv: string[]): Promise<string> {
+    const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
+    expect(await status.run(argv)).toBe(0);
+    return log.mock.lastCall![0] as string;
+}
+const json = async () => JSON.parse(await run("--json")) as BuildStatus;
+
+async function addImage(): Promise<string> {
+    const folder = join(cache, "images", "0a1b");
+    mkdirSync(folder, { recursive: true });
+    const packs = [{ name: "core" }, { name: "redis" }];
+    writeFileSync(join(folder, "image.json"), JSON.stringify({ format: IMAGE_FORMAT, id: "0a1b", packs }));
+    await makeCurrent("0a1b");
+    return folder;
+}
+
+test("from nothing, everything has its cost, and the data systems wait to be asked", async () => {
+    const [automatic, asked] = (await run()).split("Built only when asked");
+    expect(automatic).toMatch(/VM image +about \d+ minutes[^]*nginx[^]*Kubernetes cluster +about/);
+    expect(automatic).not.toMatch(/Ready|Kafka/);
+    expect(asked).toMatch(/Spark cluster +about 1 h \d+ min \(image prepare spark\)/);
+});
+
+test("a running stage is listed in words, and shortens the image's estimate", async () => {
+    const before = await json();
+    const folder = `snapshot-${"a".repeat(20)}`;
+    mkdirSync(join(cache, "stages", `${folder}.part`), { recursive: true });
+    const held = await tryBuildLock(folder);
+    const [text, during] = [await run(), await json()];
+    held!.close();
+    expect(text).toMatch(/Being built\n +for .* Booting the VM for its snapshot, about \d minutes left\n/);
+    expect([before.building, during.building]).toMatchObject([[], [{ stage: "snapshot" }]]);
+    expect(during.image.seconds).toBeLessThan(before.image.seconds / 2);
+});
+
+test("an image's packs are ready, unless its sources have changed", async () => {
+    await addImage();
+    expect(await run()).toMatch(/Ready\n +VM image +0a1b\n +Packs +redis\n/);
+    host.isUpToDate = false;
+    const { image, packs } = await json();
+    expect([image.state, packs.filter(pack => pack.built)]).toEqual(["outdated", []]);
+});
+
+test("where nothing can be built, it gives no estimate but the way to more", async () => {
+    vi.spyOn(process, "arch", "get").mockReturnValue("arm64");
+    expect(await run()).toContain("image use FOLDER|URL");
+    await noteOrigin(await addImage(), "/media/stick");
+    const text = await run();
+    expect(text).toMatch(/0a1b, from \/media\/stick[^]*--pack kafka/);
+    expect(text).not.toContain("about");
+});
