@@ -2,13 +2,14 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test, vi } from "vitest";
 import { grades } from "../../src/cli/grades";
 import type { MarkPoints } from "../../src/grades/marks";
 import { readHandIn } from "../../src/hand-in/hand-in";
 import { root } from "../../src/host/project";
 import { readCatalog } from "../../src/verify/catalog";
 import { SLOW, Visit } from "../e2e/visit";
+import { step, WHOLE_LESSON } from "../browser/step";
 
 const LESSON = "containers/challenge";
 const output = join(root, "tests/output/hand-in");
@@ -16,17 +17,18 @@ const HONEST = join(output, "honest.drydock-hand-in");
 
 async function verified(file: string): Promise<{ status: number; mark: MarkPoints }> {
     const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
-    onTestFinished(() => log.mockRestore());
-    const status = await grades.run([file, "--verify", "--json", "--output", `${file}.grades`]);
-    const { students } = JSON.parse(String(log.mock.lastCall![0])) as { students: [{ marks: [MarkPoints] }] };
-    return { status, mark: students[0].marks[0] };
+    try {
+        const status = await grades.run([file, "--verify", "--json", "--output", `${file}.grades`]);
+        const { students } = JSON.parse(String(log.mock.lastCall![0])) as { students: [{ marks: [MarkPoints] }] };
+        return { status, mark: students[0].marks[0] };
+    } finally {
+        log.mockRestore();
+    }
 }
 
-test("a student passes three steps, with wrong turns, editors, Ctrl-C and a reload, and hands in", async () => {
+async function solveAndHandIn(visit: Visit): Promise<void> {
     rmSync(output, { recursive: true, force: true });
     mkdirSync(output, { recursive: true });
-    const visit = await Visit.open();
-    onTestFinished(() => visit.close());
     const { student, page } = visit;
     await student.open(visit.url, LESSON);
     const seed = (await page.evaluate(() => localStorage.getItem("drydock.student")))!;
@@ -111,25 +113,35 @@ test("a student passes three steps, with wrong turns, editors, Ctrl-C and a relo
     await page.getByRole("button", { name: "Hand in" }).click();
     expect((await handIn(join(output, "course.drydock-hand-in"))).lessons).toEqual(lessons);
     expect(visit.complaints).toEqual([]);
-});
+}
 
-test("the hand-in is verified", async () => {
-    const { status, mark } = await verified(HONEST);
-    expect(mark.steps.map(({ verdict }) => verdict)).toEqual([
-        ...Array<unknown>(3).fill({ status: "verified" }),
-        undefined,
-    ]);
-    expect({ status, points: mark.points, label: mark.label }).toEqual({ status: 0, points: 8, label: "verified" });
-});
+test("a hand-in is made and replayed", { timeout: WHOLE_LESSON }, async () => {
+    await step(
+        "a student passes three steps, with wrong turns, editors, Ctrl-C and a reload, and hands in",
+        async () => {
+            const visit = await Visit.open();
+            await solveAndHandIn(visit).finally(() => visit.close());
+        },
+    );
 
-test("with a pass moved to the step that was never solved, it fails", async () => {
-    const file = JSON.parse(gunzipSync(readFileSync(HONEST)).toString()) as {
-        lessons: [{ progress: { passed: Record<string, unknown> } }];
-    };
-    const { progress } = file.lessons[0];
-    progress.passed = { horn: progress.passed.board };
-    const edited = join(output, "edited.drydock-hand-in");
-    writeFileSync(edited, JSON.stringify(file));
-    const { status, mark } = await verified(edited);
-    expect({ status, ...mark }).toMatchObject({ status: 1, reported: 2, points: 0, label: "failed verification" });
+    await step("the hand-in is verified", async () => {
+        const { status, mark } = await verified(HONEST);
+        expect(mark.steps.map(({ verdict }) => verdict)).toEqual([
+            ...Array<unknown>(3).fill({ status: "verified" }),
+            undefined,
+        ]);
+        expect({ status, points: mark.points, label: mark.label }).toEqual({ status: 0, points: 8, label: "verified" });
+    });
+
+    await step("with a pass moved to the step that was never solved, it fails", async () => {
+        const file = JSON.parse(gunzipSync(readFileSync(HONEST)).toString()) as {
+            lessons: [{ progress: { passed: Record<string, unknown> } }];
+        };
+        const { progress } = file.lessons[0];
+        progress.passed = { horn: progress.passed.board };
+        const edited = join(output, "edited.drydock-hand-in");
+        writeFileSync(edited, JSON.stringify(file));
+        const { status, mark } = await verified(edited);
+        expect({ status, ...mark }).toMatchObject({ status: 1, reported: 2, points: 0, label: "failed verification" });
+    });
 });

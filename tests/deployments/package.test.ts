@@ -10,6 +10,7 @@ import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { root } from "../../src/host/project";
 import { openBrowser } from "../browser/chromium";
+import { step, WHOLE_LESSON } from "../browser/step";
 import { completeFlask } from "./lessons";
 import { run, serving, unprivileged } from "./programs";
 
@@ -87,44 +88,49 @@ describe.each(installs)("installed $way", ({ way, program, package: below, insta
         expect(await stages(join(folder, below))).toBe(expected);
     });
 
-    test("image use", async () => {
-        expect(await run(line("serve"), { cwd: work, env }, 1)).toContain("(drydock image use FOLDER|URL)");
-        expect(await drydock("image", "use", "../published")).toMatch(/Its packs: core/);
-    });
+    test("takes an image, makes a course and serves it", { timeout: WHOLE_LESSON }, async () => {
+        await step("image use", async () => {
+            expect(await run(line("serve"), { cwd: work, env }, 1)).toContain("(drydock image use FOLDER|URL)");
+            expect(await drydock("image", "use", "../published")).toMatch(/Its packs: core/);
+        });
 
-    test("new, lint and solve", async () => {
-        expect(await drydock("new", "course", "mine")).toContain("drydock lint --course mine");
-        expect(await drydock("lint", "--course", "mine")).toContain("1 lesson, no problems");
-        await drydock("solve", "--course", "mine", "--runs", "1", "--output", "results");
-        const results = readFileSync(join(work, "results/basics-first.results.json"), "utf8");
-        expect(JSON.parse(results)).toMatchObject({ status: "pass" });
-    });
+        await step("new, lint and solve", async () => {
+            expect(await drydock("new", "course", "mine")).toContain("drydock lint --course mine");
+            expect(await drydock("lint", "--course", "mine")).toContain("1 lesson, no problems");
+            await drydock("solve", "--course", "mine", "--runs", "1", "--output", "results");
+            const results = readFileSync(join(work, "results/basics-first.results.json"), "utf8");
+            expect(JSON.parse(results)).toMatchObject({ status: "pass" });
+        });
 
-    test("site, and its portable server", async () => {
-        await drydock("site", "out", "--course", "mine", "--portable", "--systems", "none");
-        expect(existsSync(join(work, "out/courses/mine/index.json"))).toBe(true);
-        const start = ["sh", "out/start-linux.sh", "--host", "127.0.0.1", "--port", "0", "--json"];
-        const server = await serving(unprivileged(start), { cwd: work, env });
-        const response = await fetch(`${server.url}courses/mine/index.json`).finally(() => server.stop());
-        expect(response.status).toBe(200);
-    });
+        await step("site, and its portable server", async () => {
+            await drydock("site", "out", "--course", "mine", "--portable", "--systems", "none");
+            expect(existsSync(join(work, "out/courses/mine/index.json"))).toBe(true);
+            const start = ["sh", "out/start-linux.sh", "--host", "127.0.0.1", "--port", "0", "--json"];
+            const server = await serving(unprivileged(start), { cwd: work, env });
+            const response = await fetch(`${server.url}courses/mine/index.json`).finally(() => server.stop());
+            expect(response.status).toBe(200);
+        });
 
-    test("serve", async () => {
-        const server = await serving(line("serve", "--course", "mine", "--port", "0", "--json"), { cwd: work, env });
-        try {
-            expect(await (await fetch(`${server.url}config.json`)).json()).toMatchObject({ courses: ["mine"] });
-        } finally {
-            expect(await server.stop()).toBe(0);
-        }
-    });
+        await step("serve", async () => {
+            const server = await serving(line("serve", "--course", "mine", "--port", "0", "--json"), {
+                cwd: work,
+                env,
+            });
+            try {
+                expect(await (await fetch(`${server.url}config.json`)).json()).toMatchObject({ courses: ["mine"] });
+            } finally {
+                expect(await server.stop()).toBe(0);
+            }
+        });
 
-    test("start serves the Flask lesson", async () => {
-        const server = await serving(line("start", "--port", "0", "--json"), { cwd: work, env });
-        const browser = await openBrowser();
-        try {
-            await completeFlask(await browser.context.newPage(), server.url);
-        } finally {
-            await Promise.all([browser.close(), server.stop()]);
-        }
+        await step("start serves the Flask lesson", async () => {
+            const server = await serving(line("start", "--port", "0", "--json"), { cwd: work, env });
+            const browser = await openBrowser();
+            try {
+                await completeFlask(await browser.context.newPage(), server.url);
+            } finally {
+                await Promise.all([browser.close(), server.stop()]);
+            }
+        });
     });
 });

@@ -1,38 +1,28 @@
 /**
  * The lesson images/flask as a student does it, in Chromium, through nothing but the interface: editor, terminal,
- * preview, Check. One visit; the tests build on each other.
+ * preview, Check.
  */
 import { join } from "node:path";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
 import { takeLongTasks, watchLongTasks } from "../bench/browser";
-import type { Student } from "../browser/student";
 import { flaskSteps, SENTENCE } from "../deployments/lessons";
 import { root } from "../../src/host/project";
+import { step, WHOLE_LESSON } from "../browser/step";
 import { SLOW, solution, Visit } from "./visit";
 
-describe("a student in Chromium", () => {
-    let visit: Visit;
-    let page: Page;
-    let student: Student;
-
-    beforeAll(async () => {
-        visit = await Visit.open();
-        ({ page, student } = visit);
-        await watchLongTasks(page);
-    });
-
-    afterAll(async () => visit?.close());
-
-    beforeEach(({ task }) => console.log(`${new Date().toISOString().slice(11, 19)} ${task.name}`));
+test("a student in Chromium does the Flask lesson, with wrong turns", { timeout: WHOLE_LESSON }, async () => {
+    const visit = await Visit.open();
+    onTestFinished(() => visit.close());
+    const { page, student } = visit;
+    await watchLongTasks(page);
 
     const saysWhy = (title: string, why: string | RegExp) => visit.saysWhy(title, why);
 
-    test("gets a prompt with the engine up", async () => visit.start());
+    await step("gets a prompt with the engine up", async () => visit.start());
 
-    test("is told what is missing, writes the app, and passes", async () => visit.writeApp());
+    await step("is told what is missing, writes the app, and passes", async () => visit.writeApp());
 
-    test("mistypes the Dockerfile and reads why the build fails", async () => {
+    await step("mistypes the Dockerfile and reads why the build fails", async () => {
         await student.writeFile("Dockerfile", solution("Dockerfile").replace("WORKDIR", "WORKDIRR"));
         await saysWhy("Write the Dockerfile", /WORKDIRR/);
         const { code } = await student.type("docker build -t docker-flask:1.0 .", { timeout: SLOW });
@@ -40,9 +30,9 @@ describe("a student in Chromium", () => {
         await expect.poll(() => student.terminalText()).toMatch(/unknown instruction:\s+WORKDIRR/i);
     });
 
-    test("corrects it, answers the question, and passes", async () => flaskSteps.writeDockerfile(visit));
+    await step("corrects it, answers the question, and passes", async () => flaskSteps.writeDockerfile(visit));
 
-    test("builds an app that exits at once and is told so", async () => {
+    await step("builds an app that exits at once and is told so", async () => {
         await student.writeFile(
             "app.py",
             `raise SystemExit("no database")\n# ${SENTENCE} Flask(__name__) host="0.0.0.0"`,
@@ -53,13 +43,13 @@ describe("a student in Chromium", () => {
         expect((await student.type("docker rm -f broken")).code).toBe(0);
     });
 
-    test("has loaded precompiled code for what ran, each file once", () => {
+    await step("has loaded precompiled code for what ran, each file once", () => {
         const files = visit.asked.filter(address => address.endsWith("-code.zst"));
         expect(files.length).toBeGreaterThan(3);
         expect(new Set(files).size).toBe(files.length);
     });
 
-    test("builds the real one by clicking the command", async () => {
+    await step("builds the real one by clicking the command", async () => {
         await student.writeFile("app.py", solution("app.py"));
         await student.openStep("Build the image");
         await student.step("Build the image").getByRole("button", { name: "Run" }).first().click();
@@ -75,14 +65,14 @@ describe("a student in Chromium", () => {
         );
     });
 
-    test("runs it and sees its sentence in the preview", async () => {
+    await step("runs it and sees its sentence in the preview", async () => {
         await flaskSteps.run(visit);
         await page.screenshot({ path: join(root, "tests/output/lesson.png") });
     });
 
-    test("publishes it on 8000 instead", async () => flaskSteps.publishElsewhere(visit));
+    await step("publishes it on 8000 instead", async () => flaskSteps.publishElsewhere(visit));
 
-    test("takes a port that is taken, is told so, and runs the image twice", async () => {
+    await step("takes a port that is taken, is told so, and runs the image twice", async () => {
         expect((await student.type("docker run -d --name second -p 8000:5000 docker-flask:1.0")).code).not.toBe(0);
         await expect.poll(() => student.terminalText()).toContain("port is already allocated");
         await saysWhy("Run it twice", /port/);
@@ -90,12 +80,12 @@ describe("a student in Chromium", () => {
         await flaskSteps.runTwice(visit);
     });
 
-    test("finds files and progress again after a reload", async () => {
+    await step("finds files and progress again after a reload", async () => {
         await visit.findsAgain("Run it twice", "Dockerfile", "FROM python:3.13-slim");
     });
 
     // after the reload: a machine that was kept meanwhile would come back with it running
-    test("`yes` floods the terminal; the page answers, and Ctrl-C brings the prompt back", async () => {
+    await step("`yes` floods the terminal; the page answers, and Ctrl-C brings the prompt back", async () => {
         await student.focusTerminal();
         await page.keyboard.type("yes");
         await page.keyboard.press("Enter");
@@ -120,7 +110,7 @@ describe("a student in Chromium", () => {
         await expect.poll(() => student.terminalText(), { timeout: 60_000 }).toContain("\nstill here");
     });
 
-    test("no request left the page's own origins", () => {
+    await step("no request left the page's own origins", () => {
         const own = [new URL(visit.server.url).origin, new URL(visit.server.previewUrl).origin];
         const { asked, complaints } = visit;
         expect(asked.length).toBeGreaterThan(20);

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Page } from "playwright-core";
 import { openBrowser, type Browser } from "../browser/chromium";
+import { step } from "../browser/step";
 import { Student } from "../browser/student";
 import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
@@ -72,35 +73,37 @@ describe("a machine's state in the browser's storage", () => {
         expect((await student.type("docker images | grep -c busybox")).code).toBe(0);
     };
 
-    test("the first visit unpacks the snapshot and keeps what came out", async () => {
-        await student.open(server.url);
-        await works();
-        await whole();
-        expect(snapshots).toBe(1);
-    });
+    test("over three visits", async () => {
+        await step("the first visit unpacks the snapshot and keeps what came out", async () => {
+            await student.open(server.url);
+            await works();
+            await whole();
+            expect(snapshots).toBe(1);
+        });
 
-    test("and makes the browser cache the emulator's optimised code", async () => {
-        await expect.poll(optimisedKept, { timeout: 120_000, interval: 500 }).toBe(true);
-    });
+        await step("and makes the browser cache the emulator's optimised code", async () => {
+            await expect.poll(optimisedKept, { timeout: 120_000, interval: 500 }).toBe(true);
+        });
 
-    test("the next one starts from that, without the snapshot", async () => {
-        await page.reload();
-        await works();
-        expect(snapshots).toBe(1);
-    });
+        await step("the next one starts from that, without the snapshot", async () => {
+            await page.reload();
+            await works();
+            expect(snapshots).toBe(1);
+        });
 
-    test("a truncated kept state is not used, and is written again", async () => {
-        await page.goto("about:blank"); // its machine no longer reads anything
-        await page.goto(`${server.url}/icon.svg`);
-        await page.evaluate(async name => {
-            const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle("snapshots");
-            const stream = await (await folder.getFileHandle(name)).createWritable({ keepExistingData: true });
-            await stream.truncate(1_000_000);
-            await stream.close();
-        }, content.sha256);
-        await student.open(server.url);
-        await works();
-        expect(snapshots).toBe(2);
-        await whole();
+        await step("a truncated kept state is not used, and is written again", async () => {
+            await page.goto("about:blank"); // its machine no longer reads anything
+            await page.goto(`${server.url}/icon.svg`);
+            await page.evaluate(async name => {
+                const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle("snapshots");
+                const stream = await (await folder.getFileHandle(name)).createWritable({ keepExistingData: true });
+                await stream.truncate(1_000_000);
+                await stream.close();
+            }, content.sha256);
+            await student.open(server.url);
+            await works();
+            expect(snapshots).toBe(2);
+            await whole();
+        });
     });
 });

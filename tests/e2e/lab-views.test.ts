@@ -1,7 +1,8 @@
-/** The lab's views of calls and layers, beside a terminal in which a student works. One visit; the tests build on each other. */
+/** The lab's views of calls and layers, beside a terminal in which a student works. */
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Student } from "../browser/student";
+import { step } from "../browser/step";
 import { SLOW, Visit } from "./visit";
 
 const DOCKERFILE = `FROM busybox
@@ -30,31 +31,33 @@ describe("the lab in Chromium", () => {
         await lab.getByRole("tab", { name: view }).click();
     };
 
-    test("shows what docker run asks the engine, with a curl for each", async () => {
-        await show("Calls");
-        await lab.getByText("No calls yet").waitFor();
-        await student.type("docker run --rm --name hello -e API_TOKEN=hunter2 busybox echo hi");
-        const calls = lab.getByRole("table");
-        for (const name of [
-            /^Create a container POST \/containers\/create\?name=hello/,
-            /^Start the container \w{12} POST/,
-        ])
-            await calls.getByRole("button", { name }).waitFor({ timeout: SLOW });
-        await calls.getByRole("button", { name: /^Create a container/ }).click();
-        await calls.getByText(/^curl --unix-socket .*"Image":"busybox"/).waitFor();
-        expect(await lab.textContent()).not.toContain("hunter2");
-        // curl itself is seen, too, and nothing of what the page asks
-        await student.type("curl -s --unix-socket /var/run/docker.sock http://localhost/version");
-        await calls
-            .getByRole("button", { name: /^Which version is the engine\? GET \/version/ })
-            .waitFor({ timeout: SLOW });
-        expect(await calls.getByRole("rowheader", { name: /^(docker|curl) / }).count()).toBe(2);
-    });
+    test("the view of calls", async () => {
+        await step("shows what docker run asks the engine, with a curl for each", async () => {
+            await show("Calls");
+            await lab.getByText("No calls yet").waitFor();
+            await student.type("docker run --rm --name hello -e API_TOKEN=hunter2 busybox echo hi");
+            const calls = lab.getByRole("table");
+            for (const name of [
+                /^Create a container POST \/containers\/create\?name=hello/,
+                /^Start the container \w{12} POST/,
+            ])
+                await calls.getByRole("button", { name }).waitFor({ timeout: SLOW });
+            await calls.getByRole("button", { name: /^Create a container/ }).click();
+            await calls.getByText(/^curl --unix-socket .*"Image":"busybox"/).waitFor();
+            expect(await lab.textContent()).not.toContain("hunter2");
+            // curl itself is seen, too, and nothing of what the page asks
+            await student.type("curl -s --unix-socket /var/run/docker.sock http://localhost/version");
+            await calls
+                .getByRole("button", { name: /^Which version is the engine\? GET \/version/ })
+                .waitFor({ timeout: SLOW });
+            expect(await calls.getByRole("rowheader", { name: /^(docker|curl) / }).count()).toBe(2);
+        });
 
-    test("leaves docker as it was when it is closed", async () => {
-        await page.getByRole("tab", { name: "Preview", exact: true }).click();
-        expect((await student.type("docker ps")).code).toBe(0);
-        await student.type("ls /run/docker.sock*");
+        await step("leaves docker as it was when it is closed", async () => {
+            await page.getByRole("tab", { name: "Preview", exact: true }).click();
+            expect((await student.type("docker ps")).code).toBe(0);
+            await student.type("ls /run/docker.sock*");
+        });
     });
 
     test("takes an image apart into layers, each with its line of the Dockerfile", async () => {

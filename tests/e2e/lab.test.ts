@@ -1,8 +1,7 @@
 /** The lab: what the engine really holds, in the picture and in the tree, while a student uses Compose. */
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
 import { takeLongTasks, watchLongTasks } from "../bench/browser";
-import type { Student } from "../browser/student";
+import { step } from "../browser/step";
 import { SLOW, Visit } from "./visit";
 
 /** JSON is YAML too, and one line of it can be typed. */
@@ -20,24 +19,17 @@ const compose = JSON.stringify({
     volumes: { data: {} },
 });
 
-describe("the lab", () => {
-    let visit: Visit;
-    let page: Page;
-    let student: Student;
-
-    beforeAll(async () => {
-        visit = await Visit.open();
-        ({ page, student } = visit);
-        await watchLongTasks(page);
-        await student.open(visit.url);
-    });
-
-    afterAll(async () => visit?.close());
+test("the Inspector follows a Compose project", async () => {
+    const visit = await Visit.open();
+    onTestFinished(() => visit.close());
+    const { page, student } = visit;
+    await watchLongTasks(page);
+    await student.open(visit.url);
 
     const lab = () => page.getByRole("region", { name: "Inspector" });
     const details = (name: string) => lab().getByRole("region", { name: `Details of ${name}` });
 
-    test("its code comes when it is opened", async () => {
+    await step("its code comes when it is opened", async () => {
         const asked = () => visit.asked.some(url => /GraphView/.test(url));
         expect(asked()).toBe(false);
         await page.keyboard.press("Alt+7");
@@ -45,7 +37,7 @@ describe("the lab", () => {
         expect(asked()).toBe(true);
     });
 
-    test("the picture has a Compose project's container, network and volume", async () => {
+    await step("the picture has a Compose project's container, network and volume", async () => {
         await student.type(`echo '${compose}' > compose.yaml`);
         expect((await student.type("docker compose up -d", { timeout: SLOW })).code).toBe(0);
         for (const name of ["Container shop-web-1, running", "network shop_default", "volume shop_data"])
@@ -53,7 +45,7 @@ describe("the lab", () => {
         await lab().getByText("localhost:8080 → 80").waitFor();
     });
 
-    test("a container that a command starts is there when the command has ended", async () => {
+    await step("a container that a command starts is there when the command has ended", async () => {
         expect((await student.type("docker run -d --name late busybox sleep 1000")).code).toBe(0);
         const ended = Date.now();
         await lab().getByRole("button", { name: "Container late, running" }).waitFor();
@@ -63,7 +55,7 @@ describe("the lab", () => {
         await lab().getByRole("button", { name: "Container late" }).waitFor({ state: "detached" });
     });
 
-    test("a click tells what inspect knows, with the log and the command for it", async () => {
+    await step("a click tells what inspect knows, with the log and the command for it", async () => {
         await lab().getByRole("button", { name: "Container shop-web-1" }).click();
         const told = details("container shop-web-1");
         await told.getByText(/^shop_default: 172\..*web/).waitFor();
@@ -74,13 +66,13 @@ describe("the lab", () => {
         await told.getByRole("button", { name: "Close the details" }).click();
     });
 
-    test("the tree has the same", async () => {
+    await step("the tree has the same", async () => {
         await lab().getByRole("button", { name: "Show as a tree" }).click();
         for (const name of [/^shop 1 container/, /^shop-web-1 running/, /^shop_default 172/, /^shop_data$/])
             await lab().getByRole("treeitem", { name }).first().waitFor();
     });
 
-    test("nothing was refused by the page's policy, and nothing failed", async () => {
+    await step("nothing was refused by the page's policy, and nothing failed", async () => {
         const tasks = (await takeLongTasks(page)).sort((one, other) => other - one).slice(0, 5);
         console.log(`longest tasks of the main thread since navigation: ${tasks.join(", ")} ms`);
         expect(visit.complaints).toEqual([]);

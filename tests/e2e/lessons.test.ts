@@ -1,10 +1,8 @@
-/**
- * From lesson to lesson in one visit: the machine keeps running, and what belongs to a lesson is swapped. The tests
- * build on each other.
- */
+/** From lesson to lesson in one visit: the machine keeps running, and what belongs to a lesson is swapped. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Page } from "playwright-core";
 import { openBrowser, type Browser } from "../browser/chromium";
+import { step } from "../browser/step";
 import { Student } from "../browser/student";
 import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
@@ -49,81 +47,86 @@ describe("changing lessons", () => {
         await expect.poll(() => student.terminalText(), patience).toContain(words);
     };
 
-    test("before the prompt, the page requests the opened lesson and no other", async () => {
-        await page.goto(`${server.url}#/containers/lifecycle`);
-        await page.waitForFunction(() => performance.getEntriesByName("drydock:prompt").length > 0, undefined, {
-            timeout: 240_000,
-            polling: 20,
+    test("in one visit", async () => {
+        await step("before the prompt, the page requests the opened lesson and no other", async () => {
+            await page.goto(`${server.url}#/containers/lifecycle`);
+            await page.waitForFunction(() => performance.getEntriesByName("drydock:prompt").length > 0, undefined, {
+                timeout: 240_000,
+                polling: 20,
+            });
+            expect([...asked]).toEqual(["/lessons/containers/lifecycle.json"]);
+            await student.ready();
+            await opens(LIFECYCLE);
         });
-        expect([...asked]).toEqual(["/lessons/containers/lifecycle.json"]);
-        await student.ready();
-        await opens(LIFECYCLE);
-    });
 
-    test("another lesson keeps the page, the terminal and the running container", async () => {
-        await page.evaluate(() => void Object.assign(window, { sameVisit: true }));
-        await student.type("echo kept > note.txt; docker run -d --name keep busybox sleep 10000");
-        await page.getByRole("button", { name: /^Lessons:/ }).click();
-        await page.getByRole("menuitem", { name: new RegExp(FLASK) }).click();
-        await opens(FLASK);
-        await page.getByText("Containers and images stay.").waitFor();
-        await page.getByRole("tab", { name: /^app\.py/ }).waitFor();
-        expect(await page.evaluate(() => "sameVisit" in window)).toBe(true);
-        expect(new URL(page.url()).hash).toBe("#/images/flask");
-        await expect
-            .poll(async () => (await student.type("test -f app.py && test ! -e note.txt")).code, patience)
-            .toBe(0);
-        await prints("docker ps --format '{{.Names}} {{.State}}'", "keep running");
-        expect(await page.getByRole("tab", { name: /^Terminal/ }).count()).toBe(1);
-    });
+        await step("another lesson keeps the page, the terminal and the running container", async () => {
+            await page.evaluate(() => void Object.assign(window, { sameVisit: true }));
+            await student.type("echo kept > note.txt; docker run -d --name keep busybox sleep 10000");
+            await page.getByRole("button", { name: /^Lessons:/ }).click();
+            await page.getByRole("menuitem", { name: new RegExp(FLASK) }).click();
+            await opens(FLASK);
+            await page.getByText("Containers and images stay.").waitFor();
+            await page.getByRole("tab", { name: /^app\.py/ }).waitFor();
+            expect(await page.evaluate(() => "sameVisit" in window)).toBe(true);
+            expect(new URL(page.url()).hash).toBe("#/images/flask");
+            await expect
+                .poll(async () => (await student.type("test -f app.py && test ! -e note.txt")).code, patience)
+                .toBe(0);
+            await prints("docker ps --format '{{.Names}} {{.State}}'", "keep running");
+            expect(await page.getByRole("tab", { name: /^Terminal/ }).count()).toBe(1);
+        });
 
-    test("what is typed here is saved here", async () => {
-        await student.writeFile("app.py", "print('in Flask')");
-        await expect.poll(async () => (await student.type("grep -q 'in Flask' app.py")).code, patience).toBe(0);
-    });
+        await step("what is typed here is saved here", async () => {
+            await student.writeFile("app.py", "print('in Flask')");
+            await expect.poll(async () => (await student.type("grep -q 'in Flask' app.py")).code, patience).toBe(0);
+        });
 
-    test("back and forward go through the lessons, each as it was left", async () => {
-        await page.goBack();
-        await opens(LIFECYCLE);
-        await expect
-            .poll(async () => (await student.type("grep -q kept note.txt && test ! -e app.py")).code, patience)
-            .toBe(0);
-        await page.goForward();
-        await opens(FLASK);
-        await expect.poll(async () => (await student.type("grep -q 'in Flask' app.py")).code, patience).toBe(0);
-        await prints("docker ps --format '{{.Names}} {{.State}}'", "keep running");
-    });
+        await step("back and forward go through the lessons, each as it was left", async () => {
+            await page.goBack();
+            await opens(LIFECYCLE);
+            await expect
+                .poll(async () => (await student.type("grep -q kept note.txt && test ! -e app.py")).code, patience)
+                .toBe(0);
+            await page.goForward();
+            await opens(FLASK);
+            await expect.poll(async () => (await student.type("grep -q 'in Flask' app.py")).code, patience).toBe(0);
+            await prints("docker ps --format '{{.Names}} {{.State}}'", "keep running");
+        });
 
-    test("an address can name a step, in this lesson and in another", async () => {
-        const unfolded = (name: string) =>
-            expect
-                .poll(() => student.step(name).locator("h2 button").getAttribute("aria-expanded"), patience)
+        await step("an address can name a step, in this lesson and in another", async () => {
+            const unfolded = (name: string) =>
+                expect
+                    .poll(() => student.step(name).locator("h2 button").getAttribute("aria-expanded"), patience)
+                    .toBe("true");
+            await page.evaluate(() => void (location.hash = "#/images/flask/build"));
+            await unfolded("Build the image");
+            await page.evaluate(() => void (location.hash = "#/containers/lifecycle"));
+            await opens(LIFECYCLE);
+            await page.evaluate(() => void (location.hash = "#/images/flask/build"));
+            await opens(FLASK);
+            await unfolded("Build the image");
+            expect(await page.evaluate(() => "sameVisit" in window)).toBe(true);
+        });
+
+        await step("a lesson that does not exist leaves the present one open and says so", async () => {
+            await page.evaluate(() => void (location.hash = "#/images/nowhere"));
+            await page.getByText('The lesson "images/nowhere" does not exist here.').waitFor();
+            await expect.poll(() => new URL(page.url()).hash, patience).toBe("#/images/flask");
+            expect(await title()).toBe(FLASK);
+            expect(complaints).toEqual([]);
+        });
+
+        await step("a reload opens the lesson and the step of the address, with its files", async () => {
+            await page.goto(`${server.url}?again#/images/flask/build`);
+            await student.ready();
+            await opens(FLASK);
+            await expect
+                .poll(
+                    () => student.step("Build the image").locator("h2 button").getAttribute("aria-expanded"),
+                    patience,
+                )
                 .toBe("true");
-        await page.evaluate(() => void (location.hash = "#/images/flask/build"));
-        await unfolded("Build the image");
-        await page.evaluate(() => void (location.hash = "#/containers/lifecycle"));
-        await opens(LIFECYCLE);
-        await page.evaluate(() => void (location.hash = "#/images/flask/build"));
-        await opens(FLASK);
-        await unfolded("Build the image");
-        expect(await page.evaluate(() => "sameVisit" in window)).toBe(true);
-    });
-
-    test("a lesson that does not exist leaves the present one open and says so", async () => {
-        await page.evaluate(() => void (location.hash = "#/images/nowhere"));
-        await page.getByText('The lesson "images/nowhere" does not exist here.').waitFor();
-        await expect.poll(() => new URL(page.url()).hash, patience).toBe("#/images/flask");
-        expect(await title()).toBe(FLASK);
-        expect(complaints).toEqual([]);
-    });
-
-    test("a reload opens the lesson and the step of the address, with its files", async () => {
-        await page.goto(`${server.url}?again#/images/flask/build`);
-        await student.ready();
-        await opens(FLASK);
-        await expect
-            .poll(() => student.step("Build the image").locator("h2 button").getAttribute("aria-expanded"), patience)
-            .toBe("true");
-        expect((await student.type("grep -q 'in Flask' app.py")).code).toBe(0);
+            expect((await student.type("grep -q 'in Flask' app.py")).code).toBe(0);
+        });
     });
 });

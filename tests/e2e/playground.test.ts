@@ -1,24 +1,24 @@
 // @debian unzip
-/** The playground: a machine of the student's own, from the start page to the reload. The tests build on each other. */
+/** The playground: a machine of the student's own, from the start page to the reload. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { unix, zipOf } from "../unit/workspace/transfer/zips";
+import { step } from "../browser/step";
 import { SLOW, Visit } from "./visit";
 
 const patience = { timeout: 120_000, interval: 200 };
 
-describe("the playground", () => {
-    let visit: Visit;
-    beforeAll(async () => (visit = await Visit.open()));
-    afterAll(() => visit?.close());
+test("a student brings a project to the playground, and finds it again", async () => {
+    const visit = await Visit.open();
+    onTestFinished(() => visit.close());
+    const { page, student } = visit;
     const computer = mkdtempSync(join(tmpdir(), "drydock-project-"));
-    afterAll(() => rmSync(computer, { recursive: true, force: true }));
+    onTestFinished(() => rmSync(computer, { recursive: true, force: true }));
 
-    test("the start page leads to a prompt, without a lesson", async () => {
-        const { page, student } = visit;
+    await step("the start page leads to a prompt, without a lesson", async () => {
         await page.goto(`${visit.url}#/`);
         await page.getByRole("link", { name: "Open the playground" }).click();
         await student.ready();
@@ -28,8 +28,7 @@ describe("the playground", () => {
         await expect.poll(() => page.evaluate(() => !!document.activeElement?.closest(".xterm")), patience).toBe(true);
     });
 
-    test("a project of the student's own computer runs, and the preview shows it", async () => {
-        const { page, student } = visit;
+    await step("a project of the student's own computer runs, and the preview shows it", async () => {
         const text =
             "services:\n  web:\n    image: busybox\n    command: httpd -f -p 80 -h /www\n    volumes: [./www:/www]\n    ports: ['8000:80']\n";
         const file = { name: "compose.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) };
@@ -40,8 +39,7 @@ describe("the playground", () => {
         await visit.previewShows(8000, "my own page");
     });
 
-    test("a dropped folder and a chosen zip arrive whole, and unzip restores the download", async () => {
-        const { page, student } = visit;
+    await step("a dropped folder and a chosen zip arrive whole, and unzip restores the download", async () => {
         const told = (text: string) => page.getByRole("log", { name: "Messages" }).getByText(text).waitFor();
         const choose = async (item: string) => {
             await page.getByRole("button", { name: "Add or download a project" }).press("Enter");
@@ -85,8 +83,7 @@ describe("the playground", () => {
         await dismiss.evaluateAll(buttons => buttons.forEach(button => (button as HTMLElement).click()));
     });
 
-    test("who goes to another folder is told which one the editor shows", async () => {
-        const { page, student } = visit;
+    await step("who goes to another folder is told which one the editor shows", async () => {
         await student.type("cd ~");
         await page.getByText("The editor shows the files in").waitFor();
         await page.getByRole("button", { name: "Go back there" }).click();
@@ -95,8 +92,7 @@ describe("the playground", () => {
         await expect.poll(() => student.terminalText(), patience).toMatch(/^\/workspace$/m);
     });
 
-    test("a lesson has files of its own, and the playground keeps its own", async () => {
-        const { page, student } = visit;
+    await step("a lesson has files of its own, and the playground keeps its own", async () => {
         await page.getByRole("button", { name: /^Lessons:/ }).click();
         await page.getByRole("menuitem", { name: /Flask in a container/ }).click();
         await page.getByRole("heading", { level: 1, name: "Flask in a container" }).waitFor();
@@ -110,8 +106,7 @@ describe("the playground", () => {
             .toBe(0);
     });
 
-    test("after a reload its machine goes on, with the container", async () => {
-        const { page, student } = visit;
+    await step("after a reload its machine goes on, with the container", async () => {
         await page.getByRole("button", { name: "Reset" }).click();
         await page.getByRole("menuitem", { name: /^Restore a checkpoint/ }).click();
         await page.getByRole("textbox", { name: "Name", exact: true }).fill("my project");

@@ -1,4 +1,4 @@
-/** SCORM packages in scorm-again's SCORM 1.2 player. The tests build on each other. */
+/** SCORM packages in scorm-again's SCORM 1.2 player. */
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { root } from "../../src/host/project";
 import { writeScorm } from "../../src/site/scorm/write-scorm";
 import { openBrowser, type Browser } from "../browser/chromium";
+import { step } from "../browser/step";
 import { Student } from "../browser/student";
 import { serveStatic, writeTestSite, type StaticServer } from "../deployments/static-site";
 import { gradedCourse } from "./graded-course";
@@ -31,7 +32,6 @@ const [siteFolder, lmsFolder] = [join(folder, "host/docker"), join(folder, "lms"
 let host: StaticServer;
 let lms: StaticServer;
 let browser: Browser;
-let saved: Cmi;
 
 beforeAll(async () => {
     const files = [...gradedCourse.files].map(([path, content]) => [path.replace(/^lessons\//, ""), content] as const);
@@ -95,40 +95,53 @@ test("the manifest is XML, and lists every file of the package", async () => {
     await page.close();
 });
 
-test("a hosted site reports a score to an LMS on another origin", async () => {
-    const { page, player, committed, standing, close } = await launch("hosted", { core: { student_id: "ada" } });
-    await expect.poll(standing).toEqual(["incomplete", "0"]);
-    await page.getByRole("button", { name: "Hint (costs 0.2 points)" }).click();
-    await answer(page, "80");
-    await check(page);
-    await expect.poll(standing).toEqual(["incomplete", "60"]);
-    await player.frameLocator("iframe").getByText("Your score: 60 %.").waitFor();
-    saved = (await committed())!;
-    expect(saved.suspend_data.length).toBeLessThanOrEqual(4096);
-    await close();
-});
+test("a student starts on a hosted site and finishes in a package", async () => {
+    let saved: Cmi;
 
-test("another student on the same computer starts with nothing, and is told when the LMS's page is gone", async () => {
-    const { page, player, standing, close } = await launch("hosted", { core: { student_id: "grace" } });
-    await expect.poll(standing).toEqual(["incomplete", "0"]);
-    await player.close();
-    await page.getByRole("button", { name: "Hint (costs 0.2 points)" }).click();
-    await page.getByText("Your results are not reaching the LMS. Its page was closed.").waitFor();
-    await close();
-});
+    await step("a hosted site reports a score to an LMS on another origin", async () => {
+        const { page, player, committed, standing, close } = await launch("hosted", { core: { student_id: "ada" } });
+        await expect.poll(standing).toEqual(["incomplete", "0"]);
+        await page.getByRole("button", { name: "Hint (costs 0.2 points)" }).click();
+        await answer(page, "80");
+        await check(page);
+        await expect.poll(standing).toEqual(["incomplete", "60"]);
+        await player.frameLocator("iframe").getByText("Your score: 60 %.").waitFor();
+        saved = (await committed())!;
+        expect(saved.suspend_data.length).toBeLessThanOrEqual(4096);
+        await close();
+    });
 
-test("a package that contains the site resumes from the LMS's record alone, and reports completion", async () => {
-    const { suspend_data, core } = saved;
-    const cmi = { suspend_data, core: { student_id: "ada", lesson_status: core.lesson_status, score: core.score } };
-    const { page, committed, standing, close } = await launch("contained", cmi);
-    await expect.poll(async () => (await committed())?.suspend_data).toBe(suspend_data);
-    expect(
-        await page.evaluate(
-            () => Object.entries(localStorage).find(([key]) => key.endsWith("drydock.student"))?.[1] as string,
-        ),
-    ).toBe(suspend_data.split(".")[1]);
-    await answer(page, "No");
-    await check(page);
-    await expect.poll(standing).toEqual(["completed", "93.33"]);
-    await close();
+    await step(
+        "another student on the same computer starts with nothing, and is told when the LMS's page is gone",
+        async () => {
+            const { page, player, standing, close } = await launch("hosted", { core: { student_id: "grace" } });
+            await expect.poll(standing).toEqual(["incomplete", "0"]);
+            await player.close();
+            await page.getByRole("button", { name: "Hint (costs 0.2 points)" }).click();
+            await page.getByText("Your results are not reaching the LMS. Its page was closed.").waitFor();
+            await close();
+        },
+    );
+
+    await step(
+        "a package that contains the site resumes from the LMS's record alone, and reports completion",
+        async () => {
+            const { suspend_data, core } = saved;
+            const cmi = {
+                suspend_data,
+                core: { student_id: "ada", lesson_status: core.lesson_status, score: core.score },
+            };
+            const { page, committed, standing, close } = await launch("contained", cmi);
+            await expect.poll(async () => (await committed())?.suspend_data).toBe(suspend_data);
+            expect(
+                await page.evaluate(
+                    () => Object.entries(localStorage).find(([key]) => key.endsWith("drydock.student"))?.[1] as string,
+                ),
+            ).toBe(suspend_data.split(".")[1]);
+            await answer(page, "No");
+            await check(page);
+            await expect.poll(standing).toEqual(["completed", "93.33"]);
+            await close();
+        },
+    );
 });

@@ -1,11 +1,12 @@
-/** Two sites under sub-paths of one `python3 -m http.server`, which sends no headers. The tests build on each other. */
+/** Two sites under sub-paths of one `python3 -m http.server`, which sends no headers. */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { LessonPage } from "../browser/lesson-page";
+import { step } from "../browser/step";
 import { serveStatic, writeTestSite, type StaticServer } from "../deployments/static-site";
 
 const PICTURE = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="10 10 40 20" width="80" height="40">
@@ -18,7 +19,6 @@ let outside: StaticServer;
 let browser: Browser;
 let page: Page;
 let assets: string[];
-const complaints: string[] = [];
 
 beforeAll(async () => {
     const dist = join(host, "one");
@@ -26,60 +26,73 @@ beforeAll(async () => {
     assets = Object.keys(site.files).filter(path => path.startsWith("assets/"));
     symlinkSync(dist, join(host, "two"));
     writeFileSync(join(host, "index.html"), '<!doctype html><iframe src="one/"></iframe>');
-    [server, outside, browser] = await Promise.all([serveStatic(host), serveStatic(host), openBrowser()]);
-    page = await browser.context.newPage();
-    page.on("pageerror", error => complaints.push(String(error)));
+    browser = await openBrowser();
 });
 
 afterAll(async () => {
-    await Promise.all([browser?.close(), server?.close(), outside?.close()]);
+    await browser?.close();
     rmSync(host, { recursive: true, force: true });
 });
 
-test("a site shows a prompt, and says that it lacks a pack", async () => {
-    const lesson = new LessonPage(page, `${server.url}one/`);
-    await lesson.student.open(lesson.url);
-    await lesson.student.writeFile("only-in-one.txt", "mine");
-    expect((await lesson.student.type("docker pull redis")).code).not.toBe(0);
-    // the terminal may wrap the line anywhere
-    const shown = async () => (await lesson.student.terminalText()).replace(/\s/g, "");
-    await expect.poll(shown).toMatch(/redis.*isnotonthissite.*--packredis/);
-    expect(server.served.filter(({ path }) => !path.startsWith("/one/"))).toEqual([]);
-    // this host does not compress
-    expect(server.served.filter(({ path }) => /^\/one\/vm\/.*\.wasm$/.test(path))).toEqual([]);
-    expect(complaints).toEqual([]);
+// New ports are new origins: each test has empty storage and empty logs.
+beforeEach(async () => {
+    [server, outside, page] = await Promise.all([serveStatic(host), serveStatic(host), browser.context.newPage()]);
 });
 
-test("the page and its workers reach no other origin, except the worker for going online", async () => {
-    const tries = (url: string) => fetch(url, { mode: "no-cors" }).then(({ type }) => type, String);
-    expect(await page.evaluate(tries, `${outside.url}page`)).toMatch(/^TypeError/);
-    const names = await Promise.all(page.workers().map(worker => worker.evaluate(() => self.name).catch(() => "")));
-    const machine = page.workers()[names.indexOf("drydock-machine")]!;
-    expect(await machine.evaluate(tries, `${outside.url}machine`)).toMatch(/^TypeError/);
-    await page.evaluate(
-        ([script, url]) =>
-            new Worker(script!, { type: "module" }).postMessage({
-                kind: "ask",
-                id: 1,
-                url,
-                method: "GET",
-                headers: [],
-            }),
-        [assets.find(path => path.includes("/online-worker")), `${outside.url}online`],
-    );
-    await expect.poll(() => outside.served.map(({ path }) => path)).toEqual(["/online"]);
+afterEach(async () => {
+    await page?.close();
+    await Promise.all([server?.close(), outside?.close()]);
 });
 
-test("another site on the origin has its own files, and leaves the first one's alone", async () => {
-    const file = page.getByRole("treeitem", { name: "only-in-one.txt" });
-    const lesson = new LessonPage(page, `${server.url}two/`);
-    await lesson.student.open(lesson.url);
-    await lesson.succeeds("test ! -e only-in-one.txt && echo other > only-in-two.txt");
-    await page.getByRole("treeitem", { name: "only-in-two.txt" }).waitFor();
-    expect(await file.count()).toBe(0);
-    await page.goto(`${server.url}one/#/images/flask`);
-    await file.waitFor();
-    expect(await page.getByRole("treeitem", { name: "only-in-two.txt" }).count()).toBe(0);
+test("a student uses two sites of one origin", async () => {
+    const complaints: string[] = [];
+    page.on("pageerror", error => complaints.push(String(error)));
+
+    await step("a site shows a prompt, and says that it lacks a pack", async () => {
+        const lesson = new LessonPage(page, `${server.url}one/`);
+        await lesson.student.open(lesson.url);
+        await lesson.student.writeFile("only-in-one.txt", "mine");
+        expect((await lesson.student.type("docker pull redis")).code).not.toBe(0);
+        // the terminal may wrap the line anywhere
+        const shown = async () => (await lesson.student.terminalText()).replace(/\s/g, "");
+        await expect.poll(shown).toMatch(/redis.*isnotonthissite.*--packredis/);
+        expect(server.served.filter(({ path }) => !path.startsWith("/one/"))).toEqual([]);
+        // this host does not compress
+        expect(server.served.filter(({ path }) => /^\/one\/vm\/.*\.wasm$/.test(path))).toEqual([]);
+        expect(complaints).toEqual([]);
+    });
+
+    await step("the page and its workers reach no other origin, except the worker for going online", async () => {
+        const tries = (url: string) => fetch(url, { mode: "no-cors" }).then(({ type }) => type, String);
+        expect(await page.evaluate(tries, `${outside.url}page`)).toMatch(/^TypeError/);
+        const names = await Promise.all(page.workers().map(worker => worker.evaluate(() => self.name).catch(() => "")));
+        const machine = page.workers()[names.indexOf("drydock-machine")]!;
+        expect(await machine.evaluate(tries, `${outside.url}machine`)).toMatch(/^TypeError/);
+        await page.evaluate(
+            ([script, url]) =>
+                new Worker(script!, { type: "module" }).postMessage({
+                    kind: "ask",
+                    id: 1,
+                    url,
+                    method: "GET",
+                    headers: [],
+                }),
+            [assets.find(path => path.includes("/online-worker")), `${outside.url}online`],
+        );
+        await expect.poll(() => outside.served.map(({ path }) => path)).toEqual(["/online"]);
+    });
+
+    await step("another site on the origin has its own files, and leaves the first one's alone", async () => {
+        const file = page.getByRole("treeitem", { name: "only-in-one.txt" });
+        const lesson = new LessonPage(page, `${server.url}two/`);
+        await lesson.student.open(lesson.url);
+        await lesson.succeeds("test ! -e only-in-one.txt && echo other > only-in-two.txt");
+        await page.getByRole("treeitem", { name: "only-in-two.txt" }).waitFor();
+        expect(await file.count()).toBe(0);
+        await page.goto(`${server.url}one/#/images/flask`);
+        await file.waitFor();
+        expect(await page.getByRole("treeitem", { name: "only-in-two.txt" }).count()).toBe(0);
+    });
 });
 
 test("in another page's frame, Drydock only offers a tab of its own", async () => {

@@ -5,6 +5,7 @@ import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
 import { startServer, type RunningServer } from "../../src/server/server";
 import { openBrowser, type Browser } from "../browser/chromium";
+import { step } from "../browser/step";
 import { Student } from "../browser/student";
 import { imageVariants, otherDisk, otherId } from "../machine/image-variants";
 import { SLOW } from "./visit";
@@ -83,27 +84,29 @@ afterAll(async () => {
     await server?.close();
 });
 
-test("the container survives a new image on the same base", async () => {
-    await serve(await variant(otherId));
-    await reload();
-    await containerRuns("same base");
-});
+test("a student's work outlasts new images", async () => {
+    await step("the container survives a new image on the same base", async () => {
+        await serve(await variant(otherId));
+        await reload();
+        await containerRuns("same base");
+    });
 
-test("and a new base while the earlier one is served, in the open tab and after a reload", async () => {
-    await serve(otherBase, [original]);
-    await prints("docker exec clock echo still open", "still open");
-    await reload();
-    await containerRuns("earlier base");
-    await save("on the earlier base");
-});
+    await step("and a new base while the earlier one is served, in the open tab and after a reload", async () => {
+        await serve(otherBase, [original]);
+        await prints("docker exec clock echo still open", "still open");
+        await reload();
+        await containerRuns("earlier base");
+        await save("on the earlier base");
+    });
 
-test("when its base is gone, files, progress and checkpoints stay, and the page says why", async () => {
-    await serve(otherBase);
-    await reload();
-    await page.getByText(GONE).waitFor();
-    await prints("echo containers: $(docker ps -aq | wc -l), $(cat notes.txt)", "containers: 0, my notes");
-    await passed();
-    await openCheckpoints();
-    for (const name of ["first image", "on the earlier base"])
-        await checkpoint(name).getByText("files and progress only").waitFor();
+    await step("when its base is gone, files, progress and checkpoints stay, and the page says why", async () => {
+        await serve(otherBase);
+        await reload();
+        await page.getByText(GONE).waitFor();
+        await prints("echo containers: $(docker ps -aq | wc -l), $(cat notes.txt)", "containers: 0, my notes");
+        await passed();
+        await openCheckpoints();
+        for (const name of ["first image", "on the earlier base"])
+            await checkpoint(name).getByText("files and progress only").waitFor();
+    });
 });

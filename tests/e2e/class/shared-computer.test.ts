@@ -1,7 +1,8 @@
-/** Signing in and out in one browser profile, without a VM. The tests build on each other. */
+/** Signing in and out in one browser profile, without a VM. */
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openBrowser, type Browser } from "../../browser/chromium";
+import { step } from "../../browser/step";
 import { clientOf, watchBoard, type Watched } from "../../class/students";
 import { ClassRoom, LESSON, press, shows, violations } from "./class-room";
 
@@ -44,60 +45,64 @@ async function signOut(name: string): Promise<void> {
     await shows(page, "This site runs a class");
 }
 
-test("a lesson works without joining, and the class server hears nothing", async () => {
-    const asked: string[] = [];
-    page.on("request", request => asked.push(new URL(request.url()).pathname));
-    await openLesson();
-    await press(page, /^Hint/);
-    await shows(page, "Hint 1 of 3");
-    expect(asked.filter(path => path.startsWith("/class/"))).toEqual([]);
-});
+test("two students share a computer", async () => {
+    await step("a lesson works without joining, and the class server hears nothing", async () => {
+        const asked: string[] = [];
+        page.on("request", request => asked.push(new URL(request.url()).pathname));
+        await openLesson();
+        await press(page, /^Hint/);
+        await shows(page, "Hint 1 of 3");
+        expect(asked.filter(path => path.startsWith("/class/"))).toEqual([]);
+    });
 
-test("a student who says that this work is not theirs starts afresh", async () => {
-    await join("Ben", /^No/);
-    await shows(page, /^Saved to class$/);
-    await page.getByRole("button", { name: /^Hint/ }).waitFor();
-    await expect.poll(() => watched.board.results.length).toBe(1);
-    expect(hintsOf("Ben") ?? 0).toBe(0);
-    await signOut("Ben");
-});
+    await step("a student who says that this work is not theirs starts afresh", async () => {
+        await join("Ben", /^No/);
+        await shows(page, /^Saved to class$/);
+        await page.getByRole("button", { name: /^Hint/ }).waitFor();
+        await expect.poll(() => watched.board.results.length).toBe(1);
+        expect(hintsOf("Ben") ?? 0).toBe(0);
+        await signOut("Ben");
+    });
 
-test("its author takes it into the class, in every tab", async () => {
-    otherTab = await browser.context.newPage();
-    await otherTab.goto(`${room.address()}#/`);
-    await shows(otherTab, "This site runs a class");
-    await page.bringToFront();
-    await openLesson();
-    await shows(page, "Hint 1 of 3");
-    await join("Ada", /^Yes/);
-    await expect.poll(() => hintsOf("Ada")).toBe(1);
-    await shows(otherTab, "Signed in as Ada");
-});
+    await step("its author takes it into the class, in every tab", async () => {
+        otherTab = await browser.context.newPage();
+        await otherTab.goto(`${room.address()}#/`);
+        await shows(otherTab, "This site runs a class");
+        await page.bringToFront();
+        await openLesson();
+        await shows(page, "Hint 1 of 3");
+        await join("Ada", /^Yes/);
+        await expect.poll(() => hintsOf("Ada")).toBe(1);
+        await shows(otherTab, "Signed in as Ada");
+    });
 
-test("the backup dialog does not tell her that her work is only in this browser", async () => {
-    await press(otherTab, "Offline use and backup");
-    await shows(otherTab, "Your work is saved in this browser and on the class server.");
-    await press(otherTab.getByRole("dialog"), "Close");
-    await page.bringToFront();
-});
+    await step("the backup dialog does not tell her that her work is only in this browser", async () => {
+        await press(otherTab, "Offline use and backup");
+        await shows(otherTab, "Your work is saved in this browser and on the class server.");
+        await press(otherTab.getByRole("dialog"), "Close");
+        await page.bringToFront();
+    });
 
-test("after a reset of her code, what she does meanwhile is sent with the new one", async () => {
-    const instructor = clientOf(room.server, room.server.secret);
-    const { personalCode } = await instructor.call("board/reset-code", { student: idOf("Ada") });
-    await press(page, /^Next hint/);
-    await press(page, "Not connected to class");
-    expect(await violations(page)).toEqual([]);
-    await dialog().getByRole("textbox", { name: "Personal code" }).fill(personalCode);
-    await press(page, "Sign in");
-    await expect.poll(() => hintsOf("Ada")).toBe(2);
-    await press(dialog(), "Close");
-});
+    await step("after a reset of her code, what she does meanwhile is sent with the new one", async () => {
+        const instructor = clientOf(room.server, room.server.secret);
+        const { personalCode } = await instructor.call("board/reset-code", { student: idOf("Ada") });
+        await press(page, /^Next hint/);
+        await press(page, "Not connected to class");
+        expect(await violations(page)).toEqual([]);
+        await dialog().getByRole("textbox", { name: "Personal code" }).fill(personalCode);
+        await press(page, "Sign in");
+        await expect.poll(() => hintsOf("Ada")).toBe(2);
+        await press(dialog(), "Close");
+    });
 
-test("signing out hides her work in every tab, and leaves no token", async () => {
-    await shows(page, /^Saved to class$/);
-    await signOut("Ada");
-    await shows(otherTab, "This site runs a class");
-    await openLesson();
-    await page.getByRole("button", { name: /^Hint/ }).waitFor();
-    await expect.poll(() => page.evaluate(() => localStorage.getItem("drydock.class"))).not.toMatch(/"token":"|Ada/);
+    await step("signing out hides her work in every tab, and leaves no token", async () => {
+        await shows(page, /^Saved to class$/);
+        await signOut("Ada");
+        await shows(otherTab, "This site runs a class");
+        await openLesson();
+        await page.getByRole("button", { name: /^Hint/ }).waitFor();
+        await expect
+            .poll(() => page.evaluate(() => localStorage.getItem("drydock.class")))
+            .not.toMatch(/"token":"|Ada/);
+    });
 });
