@@ -2,7 +2,7 @@
  * What the editor and the terminal offer beyond typing: help in compose files, formatting, search, copy and paste. One
  * visit; of the machine it needs only a shell.
  */
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { Page } from "playwright-core";
 import type { Student } from "../browser/student";
 import { Visit } from "./visit";
@@ -25,6 +25,18 @@ describe("editor and terminal", () => {
 
     afterAll(async () => visit?.close());
 
+    // The page contacts no other host and runs into no limit of its policy.
+    afterEach(() => {
+        const hosts = new Set(
+            visit.asked
+                .splice(0)
+                .filter(url => url.startsWith("http"))
+                .map(url => new URL(url).hostname),
+        );
+        expect([...hosts].filter(host => !/(^|\.)localhost$/.test(host))).toEqual([]);
+        expect([...refused.splice(0), ...visit.complaints.splice(0)]).toEqual([]);
+    });
+
     const editorText = async () => {
         const lines = await page.locator(".monaco-editor:visible .view-line").all();
         const placed = await Promise.all(
@@ -40,6 +52,12 @@ describe("editor and terminal", () => {
     };
     const suggestion = (name: string) =>
         page.locator(".suggest-widget.visible").getByText(name, { exact: true }).first();
+    /** Not `student.type`, which counts commands: some tests here start theirs with bare keys. */
+    const prints = async (command: string, line: string) => {
+        await student.focusTerminal();
+        await page.keyboard.type(`${command}\n`);
+        await expect.poll(async () => (await student.terminalText()).split("\n")).toContain(line);
+    };
 
     test("Enter after a word that is typed out starts a new line, although the word is suggested", async () => {
         await student.writeFile("words.txt", "slim ");
@@ -60,6 +78,7 @@ describe("editor and terminal", () => {
     });
 
     test("explains a field", async () => {
+        await student.writeFile("compose.yaml", "services:\n  web:\n    image: redis:8");
         await page.locator(".monaco-editor:visible .view-line").getByText("image").first().hover();
         await page
             .locator(".monaco-hover:visible")
@@ -97,8 +116,7 @@ describe("editor and terminal", () => {
     });
 
     test("finds text in the terminal, and copies and pastes it", async () => {
-        await student.type("seq 1000 1200");
-        await student.focusTerminal();
+        await prints("seq 1000 1200", "1200");
         await page.keyboard.press("Control+Shift+F");
         await page.keyboard.type("1077");
         const search = page.getByRole("search", { name: "Terminal" });
@@ -116,7 +134,8 @@ describe("editor and terminal", () => {
 
     test("copies what a right click finds selected", async () => {
         await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-        const word = page.locator(".xterm-rows:visible").getByText("copied-1077", { exact: true });
+        await prints("clear; echo copied-word", "copied-word");
+        const word = page.locator(".xterm-rows:visible").getByText("copied-word", { exact: true });
         // the terminal's own layer lies above its text and takes the clicks
         const { x, y, width, height } = (await word.boundingBox())!;
         const middle = [x + width / 2, y + height / 2] as const;
@@ -146,6 +165,7 @@ describe("editor and terminal", () => {
     });
 
     test("makes the text larger, and remembers it", async () => {
+        await student.writeFile("large.txt", "large");
         const size = () => page.locator(".xterm-rows:visible").evaluate(rows => getComputedStyle(rows).fontSize);
         await student.focusTerminal();
         for (const _ of "123") await page.keyboard.press("Control+=");
@@ -155,11 +175,5 @@ describe("editor and terminal", () => {
         expect(await page.evaluate(() => localStorage.getItem("drydock.settings"))).toContain('"codeSize":16');
         await page.keyboard.press("Control+0");
         await expect.poll(size).toBe("13px");
-    });
-
-    test("contacts no other host and runs into no limit of its policy", async () => {
-        const hosts = new Set(visit.asked.filter(url => url.startsWith("http")).map(url => new URL(url).hostname));
-        expect([...hosts].filter(host => !/(^|\.)localhost$/.test(host))).toEqual([]);
-        expect([...refused, ...visit.complaints]).toEqual([]);
     });
 });

@@ -1,6 +1,6 @@
-/** What browsers and networks do to a machine while a student works in it. The tests build on each other. */
+/** What browsers and networks do to a machine while a student works in it. */
 import type { CDPSession, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { delay } from "../../src/base/abort";
 import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
@@ -34,6 +34,8 @@ describe("a machine at work", () => {
         browser = await visit.browser.context.newCDPSession(page);
         origin = new URL(visit.url).origin;
         await student.open(visit.url, LESSON);
+        // Every test leaves this container running, in the machine and in its newest checkpoint.
+        await keeps("docker run -d --name web busybox sleep 100000", { byTimer: true });
     });
     afterAll(async () => {
         await visit?.close();
@@ -59,7 +61,8 @@ describe("a machine at work", () => {
         const before = await newestPoint();
         await student.type(command);
         if (!byTimer) await switchTabs();
-        await expect.poll(newestPoint, patience).not.toBe(before);
+        // not `expect.poll`, which works only inside a test
+        await vi.waitFor(async () => expect(await newestPoint()).not.toBe(before), patience);
         await shows("Containers saved");
     };
     const newestPoint = () =>
@@ -73,7 +76,6 @@ describe("a machine at work", () => {
         });
 
     test("the server goes away and comes back: the machine waits, says so, and goes on by itself", async () => {
-        await keeps("docker run -d --name web busybox sleep 100000", { byTimer: true });
         const { port } = new URL(visit.url);
         const previewPort = Number(new URL(visit.server.previewUrl).port);
         await visit.server.close();
@@ -138,7 +140,7 @@ describe("a machine at work", () => {
         await shows("Containers not saved");
         expect(await newestPoint()).toBe(before);
         await browser.send("Storage.overrideQuotaForOrigin", { origin });
-        await keeps("docker rename lost found");
+        await keeps("docker rename lost web");
     });
 
     test("the site's data is cleared: files, progress and machine are stored again", async () => {
@@ -150,6 +152,6 @@ describe("a machine at work", () => {
         await shows("Containers saved");
         await page.reload();
         await student.ready();
-        await prints("grep -c mine /workspace/mine.txt; docker ps --format '{{.Names}}'", "1\nfound");
+        await prints("grep -c mine /workspace/mine.txt; docker ps --format '{{.Names}}'", "1\nweb");
     });
 });

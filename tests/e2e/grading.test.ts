@@ -1,6 +1,6 @@
 /** Help, choices, predictions and challenges in the page. None of it needs a VM, and there is none. */
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { gradedCourse, PORTS } from "./graded-course";
 import { servePage } from "./page-server";
@@ -13,6 +13,11 @@ beforeAll(async () => {
     page = browser.context.pages()[0]!;
 });
 afterAll(() => browser?.close());
+afterEach(async () => {
+    await page.goto("about:blank");
+    const session = await browser.context.newCDPSession(page);
+    await session.send("Storage.clearDataForOrigin", { origin: new URL(server().url).origin, storageTypes: "all" });
+});
 
 const visit = (path: string) => page.goto(`${server().url}#/@graded/${path}`);
 const press = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
@@ -39,6 +44,8 @@ test("each student has an order of choices, also on paper", async () => {
 });
 
 test("help and wrong guesses stay on the record through a reset and a reload", async () => {
+    await visit("basics/ports");
+    await orderAfterReload("2".repeat(16)); // the same choices under the arrow keys in every run
     await press("Hint (costs 0.2 points)");
     await radio("443").click();
     await radio("8080").click();
@@ -56,6 +63,7 @@ test("help and wrong guesses stay on the record through a reset and a reload", a
 test("a link and a step open the Inspector", async () => {
     const selected = (name: string) =>
         page.getByRole("region", { name: "Inspector" }).getByRole("tab", { name, selected: true }).waitFor();
+    await visit("basics/ports");
     await page.getByRole("link", { name: "the image's layers" }).click();
     await selected("Layers");
     await press(/Stop the server/);
@@ -63,6 +71,8 @@ test("a link and a step open the Inspector", async () => {
 });
 
 test("a wrong prediction is explained on Check, and is free", async () => {
+    await visit("basics/ports");
+    await press(/Stop the server/);
     await radio("Yes").click();
     await press("Check");
     await shows('You predicted "Yes". Only running containers are listed.');

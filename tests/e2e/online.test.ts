@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { chromium, type Browser, type Page } from "playwright-core";
 import { build } from "vite";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { startServer, type RunningServer } from "../../src/server/server";
 import { makeCertificate } from "../browser/certificate";
 import { QUIET } from "../browser/chromium";
@@ -76,6 +76,12 @@ beforeAll(async () => {
     await page.waitForFunction("typeof ask === 'function'");
 });
 
+afterEach(async () => {
+    await page.evaluate("setOnline(false)");
+    await vi.waitFor(() => expect(page.workers()).toHaveLength(0), 60_000);
+    seen = [];
+});
+
 afterAll(async () => {
     await browser?.close();
     await server?.close();
@@ -119,7 +125,7 @@ test("on: a host that lets pages read it answers; no cookie, token or referrer g
 });
 
 test("on: a host that does not is asked, and the answer says why it cannot be shown", async () => {
-    seen = [];
+    await page.evaluate("setOnline(true)");
     const { status, text } = await ask("http://closed.outside.dev/");
     expect(status).toBe(502);
     expect(text).toContain("closed.outside.dev did not let this page read its answer");
@@ -130,7 +136,7 @@ test("on: a host that does not is asked, and the answer says why it cannot be sh
 });
 
 test("on: the page itself still reaches nothing, nor does a request to the student's own network", async () => {
-    seen = [];
+    await page.evaluate("setOnline(true)");
     expect(await page.evaluate("fetch('https://open.outside.dev/').then(() => 'went', () => 'stopped')")).toBe(
         "stopped",
     );
@@ -140,6 +146,8 @@ test("on: the page itself still reaches nothing, nor does a request to the stude
 });
 
 test("off again: the worker that could ask is gone", async () => {
+    await page.evaluate("setOnline(true)");
+    expect((await ask("http://open.outside.dev/hello")).status).toBe(200);
     seen = [];
     expect(page.workers()).toHaveLength(1);
     await page.evaluate("setOnline(false)");

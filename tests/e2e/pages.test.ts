@@ -1,6 +1,6 @@
 /** The pages outside the lessons, and a lesson's page around its machine: they need no VM image, and get none. */
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { checkKinds } from "../../src/checks/registry";
 import { packCourse } from "../../src/lesson/pack";
 import { violations } from "../browser/axe";
@@ -101,6 +101,11 @@ describe("by keyboard alone", () => {
     });
     afterAll(() => browser?.close());
     const focused = () => page.evaluate(() => document.activeElement?.textContent?.trim().replace(/\s+/g, " "));
+    const opensFlask = async () => {
+        await page.goto(`${server().url}#/images/flask`);
+        await page.getByRole("heading", { level: 1, name: "Flask in a container" }).waitFor();
+    };
+    afterEach(() => page.goto("about:blank"));
 
     test("a search leads to the step, whose heading has the focus", async () => {
         await page.goto(`${server().url}#/course`);
@@ -118,6 +123,7 @@ describe("by keyboard alone", () => {
     });
 
     test("who comes back without an address is led to where they were", async () => {
+        await opensFlask();
         await page.goto("about:blank");
         await page.goto(server().url);
         const link = page.getByRole("link", { name: "Start: Flask in a container" });
@@ -127,6 +133,7 @@ describe("by keyboard alone", () => {
     });
 
     test("a lesson prints as its text, without panes", async () => {
+        await opensFlask();
         await page.emulateMedia({ media: "print" });
         await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
         await page.getByRole("heading", { level: 2, name: "3. Build the image" }).waitFor();

@@ -1,6 +1,6 @@
 /** The browser's own Node.js, from the click in a lesson to what the program prints. No machine is needed. */
 import { chromium, type Browser, type Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { checkKinds } from "../../../src/checks/registry";
 import { packCourse } from "../../../src/lesson/pack";
 import { CLASSROOM, QUIET } from "../../browser/chromium";
@@ -69,6 +69,14 @@ async function openLesson(tab: Page, base = server().url): Promise<Page> {
     return tab;
 }
 
+afterEach(async () => {
+    const opened = page
+        .context()
+        .pages()
+        .filter(tab => tab !== page);
+    await Promise.all(opened.map(tab => tab.close()));
+});
+
 const press = (program: string, tab = page) =>
     tab.getByRole("button", { name: `Run node ${program} in this browser's own Node.js` }).click();
 
@@ -121,6 +129,7 @@ describe("with a stand-in for stackblitz.com", () => {
         await browser?.close();
         outside?.close();
     });
+    beforeEach(() => void outside.asked.splice(0));
     const asked = () => outside.asked.filter(address => address.startsWith("stackblitz.com"));
 
     test("without the student's yes, nothing is loaded", async () => {
@@ -163,6 +172,7 @@ describe("with a stand-in for stackblitz.com", () => {
     programs();
 
     test("the lesson's page cannot load it, even after the yes", async () => {
+        await (await run("wrong.js")).getByText("The process exited with status 3").waitFor();
         expect(asked()).toContain("stackblitz.com/headless");
         const refused = page.evaluate(
             () =>

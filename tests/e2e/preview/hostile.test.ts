@@ -224,6 +224,7 @@ describe("the runner", () => {
     beforeAll(async () => {
         tab = await Tab.open(context, stage.urls["a static host"]);
     });
+    afterAll(() => Promise.all(context.pages().map(page => page.close())));
 
     test("does not blame a page for what the page before it tried", async () => {
         await tab.open(5000);

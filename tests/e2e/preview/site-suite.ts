@@ -249,6 +249,9 @@ export function siteSuite(deployment: Deployment, stage: () => Stage): void {
         );
         await tab.open(7000, "/about");
         await expect.poll(() => seen.closedSockets).toContain("/left-open 1001");
+        // the test of cookies expects none on this port
+        await tab.run(`document.cookie = "token=; Path=/; Max-Age=0"`);
+        await expect.poll(() => tab.run(`fetch("/who").then(r => r.text())`)).toContain(">nobody<");
     });
 
     test("another port of the guest: by fetch, XMLHttpRequest, a picture, also by an address made of its own host name", async () => {
