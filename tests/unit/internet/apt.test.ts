@@ -48,7 +48,7 @@ describe.runIf(isDebian)("apt", { timeout: 60_000 }, () => {
             mkdirSync(join(root, folder), { recursive: true });
         writeFileSync(join(root, "var/lib/dpkg/status"), "");
     });
-    afterEach(() => served.close());
+    afterEach(() => served?.close()); // some tests serve nothing
 
     async function serve(change?: (path: string, bytes: Uint8Array) => Uint8Array | undefined): Promise<void> {
         served = await serveInternet(createInternet(bundleOfFiles(repository.files, change)), "debian.lab");

@@ -1,11 +1,11 @@
 /** The portable folder with a site of a few lines, started as a user starts it. */
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from "vitest";
 import { announcement } from "../../../src/cli/serve-site";
 import { PORTABLE_MAIN } from "../../../src/cli/site-portable";
 import { fingerprintOf } from "../../../src/host/file-hash";
@@ -87,7 +87,9 @@ test("serves what the site publishes, also after an update, and nothing else in 
 });
 
 test("runs a copy of a runtime that cannot be executed in place, and removes it", async () => {
+    const { mode } = statSync(runtime);
     chmodSync(runtime, 0o444);
+    onTestFinished(() => chmodSync(runtime, mode));
     expect((await fetch(await start())).status).toBe(200);
     expect(readFileSync(join(top, "ran"), "utf8")).toContain(temporary);
     child!.kill();
