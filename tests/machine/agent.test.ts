@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { Agent } from "../../src/agent/agent";
 import { connectAgent } from "../../src/agent/connect";
 import { openShell } from "../../src/agent/shell";
@@ -92,18 +92,22 @@ describe("the agent's duties in the guest", () => {
     });
 
     test("ends, is restarted by its supervisor, and so is the port", async () => {
+        // a machine of its own: the other tests need their connection to the first agent
+        const own = await startMachine();
+        onTestFinished(() => own.stop());
+        let { agent } = own;
         const waiting = agent.exec(["sleep", "1000"]);
         await agent.exec(["sh", "-c", "kill -9 $(pidof agent)"]).catch(() => undefined); // it no longer answers
         await expect(waiting).rejects.toMatchObject({ code: expect.stringMatching(/^agent\./) });
-        const port = started.machine.port(AGENT_PORT);
+        const port = own.machine.port(AGENT_PORT);
         agent.close();
         agent = await until(() => connectAgent(port, { timeout: 10_000 }).catch(() => undefined), {
             every: 200,
             timeout: 60_000,
             what: "the agent's return",
         });
-        expect((await sh("echo back")).text).toBe("back\n");
+        expect((await agent.exec(["echo", "back"])).stdout).toBe("back\n");
         agent.serve(() => new Response("served again"));
-        expect((await sh("curl -sS http://python.lab/")).text).toBe("served again");
+        expect((await agent.exec(["curl", "-sS", "http://python.lab/"])).stdout).toBe("served again");
     });
 });

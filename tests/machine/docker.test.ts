@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { clearance, dockerSuite, preparation } from "../unit/docker/engine-suite";
+import { dockerSuite, preparation } from "../unit/docker/engine-suite";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine | undefined;
@@ -20,36 +20,41 @@ describe("in the VM", () => {
         for (const line of preparation) await sh(line);
         return { docker: machine.docker, tag: async () => void (await sh("docker tag busybox seen:1")) };
     });
+});
 
-    describe("an engine that restarts", () => {
-        test("is unreachable meanwhile, and then its events are followed again", async () => {
-            const { docker, engineReady } = machine!;
-            for (const line of clearance) await sh(line);
-            const names: (string | undefined)[] = [];
-            const errors: unknown[] = [];
-            const stop = docker.events(
-                event => names.push(event.attributes["name"]),
-                error => errors.push(error),
-            );
-            try {
-                expect(await docker.ping()).toBe(true);
-                await sh("kill $(pidof dockerd)");
-                await expect.poll(() => errors.length, { timeout: 120_000 }).toBeGreaterThan(0);
-                await expect.poll(() => docker.ping(), { timeout: 120_000 }).toBe(false);
-                await expect(docker.containers.list()).rejects.toMatchObject({ code: "docker.unreachable" });
-                // init restarts it
-                await engineReady();
-                await expect
-                    .poll(async () => (await sh("docker tag busybox again:1"), names), {
-                        timeout: 120_000,
-                        interval: 500,
-                    })
-                    .toContain("again:1");
-            } finally {
-                stop();
-            }
-        }, 400_000);
+describe("an engine that restarts, in the VM", () => {
+    beforeAll(async () => {
+        machine = await startMachine();
+        await machine.engineReady();
     });
+    afterAll(async () => machine?.stop());
+
+    test("is unreachable meanwhile, and then its events are followed again", async () => {
+        const { docker, engineReady } = machine!;
+        const names: (string | undefined)[] = [];
+        const errors: unknown[] = [];
+        const stop = docker.events(
+            event => names.push(event.attributes["name"]),
+            error => errors.push(error),
+        );
+        try {
+            expect(await docker.ping()).toBe(true);
+            await sh("kill $(pidof dockerd)");
+            await expect.poll(() => errors.length, { timeout: 120_000 }).toBeGreaterThan(0);
+            await expect.poll(() => docker.ping(), { timeout: 120_000 }).toBe(false);
+            await expect(docker.containers.list()).rejects.toMatchObject({ code: "docker.unreachable" });
+            // init restarts it
+            await engineReady();
+            await expect
+                .poll(async () => (await sh("docker tag busybox again:1"), names), {
+                    timeout: 120_000,
+                    interval: 500,
+                })
+                .toContain("again:1");
+        } finally {
+            stop();
+        }
+    }, 400_000);
 });
 
 describe("the engine's helpers", () => {
@@ -87,6 +92,7 @@ describe("the engine's helpers", () => {
             // the runtime's own state is gone, and so is the container's process
             expect(await sh("ls /run/docker/runtime-runc/moby; pgrep -x sleep || true")).not.toContain(id);
             await sh("docker start orphaned && docker rm -f orphaned");
+            await expect.poll(sockets, { timeout: 60_000 }).not.toContain(`moby-${id}`);
         }, 240_000);
     });
 

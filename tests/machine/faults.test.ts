@@ -1,7 +1,7 @@
 /** Links between real containers, cut and disturbed with the machine's own tools. */
 // @packs labstore
 // @cached
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { StoreWatch } from "../../src/cluster/store-watch";
 import { createFaults } from "../../src/faults/guest-faults";
 import type { FaultChange, Faults, FaultState } from "../../src/faults/faults";
@@ -19,8 +19,8 @@ describe("faults in the machine", () => {
     let machine: StartedMachine;
     let faults: Faults;
 
-    async function run(command: string): Promise<string> {
-        const { code, stdout, stderr } = await machine.agent.exec(["sh", "-c", command], { cwd: "/tmp" });
+    async function run(command: string, { agent } = machine): Promise<string> {
+        const { code, stdout, stderr } = await agent.exec(["sh", "-c", command], { cwd: "/tmp" });
         if (code !== 0) throw new Error(`${command}: ${stderr}`);
         return stdout;
     }
@@ -104,11 +104,11 @@ describe("faults in the machine", () => {
 
     test("a fresh machine has no faults", async () => {
         await make({ kind: "cut", one: [a], other: [b] });
-        await machine.stop();
-        machine = await startMachine();
-        await machine.engineReady();
-        faults = createFaults(machine);
-        expect(await faults.read()).toEqual({ nodes: [], links: [], apart: [] });
-        expect(await run("iptables -S DOCKER-USER")).not.toContain("DROP");
+        onTestFinished(() => faults.make({ kind: "heal-all" }));
+        const fresh = await startMachine();
+        onTestFinished(() => fresh.stop());
+        await fresh.engineReady();
+        expect(await createFaults(fresh).read()).toEqual({ nodes: [], links: [], apart: [] });
+        expect(await run("iptables -S DOCKER-USER", fresh)).not.toContain("DROP");
     });
 });

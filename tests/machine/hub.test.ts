@@ -1,5 +1,5 @@
 /** Docker Hub and TLS as programs in the real guest see them. */
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { decodeText, type Bytes } from "../../src/base/bytes";
 import { currentImage } from "../../src/host/current-image";
@@ -45,6 +45,11 @@ async function sh(lines: string, code = 0): Promise<string> {
 
 describe("docker", { timeout: 300_000 }, () => {
     useMachine(nativeIfPossible);
+
+    const logIn = () => {
+        onTestFinished(async () => void (await sh("docker logout")));
+        return sh("docker login -u student -p secret");
+    };
 
     test("regards its first images as pulled, and needs no exception from TLS", async () => {
         expect(await sh("docker image inspect -f '{{index .RepoDigests 0}}' hello-world busybox")).toMatch(
@@ -93,7 +98,7 @@ describe("docker", { timeout: 300_000 }, () => {
     });
 
     test("login, push, pull back: a base layer is never sent, nor fetched twice", async () => {
-        expect(await sh("docker login -u student -p secret")).toContain("Login Succeeded");
+        expect(await logIn()).toContain("Login Succeeded");
         await sh(
             "docker run --name made busybox sh -c 'echo mine >/made'; docker commit made app; docker rm made; docker tag app student/app",
         );
@@ -109,6 +114,7 @@ describe("docker", { timeout: 300_000 }, () => {
     });
 
     test("a push to somebody else's name is refused with Docker Hub's message", async () => {
+        await logIn();
         expect(await sh("docker tag busybox somebody/app; docker push somebody/app", 1)).toContain(
             "denied: requested access to the resource is denied",
         );

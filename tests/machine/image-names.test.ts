@@ -1,6 +1,6 @@
 /** The names that courses use, typed into the real guest: what is missing says so, what stands in says so, # syntax lines work. */
 // @packs dockerfile
-import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { MissingImage, StandIn } from "../../src/base/missing-image";
 import { Store } from "../../src/base/store";
 import { currentImage } from "../../src/host/current-image";
@@ -103,6 +103,8 @@ describe("stand-ins", { timeout: 300_000 }, () => {
         ["the classic builder", "DOCKER_BUILDKIT=0"],
     ])("a build with %s", async (_, before) => {
         standIns.set(true);
+        // the classic builder leaves its base in the engine, where the next build would find it without asking
+        onTestFinished(async () => void (await typed("docker rmi built ubuntu:22.04")));
         const result = await build("FROM ubuntu:22.04\nRUN cat /etc/debian_version > /version\n", "-t built", before);
         expect(result.code, result.said).toBe(0);
         expect(new Set(answered.map(({ asked: image }) => image))).toEqual(new Set(["ubuntu:22.04"]));

@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { PointStore } from "../../src/vm/kept/point-store";
 import type { PointLabel } from "../../src/vm/kept/points";
@@ -32,29 +32,15 @@ const shell = async ({ agent }: StartedMachine, command: string) => {
 const label: PointLabel = { lesson: "images/flask", step: "run", reason: "latest" };
 const ask = "curl -sf localhost:8080/hello.txt";
 
-test("two machines run, are kept and go on side by side", async () => {
-    const names = ["one", "two"];
-    const points = await Promise.all(
-        names.map(async name => {
-            const first = await start();
-            await shell(first, `echo ${name} >/root/name && docker run -d --name ${name} busybox sleep 1000`);
-            return first.machine.keep({ ...label, lesson: name });
-        }),
-    );
-    await Promise.all(running.splice(0).map(started => started.stop()));
-    const again = await Promise.all(points.map(({ id }) => start({ boot: { point: id } })));
-    const found = again.map(started => shell(started, "cat /root/name; docker ps --format '{{.Names}}'"));
-    expect(await Promise.all(found)).toEqual(["one\none", "two\ntwo"]);
-});
-
-/** Resumed by the next test and used by the last one: the minute that it has to run passes during those in between. */
+/** Resumed before all tests and used by one: the minute that it has to run passes during the others. */
 let second: StartedMachine;
 /** Seconds of the guest's time. */
 let resumedAt: number;
+/** What `second` was resumed from, and what it had right afterwards. */
+let found: Record<"point" | "page" | "state" | "served" | "files", unknown>;
 const uptime = async () => Number(await shell(second, "cut -d. -f1 /proc/uptime"));
-afterAll(() => second?.stop());
 
-test("containers, images and files are there again", async () => {
+beforeAll(async () => {
     const first = await start();
     await shell(
         first,
@@ -68,17 +54,44 @@ test("containers, images and files are there again", async () => {
         what: "the container's first answer",
     });
     const point = await first.machine.keep(label, () => "scroll-back");
-    expect(point).toMatchObject(label);
-    expect(await store.page(point.id)).toBe("scroll-back");
+    const page = await store.page(point.id);
     await shell(first, "docker rm -f web; rm -r /root/web");
     await first.stop();
 
     second = await startMachine({ pointsFolder: folder, boot: { point: point.id } });
     await second.engineReady();
     resumedAt = await uptime();
-    expect(second.machine.state).toEqual({ kind: "running", from: "point" });
-    expect(await shell(second, ask)).toBe("hello");
-    expect(await shell(second, "docker run --rm web cat /www/hello.txt; cat /root/web/hello.txt")).toBe("hello\nhello");
+    found = {
+        point,
+        page,
+        state: second.machine.state,
+        served: await shell(second, ask),
+        files: await shell(second, "docker run --rm web cat /www/hello.txt; cat /root/web/hello.txt"),
+    };
+});
+afterAll(() => second?.stop());
+
+test("two machines run, are kept and go on side by side", async () => {
+    const names = ["one", "two"];
+    const points = await Promise.all(
+        names.map(async name => {
+            const first = await start();
+            await shell(first, `echo ${name} >/root/name && docker run -d --name ${name} busybox sleep 1000`);
+            return first.machine.keep({ ...label, lesson: name });
+        }),
+    );
+    await Promise.all(running.splice(0).map(started => started.stop()));
+    const again = await Promise.all(points.map(({ id }) => start({ boot: { point: id } })));
+    const seen = again.map(started => shell(started, "cat /root/name; docker ps --format '{{.Names}}'"));
+    expect(await Promise.all(seen)).toEqual(["one\none", "two\ntwo"]);
+});
+
+test("containers, images and files are there again", () => {
+    expect(found.point).toMatchObject(label);
+    expect(found.page).toBe("scroll-back");
+    expect(found.state).toEqual({ kind: "running", from: "point" });
+    expect(found.served).toBe("hello");
+    expect(found.files).toBe("hello\nhello");
 });
 
 test("a machine with more memory than the snapshot's can be kept too", async () => {

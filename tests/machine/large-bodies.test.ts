@@ -1,6 +1,6 @@
 /** Large requests and responses through the VM's one port, which terminals share with them. */
 // @cached
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { decodeText, type Bytes } from "../../src/base/bytes";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
@@ -33,6 +33,12 @@ describe.each([
         machine = await startMachine({ native, internet: request => respond(request) });
     });
     afterAll(async () => machine?.stop());
+
+    // No transfer makes the agent grow.
+    afterEach(async () => {
+        const held = Number(await sh("grep VmRSS /proc/$(pgrep -x agent)/status | tr -dc 0-9"));
+        expect(held).toBeLessThan(48 << 10); // kB; a body that accumulated would show
+    });
 
     const PIECE = new Uint8Array(64 << 10);
 
@@ -98,10 +104,5 @@ describe.each([
         );
         expect([said, taken]).toEqual([`${size} promised`, size]);
         if (!native) expect(echoes).toBeGreaterThan(0);
-    });
-
-    test("does not make the agent grow", async () => {
-        const held = Number(await sh("grep VmRSS /proc/$(pgrep -x agent)/status | tr -dc 0-9"));
-        expect(held).toBeLessThan(48 << 10); // kB; a body that accumulated would show
     });
 });

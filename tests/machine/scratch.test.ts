@@ -92,7 +92,7 @@ test("a run on the files leaves nothing, reports no events, and spares an untagg
 test("a project runs cold beside the student's and changes nothing of it", async () => {
     await write({
         Dockerfile,
-        note: "mine",
+        note: "older", // not the build whose image another test needs untagged
         ".env": "WORD=hello\n",
         "compose.yaml": `name: shop
 services:

@@ -1,6 +1,6 @@
 /** What a student can break in the machine, and what is left of it. */
 // @cached
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { startWithInternet, type StartedMachine } from "./machine";
 
@@ -79,8 +79,12 @@ test.each([
 ])(
     "a clock that is a day %s: images and packages still come",
     async (_, off) => {
+        const day = () => new Date(Date.now() + off).toISOString().slice(0, 10);
+        const before = day();
         await machine.agent.setTime(Date.now() + off);
-        expect(await run("date +%F")).toBe(new Date(Date.now() + off).toISOString().slice(0, 10));
+        onTestFinished(() => machine.agent.setTime(Date.now()));
+        const shown = await run("date +%F");
+        expect([before, day()]).toContain(shown); // midnight may pass meanwhile
         await run("docker rmi -f hello-world; docker pull hello-world");
         expect(await run("curl -sfo /dev/null -w '%{http_code}' https://python.lab/simple/flask/")).toBe("200");
     },

@@ -1,5 +1,6 @@
 /** The workspace on the real guest: both directions, a real watch, one machine replaced by another. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import type { Stop } from "../../src/base/lifetime";
 import { createWorkspace } from "../../src/workspace/create-workspace";
 import { createMemoryStorage } from "../../src/storage/memory";
 import type { Workspace } from "../../src/workspace/workspace";
@@ -12,6 +13,7 @@ const start = {
 
 let machine: StartedMachine;
 let workspace: Workspace;
+let detach: Stop;
 const shell = (line: string) => machine.agent.exec(["sh", "-c", line], { cwd: "/workspace" });
 const paths = () => workspace.files.state.map(entry => entry.path);
 const text = async (path: string) => new TextDecoder().decode(await workspace.read(path));
@@ -21,10 +23,17 @@ const patience = { timeout: 60_000, interval: 100 };
 
 beforeAll(async () => {
     machine = await startMachine({ native: nativeIfPossible });
-    workspace = await createWorkspace({ lesson: "images/flask", start, store: createMemoryStorage().workspace });
-    await workspace.attach(machine.agent.files);
 });
 afterAll(() => machine?.stop());
+beforeEach(async () => {
+    workspace = await createWorkspace({ lesson: "images/flask", start, store: createMemoryStorage().workspace });
+    detach = await workspace.attach(machine.agent.files);
+});
+afterEach(async () => {
+    detach();
+    // without its marker, the machine counts as fresh
+    await shell("find . -mindepth 1 -delete; rm /run/drydock/workspace");
+});
 
 test("the lesson's first files are there, scripts executable", async () => {
     expect(await shell("cat app.py && bin/run.sh")).toMatchObject({ code: 0, stdout: "print('hello')\nran\n" });
@@ -45,6 +54,7 @@ test("a save is not read back, and what a program writes meanwhile is not lost",
     const { files } = machine.agent;
     const read = files.read.bind(files);
     const reads: string[] = [];
+    onTestFinished(() => void (files.read = read));
     files.read = (path, options) => {
         reads.push(path);
         return read(path, options);
@@ -60,14 +70,11 @@ test("a save is not read back, and what a program writes meanwhile is not lost",
         const last = new TextDecoder().decode(await read("/workspace/app.py"));
         await expect.poll(() => text("app.py"), patience).toBe(last);
     }
-    files.read = read;
-    await workspace.write("app.py", "print('saved')\n");
-    await workspace.remove("mark");
 });
 
 test("changes made by programs in the guest appear", async () => {
     await shell(
-        "echo 'FROM busybox' > Dockerfile && mkdir -p site/css && echo 'a {}' > site/css/main.css && sed -i s/saved/edited/ app.py && mv bin/start.sh go.sh",
+        "echo 'FROM busybox' > Dockerfile && mkdir -p site/css && echo 'a {}' > site/css/main.css && sed -i s/hello/edited/ app.py && mv bin/run.sh go.sh",
     );
     await expect
         .poll(paths, patience)
@@ -89,9 +96,12 @@ test("a large file stays in the guest, with a notice", async () => {
 });
 
 test("a new machine in place of the old one gets the files, edits made meanwhile included", async () => {
+    await shell("mv bin/run.sh go.sh");
+    await expect.poll(paths, patience).toEqual(["app.py", "bin", "go.sh"]);
+    await expect.poll(() => text("go.sh"), patience).toContain("echo ran");
     await machine.stop();
     await workspace.write("app.py", "print('meanwhile')\n");
     machine = await startMachine({ native: nativeIfPossible });
-    await workspace.attach(machine.agent.files);
+    detach = await workspace.attach(machine.agent.files);
     expect((await shell("cat app.py; find . -type f | sort")).stdout).toBe("print('meanwhile')\n./app.py\n./go.sh\n");
 });

@@ -1,5 +1,5 @@
 /** The tests that every pack of container images gets: its files, its preloaded layers, and a smoke test in the VM. */
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import { BundledImages } from "../image-promises/bundled-image";
 import { once } from "../image-promises/promises";
@@ -32,6 +32,11 @@ export function describePack(name: string, smokeTests: Readonly<Record<string, S
 
     describe(`${name} in the VM`, () => {
         const guest = useGuest({ native: false });
+        /** The engine's layers before any test has pulled. */
+        let stored: string;
+        beforeAll(async () => {
+            stored = await guest.sh("ls /var/lib/docker/image/overlay2/layerdb/sha256");
+        });
 
         test.each(images)(
             "the layers of $ref are preloaded only if it is large or lessons begin with it",
@@ -40,22 +45,16 @@ export function describePack(name: string, smokeTests: Readonly<Record<string, S
                 const { layers, chainId } = await hub.read(ref);
                 const base = (await hub.read("debian:trixie-slim")).layers.map(({ digest }) => digest);
                 const bytes = layers.reduce((sum, { digest, size }) => sum + (base.includes(digest) ? 0 : size), 0);
-                const stored = await guest.sh("ls /var/lib/docker/image/overlay2/layerdb/sha256");
                 expect(stored.includes(chainId.replace("sha256:", ""))).toBe(
                     bytes > LARGE || preloaded === "image" || BEGINNINGS.includes(ref),
                 );
             },
         );
 
-        test.each(images.filter(({ preloaded }) => preloaded === "layers"))(
-            "a pull of $ref finds every layer",
-            ({ ref }) => pullPreloaded(guest, ref),
-        );
-
-        test.each(images)("$ref runs", async ({ ref }) => {
+        test.each(images)("$ref is pulled and runs", async ({ ref, preloaded }) => {
             expect(Object.keys(smokeTests)).toContain(ref);
             const { run, prints } = smokeTests[ref]!;
-            await guest.sh(`docker pull -q ${ref}`);
+            await (preloaded === "layers" ? pullPreloaded(guest, ref) : guest.sh(`docker pull -q ${ref}`));
             try {
                 expect(await guest.sh(run)).toMatch(prints);
             } finally {

@@ -1,4 +1,6 @@
 /** What every agent must do: run on the native one and on the one in the guest. */
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import type { Agent, FileChange } from "../../../src/agent/agent";
 import { until } from "../../../src/base/abort";
@@ -29,6 +31,11 @@ export function describeAgent(name: string, start: () => Promise<StartedAgent>, 
             started = await start();
             agent = started.agent;
             folder = (await agent.exec(["mktemp", "-d"])).stdout.trim();
+            // for the suites of HTTP and of records
+            await agent.files.write(
+                `${folder}/server.pl`,
+                readFileSync(resolve(import.meta.dirname, "server.pl"), "utf8"),
+            );
         }, LIMIT);
         afterEach(() => {
             for (const stop of stops.splice(0)) stop();

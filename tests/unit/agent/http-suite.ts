@@ -1,14 +1,10 @@
 /** The part of the agent's suite that needs a server in the guest. */
-import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Address, Agent, GuestProcess } from "../../../src/agent/agent";
 import { headersOf } from "../../../src/agent/http";
 import { until } from "../../../src/base/abort";
 import { decodeText, encodeText, readAll } from "../../../src/base/bytes";
 import { RawRequest } from "../../../src/base/http";
-
-const source = readFileSync(resolve(import.meta.dirname, "server.pl"), "utf8");
 
 export function describeHttp(agentOf: () => Agent, folderOf: () => string): void {
     describe("dial and http", () => {
@@ -27,7 +23,6 @@ export function describeHttp(agentOf: () => Agent, folderOf: () => string): void
 
         beforeAll(async () => {
             agent = agentOf();
-            await agent.files.write(`${folderOf()}/server.pl`, source);
             port = { network: "tcp", host: "127.0.0.1", port: Number(await serve()) };
             const path = `${folderOf()}/server.sock`;
             await serve(path);

@@ -25,14 +25,6 @@ export const preparation = [
     "docker run -d -p 5000:5000 --name taken docker-flask:1.0 || true",
 ];
 
-export const clearance = [
-    "docker rm -f web crashed hidden terminal never taken",
-    "docker network rm counter-net",
-    "docker volume rm counter-vol",
-    "docker rmi docker-flask:1.0 seen:1",
-    "rm -rf /tmp/site",
-];
-
 export function dockerSuite(name: string, open: () => Promise<Bench>): void {
     describe(name, () => {
         let bench: Bench;
