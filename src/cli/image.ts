@@ -92,8 +92,9 @@ async function build(argv: string[]): Promise<number> {
     installDebianPackages(await imageHostPackages());
     const built = await withBuilder(async (builder, building) => {
         const built = await builder.image({ packs: wanted, force: values.force, locked: values.locked }, building);
-        if (values.all) await builder.checkpoints("all", building);
-        return built;
+        if (!values.all) return built;
+        await builder.checkpoints("all", building);
+        return currentImage(); // with the bare base it is another
     });
     console.log(values.json ? JSON.stringify({ id: built.id, folder: built.folder }) : describe(built));
     return 0;
