@@ -80,6 +80,7 @@ export const hostOfTerminal = (cluster: LessonCluster | undefined, terminal: num
 /** MB */
 const KUBERNETES_MEMORY = 1024;
 const KUBERNETES_IMAGE = "kubernetes:1.34";
+const ETCD_IMAGE = "etcd:3.5";
 
 /** Pods start from these without a pull. The checkpoint is rebuilt when one of them changes. */
 const POD_IMAGES = ["busybox:latest", "nginx:latest"];
@@ -88,13 +89,14 @@ const POD_IMAGES = ["busybox:latest", "nginx:latest"];
 const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$/;
 
 /**
- * The pull's temporary file goes to memory: on the disk it would stay in every checkpoint. The programs stay below
+ * The pulls' temporary files go to memory: on the disk they would stay in every checkpoint. The programs stay below
  * /var/lib/docker, which is a mount that hard links cannot leave.
  */
 const unpackKubernetes = `set -eu
 [ ! -d /opt/kubernetes ] || exit 0
 mount -t tmpfs tmpfs /var/lib/docker/tmp
 trap 'umount /var/lib/docker/tmp' EXIT
+docker pull -q ${ETCD_IMAGE}
 docker pull -q ${KUBERNETES_IMAGE}
 cp -alf "$(docker image inspect -f '{{.GraphDriver.Data.UpperDir}}' ${KUBERNETES_IMAGE})/opt/kubernetes" /var/lib/docker/
 docker rmi ${KUBERNETES_IMAGE}
@@ -126,7 +128,7 @@ export function setupOf(
                 run: [`sh ${path}`, ...installKubernetes],
                 hidden: false,
             },
-            images: [KUBERNETES_IMAGE, "etcd:3.5", ...POD_IMAGES],
+            images: [KUBERNETES_IMAGE, ETCD_IMAGE, ...POD_IMAGES],
             memory: KUBERNETES_MEMORY,
         };
     }
