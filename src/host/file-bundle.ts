@@ -6,9 +6,11 @@ import type { Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
 import type { Bundle } from "../internet/internet";
 import { locate } from "./files";
+import { currentTrace } from "./trace/trace";
 
 /** `folder` holds image.json. */
 export function createFileBundle(folder: string): Bundle {
+    const trace = currentTrace();
     return {
         async open(path, signal) {
             signal?.throwIfAborted();
@@ -19,6 +21,7 @@ export function createFileBundle(folder: string): Bundle {
                     `The bundle has no file ${path}.`,
                     "Build the VM image again.",
                 );
+            trace?.({ kind: "file", folder, path });
             const { size } = await stat(file);
             return { bytes: size, body: Readable.toWeb(createReadStream(file, { signal })) as ReadableStream<Bytes> };
         },

@@ -17,6 +17,7 @@ import { currentImage, type BuiltImage } from "./current-image";
 import { createFileBundle } from "./file-bundle";
 import { frozenCoursesInScope } from "./frozen/scope";
 import { createNativeMachine } from "./native-machine";
+import { tracedGuest } from "./trace/traced-guest";
 
 export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     /** Whether other images may answer for those that are missing. Off when left out. */
@@ -84,13 +85,14 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         ? createNativeMachine(image)
         : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
     try {
-        return await openGuest(machine, {
+        const guest = await openGuest(machine, {
             internet: watch(withMirror(frozen, mirror)),
             signal,
             page,
             setClock,
             onHostKernel: native,
         });
+        return tracedGuest(guest, { manifest: image.manifest, native, prepared: machineOptions.prepared });
     } catch (thrown) {
         await machine.stop();
         throw thrown;

@@ -10,6 +10,7 @@ import { createInternet } from "../../src/internet/router";
 import type { Machine, MachineOptions } from "../../src/vm/machine";
 import { createNodeMachine } from "../../src/vm/node/node-machine";
 import { canRunNatively, createNativeMachine } from "../../src/host/native-machine";
+import { tracedGuest } from "../../src/host/trace/traced-guest";
 
 /**
  * The `native` option of tests that depend on neither the guest's kernel nor the emulator. They use the emulator without
@@ -47,7 +48,11 @@ export async function startMachine(
     } = options;
     const machine = native ? createNativeMachine(await currentImage()) : createNodeMachine({ ...rest, image });
     try {
-        const guest = await openGuest(machine, { internet, onHostKernel: native });
+        const guest = tracedGuest(await openGuest(machine, { internet, onHostKernel: native }), {
+            manifest: (await currentImage()).manifest,
+            native,
+            prepared: rest.prepared,
+        });
         return {
             machine,
             agent: guest.agent,

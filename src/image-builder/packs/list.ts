@@ -72,15 +72,21 @@ export function withNeeds(names: readonly string[]): string[] {
     return [...new Set([CORE, ...names.flatMap(name => [...withNeeds(packNamed(name).needs), name])])];
 }
 
+/** The image that fits "redis:8" or "node:alpine" best; undefined for a name that no pack has. */
+export function imageNamed(ref: string): ContainerImage | undefined {
+    const { repository, tag = "" } = parseImage(ref);
+    const named = offeredImages.filter(image => repositoryOf(image) === repository);
+    const alike = named.filter(({ below }) => (below !== undefined) === tag.includes("alpine"));
+    return (
+        named.find(image => image.ref.endsWith(`:${tag}`)) ??
+        alike.find(image => image.ref.includes("slim") === tag.includes("slim")) ??
+        alike[0] ??
+        named[0]
+    );
+}
+
 /** The packs beyond the core that hold these images ("redis:8", "node"). Names that no pack has are left out. */
 export function packsOfImages(refs: readonly string[]): string[] {
-    const names = refs.flatMap(ref => {
-        const { repository, tag = "" } = parseImage(ref);
-        const named = offeredImages.filter(image => repositoryOf(image) === repository);
-        const alike = named.filter(({ below }) => (below !== undefined) === tag.includes("alpine"));
-        const variant =
-            alike.find(image => image.ref.includes("slim") === tag.includes("slim")) ?? alike[0] ?? named[0];
-        return variant ? [packNameOf(variant)] : [];
-    });
+    const names = refs.flatMap(ref => imageNamed(ref) ?? []).map(packNameOf);
     return withNeeds(names).filter(name => name !== CORE);
 }
