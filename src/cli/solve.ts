@@ -3,15 +3,17 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Command } from "./command";
-import { ensurePacks } from "./set-up";
+import { ensurePacks, setUpUnlessFixed } from "./set-up";
 import { callerPath, writeOutput } from "../host/caller-path";
 import { usage } from "../host/usage";
 import { formatProblems } from "../authoring/lint";
 import { chooseWithHidden } from "../authoring/hidden-checks";
 import { packsOfFrozen } from "../authoring/frozen/needs";
 import { packsOfLesson } from "../authoring/lesson-packs";
-import { runsForAlternatives } from "../authoring/passes/due";
-import { PassRecords, proofOf } from "../authoring/passes/records";
+import { dueOf, dueTable, runsForAlternatives } from "../authoring/passes/due";
+import type { RanIn } from "../authoring/passes/pass";
+import { PassRecords } from "../authoring/passes/records";
+import { usedBy } from "../authoring/passes/used";
 import { followChanges } from "../authoring/folder-changes";
 import { lessonsFolder } from "../authoring/read-lessons";
 import { locate } from "../authoring/course-folder";
@@ -21,6 +23,7 @@ import { withFrozenCourses } from "../host/frozen/scope";
 import { interrupted } from "../host/interrupted";
 import { requireCheckout } from "../host/project";
 import { roomForMachines } from "../host/room";
+import { withTrace, type Touched } from "../host/trace/trace";
 import { chooseLessons, type ChosenLesson } from "../authoring/solve-choice";
 import { costsTable, keptSizes } from "../authoring/solve-costs";
 import { solveLesson, type SolvedLesson, type SolveNews } from "../authoring/solve-lesson";
@@ -52,10 +55,11 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
   --jobs N          how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as this computer has
                     room for now (default with --watch). With more than one, a lesson's lines are printed when it is done.
                     Times and timeouts are those of a busy computer then
-  --record          write each lesson that passes to passes.json in the course's folder, with whether it ran in the VM or natively,
-                    and hashes of all that it depends on: its solution, checks and blocks, its packs, the guest, the lesson runner and
-                    the code of its check kinds. A lesson that fails is removed there. Implies --prose
-  --due             solve only what has no valid record there; as with --quick, unless --record or --reloads is given. Implies --prose
+  --record          write each lesson that passes to passes.json in the course's folder, with the commit, the platform, the duration,
+                    and hashes of what it depends on: its solution, checks and blocks, the images and package indexes that it used,
+                    the guest, and the code that ran. A lesson that fails is removed there. Implies --prose
+  --due             solve only what has no valid record there; as with --quick, unless --record or --reloads is given, and then only
+                    a pass in the VM counts. Implies --prose
   --prose           afterwards follow the lesson's text in a fresh VM: type every \`run\` block and save every \`save=\` block. Each
                     command must exit with status 0, or with another if the block says "fails"; one that says "stays" may keep
                     running. Each observation must hold, and the step must accept the answers that they prove
@@ -156,16 +160,18 @@ async function solveAll(
 ): Promise<SolvedLesson[]> {
     const { jobs, due, record, prose, pause, native, reloads, verbose } = options;
     const records = due || record ? await PassRecords.open() : undefined;
-    const wanted = due ? records!.due(lessons, voice.say) : lessons;
-    await ensurePacksOf(wanted);
     const quick = options.quick || (due && !record && !reloads && !native);
+    const wanted = due ? dueAmong(lessons, records!, quick || native ? "native" : "vm", voice) : lessons;
+    // a record names today's sources, so the image must be built from them
+    await ensurePacksOf(wanted, record ? packs => setUpUnlessFixed({ image: true, packs }) : ensurePacks);
     if (quick && wanted.some(({ course }) => !isOwnCourse(course)))
         voice.say("Another course than Drydock's own runs in the VM, unless you pass --native: see --help.\n");
     const inRoom = turns(jobs);
     const stop = new AbortController();
     const solveOne = async (chosen: ChosenLesson): Promise<SolvedLesson> => {
         const { lesson, variants, classmate } = chosen;
-        const recorded = record ? records?.recorder(chosen) : undefined;
+        const recorded = record ? await records?.recorder(chosen) : undefined;
+        const touched: Touched[] = [];
         const runs = Math.max(options.runs, options.allAlternatives ? runsForAlternatives(lesson) : 1);
         const solved = await followed(lesson.id, voice, jobs > 1, news => {
             const attempt = (natively: boolean): Promise<SolvedLesson> =>
@@ -177,9 +183,11 @@ async function solveAll(
                         signal: stop.signal,
                     }),
                 );
-            return quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
+            const solve = (): Promise<SolvedLesson> =>
+                quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
+            return record ? withTrace(one => touched.push(one), solve) : solve();
         });
-        recorded?.(solved.passed ? proofOf(solved) : undefined);
+        recorded?.(solved.passed ? { ...solved, used: await usedBy(touched) } : undefined);
         return solved;
     };
     // otherwise each lesson's run by its text would wait behind all other lessons, and so would its record
@@ -192,10 +200,21 @@ async function solveAll(
     }
 }
 
-async function ensurePacksOf(lessons: readonly ChosenLesson[]): Promise<void> {
+function dueAmong(
+    lessons: readonly ChosenLesson[],
+    records: PassRecords,
+    ranIn: RanIn,
+    { say }: Voice,
+): ChosenLesson[] {
+    const all = lessons.map(chosen => dueOf(chosen.lesson.id, records.standingOf(chosen, ranIn)));
+    say(dueTable(all));
+    return lessons.filter((_chosen, index) => all[index]!.due);
+}
+
+async function ensurePacksOf(lessons: readonly ChosenLesson[], ensure = ensurePacks): Promise<void> {
     if (lessons.length === 0) return;
     const frozen = await Promise.all([...new Set(lessons.map(({ course }) => course))].map(frozenIn));
-    await ensurePacks([
+    await ensure([
         ...lessons.flatMap(({ lesson }) => packsOfLesson(lesson)),
         ...frozen.flatMap(({ projects }) => packsOfFrozen(projects)),
     ]);

@@ -1,6 +1,6 @@
 /** Links between real containers, cut and disturbed with the machine's own tools. */
 // @packs labstore
-// @cached
+// @slow
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { StoreWatch } from "../../src/cluster/store-watch";
 import { createFaults } from "../../src/faults/guest-faults";

@@ -1,5 +1,5 @@
 /** Large requests and responses through the VM's one port, which terminals share with them. */
-// @cached
+// @slow
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { decodeText, type Bytes } from "../../src/base/bytes";

@@ -1,4 +1,4 @@
-// @cached
+// @slow
 import { afterEach, expect, test } from "vitest";
 import { ownPythonHost } from "../../src/internet/own-host";
 import { createWarmUp, type WarmUp } from "../../src/guest/warm-up/warm-up";

@@ -1,4 +1,7 @@
+import type { RanIn } from "../../src/authoring/passes/pass";
 import type { Queued } from "./queue";
+import type { LessonEntry } from "./selection/project";
+import type { TestFile } from "./selection/test-files";
 import type { SuiteName } from "./suites";
 
 export interface Outcome {
@@ -9,12 +12,16 @@ export interface Outcome {
     skipped?: string[];
     /** Neither a pass nor a failure, but worth a line in the summary. */
     notes?: string[];
+    /** Only for a lesson. */
+    ranIn?: RanIn;
 }
 
 export interface JobContext {
     log(text: string): void;
     /** Aborted when the run is interrupted. */
     signal: AbortSignal;
+    /** For the job's child processes. */
+    env?: Record<string, string>;
 }
 
 /** What must be installed or built before a job starts. */
@@ -32,12 +39,18 @@ export interface JobNeeds {
     debian?: readonly string[] | undefined;
 }
 
+/** What a job with a guest tests. */
+export type Subject = { kind: "test"; file: TestFile } | { kind: "lesson"; lesson: LessonEntry; ranIn: RanIn };
+
 export interface Job extends Queued {
     suite: SuiteName | "setup";
     needs?: JobNeeds;
+    /** It is not in the fixed set of `npm test`. */
+    slow?: boolean;
+    subject?: Subject;
+    /** It tries only a part of what a record stands for: it can refute a pass, but not give one. */
+    partial?: boolean;
     run(context: JobContext): Promise<Outcome>;
-    /** Called with --record, after `run`. */
-    record?(passed: boolean): void;
 }
 
 /** Something that this run leaves out. */
@@ -48,4 +61,4 @@ export interface Omission {
     why: string;
 }
 
-export const hasPassed = ({ failures }: Outcome): boolean => failures.length === 0;
+export const hasPassed = ({ failures }: Pick<Outcome, "failures">): boolean => failures.length === 0;

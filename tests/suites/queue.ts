@@ -2,8 +2,10 @@
 
 export interface Queued {
     name: string;
-    /** Expected duration. It decides only the order. */
+    /** Expected duration. It decides the order, and what fits a budget. */
     seconds: number;
+    /** Higher ones start first, whatever their duration. */
+    priority?: number;
     /** Names of jobs that must pass first. Those that are not in the queue are ignored. */
     after?: readonly string[];
     /** Takes all slots. */
@@ -68,5 +70,6 @@ function inOrder<Job extends Queued>(jobs: readonly Job[]): Job[] {
     const chain = (job: Job): number =>
         job.seconds + Math.max(0, ...jobs.filter(({ after }) => after?.includes(job.name)).map(chain));
     const rank = new Map(jobs.map(job => [job, job.alone ? -1 : chain(job)]));
-    return jobs.toSorted((one, other) => rank.get(other)! - rank.get(one)!);
+    const priority = (job: Job): number => (job.alone ? -1 : (job.priority ?? 0));
+    return jobs.toSorted((one, other) => priority(other) - priority(one) || rank.get(other)! - rank.get(one)!);
 }

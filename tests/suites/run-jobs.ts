@@ -2,28 +2,32 @@
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { messageOf } from "../../src/base/errors";
+import { readTrace, TRACE_VARIABLE, type Touched } from "../../src/host/trace/trace";
 import { hasPassed, type Job, type Omission, type Outcome } from "./job";
 import { runQueue } from "./queue";
 
 /** A job runs one guest, or keeps one core busy. */
-const SLOTS = 2;
+export const SLOTS = 2;
 
 export interface Finished extends Outcome {
     job: Job;
     seconds: number;
+    /** What its guests used. Empty without `traced`. */
+    touched: Touched[];
 }
 
 export interface RunOptions {
     /** A folder for the output of each job, which is written while the job runs. */
     logs: string;
     print(text: string): void;
-    onFinished(finished: Finished): void;
+    traced?: boolean;
+    onFinished(finished: Finished): Promise<void> | void;
     signal: AbortSignal;
 }
 
 export async function runJobs(
     jobs: readonly Job[],
-    { logs, print, onFinished, signal }: RunOptions,
+    { logs, print, traced, onFinished, signal }: RunOptions,
 ): Promise<{ finished: Finished[]; blocked: Omission[] }> {
     const finished: Finished[] = [];
     const blocked: Omission[] = [];
@@ -32,6 +36,8 @@ export async function runJobs(
     async function run(job: Job): Promise<boolean> {
         const file = join(logs, `${job.name.replace(/[^\w.-]+/g, "-")}.log`);
         writeFileSync(file, "");
+        const trace = file.replace(/log$/, "trace");
+        if (traced) writeFileSync(trace, "");
         // an image build takes too long to stay silent
         const live = job.suite === "setup";
         const log = (text: string): void => {
@@ -41,16 +47,17 @@ export async function runJobs(
         print(`--- started ${job.name}\n`);
         const started = performance.now();
         const outcome = await job
-            .run({ log, signal })
+            .run({ log, signal, env: traced ? { [TRACE_VARIABLE]: trace } : {} })
             .catch((thrown: unknown): Outcome => ({ passed: 0, failures: [`${job.name}: ${messageOf(thrown)}`] }));
         if (signal.aborted) return false;
-        const result = { ...outcome, job, seconds: Math.round((performance.now() - started) / 1000) };
+        const seconds = Math.round((performance.now() - started) / 1000);
+        const result = { ...outcome, job, seconds, touched: traced ? readTrace(trace) : [] };
         finished.push(result);
         const verdict = `${hasPassed(result) ? "passed" : "FAILED"} in ${result.seconds} s`;
         const output = live ? "" : readFileSync(file, "utf8").trim();
         print(`\n=== [${finished.length}/${jobs.length}] ${job.suite}: ${job.name}: ${verdict}\n`);
         if (output !== "") print(`${output}\n\n`);
-        onFinished(result);
+        await onFinished(result);
         return hasPassed(result);
     }
 

@@ -1,9 +1,10 @@
 /** The end of the output of `npm test`. */
 import type { Omission } from "./job";
 import type { Finished } from "./run-jobs";
+import { UNAFFECTED } from "./selection/plan";
 import { suiteNames } from "./suites";
 
-/** Its last line is "N passed, N failed". `seconds`: wall time of the whole run. */
+/** Its last line is "N passed, N failed", if anything ran. `seconds`: wall time of the whole run. */
 export function summaryOf(finished: readonly Finished[], omitted: readonly Omission[], seconds: number): string {
     const section = (title: string, lines: string[]): string[] =>
         lines.length === 0 ? [] : ["", title, ...lines.map(line => `  ${line}`)];
@@ -23,7 +24,9 @@ export function summaryOf(finished: readonly Finished[], omitted: readonly Omiss
         `${seconds} s in all, two jobs at a time`,
         ...failures.map(failure => `  failed: ${failure}`),
         "",
-        `${sum(finished, ({ passed }) => passed)} passed, ${failures.length} failed`,
+        finished.length === 0
+            ? "No job ran."
+            : `${sum(finished, ({ passed }) => passed)} passed, ${failures.length} failed`,
     ].join("\n");
 }
 
@@ -52,10 +55,10 @@ export function omissionLines(omitted: readonly Omission[]): string[] {
     const single = omitted.filter(({ name }) => name !== undefined);
     return [
         ...grouped(whole, ({ why }) => why).map(([why, all]) => `${all.map(({ suite }) => suite).join(", ")}: ${why}`),
-        ...grouped(single, ({ suite, why }) => `${suite}: ${why}`).flatMap(([title, all]) => [
-            title,
-            ...all.map(({ name }) => `    ${name}`),
-        ]),
+        ...grouped(single, ({ suite, why }) => `${suite}: ${why}`).flatMap(([title, all]) =>
+            // these would be hundreds of lines
+            all[0]!.why === UNAFFECTED ? `${title} (${all.length})` : [title, ...all.map(({ name }) => `    ${name}`)],
+        ),
     ];
 }
 

@@ -1,7 +1,6 @@
 /** Which lessons must be solved: those without a valid recorded pass. */
 import type { Lesson } from "../../lesson/lesson";
-import { changesSince, type Pass } from "./pass";
-import type { Passes } from "./pass-file";
+import { describeStanding, type Standing } from "./pass";
 
 export interface Due {
     lesson: string;
@@ -10,14 +9,11 @@ export interface Due {
     why: string;
 }
 
-export function dueOf(lesson: string, recorded: Passes[string] | undefined, current: Pass): Due {
-    if (!recorded) return { lesson, due: true, why: "has no recorded pass" };
-    if (!("ranIn" in recorded)) return { lesson, due: true, why: "its pass was recorded by an earlier Drydock" };
-    const changes = changesSince(recorded, current);
-    return changes.length > 0
-        ? { lesson, due: true, why: `changed since its recorded pass: ${changes.join("; ")}` }
-        : { lesson, due: false, why: "nothing has changed since its recorded pass" };
-}
+export const dueOf = (lesson: string, standing: Standing): Due => ({
+    lesson,
+    due: standing.kind !== "valid",
+    why: describeStanding(standing),
+});
 
 /** The first run types the solution, and each further run the next alternative of every step that `accepts` one, and the next variant. */
 export const runsForAlternatives = ({ steps, variants = {} }: Pick<Lesson, "steps" | "variants">): number =>

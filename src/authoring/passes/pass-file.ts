@@ -1,55 +1,37 @@
-/** passes.json in a course's folder: the recorded pass of each lesson, by its id. */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+/** passes.json in a course's folder: the recorded passes of each lesson, by its id. */
 import { join } from "node:path";
 import * as v from "valibot";
-import { DrydockError } from "../../base/errors";
-import type { RecordedPass } from "./pass";
+import { passSchema, type Pass, type RanIn } from "./pass";
+import { readRecords, writeRecords } from "./record-file";
 
-const hashes = v.record(v.string(), v.string());
-const passSchema = v.object({
-    ranIn: v.picklist(["vm", "native"]),
-    ownWork: v.optional(v.array(v.string())),
-    lesson: v.string(),
-    prose: v.optional(v.string()),
-    runner: v.string(),
-    guest: hashes,
-    packs: hashes,
-    checks: hashes,
-});
-/** A pass of format 1. It has too few hashes to be valid, and stays in the file until its lesson is solved again. */
-const earlierSchema = v.object({ lesson: v.string(), engine: v.string(), images: hashes, checks: hashes });
+const FORMAT = 3;
+
+const passesSchema = v.strictObject({ native: v.optional(passSchema), vm: v.optional(passSchema) });
+/** Of format 1 or 2. It has too few hashes to be valid, and stays in the file until its lesson is solved again. */
+const earlierSchema = v.looseObject({ lesson: v.string(), checks: v.record(v.string(), v.string()) });
 const schema = v.object({
-    format: v.picklist([1, 2]),
-    lessons: v.record(v.string(), v.union([passSchema, earlierSchema])),
+    format: v.picklist([1, 2, FORMAT]),
+    lessons: v.record(v.string(), v.union([passesSchema, earlierSchema])),
 });
 
+export type LessonPasses = v.InferOutput<typeof passesSchema>;
 export type Passes = v.InferOutput<typeof schema>["lessons"];
+
+export const isEarlier = (recorded: Passes[string]): recorded is v.InferOutput<typeof earlierSchema> =>
+    "lesson" in recorded;
 
 export const passFile = (courseFolder: string): string => join(courseFolder, "passes.json");
 
 /** Nothing recorded if there is no file. Throws "passes.unreadable". */
-export function readPasses(file: string): Passes {
-    if (!existsSync(file)) return {};
-    try {
-        return v.parse(schema, JSON.parse(readFileSync(file, "utf8"))).lessons;
-    } catch (thrown) {
-        throw new DrydockError(
-            "passes.unreadable",
-            `${file} cannot be read.`,
-            "Restore it from version control. Or delete it: then all lessons are solved again.",
-            { cause: thrown },
-        );
-    }
-}
+export const readPasses = (file: string): Passes => readRecords(file, schema)?.lessons ?? {};
 
 /**
- * Writes the pass of one lesson, or removes it (undefined). At once for each lesson, so that a run which is interrupted
- * keeps what it has proved.
+ * Writes one pass of a lesson, or removes all of them (undefined). At once for each lesson, so that a run which is
+ * interrupted keeps what it has proved.
  */
-export function recordPass(file: string, lesson: string, pass: RecordedPass | undefined): void {
+export function recordPass(file: string, lesson: string, run: { ranIn: RanIn; pass: Pass } | undefined): void {
     const { [lesson]: before, ...others } = readPasses(file);
-    if (before === undefined && pass === undefined) return;
-    const lessons = Object.entries(pass ? { ...others, [lesson]: pass } : others);
-    lessons.sort(([one], [other]) => (one < other ? -1 : 1));
-    writeFileSync(file, `${JSON.stringify({ format: 2, lessons: Object.fromEntries(lessons) }, undefined, 4)}\n`);
+    if (before === undefined && run === undefined) return;
+    const kept = before && !isEarlier(before) ? before : {};
+    writeRecords(file, FORMAT, "lessons", run ? { ...others, [lesson]: { ...kept, [run.ranIn]: run.pass } } : others);
 }

@@ -1,79 +1,81 @@
-/**
- * A recorded pass: hashes of everything that decides whether a lesson can be solved. As long as they are the same, the
- * lesson need not be solved again.
- */
-import { withNeeds } from "../../image-builder/packs/list";
-import { packKeys } from "../../image-builder/pipeline";
-import { hashOf } from "../../image-builder/workshop/stage";
-import type { Lesson } from "../../lesson/lesson";
-import { packsOfLesson } from "../lesson-packs";
-import { guestSources } from "./guest-sources";
-import { followedPart, solvedPart } from "./solved-part";
+/** A recorded pass: evidence that one run passed, where, and with which inputs. */
+import { execFileSync } from "node:child_process";
+import { arch, availableParallelism, cpus, platform } from "node:os";
+import { isDeepStrictEqual } from "node:util";
+import * as v from "valibot";
+import { shortHash } from "../../host/fingerprint/module";
+import { readPins } from "../../image-builder/pins/pins";
+import { repositoryPins } from "./image-inputs";
+import { differences, narrowed, usedIn, type Inputs } from "./inputs";
 
-export interface Pass {
-    /** What `solve` types, and what the steps expect. Sentences and hints do not count. */
-    lesson: string;
-    /** The blocks of its text, and what they are said to print. Absent in a pass that did not follow the text. */
-    prose?: string | undefined;
-    /** The code that solves and checks any lesson. */
-    runner: string;
-    /** Agent, Docker engine, kernel, root overlay and runtime. */
-    guest: Record<string, string>;
-    /** The core and the packs that the lesson needs, by name. */
-    packs: Record<string, string>;
-    /** The code of the check kinds that it uses, by kind. */
-    checks: Record<string, string>;
-}
+export const passSchema = v.object({
+    /** Absent outside a git repository. It ends in "-dirty" if the working tree had changes. */
+    commit: v.optional(v.string()),
+    date: v.string(),
+    platform: v.string(),
+    /** The image had newer Debian packages than the lock, because the mirror had replaced those. */
+    renewedPins: v.optional(v.literal(true)),
+    seconds: v.number(),
+    inputs: v.record(v.string(), v.string()),
+    /** Shows that a record was edited, copied or merged by hand. It is no signature: it does not stop a forger. */
+    checksum: v.string(),
+});
+
+export type Pass = v.InferOutput<typeof passSchema>;
+
+export type Origin = Pick<Pass, "commit" | "date" | "platform" | "renewedPins">;
 
 /** Where a lesson's solution ran. */
 export type RanIn = "vm" | "native";
 
-/** What the runs showed. */
-export interface Proof {
-    ranIn: RanIn;
-    /** Ids of the steps that clicking and answering did not pass. */
-    ownWork?: string[] | undefined;
+function commitIn(folder: string): string | undefined {
+    const git = (...argv: string[]): string =>
+        execFileSync("git", argv, { cwd: folder, encoding: "utf8", stdio: "pipe" }).trim();
+    try {
+        const changes = git("status", "--porcelain", "--", ":/", ":!/*passes.json", ":!/*durations.json");
+        return git("rev-parse", "--short=12", "HEAD") + (changes === "" ? "" : "-dirty");
+    } catch {
+        return undefined; // no git, or no repository
+    }
 }
 
-export type RecordedPass = Pass & Proof;
+const commits = new Map<string, string | undefined>();
 
-/** Returns a function from a lesson to what its record would hold now. Needs no built image. */
-export async function currentPass(): Promise<(lesson: Lesson, variants?: readonly Lesson[]) => Pass> {
-    // it loads the TypeScript compiler, which would slow down the start of every `solve`
-    const { checkSources, runnerSource } = await import("./check-sources");
-    const [guest, keys] = await Promise.all([guestSources(), packKeys()]);
-    const check = checkSources();
-    const runner = runnerSource();
-    const named = (names: Iterable<string>, hash: (name: string) => string): Record<string, string> =>
-        Object.fromEntries([...new Set(names)].sort().map(name => [name, short(hash(name))]));
-    return (lesson, variants = []) => ({
-        lesson: short(hashOf(...[lesson, ...variants].map(solvedPart))),
-        prose: short(hashOf(followedPart(lesson))),
-        runner,
-        guest: named(Object.keys(guest), name => guest[name]!),
-        packs: named(withNeeds(packsOfLesson(lesson)), name => keys.get(name) ?? "none"),
-        checks: named(
-            lesson.steps.flatMap(step => step.expect.map(({ kind }) => kind)),
-            check,
-        ),
-    });
-}
-
-/** A mistake needs two texts with the same 64 bits. */
-const short = (hash: string): string => hash.slice(0, 16);
-
-/** What has changed since the record, in words: "the pack redis". */
-export function changesSince(recorded: Pass, now: Pass): string[] {
-    const changed = (what: string, part: "guest" | "packs" | "checks"): string[] => {
-        const names = Object.keys(now[part]).filter(name => recorded[part][name] !== now[part][name]);
-        return names.length === 0 ? [] : [`${what} ${names.join(", ")}`];
+/** `folder`: of the file of records. Call it before the run. */
+export async function originOfRun(folder: string): Promise<Origin> {
+    if (!commits.has(folder)) commits.set(folder, commitIn(folder));
+    const cpu = `${availableParallelism()} × ${cpus()[0]?.model ?? "unknown CPU"}`;
+    return {
+        commit: commits.get(folder),
+        date: new Date().toISOString().slice(0, 10),
+        platform: `${platform()} ${arch()}, ${cpu}, Node.js ${process.versions.node}`,
+        ...(!isDeepStrictEqual(await readPins(), await repositoryPins()) && { renewedPins: true }),
     };
-    return [
-        ...(recorded.lesson === now.lesson ? [] : ["the lesson"]),
-        ...(recorded.prose === now.prose ? [] : ["its text"]),
-        ...(recorded.runner === now.runner ? [] : ["the lesson runner"]),
-        ...changed("the guest's", "guest"),
-        ...changed("the pack", "packs"),
-        ...changed("the code of the check", "checks"),
-    ];
+}
+
+const checksumOf = (name: string, pass: Omit<Pass, "checksum">): string =>
+    shortHash(
+        JSON.stringify([name, pass.commit, pass.date, pass.platform, pass.renewedPins, pass.seconds, pass.inputs]),
+    );
+
+/** `name`: of what passed. */
+export function makePass(name: string, origin: Origin, seconds: number, inputs: Inputs): Pass {
+    const pass = { ...origin, seconds, inputs };
+    return { ...pass, checksum: checksumOf(name, pass) };
+}
+
+export type Standing =
+    { kind: "valid"; pass: Pass } | { kind: "stale"; pass: Pass; changes: string[] } | { kind: "none"; why: string };
+
+export function standingOf(name: string, pass: Pass | undefined, now: Inputs): Standing {
+    if (!pass) return { kind: "none", why: "has no recorded pass" };
+    if (pass.checksum !== checksumOf(name, pass)) return { kind: "none", why: "its record was not written by a run" };
+    const changes = differences(pass.inputs, narrowed(now, usedIn(pass.inputs)));
+    return changes.length === 0 ? { kind: "valid", pass } : { kind: "stale", pass, changes };
+}
+
+export function describeStanding(standing: Standing): string {
+    if (standing.kind === "none") return standing.why;
+    if (standing.kind === "valid") return "nothing has changed since its recorded pass";
+    return `changed since its recorded pass: ${standing.changes.join(", ")}`;
 }

@@ -1,39 +1,64 @@
 /** The recorded passes of the lessons that are to be solved: which of them are due, and what their runs proved. */
 import type { ChosenLesson } from "../solve-choice";
-import type { SolvedLesson } from "../solve-lesson";
-import { dueOf, dueTable, type Due } from "./due";
-import { currentPass, type Proof } from "./pass";
-import { passFile, readPasses, recordPass } from "./pass-file";
+import { codeInputs } from "./code-inputs";
+import { imageInputs } from "./image-inputs";
+import { narrowed, type Inputs, type Used } from "./inputs";
+import { declaredBy, lessonInputs } from "./lesson-inputs";
+import { makePass, originOfRun, standingOf, type RanIn, type Standing } from "./pass";
+import { isEarlier, passFile, readPasses, recordPass } from "./pass-file";
 
-export const proofOf = ({ ranIn, prose = [] }: Pick<SolvedLesson, "ranIn" | "prose">): Proof => ({
-    ranIn,
-    ownWork: prose.flatMap(({ step, ownWork }) => (ownWork ? [step] : [])),
-});
+/** What a lesson's runs showed. */
+export interface Proof {
+    ranIn: RanIn;
+    seconds: number;
+    used: Used;
+}
 
 export class PassRecords {
-    private constructor(private readonly current: Awaited<ReturnType<typeof currentPass>>) {}
+    constructor(
+        readonly image: Inputs,
+        readonly code = codeInputs(),
+    ) {}
 
     static async open(): Promise<PassRecords> {
-        return new PassRecords(await currentPass());
+        return new PassRecords(await imageInputs());
     }
 
-    dueOf({ lesson, variants, course }: ChosenLesson): Due {
-        return dueOf(lesson.id, readPasses(passFile(course))[lesson.id], this.current(lesson, variants));
+    /** All that a run of it could depend on. */
+    inputsOf(chosen: ChosenLesson): Inputs {
+        return { ...this.image, ...lessonInputs(chosen, this.code) };
     }
 
-    /** The lessons that are due; `say` gets the list for people. */
-    due(lessons: readonly ChosenLesson[], say: (text: string) => void): ChosenLesson[] {
-        const all = lessons.map(chosen => this.dueOf(chosen));
-        say(dueTable(all));
-        return lessons.filter((_chosen, index) => all[index]!.due);
+    /** A pass in the VM also answers for a native run, but not the other way round. */
+    standingOf(chosen: ChosenLesson, wanted: RanIn): Standing {
+        const { id } = chosen.lesson;
+        const recorded = readPasses(passFile(chosen.course))[id] ?? {};
+        if (isEarlier(recorded)) return { kind: "none", why: "its pass was recorded by an earlier Drydock" };
+        const now = this.inputsOf(chosen);
+        const inVm = standingOf(`${id} vm`, recorded.vm, now);
+        if (wanted === "vm" && !recorded.vm && recorded.native)
+            return { kind: "none", why: "has no recorded pass in the VM" };
+        if (wanted === "vm" || !recorded.native) return inVm;
+        const native = standingOf(`${id} native`, recorded.native, now);
+        return native.kind !== "valid" && inVm.kind === "valid" ? inVm : native;
     }
 
     /**
      * Call it before the lesson is solved: it returns what records the result, of the lesson as it was then. That takes
      * undefined if the lesson failed.
      */
-    recorder({ lesson, variants, course }: ChosenLesson): (proof: Proof | undefined) => void {
-        const pass = this.current(lesson, variants);
-        return proof => recordPass(passFile(course), lesson.id, proof && { ...proof, ...pass });
+    async recorder(chosen: ChosenLesson): Promise<(proof: Proof | undefined) => void> {
+        const { lesson, course } = chosen;
+        const [inputs, origin] = [this.inputsOf(chosen), await originOfRun(course)];
+        const passOf = ({ ranIn, seconds, used }: Proof) => ({
+            ranIn,
+            pass: makePass(
+                `${lesson.id} ${ranIn}`,
+                origin,
+                seconds,
+                narrowed(inputs, [...used, ...declaredBy(lesson)]),
+            ),
+        });
+        return proof => recordPass(passFile(course), lesson.id, proof && passOf(proof));
     }
 }

@@ -1,52 +1,67 @@
 /** Solves one lesson with the `solve` command. */
-import type { Proof } from "../../../src/authoring/passes/pass";
-import { proofOf } from "../../../src/authoring/passes/records";
+import { packsOfLesson } from "../../../src/authoring/lesson-packs";
+import { runsForAlternatives } from "../../../src/authoring/passes/due";
+import type { RanIn } from "../../../src/authoring/passes/pass";
 import type { SolvedLesson } from "../../../src/authoring/solve-lesson";
 import type { Job, JobContext, Outcome } from "../job";
 import { runProgram, script, type ProgramResult } from "../program";
 import type { LessonEntry } from "../selection/project";
-
-export interface LessonRuns {
-    /** The solution, every accepted alternative and the text: natively if possible, and in the VM if that fails. */
-    full: boolean;
-    /** The solution in the VM; with `full` also the text, with ten minutes between its steps. */
-    emulated: boolean;
-}
+import { ownWorkProblems } from "./own-work";
 
 /** Guesses, used until a duration is recorded. */
-const SECONDS = { full: 60, emulated: 150 };
+const SECONDS = { native: 90, vm: 900, cluster: 1_800, smoke: 150 };
 
-export function lessonJob({ id, packs, runs, record }: LessonEntry, { full, emulated }: LessonRuns): Job {
-    let proof: Proof | undefined;
-    const solve = async (context: JobContext, ...options: string[]): Promise<Outcome> => {
-        const command = script("src/cli/main.ts", "solve", "--json", ...options, id);
-        const outcome = solveOutcome(id, await runProgram(command, context, { capture: true }));
-        proof = outcome.proof && { ...outcome.proof, ownWork: proof?.ownWork ?? outcome.proof.ownWork };
-        return outcome;
-    };
+/**
+ * The solution, every accepted alternative and the text. "native": if possible, and in the VM if that fails. "vm": with ten
+ * minutes between the steps of the text.
+ */
+export function lessonJob(entry: LessonEntry, ranIn: RanIn): Job {
+    const { id, chosen } = entry;
+    const lesson = chosen?.lesson;
+    const inVm = ranIn === "vm";
+    const options = [inVm ? "--pause=600" : "--quick", "--prose", `--runs=${lesson ? runsForAlternatives(lesson) : 1}`];
     return {
         suite: "solve",
-        name: `${id}${!emulated ? "" : full ? " natively and in the VM" : " in the VM"}`,
-        seconds: (full ? SECONDS.full : 0) + (emulated ? SECONDS.emulated : 0),
-        needs: { packs, prebuilt: emulated ? [id] : [] },
+        name: inVm ? `${id} in the VM` : id,
+        seconds: SECONDS[lesson?.cluster ? "cluster" : ranIn],
+        slow: true,
+        subject: { kind: "lesson", lesson: entry, ranIn },
+        needs: { packs: lesson ? packsOfLesson(lesson) : [], prebuilt: inVm ? [id] : [] },
         async run(context) {
-            const outcomes = full ? [await solve(context, "--quick", "--prose", `--runs=${runs}`)] : [];
-            const broken = outcomes.some(({ failures }) => failures.length > 0);
-            if (emulated && proof?.ranIn !== "vm" && !broken)
-                outcomes.push(await solve(context, "--runs=1", ...(full ? ["--pause=600"] : [])));
-            return {
-                passed: outcomes.reduce((sum, { passed }) => sum + passed, 0),
-                failures: outcomes.flatMap(({ failures }) => failures),
-                notes: outcomes.flatMap(({ notes = [] }) => notes),
-            };
+            const outcome = await solve(id, options, context);
+            if (!lesson || outcome.failures.length > 0) return outcome;
+            const problems = ownWorkProblems(lesson, outcome.ownWork ?? []);
+            return { ...outcome, failures: problems.map(problem => `solve ${id}: ${problem}`) };
         },
-        // a smoke test tries no alternatives: it can refute a pass, but not give one
-        record: passed => (passed && !full ? undefined : record(passed ? proof : undefined)),
     };
+}
+
+/** The solution alone, once, in the VM. */
+export const smokeJob = (entry: LessonEntry): Job => ({
+    ...lessonJob(entry, "vm"),
+    name: `${entry.id}, once in the VM`,
+    seconds: SECONDS.smoke,
+    slow: false,
+    partial: true,
+    run: context => solve(entry.id, ["--runs=1"], context),
+});
+
+/** Whether it solves in the VM a lesson that also runs natively. */
+export const isRepeatInVm = ({ subject, partial }: Job): boolean =>
+    subject?.kind === "lesson" && subject.ranIn === "vm" && !partial && !subject.lesson.chosen?.lesson.cluster;
+
+async function solve(id: string, options: readonly string[], context: JobContext): Promise<SolveOutcome> {
+    const command = script("src/cli/main.ts", "solve", "--json", ...options, id);
+    return solveOutcome(id, await runProgram(command, context, { capture: true }));
+}
+
+interface SolveOutcome extends Outcome {
+    /** Ids of the steps that clicking and answering did not pass. */
+    ownWork?: string[];
 }
 
 /** Reads the output of `solve --json` for one lesson. */
-export function solveOutcome(id: string, { code, text }: ProgramResult): Outcome & { proof?: Proof } {
+export function solveOutcome(id: string, { code, text }: ProgramResult): SolveOutcome {
     const solved = text.startsWith("{") ? (JSON.parse(text) as { lessons: SolvedLesson[] }).lessons[0] : undefined;
     if (!solved) return { passed: 0, failures: [`solve ${id}: exited with status ${code} and no report`] };
     const { results, prose = [], copied, nativeFailure } = solved;
@@ -64,7 +79,8 @@ export function solveOutcome(id: string, { code, text }: ProgramResult): Outcome
     return {
         passed,
         failures,
-        proof: proofOf(solved),
+        ranIn: solved.ranIn,
+        ownWork: prose.flatMap(({ step, ownWork }) => (ownWork ? [step] : [])),
         notes: forgiven ? [`${id} passed in the VM but failed natively: ${nativeFailure}`] : [],
     };
 }

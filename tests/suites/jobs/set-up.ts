@@ -39,6 +39,7 @@ export function withSetup(jobs: readonly Job[]): Job[] {
         suite: "setup",
         name: SETUP,
         seconds: Infinity,
+        priority: Number.MAX_VALUE,
         needs: { packs: needs.packs },
         run: async context => ({ ...(await runCheck(SETUP, command, context)), passed: 0 }),
     };

@@ -1,6 +1,5 @@
-/** What a set of changed files can affect, for `--changed`. */
+/** Which tools and unit tests a set of changed files can affect. Jobs with a guest go by their inputs: see evidence/. */
 import { basename, dirname } from "node:path";
-import { CORE, packs, withNeeds } from "../../../src/image-builder/packs/list";
 import { Dependencies, isSource } from "./dependencies";
 import type { TestFile } from "./test-files";
 
@@ -15,15 +14,10 @@ export interface Changes {
     /** Whether a file or folder has changed, or anything that it depends on. */
     reach(path: string): boolean;
     affectsTest(file: TestFile): boolean;
-    affectsLesson(lesson: { folder: string; packs: readonly string[] }): boolean;
 }
 
 const CONFIGURATION =
     /^(package(-lock)?\.json|vite\.config\.ts|tests\/(suites\/projects|unit\/ui\/set-up)\.ts|eslint\.config\.js|\.prettier\w+(\.json)?)$|tsconfig[\w.]*\.json$/;
-const IMAGE_INPUT = /^(vm-images|src\/image-builder)\//;
-const NOT_IN_IMAGE = /README\.md$|_test\.go$/;
-/** The page is built from these. */
-const PAGE_INPUT = /^(src\/(?!cli\/|image-builder\/)|static\/|lessons\/(?!README\.md|passes\.json))/;
 
 /** `files`: those that exist. */
 export function changesOf(paths: readonly string[], files: readonly string[], read: (path: string) => string): Changes {
@@ -36,11 +30,8 @@ export function changesOf(paths: readonly string[], files: readonly string[], re
     const reach = (path: string): boolean =>
         everything || [...graph.closure([path], ["imports", "named"])].some(one => touched.has(one));
 
-    const changedPacks = new Set(paths.filter(path => IMAGE_INPUT.test(path) && !NOT_IN_IMAGE.test(path)).map(packOf));
-    const inImage = (names: readonly string[]): boolean => withNeeds(names).some(name => changedPacks.has(name));
     const testData = paths.filter(path => path.startsWith("tests/") && !isSource(path));
     const tests = files.filter(path => path.endsWith(".test.ts"));
-    const solverChanged = [...graph.closure(["src/cli/solve.ts"], ["imports"])].some(path => touched.has(path));
 
     return {
         paths,
@@ -53,19 +44,8 @@ export function changesOf(paths: readonly string[], files: readonly string[], re
         ),
         everything,
         reach,
-        affectsTest: ({ path, project, uses, tests: tested }) =>
-            reach(path) ||
-            testData.some(data => belongsTo(data, path, tests)) ||
-            (project !== "unit" && inImage([...uses, ...tested])) ||
-            (project === "e2e" && paths.some(one => PAGE_INPUT.test(one))),
-        affectsLesson: lesson => everything || solverChanged || touched.has(lesson.folder) || inImage(lesson.packs),
+        affectsTest: ({ path }) => reach(path) || testData.some(data => belongsTo(data, path, tests)),
     };
-}
-
-/** An input that is not in the folder of one container image counts as the core's, which affects every pack. */
-function packOf(path: string): string {
-    const owner = packs.find(({ images }) => images.some(({ folder }) => path.startsWith(`vm-images/hub/${folder}/`)));
-    return owner?.name ?? CORE;
 }
 
 /** A snapshot belongs to the test of its name; a fixture to the tests in the nearest folder that has any. */

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../../../src/host/project";
 
-const GENERATED = /^(\.git|dist|coverage|tests\/output)$|(^|\/)node_modules$/;
+export const GENERATED = /^(\.git|dist|coverage|tests\/output)$|(^|\/)node_modules$/;
 
 /** The project's files by their paths from its root, sorted. It does not ask git, so it also works in a source archive. */
 export function listFiles(folder = ""): string[] {

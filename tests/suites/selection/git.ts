@@ -2,15 +2,13 @@ import { execFileSync } from "node:child_process";
 import { DrydockError } from "../../../src/base/errors";
 import { root } from "../../../src/host/project";
 
-/**
- * Files that the working tree, or commits that `revision` lacks, have added, changed or deleted. Throws
- * "test.no-revision".
- */
-export function changedPaths(revision: string, cwd = root): string[] {
-    const git = (...argv: string[]): string => execFileSync("git", argv, { cwd, encoding: "utf8", stdio: "pipe" });
-    let base: string;
+const gitIn = (cwd: string, ...argv: string[]): string =>
+    execFileSync("git", argv, { cwd, encoding: "utf8", stdio: "pipe" });
+
+/** The last commit that the working tree shares with `revision`. Throws "test.no-revision". */
+export function mergeBase(revision: string, cwd = root): string {
     try {
-        base = git("merge-base", "--end-of-options", revision, "HEAD").trim();
+        return gitIn(cwd, "merge-base", "--end-of-options", revision, "HEAD").trim();
     } catch (thrown) {
         throw new DrydockError(
             "test.no-revision",
@@ -19,7 +17,20 @@ export function changedPaths(revision: string, cwd = root): string[] {
             { cause: thrown },
         );
     }
-    const changed = git("diff", "--name-only", "--no-renames", "--relative", "-z", base, "--");
-    const untracked = git("ls-files", "--others", "--exclude-standard", "-z");
+}
+
+/** Files that the working tree, or commits that `revision` lacks, have added, changed or deleted. */
+export function changedPaths(revision: string, cwd = root): string[] {
+    const changed = gitIn(
+        cwd,
+        "diff",
+        "--name-only",
+        "--no-renames",
+        "--relative",
+        "-z",
+        mergeBase(revision, cwd),
+        "--",
+    );
+    const untracked = gitIn(cwd, "ls-files", "--others", "--exclude-standard", "-z");
     return [...new Set((changed + untracked).split("\0"))].filter(path => path !== "").sort();
 }

@@ -1,42 +1,37 @@
 /** Which jobs a run has, and why it leaves out the rest. */
+import { isContent, isOfVm } from "../../../src/authoring/passes/inputs";
 import { usage } from "../../../src/host/usage";
-import { isLargeKind } from "../../../src/lesson/cluster/kinds";
+import type { Evidence } from "../evidence/evidence";
 import type { Job, Omission } from "../job";
-import { lessonJob } from "../jobs/lesson";
+import { isRepeatInVm, lessonJob, smokeJob } from "../jobs/lesson";
+import { testFileJob, unitJobs } from "../jobs/test-files";
 import { toolJobs, TSC } from "../jobs/tools";
-import { runVitest } from "../jobs/vitest";
 import type { TestOptions } from "../options";
-import type { ProjectName } from "../projects";
-import { suiteNames, type SuiteName } from "../suites";
-import type { LessonEntry, Project, TestEntry } from "./project";
+import { suiteNames } from "../suites";
+import type { LessonEntry, Project } from "./project";
+import { isOnRequest, type TestFile } from "./test-files";
 
-/**
- * Solved in the VM on every run: one lesson that starts from a prebuilt checkpoint, and one that uses Compose. The e2e suite
- * completes images/flask.
- */
-export const SMOKE_LESSONS: readonly string[] = ["containers/data", "compose/static-ips"];
+/** Solved in the VM on every run, from its prebuilt checkpoint. The e2e suite completes images/flask in Chromium. */
+export const SMOKE_LESSONS: readonly string[] = ["containers/data"];
 
-/**
- * The unit tests are split into this many jobs, so that they can fill either slot. Neighbours stay together: they import the
- * same modules, which each job transforms once.
- */
-const UNIT_SHARDS = 3;
-
-/** Guesses, used until a duration is recorded. */
-const SECONDS = { unitFile: 2, guestFile: 120 };
-
-const UNAFFECTED = "not affected by the changes";
-const UNCHANGED = "unchanged since the recorded pass";
+export const UNAFFECTED = "not affected by the changes";
+const PASSED = "has passed on today's content";
+const SLOW = "slow; `npm test -- --changed` runs what your changes affect, `npm test -- --all` everything";
+const IN_RELEASE_RUN = "the emulator has not changed since a pass in it, or it has none; `npm test -- --all` runs it";
 
 export interface Plan {
     jobs: Job[];
     omitted: Omission[];
 }
 
-type Choice = Pick<TestOptions, "all" | "only" | "words" | "record">;
+type Choice = Pick<TestOptions, "all" | "due" | "only" | "words" | "record">;
+export type Known = Pick<Evidence, "standingOf" | "changesOf">;
 
-/** Throws "cli.usage" for a word that names nothing in the chosen suites. */
-export function planRun(choice: Choice, project: Project): Plan {
+/** A reason to leave the job out; or how much it is affected, which decides the order under a budget. */
+type Verdict = string | number;
+
+/** Throws "cli.usage" for a word that names nothing in the chosen suites. The fixed set asks `evidence` nothing. */
+export function planRun(choice: Choice, project: Project, evidence: Known): Plan {
     const chosen = ({ suite }: { suite: Job["suite"] }): boolean => choice.only?.some(one => one === suite) ?? true;
     const tests = project.tests.filter(({ project: suite }) => chosen({ suite }));
     const lessons = chosen({ suite: "solve" }) ? project.lessons : [];
@@ -46,65 +41,75 @@ export function planRun(choice: Choice, project: Project): Plan {
         jobs: [],
         omitted: suiteNames.filter(suite => !chosen({ suite })).map(suite => ({ suite, why: "not in --only" })),
     };
-    const tools = toolJobs(project.shellScripts, project.changes);
-    for (const { job, affected } of tools.filter(({ job }) => chosen(job))) {
-        if (affected) plan.jobs.push(job);
-        else plan.omitted.push({ suite: job.suite, name: job.name, why: UNAFFECTED });
-    }
-    if (plan.jobs.some(({ after }) => after?.includes(TSC)) && !plan.jobs.some(({ name }) => name === TSC))
-        plan.jobs.push({ ...tools.find(({ job }) => job.name === TSC)!.job, suite: "style" });
+    const add = (job: Job, verdict: Verdict): void => {
+        if (typeof verdict === "number") plan.jobs.push({ ...job, priority: verdict });
+        else plan.omitted.push({ suite: job.suite, name: job.name, why: verdict });
+    };
+    const { changes } = project;
+    const isFixed = (job: Job): boolean => !job.slow || (isOnRequest(job.suite) && choice.only !== undefined);
 
-    const reasons = new Map(tests.map(test => [test, whyNotRun(test, choice, project)]));
-    const withClusters = choice.all || choice.record;
-    const selected = tests.filter(test => reasons.get(test) === undefined);
-    const slow = withClusters ? [] : selected.filter(({ uses, tests }) => [...uses, ...tests].some(isLargeKind));
-    plan.jobs.push(
-        ...testJobs(selected.filter(test => !slow.includes(test))),
-        ...slow.map(({ project: suite, path }) => unrecorded(suite, path)),
-    );
-    const unaffected = new Map<SuiteName, number>();
-    for (const [{ project: suite, path }, why] of reasons) {
-        // these would be hundreds of lines
-        if (why === UNAFFECTED) unaffected.set(suite, (unaffected.get(suite) ?? 0) + 1);
-        else if (why !== undefined) plan.omitted.push({ suite, name: path, why });
+    function judge(job: Job): Verdict {
+        if (choice.all) return evidence.standingOf(job).kind === "valid" ? PASSED : isFixed(job) ? FIRST : 0;
+        if (changes && job.subject) return sinceRevision(job, evidence);
+        if (isFixed(job) && !choice.due) return FIRST;
+        if (!job.slow) return "in the fixed set, which `npm test` runs";
+        return choice.due || choice.record ? sincePass(job, evidence) : SLOW;
     }
 
-    for (const lesson of lessons) {
-        const runs = { full: choice.all || lesson.due, emulated: choice.all || SMOKE_LESSONS.includes(lesson.id) };
-        if (project.changes?.affectsLesson(lesson) === false)
-            unaffected.set("solve", (unaffected.get("solve") ?? 0) + 1);
-        else if (runs.full && lesson.cluster && !withClusters) plan.jobs.push(unrecorded("solve", lesson.id));
-        else if (runs.full || runs.emulated) plan.jobs.push(lessonJob(lesson, runs));
-        else plan.omitted.push({ suite: "solve", name: lesson.id, why: UNCHANGED });
+    const tools = toolJobs(project.shellScripts, changes);
+    for (const { job, affected } of tools.filter(({ job }) => chosen(job)))
+        add(job, affected ? judge(job) : UNAFFECTED);
+    // ESLint reads the declarations that tsc writes
+    if (plan.jobs.some(({ after }) => after?.includes(TSC)) && !plan.jobs.some(({ name }) => name === TSC)) {
+        plan.omitted = plan.omitted.filter(({ name }) => name !== TSC);
+        add({ ...tools.find(({ job }) => job.name === TSC)!.job, suite: "style" }, FIRST);
     }
-    for (const [suite, count] of unaffected)
-        plan.omitted.push({ suite, why: `${count} ${suite === "solve" ? "lesson(s)" : "file(s)"} ${UNAFFECTED}` });
+
+    const unit = tests.filter(({ project: suite }) => suite === "unit");
+    const affected = unit.filter(file => changes?.affectsTest(file) ?? true);
+    for (const job of unitJobs(affected)) add(job, judge(job));
+    for (const { path } of unit.filter(file => !affected.includes(file)))
+        plan.omitted.push({ suite: "unit", name: path, why: UNAFFECTED });
+
+    const guests = tests.filter(({ project: suite }) => suite !== "unit").map(testFileJob);
+    for (const job of [...guests, ...lessons.flatMap(lesson => jobsOfLesson(lesson, choice))]) add(job, judge(job));
     return plan;
 }
 
-/** Building and starting clusters takes more time than CI has. It accepts their recorded passes, and fails without one. */
-const unrecorded = (suite: SuiteName, name: string): Job => ({
-    suite,
-    name,
-    seconds: 0,
-    run: async () => ({
-        passed: 0,
-        failures: [`${name} needs a cluster and has no valid recorded pass. Run: npm test -- --record ${name}`],
-    }),
-});
+function jobsOfLesson(lesson: LessonEntry, { all }: Choice): Job[] {
+    const inVm = lessonJob(lesson, "vm");
+    if (all || !isRepeatInVm(inVm)) return [inVm];
+    return [...(SMOKE_LESSONS.includes(lesson.id) ? [smokeJob(lesson)] : []), lessonJob(lesson, "native"), inVm];
+}
 
-function whyNotRun(test: TestEntry, { all, only }: Choice, { changes }: Project): string | undefined {
-    if (changes?.affectsTest(test) === false) return UNAFFECTED;
-    const { project, pass } = test;
-    const onlyOnRequest = project === "courses" || project === "deployments" || project === "endurance";
-    const onRequest = onlyOnRequest || project === "promises";
-    if (all || (onRequest && only !== undefined)) return undefined;
-    if (onlyOnRequest || (onRequest && !pass)) return `runs with --all or --only ${project}`;
-    return pass?.valid ? UNCHANGED : undefined;
+/** The fixed set goes before all slow jobs. */
+const FIRST = 1e6;
+/** A change to what a job is about outweighs any number of changes to the code that all jobs share. */
+const OWN = 100;
+
+const weightOf = (changed: readonly string[]): number =>
+    changed.reduce((sum, name) => sum + (isContent(name) || /^(the |code tests$)/.test(name) ? OWN : 1), 0);
+
+/** The native run of a lesson answers for every change but the emulator's. */
+const relevant = (job: Job, changed: readonly string[]): readonly string[] =>
+    isRepeatInVm(job) ? changed.filter(isOfVm) : changed;
+
+function sinceRevision(job: Job, evidence: Known): Verdict {
+    const changed = relevant(job, evidence.changesOf(job));
+    if (changed.length === 0) return UNAFFECTED;
+    if (!job.slow) return FIRST;
+    return evidence.standingOf(job).kind === "valid" ? PASSED : weightOf(changed);
+}
+
+function sincePass(job: Job, evidence: Known): Verdict {
+    const standing = evidence.standingOf(job);
+    if (standing.kind === "valid") return PASSED;
+    if (standing.kind === "none") return isRepeatInVm(job) ? IN_RELEASE_RUN : OWN;
+    return weightOf(relevant(job, standing.changes)) || IN_RELEASE_RUN;
 }
 
 function planNamed({ all, only, words }: Choice, project: Project): Plan {
-    const tests = new Set<TestEntry>();
+    const tests = new Set<TestFile>();
     const lessons = new Set<LessonEntry>();
     for (const word of words) {
         const typed = project.pathOf(word);
@@ -116,39 +121,18 @@ function planNamed({ all, only, words }: Choice, project: Project): Plan {
         for (const test of namedTests) tests.add(test);
         for (const lesson of namedLessons) lessons.add(lesson);
     }
-    const jobs = [...testJobs([...tests]), ...[...lessons].map(one => lessonJob(one, { full: true, emulated: all }))];
+    const jobs = [
+        // some of the unit tests are no evidence for a shard of all
+        ...unitJobs([...tests].filter(({ project: suite }) => suite === "unit")).map(job => ({
+            ...job,
+            partial: true,
+        })),
+        ...[...tests].filter(({ project: suite }) => suite !== "unit").map(testFileJob),
+        ...[...lessons].map(one => lessonJob(one, all || one.chosen?.lesson.cluster ? "vm" : "native")),
+    ];
     const omitted = suiteNames.map(suite => ({
         suite,
         why: jobs.some(job => job.suite === suite) ? "everything that was not named" : "nothing in it was named",
     }));
     return { jobs, omitted };
-}
-
-const inBrowser = (project: ProjectName): boolean => project === "e2e" || project === "deployments";
-
-function testJobs(tests: readonly TestEntry[]): Job[] {
-    const unit = tests.filter(({ project }) => project === "unit").map(({ path }) => path);
-    const shards = Math.min(UNIT_SHARDS, Math.ceil(unit.length / 20));
-    const unitJobs = Array.from({ length: shards }, (_, shard): Job => {
-        const files = unit.filter((_path, index) => Math.floor((index * shards) / unit.length) === shard);
-        return {
-            suite: "unit",
-            name: shards === 1 ? "unit" : `unit ${shard + 1}/${shards}`,
-            seconds: files.length * SECONDS.unitFile,
-            needs: { go: true, skopeo: true },
-            run: context => runVitest("unit", files, context),
-        };
-    });
-    const guestJobs = tests
-        .filter(({ project }) => project !== "unit")
-        .map(({ path, project, uses, tests: tested, alone, debian, prebuilt = [], pass }): Job => ({
-            suite: project,
-            name: path,
-            seconds: SECONDS.guestFile,
-            alone,
-            needs: { packs: [...uses, ...tested], prebuilt, page: inBrowser(project), skopeo: true, debian },
-            run: context => runVitest(project, [path], context),
-            record: pass?.record,
-        }));
-    return [...unitJobs, ...guestJobs];
 }

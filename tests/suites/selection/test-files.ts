@@ -10,19 +10,23 @@ export interface TestFile {
     project: ProjectName;
     /** `@packs`: packs that it only uses. */
     uses: string[];
-    /** `@tests-packs`: packs that it is there to test. */
+    /** `@tests-packs`: packs that it is there to test. It is slow too. */
     tests: string[];
     /** `@alone` */
     alone: boolean;
-    /** `@cached`: it runs only when something that it loads has changed. */
-    cached?: boolean;
+    /** `@slow`: it is not in the fixed set. */
+    slow?: boolean;
     /** `@debian`: packages that it needs installed. */
     debian?: string[];
     /** `@prebuilt`: ids of lessons or playgrounds whose checkpoints it starts from. */
     prebuilt?: string[];
 }
 
-export const hasRecordedPass = ({ tests, cached = false }: TestFile): boolean => cached || tests.length > 0;
+export const inBrowser = (project: ProjectName): boolean => project === "e2e" || project === "deployments";
+
+/** Suites that are slow as a whole. */
+export const isOnRequest = (suite: string): boolean =>
+    ["promises", "courses", "deployments", "endurance"].includes(suite);
 
 /** Throws "test.bad-comment". */
 export function findTestFiles(paths: readonly string[], read: (path: string) => string): TestFile[] {
@@ -47,7 +51,7 @@ function directivesOf(path: string, source: string): Directives {
     for (const [, name, rest] of source.matchAll(/^\/\/ *@([\w-]+)(.*)$/gm)) {
         const words = rest!.match(/[^\s,]+/g) ?? [];
         if (name === "alone") found.alone = true;
-        else if (name === "cached") found.cached = true;
+        else if (name === "slow") found.slow = true;
         else if (name === "debian") found.debian = [...(found.debian ?? []), ...words];
         else if (name === "prebuilt") found.prebuilt = [...(found.prebuilt ?? []), ...words];
         else if (name === "packs" || name === "tests-packs") {

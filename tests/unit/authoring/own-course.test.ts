@@ -1,13 +1,9 @@
 /** What Drydock's own course promises beyond the linter's rules. */
 import { expect, test } from "vitest";
-import { passFile, readPasses } from "../../../src/authoring/passes/pass-file";
-import { blocksOf } from "../../../src/authoring/prose/blocks";
-import { lessonsFolder } from "../../../src/authoring/read-lessons";
 import { chooseLessons } from "../../../src/authoring/solve-choice";
-import { solveActions } from "../../../src/lesson/solve-script";
+import { ownWorkProblems, stepsWithoutBlocks } from "../../suites/jobs/own-work";
 
 const lessons = (await chooseLessons([], [])).lessons.map(({ lesson }) => lesson);
-const passes = readPasses(passFile(lessonsFolder));
 
 test("each part ends with a challenge, but for the data systems, whose lessons share no cluster", () => {
     const last = new Map(lessons.map(lesson => [lesson.id.split("/")[0], lesson]));
@@ -17,22 +13,18 @@ test("each part ends with a challenge, but for the data systems, whose lessons s
     );
 });
 
-test.each(lessons.map(lesson => [lesson.id, lesson] as const))("%s", (id, lesson) => {
-    const blocks = blocksOf(lesson);
-    const withoutBlocks = lesson.steps.filter((_step, index) => blocks[index]!.text.length === 0);
-    const recorded = passes[id];
-    const ownWork = recorded && "ownWork" in recorded ? (recorded.ownWork ?? []) : [];
-    expect(
-        withoutBlocks.filter(step => ownWork.includes(step.id)),
-        "a step without blocks that clicking and guessing did not pass in the recorded run",
-    ).not.toEqual([]);
-    const written = lesson.steps.filter(step => {
-        const acts = solveActions(step.solve).some(({ kind }) => kind !== "answer");
-        return acts && (withoutBlocks.includes(step) || ownWork.includes(step.id));
-    });
-    expect(
-        written.filter(({ wrong }) => !wrong).map(step => step.id),
-        "steps without a shortcut that must fail",
-    ).toEqual([]);
+// the job that solves a lesson asks the same of the steps that its run showed to be the student's own work
+test.each(lessons.map(lesson => [lesson.id, lesson] as const))("%s", (_id, lesson) => {
+    expect(ownWorkProblems(lesson, stepsWithoutBlocks(lesson))).toEqual([]);
     if (!lesson.challenge) expect(lesson.steps.some(({ observe }) => observe)).toBe(true);
+});
+
+test("a lesson that clicking and guessing complete is refused, and so is own work without a wrong answer", () => {
+    const flask = lessons.find(({ id }) => id === "images/flask")!;
+    expect(ownWorkProblems(flask, [])).toEqual([expect.stringContaining("a step without blocks")]);
+    const unguarded = { ...flask, steps: flask.steps.map(step => ({ ...step, wrong: undefined })) };
+    const [first] = flask.steps;
+    expect(ownWorkProblems(unguarded, [first!.id])).toContain(
+        `the step ${first!.id} needs a wrong answer that must fail`,
+    );
 });

@@ -1,12 +1,15 @@
 import { describe, expect, test } from "vitest";
+import type { Standing } from "../../../src/authoring/passes/pass";
+import { parseCourse } from "../../../src/lesson/parse";
 import { buildNeeds, withSetup } from "../../suites/jobs/set-up";
 import { testOptions } from "../../suites/options";
 import { changesOf } from "../../suites/selection/changes";
-import { planRun, SMOKE_LESSONS, type Plan } from "../../suites/selection/plan";
-import type { LessonEntry, TestEntry } from "../../suites/selection/project";
+import { planRun, SMOKE_LESSONS, type Known, type Plan } from "../../suites/selection/plan";
+import type { LessonEntry } from "../../suites/selection/project";
+import type { TestFile } from "../../suites/selection/test-files";
+import { course, kinds } from "../lesson/fixture";
 
-const pass = (valid: boolean): TestEntry["pass"] => ({ valid, record: () => undefined });
-const file = (project: TestEntry["project"], name: string, more: Partial<TestEntry> = {}): TestEntry => ({
+const file = (project: TestFile["project"], name: string, more: Partial<TestFile> = {}): TestFile => ({
     path: `tests/${project}/${name}.test.ts`,
     project,
     uses: [],
@@ -17,138 +20,137 @@ const file = (project: TestEntry["project"], name: string, more: Partial<TestEnt
 const tests = [
     file("unit", "a"),
     file("machine", "core", { uses: ["redis"] }),
-    file("machine", "php", { tests: ["php"], pass: pass(true) }),
-    file("machine", "ruby", { tests: ["ruby"], pass: pass(false) }),
-    file("promises", "gcc", { tests: ["gcc"], pass: pass(true) }),
-    file("promises", "ruby", { tests: ["ruby"], pass: pass(false) }),
-    file("courses", "db", { tests: ["postgres"], pass: pass(false) }),
+    file("machine", "php", { tests: ["php"] }),
+    file("promises", "gcc", { tests: ["gcc"] }),
     file("e2e", "page"),
+    file("e2e", "long", { slow: true }),
     file("endurance", "swarm", { prebuilt: ["playground/swarm"] }),
 ];
+const [, CORE, PHP, GCC, PAGE, LONG, SWARM] = tests.map(({ path }) => path) as [string, ...string[]];
 const SMOKE = SMOKE_LESSONS[0]!;
-const recorded: unknown[] = [];
-const lesson = (id: string, due: boolean, packs: string[]): LessonEntry => ({
+const small = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
+const lesson = (id: string, more = {}): LessonEntry => ({
     id,
     folder: `lessons/${id}`,
-    packs,
-    runs: 2,
-    due,
-    record: ranIn => recorded.push([id, ranIn]),
+    chosen: { lesson: { ...small, id, ...more }, course: "lessons" },
 });
-const lessons = [lesson(SMOKE, false, []), lesson("a/same", false, ["etcd"]), lesson("a/new", true, ["nats"])];
+const lessons = [lesson(SMOKE), lesson("a/plain"), lesson("a/pods", { cluster: { kubernetes: true } })];
 
-function plan(line: string, changed: string[] = []): Plan {
+const pass = { date: "", platform: "", seconds: 1, inputs: {}, checksum: "" };
+const VALID: Standing = { kind: "valid", pass };
+const NONE: Standing = { kind: "none", why: "" };
+const stale = (...changes: string[]): Standing => ({ kind: "stale", pass, changes });
+const known = (standings: Record<string, Standing>, others = VALID, changed: string[] = []): Known => ({
+    standingOf: ({ name }) => standings[name] ?? others,
+    changesOf: ({ subject }) =>
+        changed.filter(name => !name.startsWith("VM ") || subject?.kind !== "lesson" || subject.ranIn === "vm"),
+});
+const refuse = (): never => expect.fail("the fixed set must not ask for records");
+
+function plan(line: string, evidence: Known = { standingOf: refuse, changesOf: refuse }, changed: string[] = []): Plan {
     const options = testOptions(line.split(" ").filter(Boolean));
     const files = [...tests.map(({ path }) => path), ...changed];
     const changes = options.since === undefined ? undefined : changesOf(changed, files, () => "");
-    return planRun(options, { tests, lessons, shellScripts: ["x.sh"], changes, pathOf: word => word });
+    return planRun(options, { files, tests, lessons, shellScripts: ["x.sh"], changes, pathOf: word => word }, evidence);
 }
 const names = ({ jobs }: Plan): string[] => jobs.map(({ name }) => name);
-const slow = ({ jobs }: Plan): string[] => jobs.filter(({ needs }) => needs?.packs).map(({ name }) => name);
+const withGuest = ({ jobs }: Plan): string[] => jobs.filter(({ needs }) => needs?.packs).map(({ name }) => name);
+const FIXED = [CORE, PAGE, `${SMOKE}, once in the VM`];
 
 describe("npm test", () => {
-    test("runs the core, the smoke test, and the packs and lessons that have changed", () => {
-        expect(slow(plan(""))).toEqual([
-            "tests/machine/core.test.ts",
-            "tests/machine/ruby.test.ts",
-            "tests/promises/ruby.test.ts",
-            "tests/e2e/page.test.ts",
-            `${SMOKE} in the VM`,
-            "a/new",
+    test("runs a fixed set, without a look at any record", () => expect(withGuest(plan(""))).toEqual(FIXED));
+
+    test("names the rest, and the commands that run it", () => {
+        const { omitted } = plan("");
+        expect(omitted.map(({ name }) => name)).toEqual([
+            ...[PHP, GCC, LONG, SWARM],
+            ...[SMOKE, `${SMOKE} in the VM`, "a/plain", "a/plain in the VM", "a/pods in the VM"],
         ]);
+        for (const { why } of omitted) expect(why).toMatch(/npm test -- --changed.*npm test -- --all/);
     });
 
-    test("names the rest, with the reason", () => {
-        expect(plan("").omitted.map(({ name, why }) => `${name}: ${why}`)).toEqual([
-            "tests/machine/php.test.ts: unchanged since the recorded pass",
-            "tests/promises/gcc.test.ts: unchanged since the recorded pass",
-            "tests/courses/db.test.ts: runs with --all or --only courses",
-            "tests/endurance/swarm.test.ts: runs with --all or --only endurance",
-            "a/same: unchanged since the recorded pass",
-        ]);
-    });
-
-    test("builds only what those jobs need, and only they wait for it", () => {
+    test("builds only what its jobs need, and only they wait for it", () => {
         const { jobs } = plan("");
-        expect(buildNeeds(jobs)).toEqual({
-            image: true,
-            page: true,
-            packs: ["redis", "ruby", "nats"],
-            prebuilt: [SMOKE],
-        });
+        expect(buildNeeds(jobs)).toEqual({ image: true, page: true, packs: ["redis"], prebuilt: [SMOKE] });
         const waiting = withSetup(jobs).filter(({ after }) => after?.includes("setup"));
-        expect(waiting.map(({ name }) => name)).toEqual(["lint", ...slow(plan(""))]);
+        expect(waiting.map(({ name }) => name)).toEqual(["lint", ...FIXED]);
         expect(buildNeeds(plan("--only types,style,unit,agent,conformance,lint").jobs)).toBeUndefined();
-    });
-
-    test("builds no cluster unless asked to: without a recorded pass, what needs one fails", async () => {
-        const project = {
-            tests: [file("machine", "pods", { tests: ["kubernetes"], pass: pass(false) })],
-            lessons: [
-                { ...lesson("a/pods", true, ["kubernetes"]), cluster: true },
-                { ...lesson("a/swarm", false, ["nginx"]), cluster: true },
-            ],
-            shellScripts: [],
-            changes: undefined,
-            pathOf: (word: string) => word,
-        };
-        const jobs = (...more: string[]) => planRun(testOptions(["--only", "machine,solve", ...more]), project).jobs;
-        expect(buildNeeds(jobs())).toBeUndefined();
-        const context = { log: () => undefined, signal: new AbortController().signal };
-        expect((await Promise.all(jobs().map(job => job.run(context)))).flatMap(({ failures }) => failures)).toEqual([
-            expect.stringContaining("--record tests/machine/pods.test.ts"),
-            expect.stringContaining("--record a/pods"),
-        ]);
-        for (const word of ["--record", "--all", "a/pods"])
-            expect(buildNeeds(jobs(word))?.packs).toContain("kubernetes");
-    });
-
-    test("--all leaves nothing out", () => {
-        const all = plan("--all");
-        expect(all.omitted).toEqual([]);
-        expect(slow(all)).toHaveLength(tests.length - 1 + lessons.length);
-        expect(names(all)).toContain("a/same natively and in the VM");
     });
 
     test("tsc runs once, also for ESLint alone", () => {
         for (const line of ["", "--only style", "--only types"])
             expect(names(plan(line)).filter(name => name === "tsc")).toHaveLength(1);
+        expect(names(plan("--all", known({ eslint: NONE })))).toEqual(["eslint", "tsc"]);
     });
 
-    test("promises and courses run whole when they are named", () => {
-        expect(slow(plan("--only promises,courses"))).toHaveLength(3);
-        expect(plan("--only courses").omitted).toContainEqual({ suite: "unit", why: "not in --only" });
-    });
-
-    test("endurance runs when it is named, with the checkpoints that it starts from", () => {
-        const named = plan("--only endurance");
-        expect(names(named)).toEqual(["tests/endurance/swarm.test.ts"]);
+    test("a slow suite runs whole when it is named, with the checkpoints that it starts from", () => {
+        const named = plan("--only promises,endurance");
+        expect(names(named)).toEqual([GCC, SWARM]);
         expect(buildNeeds(named.jobs)?.prebuilt).toEqual(["playground/swarm"]);
+        expect(named.omitted).toContainEqual({ suite: "unit", why: "not in --only" });
     });
 
     test("files, folders and lessons that are named run whether or not they have changed", () => {
-        expect(names(plan("tests/machine/php.test.ts tests/courses a/same"))).toEqual([
-            "tests/machine/php.test.ts",
-            "tests/courses/db.test.ts",
-            "a/same",
-        ]);
-    });
-
-    test("a smoke test records no pass, but its failure removes one", () => {
-        const smoke = plan("--only solve").jobs[0]!;
-        smoke.record!(true);
-        expect(recorded).toEqual([]);
-        smoke.record!(false);
-        expect(recorded).toEqual([[SMOKE, undefined]]);
+        expect(names(plan(`${PHP} tests/promises a/plain a/pods`))).toEqual([PHP, GCC, "a/plain", "a/pods in the VM"]);
+        expect(names(plan("--all a/plain"))).toEqual(["a/plain in the VM"]);
     });
 
     test.each([
         ["--only units", 'no suite "units"'],
         ["tests/mach", 'no test file or lesson "tests/mach"'],
-        ["--only unit a/new", '"a/new" in unit'],
+        ["--only unit a/plain", '"a/plain" in unit'],
         ["--all --changed", "choose --all or --changed"],
         ["--changed main", "--since"],
+        ["--due --all", "--due does not go with"],
+        ["--status --record", "--status runs nothing"],
+        ["--budget 1h", "a number of minutes"],
+        ["--budget 99999", "a number of minutes"],
     ])("refuses %s", (line, message) => expect(() => plan(line)).toThrow(message));
+});
+
+describe("--all", () => {
+    test("leaves nothing out, and solves every lesson in the VM", () => {
+        const all = plan("--all", known({}, NONE));
+        expect(all.omitted).toEqual([]);
+        expect(withGuest(all)).toEqual([
+            ...[CORE, PHP, GCC, PAGE, LONG, SWARM],
+            ...lessons.map(({ id }) => `${id} in the VM`),
+        ]);
+    });
+
+    test("records, and resumes with what has not passed on today's content", () => {
+        expect(testOptions(["--all"]).record).toBe(true);
+        const rest = known({ [PAGE!]: stale("page"), "a/plain in the VM": NONE });
+        expect(names(plan("--all", rest))).toEqual([PAGE, "a/plain in the VM"]);
+    });
+});
+
+describe("--due", () => {
+    const evidence = known({
+        [CORE!]: NONE,
+        [PHP!]: stale("code src/agent", "code src/docker"),
+        [GCC!]: stale("image gcc"),
+        [LONG!]: stale("page"),
+        [`${SMOKE} in the VM`]: stale("VM emulator", "code src/agent", "VM code", "VM snapshot"),
+        "a/plain": stale("the lesson", "code src/agent"),
+        "a/plain in the VM": stale("the lesson", "code src/agent"),
+    });
+
+    test("runs the slow jobs without a valid pass, the most affected first", () => {
+        const { jobs } = plan("--due", evidence);
+        expect(jobs.toSorted((one, other) => other.priority! - one.priority!).map(({ name }) => name)).toEqual([
+            "a/plain",
+            GCC,
+            `${SMOKE} in the VM`,
+            PHP,
+            LONG,
+        ]);
+    });
+
+    test("--record alone adds them to the fixed set", () => {
+        const both = [...names(plan("")), ...names(plan("--due", evidence))];
+        expect(names(plan("--record", evidence)).sort()).toEqual(both.sort());
+    });
 });
 
 describe("--changed", () => {
@@ -158,15 +160,26 @@ describe("--changed", () => {
         [["x.sh"], ["prettier", "shellcheck"]],
         [["tests/unit/a.test.ts"], ["tsc", "svelte-check", "prettier", "eslint", "unit"]],
         [["vm-images/agent/link_test.go"], ["prettier", "go test agent"]],
-        [["vm-images/hub/redis/install"], ["prettier", "tests/machine/core.test.ts"]],
-        [["vm-images/hub/ruby/install"], ["prettier", "tests/machine/ruby.test.ts", "tests/promises/ruby.test.ts"]],
-        [["lessons/a/new/checks.yaml"], ["prettier", "tests/e2e/page.test.ts", "a/new"]],
-        // its recorded pass is still valid
-        [["lessons/a/same/lesson.md"], ["prettier", "tests/e2e/page.test.ts"]],
-    ])("%j runs %j", (changed, expected) => expect(names(plan("--changed", changed))).toEqual(expected));
+    ])("%j runs %j", (changed, expected) => {
+        expect(names(plan("--changed", known({}, NONE), changed))).toEqual(expected);
+    });
 
-    test("a change of the guest affects every test that starts one, and a change of the tools everything", () => {
-        expect(slow(plan("--changed", ["vm-images/kernel.config"]))).toEqual(slow(plan("")));
-        expect(names(plan("--changed", ["package-lock.json"]))).toEqual(names(plan("")));
+    test("runs slow jobs too, unless they have passed with the change", () => {
+        expect(withGuest(plan("--changed", known({ [GCC!]: VALID }, NONE, ["code src/agent"])))).toEqual([
+            ...[CORE, PHP, PAGE, LONG, SWARM],
+            ...[`${SMOKE}, once in the VM`, SMOKE, "a/plain", "a/pods in the VM"],
+        ]);
+    });
+
+    test("a change to the emulator solves the lessons in it, and none natively", () => {
+        expect(withGuest(plan("--changed --only solve", known({}, NONE, ["VM emulator"])))).toEqual([
+            `${SMOKE}, once in the VM`,
+            ...lessons.map(({ id }) => `${id} in the VM`),
+        ]);
+    });
+
+    test("a change of the tools affects every tool and unit test", () => {
+        const only = "--only types,style,unit,agent,conformance,lint";
+        expect(names(plan(`--changed ${only}`, known({}), ["package-lock.json"]))).toEqual(names(plan(only)));
     });
 });

@@ -65,7 +65,8 @@ test("solve: a native failure that the VM passes is noted, and no report is a fa
     expect(solveOutcome("a/b", { code: 0, text: JSON.stringify({ lessons: [solved] }) })).toEqual({
         passed: 1,
         failures: [],
-        proof: { ranIn: "vm", ownWork: [] },
+        ranIn: "vm",
+        ownWork: [],
         notes: ["a/b passed in the VM but failed natively: no cgroups"],
     });
     expect(solveOutcome("a/b", { code: 1, text: "" }).failures).toHaveLength(1);
@@ -80,7 +81,7 @@ test("solve: a false claim in the text is a failure, and the steps that needed w
     expect(solveOutcome("a/b", { code: 1, text: JSON.stringify({ lessons: [solved] }) })).toMatchObject({
         passed: 1,
         failures: ["solve a/b: the text of two: it is false"],
-        proof: { ownWork: ["one"] },
+        ownWork: ["one"],
     });
 });
 

@@ -1,28 +1,35 @@
 import { expect, test } from "vitest";
 import { dueOf, dueTable, runsForAlternatives } from "../../../../src/authoring/passes/due";
-import type { Pass, RecordedPass } from "../../../../src/authoring/passes/pass";
+import { narrowed } from "../../../../src/authoring/passes/inputs";
+import { makePass, standingOf } from "../../../../src/authoring/passes/pass";
 import type { Step } from "../../../../src/lesson/lesson";
 
-const pass: Pass = { lesson: "1", runner: "2", guest: { agent: "3" }, packs: { core: "4" }, checks: { http: "5" } };
-const recorded: RecordedPass = { ...pass, ranIn: "native" };
+const origin = { commit: "abc", date: "2026-01-02", platform: "linux x64" };
+const now = { "the lesson": "1", "code src/agent": "2", "image redis": "3", "index pip": "4", "VM emulator": "5" };
+const passWith = (...used: string[]) => makePass("a/b", origin, 7, narrowed(now, used));
 
-test.each<[Partial<Pass>, string]>([
-    [{ lesson: "x" }, "the lesson"],
-    [{ runner: "x" }, "the lesson runner"],
-    [{ guest: { agent: "x" } }, "the guest's agent"],
-    [{ packs: { core: "4", redis: "x" } }, "the pack redis"],
-    [{ lesson: "x", checks: { http: "x", file: "x" } }, "the lesson; the code of the check http, file"],
-])("a change of %j makes a lesson due, and the reason is told", (change, why) => {
-    expect(dueOf("a/b", recorded, { ...pass, ...change })).toEqual({
+test.each<[string[], Record<string, string>, string | undefined]>([
+    [[], { "the lesson": "x", "code src/agent": "x" }, "code src/agent, the lesson"],
+    [[], { "code src/checks/kinds/file": "x" }, "code src/checks/kinds/file"],
+    [["image redis"], { "image redis": "x", "index pip": "x" }, "image redis"],
+    [["VM"], { "VM emulator": "x" }, "VM emulator"],
+    [["VM"], { "VM package v86": "x" }, "VM package v86"],
+    [["index pip"], { "image redis": "x", "image new": "x", "VM emulator": "x" }, undefined],
+])("after a run that used %j, a change of %j is due for: %s", (used, change, why) => {
+    expect(dueOf("a/b", standingOf("a/b", passWith(...used), { ...now, ...change }))).toEqual({
         lesson: "a/b",
-        due: true,
-        why: `changed since its recorded pass: ${why}`,
+        due: why !== undefined,
+        why: why ? `changed since its recorded pass: ${why}` : "nothing has changed since its recorded pass",
     });
 });
 
-test("what a lesson no longer uses does not make it due", () => {
-    const more = { ...recorded, packs: { ...pass.packs, nginx: "9" }, checks: { ...pass.checks, exec: "9" } };
-    expect(dueOf("a/b", more, pass).due).toBe(false);
+test("a record that was edited or copied by hand is no pass", () => {
+    const pass = passWith();
+    const changed = { ...now, "the lesson": "x" };
+    const notByRun = { kind: "none", why: "its record was not written by a run" };
+    expect(standingOf("a/b", { ...pass, inputs: narrowed(changed, []) }, changed)).toEqual(notByRun);
+    expect(standingOf("a/b", { ...pass, commit: "def" }, now)).toEqual(notByRun);
+    expect(standingOf("a/other", pass, now)).toEqual(notByRun);
 });
 
 test("there is a run for the solution and one for each alternative of the step that has most", () => {
@@ -32,14 +39,12 @@ test("there is a run for the solution and one for each alternative of the step t
 });
 
 test("the list says what is solved, what is left out, and why", () => {
-    const earlier = { lesson: "1", engine: "2", images: {}, checks: { http: "5" } };
-    const all = [dueOf("a/new", undefined, pass), dueOf("a/same", recorded, pass), dueOf("a/old", earlier, pass)];
+    const all = [dueOf("a/new", standingOf("a/new", undefined, now)), dueOf("a/b", standingOf("a/b", passWith(), now))];
     expect(dueTable(all)).toMatchInlineSnapshot(`
-      "Solving 2 of 3 lessons:
-        a/new   has no recorded pass
-        a/old   its pass was recorded by an earlier Drydock
+      "Solving 1 of 2 lessons:
+        a/new  has no recorded pass
       Left out:
-        a/same  nothing has changed since its recorded pass
+        a/b    nothing has changed since its recorded pass
       "
     `);
 });

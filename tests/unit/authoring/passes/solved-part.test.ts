@@ -1,11 +1,5 @@
-import { appendFileSync, cpSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { guestSources } from "../../../../src/authoring/passes/guest-sources";
-import { currentPass } from "../../../../src/authoring/passes/pass";
+import { expect, test } from "vitest";
 import { solvedPart } from "../../../../src/authoring/passes/solved-part";
-import { root } from "../../../../src/host/project";
 import { parseCourse } from "../../../../src/lesson/parse";
 import { checksYaml, course, kinds, lessonMd, solveSh } from "../../lesson/fixture";
 
@@ -47,34 +41,4 @@ test("the alternatives that a step accepts matter", () => {
     const accepting = (line: string) =>
         solvedPart({ ...small(), steps: [{ ...write!, accepts: [{ name: "other", run: [line] }] }, ...others] });
     expect(accepting("docker ps")).not.toBe(accepting("docker container ls"));
-});
-
-test("each part of the guest has its own hash, wherever the files are", async () => {
-    const copy = mkdtempSync(join(tmpdir(), "drydock-guest-"));
-    onTestFinished(() => rmSync(copy, { recursive: true }));
-    for (const name of ["agent", "kernel.config", "rootfs", "runtime"])
-        cpSync(join(root, "vm-images", name), join(copy, name), { recursive: true, verbatimSymlinks: true });
-    const changedBy = async (path: string): Promise<string[]> => {
-        const earlier = await guestSources(copy);
-        appendFileSync(join(copy, path), "more\n");
-        return Object.entries(await guestSources(copy)).flatMap(([name, hash]) => (earlier[name] === hash ? [] : name));
-    };
-    expect(await guestSources(copy)).toEqual(await guestSources());
-    expect(await changedBy("agent/main.go")).toEqual(["agent"]);
-    expect(await changedBy("agent/link_test.go")).toEqual([]);
-    expect(await changedBy("kernel.config")).toEqual(["kernel"]);
-    expect(await changedBy("rootfs/etc/hosts")).toEqual(["rootfs"]);
-    expect(await changedBy("runtime/shim.c")).toEqual(["runtime"]);
-});
-
-test("the project's own sources give the same hashes each time, one for each pack and kind", async () => {
-    const [first, second] = [await currentPass(), await currentPass()];
-    const lesson = { ...small(), requires: { ...small().requires, images: ["memcached:1.6", "busybox:latest"] } };
-    const pass = first(lesson);
-    expect(second(lesson)).toEqual(pass);
-    expect(Object.keys(pass.packs)).toEqual(["alpine-like", "core", "memcached"]);
-    expect(Object.keys(pass.checks)).toEqual(["answer", "file", "image"]);
-    const hashes = [pass.lesson, pass.runner, ...[pass.guest, pass.packs, pass.checks].flatMap(Object.values<string>)];
-    expect(hashes.every(hash => /^[0-9a-f]{16}$/.test(hash))).toBe(true);
-    expect(new Set(hashes).size).toBe(hashes.length);
 });

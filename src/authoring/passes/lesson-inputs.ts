@@ -1,0 +1,45 @@
+/** Everything that decides whether a lesson can be solved. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { FROZEN_LOCK } from "../../base/frozen-paths";
+import { shortHash } from "../../host/fingerprint/module";
+import { BARE_BASE_IMAGES } from "../../image-builder/packs/bare-images";
+import type { Lesson } from "../../lesson/lesson";
+import { indexesUsedBy } from "../../lesson/uses-packages";
+import type { ChosenLesson } from "../solve-choice";
+import type { codeInputs } from "./code-inputs";
+import { indexInput } from "./image-inputs";
+import type { Inputs, Used } from "./inputs";
+import { followedPart, solvedPart } from "./solved-part";
+import { inputOfRef } from "./used";
+
+const SOLVER = "src/authoring/solve-lesson.ts";
+
+/** The registry leads to every check kind, and these folders to every cluster's setup. A lesson has its own share. */
+const OF_ALL_LESSONS = /^src\/(checks\/registry\.ts|lesson\/(playground\.ts|cluster\/(.*setup|host-scripts)\.ts))$/;
+
+/** Without the VM image's. */
+export function lessonInputs(
+    { lesson, variants = [], course }: ChosenLesson,
+    code: ReturnType<typeof codeInputs>,
+): Inputs {
+    const kinds = new Set(lesson.steps.flatMap(step => step.expect.map(({ kind }) => kind)));
+    const entries = [SOLVER, ...[...kinds].map(kind => `src/checks/kinds/${kind}/${kind}.ts`)];
+    const frozen = join(course, FROZEN_LOCK);
+    return {
+        "the lesson": shortHash([lesson, ...variants].map(solvedPart).join()),
+        "the commands in its text": shortHash(followedPart(lesson)),
+        ...(existsSync(frozen) && { "the frozen projects": shortHash(readFileSync(frozen)) }),
+        ...code(entries, path => OF_ALL_LESSONS.test(path)),
+    };
+}
+
+/** What no trace shows: an image that is only inspected, and what a prebuilt checkpoint used when it was made. */
+export const declaredBy = (lesson: Lesson): Used => [
+    ...lesson.requires.images.map(inputOfRef),
+    ...(lesson.cluster ? BARE_BASE_IMAGES.map(inputOfRef) : []),
+    ...(lesson.ahead ? [...indexesUsedBy(lesson), ...pipIndexesOf(lesson)].map(indexInput) : []),
+];
+
+const pipIndexesOf = ({ prepare, start }: Lesson): string[] =>
+    /\bpip3?\b/.test(JSON.stringify([prepare, start])) ? ["python", "pip"] : [];
