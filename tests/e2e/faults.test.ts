@@ -1,4 +1,5 @@
 /** What browsers and networks do to a machine while a student works in it. */
+// @slow
 import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { delay } from "../../src/base/abort";

@@ -1,3 +1,4 @@
+// @slow
 // @debian firefox-esr
 import { describe } from "vitest";
 import { openFirefox } from "../browser/firefox";

@@ -1,4 +1,5 @@
 /** One browser profile with a running container, while its site gets new images. */
+// @slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { currentImage } from "../../src/host/current-image";

@@ -1,4 +1,5 @@
 /** Signing in and out in one browser profile, without a VM. */
+// @slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openBrowser, type Browser } from "../../browser/chromium";

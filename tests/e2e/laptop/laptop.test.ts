@@ -1,4 +1,5 @@
 /** The browser's own Node.js, from the click in a lesson to what the program prints. No machine is needed. */
+// @slow
 import { chromium, type Browser, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { checkKinds } from "../../../src/checks/registry";
