@@ -40,7 +40,7 @@ const pass = { date: "", platform: "", seconds: 1, inputs: {}, checksum: "" };
 const VALID: Standing = { kind: "valid", pass };
 const NONE: Standing = { kind: "none", why: "" };
 const stale = (...changes: string[]): Standing => ({ kind: "stale", pass, changes });
-const known = (standings: Record<string, Standing>, others = VALID, changed: string[] = []): Known => ({
+const known = (standings: Record<string, Standing>, others: Standing = VALID, changed: string[] = []): Known => ({
     standingOf: ({ name }) => standings[name] ?? others,
     changesOf: ({ subject }) =>
         changed.filter(name => !name.startsWith("VM ") || subject?.kind !== "lesson" || subject.ranIn === "vm"),
