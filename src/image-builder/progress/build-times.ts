@@ -32,6 +32,6 @@ export const packSeconds = (name: string): number =>
 export function stageSeconds(stage: string): number | undefined {
     const { stages, clusters, clusterRehearsal } = BUILD_SECONDS;
     if (stage.startsWith("rehearsal-")) return clusterRehearsal;
-    const cluster = Object.entries(clusters).find(([kind]) => stage === `lesson-playground-${kind}`);
+    const cluster = Object.entries(clusters).find(([kind]) => stage === `lesson-cluster-${kind}`);
     return cluster?.[1] ?? stages[stage];
 }

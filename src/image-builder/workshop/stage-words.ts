@@ -19,7 +19,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^snapshot$/, "Booting the VM for its snapshot"],
     [/^(bare-)?base$/, "Compressing the VM image"],
     [/^rehearsal(-.+)?$/, "Precompiling common commands"],
-    [/^lesson-playground-.+$/, "Starting the cluster for its checkpoint"],
+    [/^lesson-cluster-.+$/, "Starting the cluster for its checkpoint"],
     [/^lesson-.+$/, "Running a lesson's setup for its checkpoint"],
     [/^.+\.download$/, "Downloading the VM image"],
 ];
