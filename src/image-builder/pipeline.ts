@@ -110,11 +110,6 @@ export async function isBuilt(request: BuildRequest & Pick<BuildOptions, "plan">
     return (await stagesFor(await planQuietly(request), request)).stages.every(stage => stage.isBuilt());
 }
 
-/** For each pack a hash of its inputs, the same on every machine. */
-export async function packKeys(): Promise<Map<string, string>> {
-    return new Map([...(await planQuietly()).packs].map(([name, { stage }]) => [name, stage.key]));
-}
-
 /** The packs that the cache has for this source. One counts only together with those whose layers it shares. */
 export async function builtPacks(plan?: Plan): Promise<string[]> {
     const { packs } = plan ?? (await planQuietly());

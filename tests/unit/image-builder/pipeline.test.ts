@@ -13,7 +13,7 @@ import { storedImages } from "../../../src/host/stored-images";
 import { packs, type Pack } from "../../../src/image-builder/packs/list";
 import { packStage } from "../../../src/image-builder/packs/pack-stage";
 import { checkAvailable } from "../../../src/image-builder/pins/debian";
-import { buildImage, isBuilt, packKeys, type BuildRequest } from "../../../src/image-builder/pipeline";
+import { buildImage, isBuilt, type BuildRequest } from "../../../src/image-builder/pipeline";
 import { planImage, type BaseStages, type Plan } from "../../../src/image-builder/plan";
 import { repositoryOf, type ContainerImage } from "../../../src/image-builder/stages/container-images";
 import { silentReporter } from "../../../src/image-builder/workshop/reporter";
@@ -425,7 +425,7 @@ describe("earlier bases", () => {
 
 test("the real plan has a stage for every pack, and knows the tags of images before they are built", async () => {
     const real = await planImage({ report: silentReporter, signal: new AbortController().signal });
-    expect([...(await packKeys()).keys()]).toEqual(packs.map(pack => pack.name));
+    expect([...real.packs.keys()]).toEqual(packs.map(pack => pack.name));
     const tags = real.packs.get("postgres")!.unbuilt.repositories.flatMap(repository => repository.tags);
     expect(tags).toEqual(expect.arrayContaining(["17", "latest", "17-alpine-like"]));
 });
