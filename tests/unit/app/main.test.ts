@@ -121,7 +121,9 @@ describe("the page", { timeout: 60_000 }, () => {
         const next = remoteMachine().machine;
         const lesson = "playground/kubernetes";
         const first = await openPage({ lesson, needs: { memory: 1024 }, createMachine: () => next });
-        await screen.findByText("compiling the API server", {}, { timeout: 20_000 });
+        const bar = await screen.findByRole("region", { name: "Packs being built" }, { timeout: 20_000 });
+        expect(bar.textContent).toContain("compiling the API server");
+        expect(screen.getByRole("contentinfo").textContent).toContain("Waiting for the Kubernetes cluster");
         expect([first.machine.state.kind, next.state.kind]).toEqual(["stopped", "off"]);
         status = { state: "built" };
         await waitFor(() => expect(next.state.kind).toBe("starting"), { timeout: 20_000 });

@@ -227,7 +227,7 @@ const kafka = playgroundOf("playground/kafka")!;
 const offer: PackStatus = { state: "idle", seconds: 2_700, confirm: true };
 
 test("a data system is requested only when the student confirms", async () => {
-    const statuses = [offer];
+    const statuses: PackStatus[] = [offer];
     const { packs, asked, button, outcome } = open(false, statuses);
     const starting = packs.forVm(kafka);
     const images = ["redis:8"];
