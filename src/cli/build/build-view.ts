@@ -38,12 +38,13 @@ export class BuildView {
     /** Settles as `work` does. Work that finds everything in the cache prints nothing. */
     async watch(shown: ShownBuild, work: (build: WatchedBuild) => Promise<unknown>): Promise<void> {
         let isWorking = false;
-        const build = new WatchedBuild(shown.seconds, {
+        const build: WatchedBuild = new WatchedBuild(shown.seconds, {
             note: text => this.say(text),
             working: () => {
                 if (isWorking) return;
                 isWorking = true;
-                if (!this.#lines.isLive) this.say(`  Building ${shown.title}, ${aboutTime(shown.seconds)} ...`);
+                const time = aboutTime(shown.secondsLeft?.(build) ?? shown.seconds);
+                if (!this.#lines.isLive) this.say(`  Building ${shown.title}, ${time} ...`);
                 shown.working?.();
             },
         });

@@ -6,12 +6,15 @@ import { root } from "../../host/project";
 import type { Reporter, StageReport } from "../../image-builder/workshop/reporter";
 import type { FromWorker, Job, JobEvent, ToWorker } from "./jobs";
 
+const AGAIN = "Run the command again; finished stages are not built again.";
+
 /** A child process that runs jobs side by side. It starts with the first job, and again if it has exited. */
 export class Worker {
     #child: ChildProcessByStdio<Writable, Readable, null> | undefined;
     #exited: Promise<void> = Promise.resolve();
     #listeners = new Map<number, (event: JobEvent) => void>();
     #nextId = 1;
+    #isClosed = false;
 
     /** `command` gives the command line. */
     constructor(private readonly command: () => string[]) {}
@@ -20,8 +23,10 @@ export class Worker {
         return this.#child !== undefined;
     }
 
-    /** Rejects with the job's error, or with "image.interrupted" if the process exits first. */
+    /** Rejects with the job's error, or with "image.interrupted" if the process exits first or was closed. */
     async run(job: Job, report: Reporter): Promise<void> {
+        // a job that was being planned during `close` would start a process that nobody ends
+        if (this.#isClosed) throw new DrydockError("image.interrupted", "The build was interrupted.", AGAIN);
         const child = (this.#child ??= this.#start());
         const message: ToWorker = { id: this.#nextId++, job };
         const stages = new Map<string, StageReport>();
@@ -44,8 +49,9 @@ export class Worker {
         }
     }
 
-    /** Cancels the running jobs, and resolves when the process has exited. */
+    /** Cancels the running jobs and all later ones, and resolves when the process has exited. */
     close(): Promise<void> {
+        this.#isClosed = true;
         this.#child?.stdin.end();
         return this.#exited;
     }
@@ -62,9 +68,8 @@ export class Worker {
             const end = (how: string): void => {
                 this.#child = undefined;
                 const message = `The build process ${how}.`;
-                const advice = "Run the command again; finished stages are not built again.";
                 for (const listener of this.#listeners.values())
-                    listener({ kind: "error", code: "image.interrupted", message, advice });
+                    listener({ kind: "error", code: "image.interrupted", message, advice: AGAIN });
                 resolve();
             };
             child.once("error", thrown => end(`could not start (${thrown.message})`));
