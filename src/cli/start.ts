@@ -4,7 +4,7 @@ import { ownCourse, readCourses } from "../authoring/course-folder";
 import { lessonsOf } from "../authoring/lesson-packs";
 import { aptCommands, installWhileServing } from "../host/debian-packages";
 import { imageHostPackages } from "../image-builder/workshop/host-packages";
-import { Builder } from "./build/builder";
+import { Builder, withBuilder } from "./build/builder";
 import type { InstallTools } from "./build/core-build";
 import { backgroundPacks } from "./build/costs";
 import { fixedImage } from "./build/fixed-image";
@@ -24,7 +24,8 @@ export const start: Command = {
     help: `npm run drydock -- start [serve options]
 
 Builds the page, serves it and prints its address. Meanwhile it installs what is missing and builds the core of the VM image (once;
-later starts reuse it). The lessons can be read at once, and the page starts the VM when its image is there.
+later starts reuse it). The lessons can be read at once, and the page starts the VM when its image is there. With --json, the
+address is printed only then.
 
 Then it builds what the served courses need, in the background and at low priority, Swarm and Kubernetes last. Other packs are built
 when a student first pulls them. The clusters of Kafka, Cassandra, HDFS and Spark take long, so they are built only when a student
@@ -45,6 +46,8 @@ In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`;
         // these throw at once on a computer that cannot build, or cannot get the tools
         const missing = await imageHostPackages();
         if (missing.length > 0) aptCommands(missing);
+        // a script takes the printed address for a server whose VM starts
+        if (options.json) await withBuilder((own, building) => own.image({ packs: [], anyBase: true }, building));
         const background = backgroundPacks(courses.flatMap(lessonsOf));
         return serveUntilInterrupted(options, () => openServedImage(builder, installTools), background);
     },
