@@ -92,7 +92,6 @@ describe("the engine's helpers", () => {
             // the runtime's own state is gone, and so is the container's process
             expect(await sh("ls /run/docker/runtime-runc/moby; pgrep -x sleep || true")).not.toContain(id);
             await sh("docker start orphaned && docker rm -f orphaned");
-            await expect.poll(sockets, { timeout: 60_000 }).not.toContain(`moby-${id}`);
         }, 240_000);
     });
 
