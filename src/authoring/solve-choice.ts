@@ -29,9 +29,12 @@ export async function chooseLessons(courses: readonly string[], words: readonly 
     for (const [{ shown, folder, files }, wanted] of chooseFrom("solve", words, await readCourses(courses))) {
         const { course, problems } = parseCourse(files, checkKinds, { seed: FIRST_SEED });
         const readable = course.parts.flatMap(part => part.lessons).filter(({ id }) => wanted.has(id));
+        // lessons often need the same seeds, and each parse of a course takes a second
+        const bySeed = new Map<string, ReturnType<typeof parseCourse>>();
         for (const lesson of readable) {
             const withSeed = (seed: string): Lesson[] => {
-                const other = parseCourse(files, checkKinds, { seed });
+                const other = bySeed.get(seed) ?? parseCourse(files, checkKinds, { seed });
+                bySeed.set(seed, other);
                 const found = other.course.parts.flatMap(part => part.lessons).filter(({ id }) => id === lesson.id);
                 if (found.length > 0) return found;
                 choice.unreadable.push(lesson.id);
