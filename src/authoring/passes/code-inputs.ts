@@ -19,7 +19,10 @@ export function codeInputs(folder = root): (entries: readonly string[], skips?: 
     const manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Record<string, Inputs>;
     const versions = { ...manifest.devDependencies, ...manifest.dependencies };
     return (entries, skips = () => false) => {
-        const native = graph.closure(entries, path => path === EMULATOR || skips(path));
+        const native = graph.closure(
+            entries.filter(path => path !== EMULATOR),
+            path => path === EMULATOR || skips(path),
+        );
         const groups = new Map<string, CodeFile[]>();
         const inputs: Inputs = {};
         for (const [path, file] of graph.closure(entries, skips)) {

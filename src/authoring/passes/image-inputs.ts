@@ -31,7 +31,7 @@ export async function sourceInputs(pins: Pins): Promise<Inputs> {
     const parts = (prefix: string, stages: readonly Stage[]) =>
         stages
             .filter(({ name }) => !NOT_COUNTED.has(name))
-            .map(({ name, ownKey }) => [`${prefix} ${name}`, ownKey] as const);
+            .map(({ name, ownKey }) => [`${prefix} ${name.replace(/^guest-/, "")}`, ownKey] as const);
     return Object.fromEntries([
         ...[...plan.images].map(([image, { key }]) => [imageInput(image), key] as const),
         ...Object.entries(plan.indexes).map(([index, { key }]) => [indexInput(index), key] as const),

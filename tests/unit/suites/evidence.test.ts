@@ -106,6 +106,18 @@ test("v86's patch affects every lesson in the VM, and none that runs natively", 
     }
 });
 
+test("the emulator's code counts only for a test that has used the emulator", LONG, async () => {
+    const { evidence, finish } = withoutRecords();
+    const job = fileJob("tests/machine/packs/npm.test.ts");
+    const inputsAfter = async (guest: Touched) => {
+        await finish(job, [guest]);
+        const standing = evidence.standingOf(job);
+        return standing.kind === "valid" ? Object.keys(standing.pass.inputs) : expect.fail("no pass");
+    };
+    expect(await inputsAfter(IN_VM)).toContain("VM code");
+    expect((await inputsAfter(NATIVE)).filter(name => name.startsWith("VM"))).toEqual([]);
+});
+
 test("a failure removes a pass, and a smoke test gives none", LONG, async () => {
     const { evidence, entry, finish } = withoutRecords();
     const [inVm, smoke] = [lessonJob(entry("containers/data"), "vm"), smokeJob(entry("containers/data"))];
