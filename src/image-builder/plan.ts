@@ -167,7 +167,10 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
             disk,
         };
         const snapshot = snapshotStage(inputs, parts);
-        const stage = baseStage(inputs, { parts, snapshot, chunks: chunksStage(inputs, disk) }, name, layered);
+        const chunks = chunksStage(inputs, disk);
+        // the kernel keeps every core busy, and the snapshot that follows it only one
+        const afterKernel: Stage = { ...chunks, make: () => parts.kernel.make().then(() => chunks.make()) };
+        const stage = baseStage(inputs, { parts, snapshot, chunks: afterKernel }, name, layered);
         return { stage, disk, snapshot };
     }
 

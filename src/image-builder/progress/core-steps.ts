@@ -30,13 +30,13 @@ const images: Step = {
 };
 const disk: Step = {
     words: stageWords("disk"),
-    stages: /^(preloaded|disk|chunks)$/,
-    chain: ["disk", "chunks"],
+    stages: /^(preloaded|disk)$/,
+    chain: ["disk"],
     after: [system, images],
 };
 const snapshot: Step = {
     words: stageWords("snapshot"),
-    stages: /^(snapshot|base)$/,
+    stages: /^(snapshot|chunks|base)$/,
     chain: ["snapshot"],
     after: [kernel, disk],
 };

@@ -55,10 +55,7 @@ test("a stage runs while it has its folder and its lock", async () => {
     expect(await runningStages()).toEqual([]);
 });
 
-const { kernel, disk, chunks, snapshot } = BUILD_SECONDS.stages as Record<
-    "kernel" | "disk" | "chunks" | "snapshot",
-    number
->;
+const { kernel, disk, snapshot } = BUILD_SECONDS.stages as Record<"kernel" | "disk" | "snapshot", number>;
 const since = (name: string, seconds: number, progress?: string): RunningStage => ({
     name,
     started: -seconds * 1000,
@@ -68,7 +65,7 @@ const since = (name: string, seconds: number, progress?: string): RunningStage =
 test.each<[string, RunningStage[], string, number]>([
     ["the kernel is the last", [since("kernel", 100)], "now done done done next", kernel - 100 + snapshot],
     ["it is slow", [since("kernel", 9_000, "compiling, 50 %")], "now done done done next", kernel / 2 + snapshot],
-    ["the cache has the kernel", [since("disk", 8)], "done done done now next", disk - 8 + chunks + snapshot],
+    ["the cache has the kernel", [since("disk", 8)], "done done done now next", disk - 8 + snapshot],
     ["the end is overdue", [since("snapshot", 9_000)], "done done done done now", 0],
 ])("the core's steps and estimate when %s", (_when, running, states, seconds) => {
     const progress = coreProgress(running, 0);
