@@ -1,4 +1,3 @@
-// @tests-packs core
 // @prebuilt playground/swarm
 // @slow
 import { test } from "vitest";

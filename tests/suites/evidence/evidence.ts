@@ -5,15 +5,16 @@ import { differences, narrowed, usedIn, VM, type Inputs, type Used } from "../..
 import { declaredBy } from "../../../src/authoring/passes/lesson-inputs";
 import { makePass, originOfRun, standingOf, type Standing } from "../../../src/authoring/passes/pass";
 import type { PassRecords } from "../../../src/authoring/passes/records";
+import { followedPart, solvedPart } from "../../../src/authoring/passes/solved-part";
 import { usedBy } from "../../../src/authoring/passes/used";
-import { CORE, packNamed } from "../../../src/image-builder/packs/list";
+import { packNamed } from "../../../src/image-builder/packs/list";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { playgroundOf } from "../../../src/lesson/playground";
 import { hasPassed, type Job, type Subject } from "../job";
 import type { Finished } from "../run-jobs";
 import type { Project } from "../selection/project";
 import { inBrowser, type TestFile } from "../selection/test-files";
-import { contentOf, declaredByTest, hashOfContent, testInputs } from "./test-inputs";
+import { declaredByTest, hashOfContent, possibleIn, TestInputs } from "./test-inputs";
 import { readTestPasses, recordTestPass, TEST_PASSES } from "./test-passes";
 
 /** By the path of a test file or the id of a lesson. */
@@ -21,9 +22,11 @@ export type AllInputs = Record<string, Inputs>;
 
 const keyOf = (subject: Subject): string => (subject.kind === "test" ? subject.file.path : subject.lesson.id);
 
+const typedIn = (lesson: Lesson): string => solvedPart(lesson) + followedPart(lesson);
+
 export class Evidence {
     readonly #inputs = new Map<string, Inputs>();
-    readonly #ofTest: (file: TestFile) => Inputs;
+    readonly #tests: TestInputs;
     #tree: Inputs | undefined;
 
     /** `earlier`: the inputs at the revision that --changed compares with. */
@@ -33,7 +36,7 @@ export class Evidence {
         private readonly earlier?: AllInputs,
         private readonly file = TEST_PASSES,
     ) {
-        this.#ofTest = testInputs(project.files, lessons.code);
+        this.#tests = new TestInputs(project.files, lessons.code);
     }
 
     allInputs(): AllInputs {
@@ -88,7 +91,7 @@ export class Evidence {
     }
 
     #read(subject: Subject): Inputs {
-        if (subject.kind === "test") return { ...this.lessons.image, ...this.#ofTest(subject.file) };
+        if (subject.kind === "test") return { ...this.lessons.image, ...this.#tests.of(subject.file) };
         const { chosen } = subject.lesson;
         return chosen ? this.lessons.inputsOf(chosen) : { "the lesson": "unreadable" };
     }
@@ -98,11 +101,16 @@ export class Evidence {
         return prebuilt.flatMap(id => playgroundOf(id) ?? named(id) ?? []);
     }
 
-    /** All that it could use. A cluster starts on a base without the core's Python. */
+    /** All that it could use, also through the lessons that it opens. A cluster starts on a base without the core. */
     #possibleUse(file: TestFile): Used {
         const prebuilt = this.#prebuiltOf(file);
-        const core = prebuilt.some(({ cluster }) => cluster) ? [] : [CORE];
-        return [VM, ...declaredByTest(file, prebuilt), ...contentOf([...core, ...file.uses])];
+        const declared = [VM, ...declaredByTest(file, prebuilt)];
+        if (prebuilt.some(({ cluster }) => cluster)) return [...declared, ...possibleIn(file.uses, "")];
+        const text = this.#tests.textOf(file);
+        const opened = this.project.lessons.flatMap(({ id, chosen }) =>
+            chosen && text.includes(id) ? chosen.lesson : [],
+        );
+        return [...declared, ...possibleIn(file.uses, [text, ...opened.map(typedIn)].join("\n"))];
     }
 
     /** Only headless guests leave a trace. */
@@ -125,7 +133,7 @@ export class Evidence {
         const indexes = packsOfLesson(lesson).filter(name => packNamed(name).index);
         const content =
             standing.kind === "none"
-                ? contentOf([...(lesson.cluster ? [] : [CORE]), ...indexes])
+                ? possibleIn(indexes, lesson.cluster ? "" : typedIn(lesson))
                 : usedIn(standing.pass.inputs).filter(name => name !== VM);
         return [...content, ...declaredBy(lesson), ...(subject.ranIn === "vm" ? [VM] : [])];
     }

@@ -7,7 +7,7 @@ import type { Inputs, Used } from "../../../src/authoring/passes/inputs";
 import { declaredBy } from "../../../src/authoring/passes/lesson-inputs";
 import { shortHash } from "../../../src/host/fingerprint/module";
 import { root } from "../../../src/host/project";
-import { ADDED_IMAGES, packNamed } from "../../../src/image-builder/packs/list";
+import { ADDED_IMAGES, CORE, packNamed } from "../../../src/image-builder/packs/list";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { Dependencies, isSource } from "../selection/dependencies";
 import { readText } from "../selection/project";
@@ -26,27 +26,47 @@ export const hashOfContent = (paths: readonly string[]): string =>
             .join("\n"),
     );
 
-/** `files`: all of the project's. */
-export function testInputs(files: readonly string[], code: ReturnType<typeof codeInputs>): (file: TestFile) => Inputs {
-    // only tests are read for the files that they name: what the image builder names counts through the image
-    const graph = new Dependencies(files, path => (path.startsWith("tests/") ? readText(path) : ""));
-    let page: string | undefined;
-    return ({ path, project }) => {
-        const reached = [...graph.closure([path], ["imports", "named"])];
-        const modules = reached.filter(one => isSource(one) && /^(src|tests)\//.test(one));
+export class TestInputs {
+    readonly #graph: Dependencies;
+    #page: string | undefined;
+
+    /** `files`: all of the project's. */
+    constructor(
+        private readonly files: readonly string[],
+        private readonly code: ReturnType<typeof codeInputs>,
+    ) {
+        // only tests are read for the files that they name: what the image builder names counts through the image
+        this.#graph = new Dependencies(files, path => (path.startsWith("tests/") ? readText(path) : ""));
+    }
+
+    of({ path, project }: TestFile): Inputs {
+        const { modules, data } = this.#reachedFrom(path);
         if (modules.includes("src/cli/bootstrap.mjs")) modules.push("src/cli/main.ts");
-        const named = reached.filter(one => !modules.includes(one));
-        const data = files.filter(file => named.some(one => `${file}/`.startsWith(`${one}/`)));
+        if (inBrowser(project)) this.#page ??= hashOfContent(this.files.filter(file => PAGE.test(file)));
         return {
             // the command line also leads to `npm test` and `bench`
-            ...code(modules, one => one.startsWith("tests/") && !modules.includes(one)),
+            ...this.code(modules, one => one.startsWith("tests/") && !modules.includes(one)),
             ...(data.length > 0 && { "the files that it reads": hashOfContent(data) }),
-            ...(inBrowser(project) && { page: (page ??= hashOfContent(files.filter(file => PAGE.test(file)))) }),
+            ...(inBrowser(project) && { page: this.#page }),
         };
-    };
+    }
+
+    /** Of the test, its helpers and the files that they read. The helpers of packs' tests have tables of all images. */
+    textOf({ path, tests }: TestFile): string {
+        if (tests.length > 0) return readText(path);
+        const { modules, data } = this.#reachedFrom(path);
+        return [...modules.filter(one => one.startsWith("tests/")), ...data].map(readText).join("\n");
+    }
+
+    #reachedFrom(path: string): { modules: string[]; data: string[] } {
+        const reached = [...this.#graph.closure([path], ["imports", "named"])];
+        const modules = reached.filter(one => isSource(one) && /^(src|tests)\//.test(one));
+        const named = reached.filter(one => !modules.includes(one));
+        return { modules, data: this.files.filter(file => named.some(one => `${file}/`.startsWith(`${one}/`))) };
+    }
 }
 
-export function contentOf(packs: readonly string[]): Used {
+function contentOf(packs: readonly string[]): Used {
     return packs
         .map(packNamed)
         .flatMap(({ name, images, index }) => [
@@ -54,6 +74,15 @@ export function contentOf(packs: readonly string[]): Used {
             ...(index ? [indexInput(index)] : []),
             ...(name === ADDED_IMAGES ? [ADDED_INPUT] : []),
         ]);
+}
+
+/**
+ * What a job without a trace could have used of the core and these packs. Python is the one large image that every guest
+ * has, so it counts only if `text` names it.
+ */
+export function possibleIn(packs: readonly string[], text: string): Used {
+    const all = contentOf([CORE, ...packs]);
+    return /\bpython(:|\s|["'`]|$)/m.test(text) ? all : all.filter(name => !name.startsWith("image python"));
 }
 
 /** What counts whether or not a trace shows it. `prebuilt`: the lessons whose checkpoints it starts from. */

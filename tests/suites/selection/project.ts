@@ -32,6 +32,9 @@ export interface Project {
     pathOf(word: string): string;
 }
 
+/** Their tests may open lessons. */
+const WITH_GUEST = /solve|machine|e2e|deployments|promises|courses|endurance/;
+
 export const readText = (path: string): string => readFileSync(join(root, path), "utf8");
 
 export async function readProject({ since, only }: Partial<Pick<TestOptions, "since" | "only">>): Promise<Project> {
@@ -41,7 +44,7 @@ export async function readProject({ since, only }: Partial<Pick<TestOptions, "si
         files,
         changes: since === undefined ? undefined : changesOf(changedPaths(since), files, readText),
         tests: findTestFiles(files, readText),
-        lessons: (only?.includes("solve") ?? true) ? await readLessonEntries() : [],
+        lessons: (only?.some(suite => WITH_GUEST.test(suite)) ?? true) ? await readLessonEntries() : [],
         shellScripts: files.filter(path => !exempt.includes(path) && isShellScript(path)),
         pathOf: word => relative(root, callerPath(word)),
     };

@@ -84,6 +84,11 @@ test("the Python image affects what uses it and no JVM; comments, sentences and 
         lessonJob(entry("containers/lifecycle"), "vm"),
     ];
     const redis = fileJob("tests/machine/packs/redis.test.ts");
+    // before there is a record, by what their texts name
+    const inBrowser = ["flask", "notices"].map(name => fileJob(`tests/e2e/${name}.test.ts`));
+    const affected = [flask, lifecycle, ...inBrowser].map(job => evidence.changesOf(job).includes("image python"));
+    expect(affected).toEqual([true, false, true, false]);
+
     await finish(flask, [NATIVE, PYTHON]);
     for (const job of [lifecycle, redis]) await finish(job, [IN_VM]);
     expect([flask, lifecycle, redis].map(job => evidence.changesOf(job))).toEqual([["image python"], [], []]);
