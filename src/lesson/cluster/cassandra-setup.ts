@@ -1,4 +1,5 @@
 /** The setup of `cluster: { cassandra: true }`: a ring of three, as containers of the VM's engine. */
+import { JDK_IMAGE, pullJdk, pullOnJdk } from "./jdk-setup";
 import type { ClusterSetup } from "./setup";
 
 const IMAGE = "cassandra:5.0";
@@ -69,11 +70,11 @@ for task in /proc/[0-9]*/task/*; do
 done
 
 case $1 in
+jdk)
+    ${pullJdk}
+    ;;
 image)
-    # on the disk, the pull's temporary file would stay in every checkpoint
-    mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
-    docker pull -q ${IMAGE}
+    ${pullOnJdk(IMAGE)}
     docker network create --subnet ${PREFIX}.0/24 cassandra
     chmod 755 ${SCRIPTS}/client
     for tool in cqlsh nodetool; do ln -sf ${SCRIPTS}/client /usr/local/bin/$tool; done
@@ -110,7 +111,7 @@ touch "${SCRIPTS}/$1.done"
 
 /** Separate commands, because each has a time limit of its own. */
 const PHASES = [
-    ...["image", "nodes"],
+    ...["jdk", "image", "nodes"],
     ...Array.from({ length: 8 }, (_, index) => `wait-${index + 1}`),
     ...["cassandra1", "cassandra2", "cassandra3", "schema", "queries"],
 ];
@@ -121,6 +122,6 @@ export const cassandraSetup: ClusterSetup = {
         run: PHASES.map(phase => `bash ${SCRIPTS}/start ${phase}`),
         hidden: false,
     },
-    images: [IMAGE],
+    images: [IMAGE, JDK_IMAGE],
     memory: 1024,
 };

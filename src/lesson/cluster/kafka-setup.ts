@@ -1,4 +1,5 @@
 /** The setup of `cluster: { kafka: true }`: three brokers and a client, as containers of the VM's engine. */
+import { JDK_IMAGE, pullJdk, pullOnJdk } from "./jdk-setup";
 import type { ClusterSetup } from "./setup";
 
 const IMAGE = "apache/kafka:4.1.1";
@@ -59,11 +60,11 @@ again() { "$@" || "$@" || "$@"; }
 
 at=(--bootstrap-server kafka1:9092)
 case $1 in
+jdk)
+    ${pullJdk}
+    ;;
 image)
-    # on the disk, the pull's temporary file would stay in every checkpoint
-    mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
-    docker pull -q ${IMAGE}
+    ${pullOnJdk(IMAGE)}
     docker network create --subnet ${PREFIX}.0/24 --gateway ${PREFIX}.254 kafka
     ;;
 kafka1) broker kafka1 1 -e KAFKA_PROCESS_ROLES=broker,controller -e KAFKA_LISTENERS=PLAINTEXT://:9092,CONTROLLER://kafka1:9093 ;;
@@ -100,6 +101,7 @@ touch "${SCRIPTS}/$1.done"
 
 /** Separate commands, because each has a time limit of its own. */
 const PHASES = [
+    "jdk",
     "image",
     "client",
     ...["kafka1", "kafka2", "kafka3"].flatMap(name => [name, `await-${name}`]),
@@ -124,6 +126,6 @@ export const kafkaSetup: ClusterSetup = {
         hidden: false,
     },
     settings: [patientKcat],
-    images: [IMAGE],
+    images: [IMAGE, JDK_IMAGE],
     memory: 1024,
 };
