@@ -98,7 +98,8 @@ test("the Python image affects what uses it and no JVM; comments, sentences and 
         ...project.tests.filter(({ prebuilt }) => /kafka|cassandra|hdfs|spark/.test(String(prebuilt))).map(testFileJob),
     ];
     expect(jvms.length).toBeGreaterThanOrEqual(8);
-    expect(jvms.filter(job => evidence.changesOf(job).length > 0).map(({ name }) => name)).toEqual([]);
+    // the page counts with its comments and sentences
+    for (const job of jvms) expect(evidence.changesOf(job), job.name).toEqual(job.suite === "e2e" ? ["page"] : []);
 });
 
 test("v86's patch affects every lesson in the VM, and none that runs natively", LONG, () => {
