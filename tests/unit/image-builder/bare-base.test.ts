@@ -33,7 +33,7 @@ const before = await keysAfterEditing("nothing");
 test.each([
     ["python", ["base"]],
     ["alpine-like", []],
-    ["openjdk", ["hub-kafka", "hub-cassandra"]],
+    ["openjdk", ["hub-openjdk", "hub-kafka", "hub-cassandra"]],
     ["hello-world", ["base", "bare-base"]],
 ])("of the bases and the clusters' images, a change to %s rebuilds %j", async (folder, rebuilt) => {
     const after = await keysAfterEditing(folder);
