@@ -7,6 +7,8 @@ const FLAGS = [
     "--wasm-tiering-budget=100000000",
     // A machine's thread keeps only 20 MB of objects, so by default V8 collects its whole heap twice a second.
     "--heap-growing-percent=300",
+    // Older versions ignore the hints of tuning/branch-hints.ts without it.
+    ...(parseFloat(process.versions.v8) < 13.7 ? ["--experimental-wasm-branch-hinting"] : []),
 ];
 
 let tuned = false;
