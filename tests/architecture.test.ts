@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { describe, expect, test } from "vitest";
+import { resolveImport, scanImports } from "../src/host/fingerprint/imports";
 
 const source = resolve(import.meta.dirname, "../src");
 
@@ -175,12 +176,8 @@ function* files(folder: string): Generator<string> {
     }
 }
 
-const importPattern =
-    /(?:^|\n)\s*(?:import|export)\s(?:[^"';]*?\sfrom\s+)?["']([^"']+)["']|import\(\s*(?:\/\*.*?\*\/\s*)?["']([^"']+)["']\s*\)|new URL\(\s*["'](\.[^"']+)["']\s*,\s*import\.meta\.url/g;
-
-function importsOf(file: string): string[] {
-    return [...readFileSync(file, "utf8").matchAll(importPattern)].map(match => (match[1] ?? match[2] ?? match[3])!);
-}
+const importsOf = (file: string): string[] =>
+    scanImports(readFileSync(file, "utf8"), file).map(({ specifier }) => specifier);
 
 const layerOf = (file: string) => relative(source, file).split("/")[0]!;
 
@@ -203,12 +200,7 @@ describe("architecture", () => {
     test("no file reaches itself through its imports", () => {
         const known = new Set(all);
         const targets = (file: string) =>
-            importsOf(file)
-                .filter(name => name.startsWith("."))
-                .map(name => resolve(dirname(file), name.replace(/\?.*$/, "")))
-                .flatMap(path =>
-                    ["", ".ts", ".svelte", ".svelte.ts", ".mjs"].map(end => path + end).filter(path => known.has(path)),
-                );
+            importsOf(file).flatMap(name => resolveImport(file, name, path => known.has(path)) ?? []);
         const finished = new Set<string>();
         const circles: string[] = [];
         const visit = (file: string, way: string[]): void => {

@@ -1,8 +1,9 @@
 /** The code that some modules load, file by file. Paths are from the project's root, with forward slashes. */
 import { readFileSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { join, posix } from "node:path";
+import { join } from "node:path";
 import { root } from "../project";
+import { resolveImport } from "./imports";
 import { describeModule, shortHash } from "./module";
 import type { Ignored } from "./wording";
 
@@ -12,7 +13,6 @@ export interface CodeFile {
     packages: string[];
 }
 
-const ENDINGS = ["", ".ts", "/index.ts"];
 const SCRIPT = /\.(ts|m?js)$/;
 const PACKAGE = /^(@[^/]+\/)?[^/]+/;
 
@@ -44,21 +44,15 @@ export class CodeGraph {
         const content = readFileSync(join(this.folder, path));
         if (!SCRIPT.test(path)) return { hash: shortHash(content), imports: [], packages: [] };
         const { hash, specifiers } = describeModule(content.toString(), this.ignoredIn(path));
-        const own = specifiers.filter(name => name.startsWith("."));
+        const isFile = (file: string): boolean =>
+            statSync(join(this.folder, file), { throwIfNoEntry: false })?.isFile() ?? false;
         return {
             hash,
-            imports: own.flatMap(name => this.#resolve(posix.join(posix.dirname(path), name.replace(/\?.*/, "")))),
+            imports: specifiers.flatMap(name => resolveImport(path, name, isFile) ?? []),
             packages: specifiers
-                .filter(name => !own.includes(name) && !isBuiltin(name))
+                .filter(name => !name.startsWith(".") && !isBuiltin(name))
                 .flatMap(name => PACKAGE.exec(name)?.[0] ?? []),
         };
-    }
-
-    #resolve(target: string): string[] {
-        const isFile = (path: string): boolean | undefined =>
-            statSync(join(this.folder, path), { throwIfNoEntry: false })?.isFile();
-        const found = ENDINGS.map(ending => target + ending).find(isFile);
-        return found === undefined ? [] : [found];
     }
 }
 

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { parse, type AnyNode } from "acorn";
 import { transformSync } from "esbuild";
+import { scanImports } from "./imports";
 import { withoutWording, type Ignored } from "./wording";
 
 export interface Module {
@@ -27,15 +28,15 @@ function specifierOf(node: AnyNode): AnyNode | null | undefined {
 export function describeModule(source: string, ignored: Ignored): Module {
     const { code } = transformSync(source, { loader: "ts", target: "esnext" });
     const program = parse(code, { ecmaVersion: "latest", sourceType: "module" });
-    const specifiers = new Map<AnyNode, string>();
+    const paths = new Map<AnyNode, string>();
 
     function visit(value: unknown, parent: AnyNode): unknown {
         if (Array.isArray(value)) return value.map(item => visit(item, parent));
         if (!isNode(value)) return typeof value === "bigint" ? String(value) : value;
         // without its folder, so that moving files changes no hash
-        if (specifiers.has(value)) return basename(specifiers.get(value)!);
+        if (paths.has(value)) return basename(paths.get(value)!);
         const specifier = specifierOf(value);
-        if (specifier?.type === "Literal") specifiers.set(specifier, String(specifier.value));
+        if (specifier?.type === "Literal") paths.set(specifier, String(specifier.value));
         const counted = withoutWording(value, parent, ignored);
         if (!isNode(counted)) return visit(counted, value);
         return Object.entries(counted)
@@ -43,5 +44,8 @@ export function describeModule(source: string, ignored: Ignored): Module {
             .map(([name, child]) => [name, visit(child, value)]);
     }
 
-    return { hash: shortHash(JSON.stringify(visit(program, program))), specifiers: [...specifiers.values()] };
+    return {
+        hash: shortHash(JSON.stringify(visit(program, program))),
+        specifiers: scanImports(code).map(({ specifier }) => specifier),
+    };
 }

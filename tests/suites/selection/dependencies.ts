@@ -3,12 +3,11 @@
  * such as `join(root, "vm-images/agent")`. When in doubt it finds too much.
  */
 import { dirname, join } from "node:path";
+import { resolveImport, scanImports } from "../../../src/host/fingerprint/imports";
 
 export const isSource = (path: string): boolean => /\.(ts|svelte|m?js)$/.test(path);
 
-const IMPORT = /\b(?:import|export)\s+(type\s)?(?:[^"';]*?\sfrom\s*)?"(\.[^"?]*)[^"]*"|\bimport\(\s*"(\.[^"?]*)/g;
 const LITERAL = /["`]([\w./-]+)(?=["`]|\$\{)/g;
-const ENDINGS = ["", ".ts", ".svelte", "/index.ts"];
 
 export interface Edges {
     /** Modules that are loaded at run time. */
@@ -48,16 +47,19 @@ export class Dependencies {
     #scan(path: string): Edges {
         const edges: Edges = { imports: [], types: [], named: [] };
         const source = this.read(path);
-        for (const [, type, name, dynamic] of source.matchAll(IMPORT)) {
-            const target = join(dirname(path), name ?? dynamic!);
-            const file = ENDINGS.map(ending => target + ending).find(one => this.#files.has(one));
-            if (file !== undefined) edges[type ? "types" : "imports"].push(file);
+        const imported = new Set<string>();
+        for (const { specifier, typeOnly } of scanImports(source, path)) {
+            const file = resolveImport(path, specifier, one => this.#files.has(one));
+            if (file === undefined) continue;
+            edges[typeOnly ? "types" : "imports"].push(file);
+            imported.add(specifier);
         }
-        for (const line of source.replace(IMPORT, "").split("\n")) {
+        for (const line of source.split("\n")) {
             if (/^\s*(\/?\*|\/\/)/.test(line)) continue;
             // "src" and ".." are paths only where the line says from where
             const anchored = /\broot\b|import\.meta/.test(line);
             for (const [, literal] of line.matchAll(LITERAL)) {
+                if (imported.has(literal!)) continue;
                 if (!anchored && !/\w\/\w/.test(literal!)) continue;
                 const places = [literal!, join(dirname(path), literal!)].map(one => one.replace(/\/$/, ""));
                 edges.named.push(...places.filter(one => this.#files.has(one) || this.#folders.has(one)));
