@@ -1,5 +1,5 @@
 /** Solves one lesson in fresh machines and tells how it goes. */
-import { turns } from "../image-builder/workshop/turns";
+import pLimit from "p-limit";
 import type { Lesson } from "../lesson/lesson";
 import { FreshMachines } from "./fresh-machines";
 import { InTurn } from "./in-turn";
@@ -71,7 +71,7 @@ export async function solveLesson(
     {
         signal,
         open = one => openTarget(one, { native, signal }),
-        inRoom = turns(1),
+        inRoom = pLimit(1),
         variants = [],
         classmate,
     }: SolvingOptions = {},

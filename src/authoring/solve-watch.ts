@@ -1,6 +1,6 @@
 /** Solves lessons again while their author works on them. */
+import pLimit, { type LimitFunction } from "p-limit";
 import { DrydockError, isAbort } from "../base/errors";
-import { turns } from "../image-builder/workshop/turns";
 import { formatProblems } from "./lint";
 import { followedPart, solvedPart } from "./passes/solved-part";
 import type { Choice, ChosenLesson } from "./solve-choice";
@@ -26,11 +26,11 @@ interface Attempt {
 /** `look` begins to solve each lesson that has changed since it was called last, and gives up the attempt before it. */
 export class SolveWatch {
     readonly #attempts = new Map<string, Attempt>();
-    readonly #turn: ReturnType<typeof turns>;
+    readonly #turn: LimitFunction;
     #looking: Promise<void> = Promise.resolve();
 
     constructor(private readonly options: WatchOptions) {
-        this.#turn = turns(options.jobs);
+        this.#turn = pLimit(options.jobs);
     }
 
     /** Resolves when everything that has to be solved has begun, or waits for its turn. */

@@ -2,6 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
+import pLimit from "p-limit";
 import type { Command } from "./command";
 import { ensurePacks, setUpUnlessFixed } from "./set-up";
 import { callerPath, writeOutput } from "../host/caller-path";
@@ -29,7 +30,6 @@ import { costsTable, keptSizes } from "../authoring/solve-costs";
 import { solveLesson, type SolvedLesson, type SolveNews } from "../authoring/solve-lesson";
 import { isOwnCourse, solveQuickly } from "../authoring/solve-quickly";
 import { createReporter, type Reporter, type StageReport } from "../image-builder/workshop/reporter";
-import { turns } from "../image-builder/workshop/turns";
 
 const LONGEST_PAUSE_SECONDS = 3_600;
 
@@ -166,7 +166,7 @@ async function solveAll(
     await ensurePacksOf(wanted, record ? packs => setUpUnlessFixed({ image: true, packs }) : ensurePacks);
     if (quick && wanted.some(({ course }) => !isOwnCourse(course)))
         voice.say("Another course than Drydock's own runs in the VM, unless you pass --native: see --help.\n");
-    const inRoom = turns(jobs);
+    const inRoom = pLimit(jobs);
     const stop = new AbortController();
     const solveOne = async (chosen: ChosenLesson): Promise<SolvedLesson> => {
         const { lesson, variants, classmate } = chosen;
@@ -191,7 +191,7 @@ async function solveAll(
         return solved;
     };
     // otherwise each lesson's run by its text would wait behind all other lessons, and so would its record
-    const inTurn = turns(jobs);
+    const inTurn = pLimit(jobs);
     try {
         return await Promise.all(wanted.map(chosen => inTurn(() => solveOne(chosen))));
     } catch (thrown) {

@@ -2,6 +2,7 @@
  * The mirror's only way to the network: anonymous GET requests to one upstream. Students read its errors, so they name
  * no address; the cause does, for the server's terminal.
  */
+import pLimit from "p-limit";
 import { DrydockError } from "../base/errors";
 import { notMirrored } from "../internet/mirror/mirror";
 
@@ -37,8 +38,7 @@ const LONGEST_TEXT = 100 << 20;
 const MOST_TEXTS = 8;
 
 export class UpstreamClient {
-    #reading = 0;
-    readonly #waiting: (() => void)[] = [];
+    readonly #reading = pLimit(MOST_TEXTS);
     readonly #origins: ReadonlySet<string>;
 
     /** `closed` cancels all requests. */
@@ -86,16 +86,10 @@ export class UpstreamClient {
     }
 
     async text(address: string, accept?: string): Promise<{ url: URL; text: string }> {
-        if (this.#reading < MOST_TEXTS) this.#reading++;
-        else await new Promise<void>(resolve => this.#waiting.push(resolve));
-        try {
+        return this.#reading(async () => {
             const { url, body } = await this.get(address, accept);
             return { url, text: await this.#textOf(body) };
-        } finally {
-            const next = this.#waiting.shift();
-            if (next) next();
-            else this.#reading--;
-        }
+        });
     }
 
     /** For content that is not in the form that its protocol has. */

@@ -1,9 +1,9 @@
 /** Verifies the challenges of a class, several at a time. */
+import pLimit from "p-limit";
 import type { GradedStudent } from "../grades/grades";
 import { pointsOf, type Mark } from "../grades/marks";
 import { readFrozen } from "../host/frozen/folder";
 import { withFrozenCourses } from "../host/frozen/scope";
-import { turns } from "../image-builder/workshop/turns";
 import type { SourceCatalog, SourceLesson } from "./catalog";
 import type { VerdictFile } from "./verdict-file";
 import { verify, type VerifyOptions } from "./verify";
@@ -36,7 +36,7 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
     if (due.length === 0) return;
     await options.prepare([...new Set(due.map(({ lesson }) => lesson))]);
     say(`Replaying ${due.length} ${due.length === 1 ? "challenge" : "challenges"}. Each takes a few minutes.`);
-    const inTurn = turns(options.jobs);
+    const inTurn = pLimit(options.jobs);
     let done = 0;
     await Promise.all(
         due.map(({ student, mark, lesson, key }) =>

@@ -1,10 +1,10 @@
 /** Decides when a student's work is sent and fetched, and keeps trying while the server is away. */
+import pLimit, { type LimitFunction } from "p-limit";
 import * as v from "valibot";
 import { abortable } from "../../base/abort";
 import { encodeText } from "../../base/bytes";
 import { asDrydockError, type DrydockError } from "../../base/errors";
 import { Lifetime, type Stop } from "../../base/lifetime";
-import { Queue } from "../../base/queue";
 import { Store } from "../../base/store";
 import { lessonId } from "../fields";
 import type { ParsedRequest } from "../routes";
@@ -56,8 +56,8 @@ export class Sync extends Store<SyncState> {
     readonly #unmerged = new Set<string>();
     readonly #refusals = new Map<string, DrydockError>();
     /** By lesson, so that opening one does not wait for another's upload. */
-    readonly #turns = new Map<string, Queue>();
-    readonly #rounds = new Queue();
+    readonly #turns = new Map<string, LimitFunction>();
+    readonly #rounds = pLimit(1);
     readonly #stopped = new AbortController();
     #changes = 0;
     #blocked: DrydockError | undefined;
@@ -87,7 +87,7 @@ export class Sync extends Store<SyncState> {
         this.#stale.add(lesson.id);
         try {
             await forgetLost(exchange);
-            const turn = this.#turnOf(lesson.id).run(async () => {
+            const turn = this.#turnOf(lesson.id)(async () => {
                 signal.throwIfAborted();
                 await (pulling = pull(exchange, { ...this.parts, start: startFiles(lesson) }));
             });
@@ -146,7 +146,7 @@ export class Sync extends Store<SyncState> {
     }
 
     #round(): Promise<void> {
-        return this.#rounds.run(async () => {
+        return this.#rounds(async () => {
             clearTimeout(this.#timer?.id);
             this.#timer = undefined;
             this.#blocked = await this.#sendDue();
@@ -162,9 +162,7 @@ export class Sync extends Store<SyncState> {
     async #sendDue(): Promise<DrydockError | undefined> {
         for (const [lesson, change] of [...this.#due]) {
             if (this.#stopped.signal.aborted) return this.#blocked;
-            const refusal = await this.#turnOf(lesson)
-                .run(() => this.#exchange(lesson))
-                .catch(asProblem);
+            const refusal = await this.#turnOf(lesson)(() => this.#exchange(lesson)).catch(asProblem);
             if (this.#stopped.signal.aborted) return this.#blocked;
             if (refusal && stopsEverything(refusal)) return refusal;
             if (refusal) this.#refusals.set(lesson, refusal);
@@ -197,8 +195,8 @@ export class Sync extends Store<SyncState> {
         return again.refusal;
     }
 
-    #turnOf(lesson: string): Queue {
-        if (!this.#turns.has(lesson)) this.#turns.set(lesson, new Queue());
+    #turnOf(lesson: string): LimitFunction {
+        if (!this.#turns.has(lesson)) this.#turns.set(lesson, pLimit(1));
         return this.#turns.get(lesson)!;
     }
 

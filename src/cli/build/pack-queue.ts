@@ -2,7 +2,7 @@
  * The order in which a server's packs are built. The background works through its list, one pack at a time. A pack that
  * a student waits for does not queue behind that: it is built beside it, in the order of the requests.
  */
-import { Queue } from "../../base/queue";
+import pLimit from "p-limit";
 import { briefCauseOf, causeOf } from "./failures";
 
 export interface PackWork {
@@ -20,8 +20,8 @@ export const RETRY_AFTER = 30_000;
 export class PackQueue {
     readonly #statuses = new Map<string, QueuedPack>();
     readonly #failedAt = new Map<string, number>();
-    readonly #background = new Queue();
-    readonly #requests = new Queue();
+    readonly #background = pLimit(1);
+    readonly #requests = pLimit(1);
     /** Requested and not finished, in order. */
     readonly #requested = new Set<string>();
     #isStopped = false;
@@ -43,8 +43,8 @@ export class PackQueue {
     async start(names: readonly string[]): Promise<void> {
         for (const name of names)
             if (this.#statuses.get(name)?.state !== "building") this.#statuses.set(name, { state: "queued" });
-        await Promise.all(names.map(name => this.#background.run(() => this.#build(name, false))));
-        await this.#requests.run(async () => undefined);
+        await Promise.all(names.map(name => this.#background(() => this.#build(name, false))));
+        await this.#requests(async () => undefined);
     }
 
     want(name: string): void {
@@ -53,7 +53,7 @@ export class PackQueue {
         if (state === "failed" && this.#now() < this.#failedAt.get(name)! + RETRY_AFTER) return;
         this.#statuses.set(name, { state: "queued" });
         this.#requested.add(name);
-        void this.#requests.run(async () => {
+        void this.#requests(async () => {
             await this.#build(name, true);
             this.#requested.delete(name);
         });

@@ -1,5 +1,5 @@
 /** The points of the machine in this thread: starts it from one, and takes new ones. */
-import { Queue } from "../../base/queue";
+import pLimit from "p-limit";
 import type { ChunkStore } from "../disk/chunk-store";
 import type { GuestDisk } from "../disk/guest-disk";
 import { noPointStorage, pointOfOtherImage } from "../errors";
@@ -52,8 +52,8 @@ export class MachinePoints {
     readonly #chunks: MachineParts["chunks"];
     readonly #basis: PointBasis;
     readonly #maker: PointMaker;
-    readonly #taking = new Queue();
-    readonly #writing = new Queue();
+    readonly #taking = pLimit(1);
+    readonly #writing = pLimit(1);
     /** The files of the prebuilt checkpoint, until the first write. */
     #prebuilt: NamedFile[] = [];
 
@@ -138,7 +138,7 @@ export class MachinePoints {
      */
     async keep(label: PointLabel, standStill: StandStill, page: () => Promise<string>): Promise<KeptPoint> {
         for (;;) {
-            const taken = await this.#taking.run(async () => {
+            const taken = await this.#taking(async () => {
                 try {
                     return await this.#take(label, standStill, page);
                 } catch (thrown) {
@@ -146,7 +146,7 @@ export class MachinePoints {
                     throw thrown;
                 }
             });
-            const point = await this.#writing.run(() => this.#write(taken));
+            const point = await this.#writing(() => this.#write(taken));
             // without one, points that it counted on have been removed meanwhile: the next draft has everything
             if (point) return point;
         }

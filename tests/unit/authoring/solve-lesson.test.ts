@@ -1,10 +1,10 @@
+import pLimit from "p-limit";
 import { describe, expect, test } from "vitest";
 import { agentGone, agentSilent } from "../../../src/agent/failures";
 import { solveLesson } from "../../../src/authoring/solve-lesson";
 import type { OpenTarget } from "../../../src/authoring/solve-target";
 import { parseCourse } from "../../../src/lesson/parse";
 import { course, kinds } from "../lesson/fixture";
-import { turns } from "../../../src/image-builder/workshop/turns";
 import { fakeTarget } from "./fake-target";
 
 const lesson = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
@@ -82,7 +82,7 @@ test.each([1, 2])("with room for %d machines it uses as many, and tells of one r
         };
     };
     const news = { say: (text: string) => void (said += text), progress: () => undefined };
-    const options = { open: machine, inRoom: turns(room) };
+    const options = { open: machine, inRoom: pLimit(room) };
     const solved = await solveLesson(lesson, { ...how, runs: 2 }, news, options);
     expect(solved.steps.map(({ run, step }) => `${run} ${step}`)).toEqual(["1 write", "1 build", "2 write", "2 build"]);
     expect(most).toBe(room);

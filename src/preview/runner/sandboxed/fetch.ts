@@ -1,17 +1,17 @@
 /** `fetch` over the link. All other ways to load something are built on it. */
+import pLimit from "p-limit";
 import { type BodyMessage, receiveBody } from "../../body";
 import { installCookies } from "../../shims/cookies";
 import { loopbackOf } from "../../route";
 import { LARGEST_BODY } from "../limits";
 import type { ResponseHead } from "../protocol";
 import { address, given, pageLink, post, resolve } from "./context";
-import { limited } from "./limited";
 
 const nativeFetch = fetch.bind(window);
 const updateCookies = installCookies(pageLink, given.cookies, () => address.url.pathname);
 
 /** Requests that wait for their response's head. Browsers queue them too, and a small server drops a crowd. */
-const inTurn = limited(16);
+const inTurn = pLimit(16);
 
 export async function guestFetch(input: RequestInfo | URL, init?: RequestInit): Promise<Response> {
     const request = new Request(input instanceof Request ? input : (resolve(String(input)) ?? input), init);

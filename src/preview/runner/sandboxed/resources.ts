@@ -1,10 +1,10 @@
 /** Loads the guest's images, style sheets and scripts into blobs, since the policy lets the browser load nothing else. */
+import pLimit from "p-limit";
 import { type Bytes, readAll } from "../../../base/bytes";
 import { messageOf } from "../../../base/errors";
 import { LARGEST_BODY } from "../limits";
 import { baseUrl, decode, guestResource } from "./context";
 import { guestFetch } from "./fetch";
-import { limited } from "./limited";
 import { rewriteScript } from "./rewrite-script";
 import { rewriteCss } from "./rewrite-urls";
 
@@ -15,7 +15,7 @@ const FAILED = "blob:null/failed";
 const DEEPEST_IMPORT = 5;
 
 /** A browser's connections to one server. */
-const inTurn = limited(6);
+const inTurn = pLimit(6);
 
 /** Bytes of images and media that are kept for reuse. A page that reloads a chart for hours must not fill the memory. */
 const CACHE_BYTES = 256 << 20;
