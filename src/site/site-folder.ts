@@ -3,11 +3,11 @@
  * what a run is about to write. No other file is ever replaced or deleted.
  */
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, rmdir, stat, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../base/errors";
-import { takeLock } from "../vm/node/folder-lock";
+import { folderId, tryLock } from "../base/node/process-lock";
 import { measure } from "./content";
 import { isSitePath, parseSiteFile, SITE_FILE, type SiteFile, type StoredFile } from "./site-file";
 
@@ -127,13 +127,10 @@ function parseJournal(folder: string, text: string): string[] {
     }
 }
 
-/** The lock ends with its process. Only Linux and Windows have such names; elsewhere two runs at once are not noticed. */
+/** On macOS two runs at once are not noticed: a lock file would be published with the site. */
 async function lock(folder: string): Promise<() => void> {
-    const prefix = ({ linux: "\0", win32: "\\\\.\\pipe\\" } as Record<string, string>)[process.platform];
-    if (prefix === undefined) return () => undefined;
-    const { dev, ino } = await stat(folder, { bigint: true });
-    const held = await takeLock(`${prefix}drydock-site-${dev}-${ino}`);
+    const held = await tryLock(`site-${await folderId(folder)}`);
     if (!held)
         throw new DrydockError("site.busy", `Another command is writing ${folder}.`, "Wait until it has finished.");
-    return () => void held.close();
+    return held.close;
 }

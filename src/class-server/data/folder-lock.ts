@@ -1,14 +1,10 @@
-/**
- * One server per data folder. Node has no file locks, so this holds something that the system releases when the
- * process dies: a process that was killed never blocks the next, and one that is only suspended still does.
- */
-import { once } from "node:events";
-import { closeSync, constants, openSync, readdirSync, readlinkSync, rmSync, statSync, utimesSync } from "node:fs";
-import { createServer } from "node:net";
+/** One server per data folder, also where several computers share it. */
+import { closeSync, openSync, readdirSync, readlinkSync, rmSync, statSync, utimesSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { DrydockError } from "../../base/errors";
+import { folderId, tryLock } from "../../base/node/process-lock";
 import { hashOf } from "../secrets";
 
 /** The system's lock does not reach another computer or container, so the server also keeps touching a file. */
@@ -17,33 +13,12 @@ const TOUCH_MS = 1_000;
 /** Longer than the two seconds to which FAT rounds times. */
 const WATCH_MS = 5_000;
 
-/** From <fcntl.h> of macOS and the BSDs; Node passes it on, but has no name for it. */
-const O_EXLOCK = 0x20;
-
 const inUse = (folder: string, where: string) =>
     new DrydockError(
         "class.in-use",
         `Another class server is using ${folder} ${where}.`,
         "Stop it first, or give this class a folder of its own with --data.",
     );
-
-async function lockOnThisComputer(folder: string): Promise<() => void> {
-    try {
-        if (process.platform !== "linux" && process.platform !== "win32") {
-            const flags = constants.O_CREAT | constants.O_RDWR | constants.O_NONBLOCK | O_EXLOCK;
-            const descriptor = openSync(join(folder, "server.lock"), flags);
-            return () => closeSync(descriptor);
-        }
-        const { dev, ino } = statSync(folder, { bigint: true });
-        const name = `drydock-class-${dev}-${ino}`;
-        const socket = createServer(connection => connection.destroy()).unref();
-        await once(socket.listen(process.platform === "linux" ? `\0${name}` : `\\\\.\\pipe\\${name}`), "listening");
-        return () => void socket.close();
-    } catch (thrown) {
-        const isHeld = ["EADDRINUSE", "EAGAIN"].includes((thrown as NodeJS.ErrnoException).code ?? "");
-        throw isHeld ? inUse(folder, "on this computer") : thrown;
-    }
-}
 
 /** Abstract sockets belong to a network namespace. */
 function computerName(): string {
@@ -53,7 +28,8 @@ function computerName(): string {
 
 /** Resolves to the function that releases the folder. Rejects with "class.in-use". */
 export async function lockFolder(folder: string): Promise<() => void> {
-    const unlock = await lockOnThisComputer(folder);
+    const held = await tryLock(`class-${await folderId(folder)}`, join(folder, "server.lock"));
+    if (!held) throw inUse(folder, "on this computer");
     const own = join(folder, MARKER + computerName());
     const touch = () => {
         try {
@@ -65,7 +41,7 @@ export async function lockFolder(folder: string): Promise<() => void> {
     const timer = setInterval(touch, TOUCH_MS).unref();
     const release = () => {
         clearInterval(timer);
-        unlock();
+        held.close();
         rmSync(own, { force: true });
     };
     try {

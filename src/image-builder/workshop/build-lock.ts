@@ -2,44 +2,26 @@
  * Two builds of the same thing would write to the same folder, so the second waits for the first. The lock is no file:
  * it ends with its process, however that ends.
  */
-import { once } from "node:events";
-import { mkdir, stat } from "node:fs/promises";
-import { connect } from "node:net";
+import { mkdir } from "node:fs/promises";
 import { delay } from "../../base/abort";
+import { folderId, isLocked, tryLock, type ProcessLock } from "../../base/node/process-lock";
 import { cacheFolder } from "../../host/cache";
-import { takeLock } from "../../vm/node/folder-lock";
 import type { Reporter } from "./reporter";
 import { stageOfFolder, stageWords } from "./stage-words";
 
 /** Milliseconds. */
 const POLL = 200;
 
-async function addressOf(name: string): Promise<string> {
-    const { dev, ino } = await stat(cacheFolder(), { bigint: true });
-    return `\0drydock-${dev}-${ino}-${name.slice(-60)}`;
-}
+const lockName = async (name: string): Promise<string> => `${await folderId(cacheFolder())}-${name.slice(-60)}`;
 
 /** `name`: of a folder in the cache. undefined: another build has the lock. */
-export async function tryBuildLock(name: string): Promise<{ close(): void } | undefined> {
-    // stages are built on Linux only; elsewhere there is nobody to wait for
-    if (process.platform !== "linux") return { close: () => undefined };
+export async function tryBuildLock(name: string): Promise<ProcessLock | undefined> {
     await mkdir(cacheFolder(), { recursive: true });
-    return takeLock(await addressOf(name));
+    return tryLock(await lockName(name));
 }
 
-/** Whether some process has the lock. It is not taken for the test, so no build has to wait. The cache must exist. */
-export async function isBuildLocked(name: string): Promise<boolean> {
-    if (process.platform !== "linux") return false;
-    const socket = connect(await addressOf(name));
-    try {
-        await once(socket, "connect");
-        return true;
-    } catch {
-        return false; // nobody listens
-    } finally {
-        socket.destroy();
-    }
-}
+/** The cache must exist. */
+export const isBuildLocked = async (name: string): Promise<boolean> => isLocked(await lockName(name));
 
 export async function withBuildLock<T>(
     name: string,

@@ -55,7 +55,7 @@ describe("build lock", () => {
     });
 
     test("the lock of a process that is killed is free again", async () => {
-        const hold = `import("./src/image-builder/workshop/build-lock.ts").then(m => m.tryBuildLock("disk")).then(() => console.log("held"))`;
+        const hold = `import("./src/image-builder/workshop/build-lock.ts").then(m => m.tryBuildLock("disk")).then(() => console.log("held")); process.stdin.resume()`;
         const holder = spawn(process.execPath, ["--import", "tsx", "-e", hold]);
         await once(holder.stdout, "data");
         expect(await tryBuildLock("disk")).toBeUndefined();
