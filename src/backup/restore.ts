@@ -1,11 +1,12 @@
 /** Merges a backup into what the browser holds. It only adds, so a restore that was cut off can be repeated. */
 import { asDrydockError, DrydockError } from "../base/errors";
+import { lastPassed, mergeProgress, recordOf, versionsOf } from "../engine/merge-progress";
 import { SavedRecordings } from "../hand-in/recorder/saved-recordings";
 import type { Storage } from "../storage/memory";
 import { isLessonId, type Backup, type Files, type LessonBackup } from "./backup-file";
 import { lessonBackup } from "./create-backup";
 import { mergeFiles, type Conflict } from "./merge-files";
-import { countPassed, lastPassed, mergeProgress, readVersions } from "./merge-progress";
+import { countPassed, readVersions } from "./read-versions";
 
 export interface RestoreOptions {
     /** No lesson of it may be open in this page: its engine would save over what is restored. */
@@ -98,10 +99,12 @@ async function restoreLesson(
         }
     }
     if (recordings) await new SavedRecordings(storage.workspace).add(id, recordings);
-    const merged = incoming.versions.length > 0 && mergeProgress(id, here.versions, incoming.versions);
-    if (merged) {
+    if (incoming.versions.length > 0) {
+        const backedUp = recordOf(id, incoming.versions);
+        const merged = mergeProgress(here.versions.length > 0 ? recordOf(id, here.versions) : backedUp, backedUp);
         if (here.unreadable) await storage.progress.setAside(id);
-        await storage.progress.save(merged);
+        // the highest version is the current one, also after an old backup
+        await storage.progress.save(recordOf(id, versionsOf(merged)));
         restored.steps = incoming.versions.flatMap(({ version, passed }) => {
             const known = here.versions.find(one => one.version === version)?.passed ?? {};
             return Object.entries(passed).flatMap(([step, { at }]) =>

@@ -1,8 +1,9 @@
 /** Between the browser's progress records and what the LMS stores. */
-import type { ProgressSubject } from "../engine/progress";
-import { hadHelp, helpUsed, withHelp } from "../engine/scoring/help";
+import { mergeProgress } from "../engine/merge-progress";
+import { noProgress, type ProgressSubject } from "../engine/progress";
+import { hadHelp, helpUsed } from "../engine/scoring/help";
 import { scoreOf, sumPoints } from "../engine/scoring/score";
-import type { StoredProgress } from "../storage/stores";
+import type { StepHelp, StoredProgress } from "../storage/stores";
 import type { Report } from "./protocol";
 import { stepKey, writeSuspendData, type StepResult, type Suspended } from "./suspend-data";
 
@@ -21,11 +22,12 @@ export function withResults(
     results: Suspended["steps"],
     now: number,
 ): StoredProgress {
-    let merged = progress;
+    const passed: StoredProgress["passed"] = {};
+    const help: Record<string, StepHelp> = {};
     for (const { id } of lesson.steps) {
         const result = results.get(stepKey(lesson, id));
         if (!result) continue;
-        const here = resultOf(merged, id);
+        const here = resultOf(progress, id);
         const guesses = Array.from(
             { length: result.wrongGuesses - here.wrongGuesses },
             (_, index) => `#${here.wrongGuesses + index + 1}`,
@@ -34,12 +36,12 @@ export function withResults(
             result.solution !== undefined && here.solution !== result.solution && here.solution !== "applied";
         if (guesses.length > 0 || moreSolution || result.hints > here.hints) {
             const wrong: Record<string, string[]> = guesses.length > 0 ? { [UNKNOWN_QUESTION]: guesses } : {};
-            merged = { ...merged, ...withHelp(merged, id, { hints: result.hints, solution: result.solution, wrong }) };
+            help[id] = { hints: result.hints, solution: result.solution, wrong };
         }
-        if (result.passed && !here.passed)
-            merged = { ...merged, passed: { ...merged.passed, [id]: { at: now, attempts: 1 } } };
+        if (result.passed && !here.passed) passed[id] = { at: now, attempts: 1 };
     }
-    return merged;
+    if (Object.keys({ ...passed, ...help }).length === 0) return progress;
+    return mergeProgress(progress, { ...noProgress(lesson), passed, help }, "saved");
 }
 
 function resultOf(progress: StoredProgress, step: string): StepResult {

@@ -1,6 +1,6 @@
 /** A signed-in student's connection to the class. */
 import { Store } from "../../base/store";
-import { mergeProgress } from "../../class/merge-progress";
+import { mergeProgress } from "../../engine/merge-progress";
 import type { StudentView } from "../../class/model";
 import type { StoredProgress } from "../../storage/stores";
 import type { SyncStatus } from "../../ui/class/classroom";

@@ -1,5 +1,5 @@
 /** A student's result in a lesson: the graded record, scored against the instructor's copy, with the overrides. */
-import { versionsOf } from "../../class/merge-progress";
+import { versionsOf } from "../../engine/merge-progress";
 import type { Lateness, Result, StepResult } from "../../class/model";
 import { noProgress } from "../../engine/progress";
 import { hadHelp } from "../../engine/scoring/help";

@@ -1,6 +1,6 @@
 /** A student's progress per lesson: what their pages resume from, and the record that is graded. */
 import { LIMITS } from "../../class/limits";
-import { mergeProgress, versionsOf } from "../../class/merge-progress";
+import { mergeProgress, versionsOf } from "../../engine/merge-progress";
 import type { SavedProgress } from "../../class/work";
 import { carriedOver } from "../../engine/scoring/help";
 import type { StoredProgress } from "../../storage/stores";

@@ -2,7 +2,7 @@
 import type { ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { DrydockError } from "../../base/errors";
-import { versionsOf } from "../../class/merge-progress";
+import { versionsOf } from "../../engine/merge-progress";
 import type { Lateness, Result } from "../../class/model";
 import { NOTES_HEADER, type ParsedRequest } from "../../class/routes";
 import { sumPoints } from "../../engine/scoring/score";

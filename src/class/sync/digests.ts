@@ -1,7 +1,7 @@
 /** How the sync tells whether two versions of something are the same. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { encodeText, toHex } from "../../base/bytes";
-import { versionsOf } from "../merge-progress";
+import { versionsOf } from "../../engine/merge-progress";
 import { hadHelp, helpUsed } from "../../engine/scoring/help";
 import type { TranscriptEntry } from "../../engine/transcript";
 import type { StoredProgress } from "../../storage/stores";

@@ -1,7 +1,7 @@
 /** Brings what a student did in a lesson on other computers into this browser. It loses neither side's changes. */
 import { fromBase64 } from "../../base/bytes";
 import { LIMITS } from "../limits";
-import { mergeProgress } from "../merge-progress";
+import { mergeProgress } from "../../engine/merge-progress";
 import { conflictPath, type FileEntry, type SavedFile, type SavedProgress } from "../work";
 import type { TranscriptEntry } from "../../engine/transcript";
 import { entryKey, fileDigest, progressDigest } from "./digests";

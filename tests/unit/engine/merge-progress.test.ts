@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { mergeProgress } from "../../../src/class/merge-progress";
+import { mergeProgress } from "../../../src/engine/merge-progress";
 import { helpUsed } from "../../../src/engine/scoring/help";
 import { progressIn } from "../../class/students";
 
@@ -24,14 +24,25 @@ describe("merging two computers' progress", () => {
         expect(merged.passed).toEqual({ one: { at: 10, attempts: 1 }, two: { at: 20, attempts: 1 } });
     });
 
-    test("adds up the help before a pass, and none after it", () => {
+    test("adds up the help of both, also where one has passed without it", () => {
         expect(helpUsed(merged, "two")).toMatchObject({ hints: 1, wrongGuesses: 2 });
-        expect(helpUsed(merged, "one")).toMatchObject({ hints: 0, solutionsShown: 0 });
+        expect(helpUsed(merged, "one")).toMatchObject({ hints: 3, solutionsShown: 1 });
     });
 
     test("keeps the first prediction, and the answers of the side that is named", () => {
         expect(merged).toMatchObject({ predictions: { p: "first" }, answers: { a: "saved", b: "new" } });
         expect(mergeProgress(saved, incoming, "incoming").answers.a).toBe("incoming");
+    });
+
+    test("keeps the higher count of attempts", () => {
+        const tried = progress({}, { passed: { one: { at: 1, attempts: 4 } } });
+        expect(mergeProgress(saved, tried).passed.one).toEqual({ at: 10, attempts: 4 });
+        expect(mergeProgress(tried, saved).passed.one).toEqual({ at: 1, attempts: 4 });
+    });
+
+    test("takes the answers of the side that passed last, if none is named", () => {
+        expect(mergeProgress(saved, incoming).answers.a).toBe("incoming");
+        expect(mergeProgress(incoming, saved).answers.a).toBe("incoming");
     });
 
     test("changes nothing the second time", () => {
