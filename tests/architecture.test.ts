@@ -11,10 +11,10 @@ const allowed: Record<string, readonly string[]> = {
     lesson: ["base"],
     internet: ["base"],
     storage: ["base"],
-    vm: ["base"],
-    agent: ["vm", "base"],
-    docker: ["agent", "vm", "base"],
-    guest: ["docker", "agent", "vm", "base"],
+    machine: ["base"],
+    agent: ["machine", "base"],
+    docker: ["agent", "machine", "base"],
+    guest: ["docker", "agent", "machine", "base"],
     workspace: ["storage", "agent", "lesson", "base"],
     faults: ["docker", "agent", "base"],
     cluster: ["faults", "docker", "agent", "base"],
@@ -23,7 +23,7 @@ const allowed: Record<string, readonly string[]> = {
     laptop: ["base"],
     engine: ["checks", "workspace", "storage", "guest", "docker", "agent", "lesson", "base"],
     backup: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
-    offline: ["site", "vm", "lesson", "internet", "base"],
+    offline: ["site", "machine", "lesson", "internet", "base"],
     class: ["engine", "workspace", "storage", "lesson", "base", "hand-in"],
     scorm: ["engine", "storage", "base"],
     preview: ["agent", "base"],
@@ -46,7 +46,7 @@ const allowed: Record<string, readonly string[]> = {
         "guest",
         "docker",
         "agent",
-        "vm",
+        "machine",
         "lesson",
         "internet",
         "base",
@@ -70,13 +70,13 @@ const allowed: Record<string, readonly string[]> = {
         "guest",
         "docker",
         "agent",
-        "vm",
+        "machine",
         "lesson",
         "internet",
         "base",
     ],
-    host: ["guest", "docker", "agent", "vm", "internet", "base"],
-    "image-builder": ["host", "guest", "docker", "agent", "vm", "internet", "base"],
+    host: ["guest", "docker", "agent", "machine", "internet", "base"],
+    "image-builder": ["host", "guest", "docker", "agent", "machine", "internet", "base"],
     server: ["host", "base"],
     mirror: ["image-builder", "server", "host", "internet", "base"],
     "class-server": [
@@ -103,13 +103,13 @@ const allowed: Record<string, readonly string[]> = {
         "guest",
         "docker",
         "agent",
-        "vm",
+        "machine",
         "lesson",
         "internet",
         "base",
     ],
-    licenses: ["image-builder", "host", "vm", "internet", "base"],
-    site: ["scorm", "lesson", "licenses", "image-builder", "server", "host", "vm", "internet", "base"],
+    licenses: ["image-builder", "host", "machine", "internet", "base"],
+    site: ["scorm", "lesson", "licenses", "image-builder", "server", "host", "machine", "internet", "base"],
     portable: ["host", "base"],
     verify: [
         "authoring",
@@ -124,7 +124,7 @@ const allowed: Record<string, readonly string[]> = {
         "guest",
         "docker",
         "agent",
-        "vm",
+        "machine",
         "lesson",
         "internet",
         "base",
@@ -145,7 +145,7 @@ const allowed: Record<string, readonly string[]> = {
         "host",
         "checks",
         "lesson",
-        "vm",
+        "machine",
         "internet",
         "base",
     ],
@@ -153,14 +153,14 @@ const allowed: Record<string, readonly string[]> = {
 
 /** The one folder that owns each outside package which shapes the code around it. */
 const owners: Record<string, readonly string[]> = {
-    v86: ["vm", "image-builder"],
+    v86: ["machine", "image-builder"],
     "monaco-editor": ["ui"],
     "@xterm/xterm": ["ui"],
     "@xyflow/svelte": ["ui"],
     svelte: ["ui", "app"],
     hono: ["internet"],
     yaml: ["lesson", "checks"],
-    zstddec: ["vm", "image-builder", "licenses"],
+    zstddec: ["machine", "image-builder", "licenses"],
     "workbox-precaching": ["offline"],
     "workbox-routing": ["offline"],
     re2js: ["checks"],
@@ -179,7 +179,8 @@ function* files(folder: string): Generator<string> {
 const importsOf = (file: string): string[] =>
     scanImports(readFileSync(file, "utf8"), file).map(({ specifier }) => specifier);
 
-const layerOf = (file: string) => relative(source, file).split("/")[0]!;
+/** `vm` is v86's side of `machine`. */
+const layerOf = (file: string) => relative(source, file).split("/")[0]!.replace(/^vm$/, "machine");
 
 describe("architecture", () => {
     const all = [...files(source)];

@@ -13,7 +13,7 @@ import { keptTranscripts } from "../storage/kept-transcripts";
 import type { Storage } from "../storage/memory";
 import type { StoredProgress } from "../storage/stores";
 import type { CollectedWork, HandIns } from "../ui/hand-in/hand-ins";
-import { startedFrom } from "../vm/machine";
+import { startedFrom } from "../machine/machine";
 import { isPath } from "../workspace/kept-files";
 import type { LessonChanges } from "./lesson-changes";
 import type { Lessons } from "./lessons";

@@ -5,9 +5,9 @@
 import start from "virtual:drydock-course";
 import { siteUrl } from "../base/site";
 import { courseOf, isPlayground, lessonPath, type MachineNeeds } from "../lesson/lesson-address";
-import { createBrowserMachine } from "../vm/browser-machine";
+import { createBrowserMachine } from "../machine/emulator/browser";
 import { parseAddress } from "../ui/address";
-import { preparedPath, type StartFrom } from "../vm/machine";
+import { preparedPath, type StartFrom } from "../machine/machine";
 import { isFramed, offerOwnTab } from "./framed";
 import { lastPoint } from "./last-machine";
 import { keptCourseIds, wantsStartPage } from "./several";
@@ -25,7 +25,7 @@ const createMachine = ({ memory, prepared }: MachineNeeds, boot?: StartFrom) =>
         prepared: prepared && preparedPath(prepared),
     });
 /** Not part of the first script: most visits need it later. */
-const openPoints = async () => (await import("../vm/kept/browser-points")).openPoints();
+const openPoints = async () => (await import("../machine/emulator/browser-checkpoints")).openPoints();
 /** Revalidated: a static host may not say how long a lesson can be cached, and browsers then guess. */
 const fetchFile = (path: string) => fetch(siteUrl(path), { cache: "no-cache" });
 

@@ -4,7 +4,7 @@
  */
 import { profileStorage } from "../base/profile";
 import type { Lesson } from "../lesson/lesson";
-import type { KeptPoint, KeptPoints } from "../vm/kept/points";
+import type { KeptPoint, KeptPoints } from "../machine/checkpoints";
 
 const KEY = "drydock.machine:";
 

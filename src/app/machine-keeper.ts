@@ -12,7 +12,7 @@ import { onlyLooks } from "../engine/lost-work";
 import type { Difference, KeepState, KeptMachine, KeptMachines, StorageSpace } from "../ui/kept/kept";
 import type { SandboxState } from "../ui/sandbox";
 import type { TerminalMemory } from "../ui/terminal/terminal-tab.svelte";
-import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../vm/kept/points";
+import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../machine/checkpoints";
 import { KeepTimes } from "./keep-times";
 import { readNote, writeNote } from "./last-machine";
 import type { LessonInHand } from "./open-lesson";

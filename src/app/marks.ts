@@ -1,5 +1,5 @@
 import { isAbort } from "../base/errors";
-import type { Machine } from "../vm/machine";
+import type { Machine } from "../machine/machine";
 
 /** Moments of the start, on the page's own timeline, for the benchmark and the end-to-end tests. Each is set once. */
 export type Moment = "shown" | "machine" | "files" | "prompt" | "engine" | "editor";
@@ -24,13 +24,13 @@ export interface TimedCommand {
 /** Records a command in a terminal as a measure "drydock:command", with its status and what the machine tells of it. */
 export function timeCommand(machine: Machine, command: string): TimedCommand {
     const start = performance.now();
-    const before = machine.statistics();
-    before.catch(() => undefined); // `end` reports it
+    const before = machine.tuning?.statistics();
+    before?.catch(() => undefined); // `end` reports it
     return {
         async end(code) {
             const end = performance.now();
             try {
-                const [first, last] = await Promise.all([before, machine.statistics()]);
+                const [first, last] = await Promise.all([before, machine.tuning?.statistics()]);
                 if (performance.getEntriesByName(MEASURE).length >= MEASURES_KEPT) performance.clearMeasures(MEASURE);
                 performance.measure(MEASURE, {
                     start,
@@ -38,8 +38,11 @@ export function timeCommand(machine: Machine, command: string): TimedCommand {
                     detail: {
                         command,
                         code,
-                        instructions: last.instructions - first.instructions,
-                        standstill: last.standstill,
+                        ...(first &&
+                            last && {
+                                instructions: last.instructions - first.instructions,
+                                standstill: last.standstill,
+                            }),
                     },
                 });
             } catch (thrown) {

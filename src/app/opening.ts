@@ -1,6 +1,6 @@
 import type { CourseStart, MachineNeeds } from "../lesson/lesson-address";
-import type { KeptPoints } from "../vm/kept/points";
-import type { Machine, StartFrom } from "../vm/machine";
+import type { KeptPoints } from "../machine/checkpoints";
+import type { Machine, StartFrom } from "../machine/machine";
 import type { FetchFile } from "./lessons";
 import type { Starting } from "./starting";
 

@@ -8,7 +8,7 @@ import type { EngineMemory, Gap } from "../engine/engine";
 import type { FileContent } from "../lesson/file-tree";
 import { readBack, written } from "../lesson/written-content";
 import type { TerminalMemory } from "../ui/terminal/terminal-tab.svelte";
-import type { KeptPoint, KeptPoints, Unreadable } from "../vm/kept/points";
+import type { KeptPoint, KeptPoints, Unreadable } from "../machine/checkpoints";
 import { setAside } from "./set-aside";
 
 export interface PageMemory {

@@ -1,7 +1,7 @@
 /** Puts a lesson where it was when its machine was kept. */
 import { DrydockError } from "../base/errors";
 import type { RecalledTerminal } from "../ui/terminal/terminal-tab.svelte";
-import type { MachineState } from "../vm/machine";
+import type { MachineState } from "../machine/machine";
 import { readNote, writeNote } from "./last-machine";
 import type { LessonInHand } from "./open-lesson";
 import type { PageMemory } from "./page-memory";

@@ -22,9 +22,9 @@ import { ownPythonHost } from "../internet/own-host";
 import type { GuestPorts } from "../preview/ask";
 import type { PreviewBridge } from "../preview/bridge";
 import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../ui/sandbox";
-import type { KeptPoint, PointLabel } from "../vm/kept/points";
-import { startedFrom, type Machine, type MachineState } from "../vm/machine";
-import { isBusy } from "../vm/busy";
+import type { KeptPoint, PointLabel } from "../machine/checkpoints";
+import { capability, startedFrom, type Machine, type MachineState } from "../machine/machine";
+import { isBusy } from "../machine/busy";
 import { takePrepared } from "../engine/prepared-lesson";
 import { GuestWatch } from "../guest/guest-watch";
 import { Lull } from "../guest/lull";
@@ -203,12 +203,12 @@ export class Session implements Sandbox {
             await Promise.race([this.#prompted.promise, delay(PROMPT_MILLISECONDS, abort.signal)]);
             await this.#lull.reached(LULL_MILLISECONDS, abort.signal);
             this.#calm.resolve();
-            machine.prefetch();
+            machine.tuning?.prefetch();
             lifetime.add(this.#watch.start(guest));
             await abortable(this.#lesson.lesson.scenes.calm(abort.signal), abort.signal);
             this.#watch.readCluster(); // the lesson's setup may have published ports
             // a cluster needs the CPU and the memory itself
-            if (!this.#needs.cluster) lifetime.add(this.#warmUp.start(guest));
+            if (machine.tuning && !this.#needs.cluster) lifetime.add(this.#warmUp.start(guest));
             this.#lesson.lesson.engine.checkSoon();
         } catch (thrown) {
             if (abort.signal.aborted || isAbort(thrown)) return;
@@ -236,19 +236,19 @@ export class Session implements Sandbox {
     }
 
     /**
-     * Keeps the machine as it is now. `page` adds what another page needs to go on from there. Rejects as `Machine.keep`
+     * Keeps the machine as it is now. `page` adds what another page needs to go on from there. Rejects as `Checkpoints.keep`
      * does, or if there is no machine.
      */
     async keep(label: PointLabel, page: (life: MachineLife) => string): Promise<KeptPoint> {
         const { machine } = await this.#guest.promise;
         await this.giveWay();
-        return machine.keep(label, () => page(this.#life));
+        return capability(machine, "checkpoints").keep(label, () => page(this.#life));
     }
 
     /** Whether the machine computes, as a server that waits does not. Takes a second. */
     async busy(): Promise<boolean> {
         const { machine } = await this.#guest.promise;
-        return isBusy(machine);
+        return isBusy(capability(machine, "tuning"));
     }
 
     /** What the machine was made for. */

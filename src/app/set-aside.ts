@@ -1,6 +1,6 @@
 /** Checkpoints that this page cannot use. They stay until the student removes them, and the student is told. */
 import { DrydockError } from "../base/errors";
-import type { KeptPoint, KeptPoints, Unreadable } from "../vm/kept/points";
+import type { KeptPoint, KeptPoints, Unreadable } from "../machine/checkpoints";
 import { readNote } from "./last-machine";
 
 type OpenPoints = () => Promise<KeptPoints>;

@@ -1,6 +1,6 @@
 import { DrydockError } from "../base/errors";
-import { findBase } from "../vm/image/find-base";
-import { ImageLoader, type FetchFile } from "../vm/image/loader";
+import { findBase } from "../machine/image/find-base";
+import { ImageLoader, type FetchFile } from "../machine/image/loader";
 
 /** Which of these bases a site no longer has. Those that it says nothing about are left out. Never rejects. */
 export type GoneBases = (ids: readonly string[]) => Promise<ReadonlySet<string>>;

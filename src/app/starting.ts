@@ -1,5 +1,5 @@
-import type { KeptPoint } from "../vm/kept/points";
-import type { Machine } from "../vm/machine";
+import type { KeptPoint } from "../machine/checkpoints";
+import type { Machine } from "../machine/machine";
 import type { MachineLife } from "./machine-life";
 
 /** A machine that has been told to start. */

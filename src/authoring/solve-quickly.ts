@@ -5,7 +5,7 @@
 import { realpathSync } from "node:fs";
 import { join } from "node:path";
 import { messageOf } from "../base/errors";
-import { canRunNatively } from "../host/native-machine";
+import { canRunNatively } from "../machine/native/native-machine";
 import { root } from "../host/project";
 import type { SolvedLesson } from "./solve-lesson";
 

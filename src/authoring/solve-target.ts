@@ -20,7 +20,7 @@ import { terminalsOn } from "../guest/cluster/on-host";
 import { hostOfTerminal } from "../lesson/cluster/cluster";
 import { sharesCheckpoint } from "../lesson/cluster/on-cluster";
 import type { Lesson } from "../lesson/lesson";
-import { preparedPath, startedFrom, type MachineOptions } from "../vm/machine";
+import { capability, instructionsOf, preparedPath, startedFrom, type MachineOptions } from "../machine/machine";
 import { currentImage } from "../host/current-image";
 import { openHeadless } from "../host/headless";
 import { isLoss, type LosableMachine } from "./fresh-machines";
@@ -158,12 +158,13 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
             within((await terminalAt(number)).shell.run(line, signal), LINE_TIMEOUT_MILLISECONDS, `"${line}"`),
         terminal: async number => (await terminalAt(number)).terminal,
         async pause(seconds) {
-            if (!native) now.guest.machine.skipTime(seconds * 1_000);
-            await delay(native ? seconds * 1_000 : Math.min(seconds * 1_000, AFTER_SKIP_MILLISECONDS), signal);
+            const { clock } = now.guest.machine;
+            clock?.skipTime(seconds * 1_000);
+            await delay(clock ? Math.min(seconds * 1_000, AFTER_SKIP_MILLISECONDS) : seconds * 1_000, signal);
         },
         async reload(step) {
             const { memory } = (await terminalAt(1)).shell;
-            const point = await now.guest.machine.keep({ lesson: id, step, reason: "step" });
+            const point = await capability(now.guest.machine, "checkpoints").keep({ lesson: id, step, reason: "step" });
             await leave(now);
             now = await joined({ boot: { point: point.id } }, guest =>
                 resumeShell(guest.agent, { ...SIZE, keep: "1" }, memory),
@@ -177,7 +178,7 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
                 () => false,
                 (thrown: unknown) => isLoss(thrown),
             ),
-        instructions: async () => (await now.guest.machine.statistics()).instructions,
+        instructions: () => instructionsOf(now.guest.machine),
         close: async () => {
             await leave(now);
             await forget();

@@ -10,6 +10,7 @@ import { readFrozen } from "../host/frozen/folder";
 import { withFrozenCourses } from "../host/frozen/scope";
 import { openHeadless } from "../host/headless";
 import { usage } from "../host/usage";
+import { instructionsOf } from "../machine/machine";
 
 export const exec: Command = {
     name: "exec",
@@ -64,7 +65,7 @@ ${mirrorHelp}
         );
         try {
             await guest.engineReady();
-            const before = await guest.machine.statistics();
+            const before = await instructionsOf(guest.machine);
             const started = performance.now();
             const child = await guest.agent.spawn(["bash", "-lc", command], { cwd: "/workspace" });
             if (values.json) {
@@ -75,7 +76,7 @@ ${mirrorHelp}
                     child.exit,
                 ]);
                 const seconds = Math.round(performance.now() - started) / 1000;
-                const instructions = (await guest.machine.statistics()).instructions - before.instructions;
+                const instructions = (await instructionsOf(guest.machine)) - before;
                 console.log(JSON.stringify({ code, stdout, stderr, seconds, instructions }));
                 return code;
             }

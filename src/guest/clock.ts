@@ -1,7 +1,7 @@
 import type { Agent } from "../agent/agent";
 import type { Stop } from "../base/lifetime";
-import type { Machine } from "../vm/machine";
-import { watchFreezes, watchWallClock } from "../vm/wall-clock";
+import type { Machine } from "../machine/machine";
+import { watchFreezes, watchWallClock } from "./wall-clock";
 
 export type SetClock = (agent: Pick<Agent, "setTime" | "exec">, milliseconds: number) => Promise<void>;
 

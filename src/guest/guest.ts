@@ -10,11 +10,8 @@ import { Lifetime, type Stop } from "../base/lifetime";
 import { Feed, Signal } from "../base/store";
 import { createDocker } from "../docker/client";
 import type { Docker, DockerEvent } from "../docker/docker";
-import type { Machine, MachineState } from "../vm/machine";
+import type { Machine, MachineState } from "../machine/machine";
 import { followClock, setClock, type SetClock } from "./clock";
-
-/** The agent's raw virtio port. */
-const AGENT_PORT = 1;
 
 /** Bytes of fresh randomness mixed in after a restore. Without them, two restores would draw the same "random" keys. */
 const SEED_BYTES = 32;
@@ -41,8 +38,6 @@ export interface GuestOptions {
     signal?: AbortSignal;
     /** A key that only this page has: terminals that were kept with the machine wait for it. */
     page?: string;
-    /** The guest runs on this computer's kernel: its clock and its random numbers are right already. */
-    onHostKernel?: boolean;
     setClock?: SetClock;
 }
 
@@ -57,19 +52,19 @@ export async function engineAnswers(docker: Docker, signal?: AbortSignal): Promi
 }
 
 /**
- * Starts `machine` unless it is running, connects, and reseeds the guest's random numbers. The guest's clock is set, and
- * follows this computer's until `close`.
+ * Starts `machine` unless it is running, and connects. A guest with a clock of its own gets fresh random numbers, and its
+ * clock follows this computer's until `close`.
  */
 export async function openGuest(machine: Machine, options: GuestOptions): Promise<Guest> {
     if (machine.state.kind === "off") await machine.start(options.signal);
-    const agent = await connectAgent(machine.port(AGENT_PORT), { signal: options.signal, page: options.page });
+    const agent = await connectAgent(machine.connect(), { signal: options.signal, page: options.page });
     const lifetime = new Lifetime();
     lifetime.add(() => agent.close());
     const follow = (state: MachineState) => agent.standStill(state.kind === "running" && state.warning !== undefined);
     lifetime.add(machine.subscribe(follow));
     follow(machine.state);
     try {
-        if (!options.onHostKernel) {
+        if (machine.clock) {
             const set = options.setClock ?? setClock;
             // first, so that a freeze while the clock is being set is not missed
             lifetime.add(followClock(machine, agent, set));

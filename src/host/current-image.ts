@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../base/errors";
-import { IMAGE_FORMAT, type ImageManifest } from "../vm/image/image";
+import { IMAGE_FORMAT, type ImageManifest } from "../machine/image/image";
 import { imagesFolder } from "./cache";
 import { root } from "./project";
 

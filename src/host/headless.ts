@@ -11,13 +11,14 @@ import type { Mirror } from "../internet/mirror/mirror";
 import { withMirror } from "../internet/mirror/with-mirror";
 import { cannotBuild, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { createInternet } from "../internet/router";
-import { createNodeMachine } from "../vm/node/node-machine";
-import type { MachineOptions } from "../vm/machine";
+import { createNodeMachine } from "../machine/emulator/node/start";
+import type { MachineOptions } from "../machine/machine";
 import { currentImage, type BuiltImage } from "./current-image";
 import { createFileBundle } from "./file-bundle";
 import { frozenCoursesInScope } from "./frozen/scope";
-import { createNativeMachine } from "./native-machine";
+import { NativeMachine } from "../machine/native/native-machine";
 import { tracedGuest } from "./trace/traced-guest";
+import { stagesFolder } from "./cache";
 
 export interface HeadlessOptions extends Omit<MachineOptions, "image"> {
     /** Whether other images may answer for those that are missing. Off when left out. */
@@ -82,7 +83,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     const courses = frozenCoursesInScope();
     const frozen = withFrozen(internet, { ...shared, bundle, courses: async () => courses });
     const machine = native
-        ? createNativeMachine(image)
+        ? new NativeMachine({ image, disks: stagesFolder() })
         : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
     try {
         const guest = await openGuest(machine, {
@@ -90,7 +91,6 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             signal,
             page,
             setClock,
-            onHostKernel: native,
         });
         return tracedGuest(guest, { manifest: image.manifest, native, prepared: machineOptions.prepared });
     } catch (thrown) {

@@ -1,10 +1,10 @@
 /** All images in the cache. Students' checkpoints need the bases of earlier ones, so they stay until they are pruned. */
 import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { basesOf } from "../vm/image/bare-base";
-import { baseIdOf } from "../vm/image/base";
-import type { ImageManifest } from "../vm/image/image";
-import { parseManifest } from "../vm/image/manifest";
+import { basesOf } from "../machine/image/bare-base";
+import { baseIdOf } from "../machine/image/base";
+import type { ImageManifest } from "../machine/image/image";
+import { parseManifest } from "../machine/image/manifest";
 import { imagesFolder } from "./cache";
 
 export interface StoredImage {

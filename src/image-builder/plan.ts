@@ -57,7 +57,7 @@ export interface Plan {
     indexes: Readonly<Record<PackageIndex, Stage>>;
     /** The base whose disk has the layers of those of these packs that ask for it. */
     base(withPacks: readonly string[]): Promise<PlannedBase>;
-    /** For clusters: see vm/image/bare-base.ts. */
+    /** For clusters: see machine/image/bare-base.ts. */
     bareBase(): Promise<BaseStages>;
 }
 

@@ -8,7 +8,7 @@ import { DrydockError } from "../base/errors";
 import { ADDED_IMAGES, packNamed, packs as allPacks, withNeeds } from "../image-builder/packs/list";
 import { readPins } from "../image-builder/pins/pins";
 import { parseCatalogue } from "../internet/hub/catalogue";
-import { parseManifest } from "../vm/image/manifest";
+import { parseManifest } from "../machine/image/manifest";
 import type { Section } from "./components";
 import { readBase } from "./image/base";
 import { ContainerReader } from "./image/containers";

@@ -3,7 +3,7 @@ import { abortable, within } from "../base/abort";
 import { concatBytes, decodeText, toHex, type Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
 import { parseSiteFile, SITE_FILE, type SiteFile } from "../site/site-file";
-import { sha256 } from "../vm/image/digest";
+import { sha256 } from "../machine/image/digest";
 import { badFile, notOffered, unreachable } from "./errors";
 import { DOWNLOAD_HEADER, urlOf } from "./paths";
 import type { PlannedFile } from "./plan";

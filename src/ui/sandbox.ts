@@ -10,11 +10,11 @@ import type { Lab } from "../lab/lab";
 import type { GuestUsage, PublishedPort } from "../guest/guest-watch";
 import type { PreviewBridge } from "../preview/bridge";
 import type { Exchange } from "../internet/traffic";
-import type { StartStage } from "../vm/machine";
+import type { StartStage } from "../machine/machine";
 
 export type SandboxState =
     /** `loaded` and `total` in bytes; `total` is 0 if unknown. */
-    | { kind: "starting"; stage: StartStage | "agent" | "files"; loaded: number; total: number }
+    | { kind: "starting"; stage: StartStage | "files"; loaded: number; total: number }
     /** There is a prompt. `docker` false: the engine is starting (after a cold boot), or starting again. */
     | {
           kind: "ready";

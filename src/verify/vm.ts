@@ -24,8 +24,8 @@ import { hostOfTerminal } from "../lesson/cluster/cluster";
 import { sharesCheckpoint } from "../lesson/cluster/on-cluster";
 import type { Lesson } from "../lesson/lesson";
 import { createMemoryStorage } from "../storage/memory";
-import { isBusy } from "../vm/busy";
-import { preparedPath, startedFrom } from "../vm/machine";
+import { isBusy } from "../machine/busy";
+import { capability, preparedPath, startedFrom } from "../machine/machine";
 import { createWorkspace } from "../workspace/create-workspace";
 import type { ReplayVm } from "./replay-vm";
 
@@ -59,6 +59,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
         prepared: hasPrepared ? preparedPath(name) : undefined,
     });
     const { agent, machine, docker } = guest;
+    const tuning = capability(machine, "tuning");
     const lifetime = new Lifetime();
     lifetime.add(guest.close);
     const close = async () => {
@@ -68,7 +69,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
     };
     void agent.end.then(reason => ended.abort(reason));
     const watch = async () => {
-        while ((await machine.statistics()).diskBytesWritten <= DISK_LIMIT) await delay(WATCH_MILLISECONDS, signal);
+        while ((await tuning.statistics()).diskBytesWritten <= DISK_LIMIT) await delay(WATCH_MILLISECONDS, signal);
         throw tooMuch("writes", DISK_LIMIT);
     };
     watch().catch((thrown: unknown) => ended.abort(thrown));
@@ -96,7 +97,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
             setScene(scene, { agent, write: (path, content) => workspace.write(path, content) }, { signal, keepFiles }),
         check: (step, observed, readsOnly) =>
             checkInTime(checker.check, step, observed, { signal, stopAtFailure: false, readsOnly }),
-        isBusy: () => isBusy(machine),
+        isBusy: () => isBusy(tuning),
         sleep: milliseconds => delay(milliseconds, signal),
         close,
     };

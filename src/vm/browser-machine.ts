@@ -1,6 +1,6 @@
 import { workerName } from "../base/profile";
 import { startWorker } from "../base/workers";
-import type { Machine, MachineOptions } from "./machine";
+import type { Machine, MachineOptions } from "../machine/machine";
 import type { FromWorker } from "./protocol";
 import { RemoteMachine, type WorkerLink } from "./remote-machine";
 import { endOf, type Alive } from "./thread-life";

@@ -3,9 +3,10 @@
  * marked "moved" are transferred with their whole buffer, so they must own it.
  */
 import type { Bytes } from "../base/bytes";
-import type { KeptPoint, PointLabel } from "./kept/points";
-import type { MachineOptions, MachineStatistics, SavedCode, StartedFrom, StartStage } from "./machine";
-import type { WireError } from "./wire-error";
+import type { KeptPoint, PointLabel } from "../machine/checkpoints";
+import type { MachineOptions, MachineStatistics, StartedFrom, StartStage } from "../machine/machine";
+import type { WireError } from "../machine/wire-error";
+import type { SavedCode } from "./emulated-machine";
 
 export type PortNumber = 1 | 2 | 3;
 

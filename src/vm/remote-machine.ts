@@ -13,12 +13,13 @@ import {
     noWebAssembly,
     stoppedError,
     workerDied,
-} from "./errors";
-import type { KeptPoint, PointLabel } from "./kept/points";
-import type { Machine, MachineOptions, MachineState, MachineStatistics } from "./machine";
+} from "../machine/errors";
+import type { KeptPoint, PointLabel } from "../machine/checkpoints";
+import type { Checkpoints, Clock, MachineOptions, MachineState, MachineStatistics, Tuning } from "../machine/machine";
 import type { FromWorker, PortNumber, SavedMachine, ToWorker } from "./protocol";
 import { RemotePort } from "./remote-port";
-import { fromWireError } from "./wire-error";
+import { fromWireError } from "../machine/wire-error";
+import type { EmulatedMachine } from "./emulated-machine";
 
 /** A thread that a machine runs in. */
 export interface WorkerLink {
@@ -27,6 +28,9 @@ export interface WorkerLink {
     listen(onMessage: (message: FromWorker) => void, onDeath: (reason: unknown) => void): void;
     terminate(): Promise<void> | void;
 }
+
+/** The agent's raw virtio port. */
+const AGENT_PORT = 1;
 
 const isMemory = (megabytes: number): boolean =>
     Number.isInteger(megabytes) && megabytes >= LEAST_MEMORY && megabytes <= MOST_MEMORY;
@@ -39,7 +43,10 @@ type Answer =
     | { kind: "kept"; point: KeptPoint }
     | { kind: "saved"; saved: SavedMachine };
 
-export class RemoteMachine implements Machine {
+export class RemoteMachine implements EmulatedMachine {
+    readonly checkpoints: Checkpoints = this;
+    readonly clock: Clock = this;
+    readonly tuning: Tuning = this;
     #options: MachineOptions;
     #open: () => WorkerLink;
     #link: WorkerLink | undefined;
@@ -86,6 +93,10 @@ export class RemoteMachine implements Machine {
         } finally {
             signal?.removeEventListener("abort", onAbort);
         }
+    }
+
+    connect(): Duplex {
+        return this.port(AGENT_PORT);
     }
 
     port(number: PortNumber): Duplex {

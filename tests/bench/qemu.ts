@@ -11,7 +11,7 @@ import type { Agent } from "../../src/agent/agent";
 import type { Duplex } from "../../src/base/duplex";
 import { DrydockError } from "../../src/base/errors";
 import { toHex } from "../../src/base/bytes";
-import type { ImageManifest } from "../../src/vm/image/image";
+import type { ImageManifest } from "../../src/machine/image/image";
 import { createDocker } from "../../src/docker/client";
 import { engineAnswers } from "../../src/guest/guest";
 import { createInternet } from "../../src/internet/router";

@@ -1,6 +1,6 @@
 /** One place where the workload runs: Chromium, Node or QEMU. */
 import type { Agent } from "../../src/agent/agent";
-import type { Machine } from "../../src/vm/machine";
+import type { Machine } from "../../src/machine/machine";
 
 export interface Run {
     seconds: number;
@@ -20,11 +20,11 @@ export function agentRunner(name: "node" | "qemu", agent: Agent, machine?: Machi
     return {
         name,
         async run(command) {
-            const before = await machine?.statistics();
+            const before = await machine?.tuning?.statistics();
             const started = performance.now();
             const result = await agent.exec(["bash", "-lc", command]);
             const seconds = (performance.now() - started) / 1000;
-            const after = await machine?.statistics();
+            const after = await machine?.tuning?.statistics();
             return {
                 seconds,
                 code: result.code,

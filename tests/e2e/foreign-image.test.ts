@@ -12,7 +12,7 @@ import type { Page } from "playwright-core";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { ensurePage } from "../../src/server/page";
 import { startServer, type RunningServer } from "../../src/server/server";
-import type { ImageManifest } from "../../src/vm/image/image";
+import type { ImageManifest } from "../../src/machine/image/image";
 import { writePatchedEmulator } from "../../src/vm/node/patch-emulator";
 import { manifest } from "../unit/vm/fake-manifest";
 

@@ -6,16 +6,16 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { until } from "../../src/base/abort";
 import { PointStore } from "../../src/vm/kept/point-store";
-import type { PointLabel } from "../../src/vm/kept/points";
+import type { PointLabel } from "../../src/machine/checkpoints";
 import { FolderFiles } from "../../src/vm/node/folder-files";
-import { startMachine, type StartedMachine } from "./machine";
+import { startMachine, type StartedVm, type StartOptions } from "./machine";
 
 const folder = await mkdtemp(join(tmpdir(), "drydock-points-"));
 afterAll(() => rm(folder, { recursive: true, force: true }));
 const store = new PointStore(new FolderFiles(folder));
 
-const running: StartedMachine[] = [];
-const start = async (options: Parameters<typeof startMachine>[0] = {}) => {
+const running: StartedVm[] = [];
+const start = async (options: StartOptions = {}) => {
     const started = await startMachine({ pointsFolder: folder, ...options });
     running.push(started);
     await started.engineReady();
@@ -25,7 +25,7 @@ afterEach(async () => {
     await Promise.all(running.splice(0).map(started => started.stop()));
 });
 
-const shell = async ({ agent }: StartedMachine, command: string) => {
+const shell = async ({ agent }: StartedVm, command: string) => {
     const { stdout, stderr, code } = await agent.exec(["sh", "-c", command]);
     if (code !== 0) throw new Error(`${command}: ${code}\n${stderr}`);
     return stdout.trim();
@@ -34,7 +34,7 @@ const label: PointLabel = { lesson: "images/flask", step: "run", reason: "latest
 const ask = "curl -sf localhost:8080/hello.txt";
 
 /** Resumed before all tests and used by one: the minute that it has to run passes during the others. */
-let second: StartedMachine;
+let second: StartedVm;
 /** Seconds of the guest's time. */
 let resumedAt: number;
 /** What `second` was resumed from, and what it had right afterwards. */

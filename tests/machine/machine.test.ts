@@ -7,18 +7,18 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import type { Agent } from "../../src/agent/agent";
 import { until } from "../../src/base/abort";
-import type { ImageManifest, SnapshotCode } from "../../src/vm/image/image";
-import type { MachineState } from "../../src/vm/machine";
+import type { ImageManifest, SnapshotCode } from "../../src/machine/image/image";
+import type { MachineState } from "../../src/machine/machine";
 import { readPieces, SavedState } from "../../src/vm/image/saved-state";
 import { HEADER, Reader, SECTION } from "../../src/vm/image/wasm-format";
 import { openGuest } from "../../src/guest/guest";
 import { createNodeMachine, openThread } from "../../src/vm/node/node-machine";
 import { RemoteMachine, type WorkerLink } from "../../src/vm/remote-machine";
 import { freezeTab, LONG_FREEZE, suspendComputer } from "./frozen-tab";
-import { imageBase, startMachine, type StartedMachine } from "./machine";
+import { imageBase, startMachine, type StartedVm, type StartOptions } from "./machine";
 
-const running: StartedMachine[] = [];
-const start = async (options?: Parameters<typeof startMachine>[0]) => {
+const running: StartedVm[] = [];
+const start = async (options?: StartOptions) => {
     const started = await startMachine(options);
     running.push(started);
     return started;
@@ -201,7 +201,7 @@ describe("from the snapshot", () => {
 
     test("its disk is read ahead when the page says so, and not in a machine beside it that nobody told", async () => {
         const started = await start();
-        const fetched = async ({ machine }: StartedMachine) => (await machine.statistics()).diskChunksFetched;
+        const fetched = async ({ machine }: StartedVm) => (await machine.statistics()).diskChunksFetched;
         const untold = await start();
         const before = { told: await fetched(started), untold: await fetched(untold) };
         started.machine.prefetch();

@@ -7,10 +7,11 @@ import { createFileBundle } from "../../src/host/file-bundle";
 import type { Docker } from "../../src/docker/docker";
 import { openGuest, type Guest, type GuestOptions } from "../../src/guest/guest";
 import { createInternet } from "../../src/internet/router";
-import type { Machine, MachineOptions } from "../../src/vm/machine";
-import { createNodeMachine } from "../../src/vm/node/node-machine";
-import { canRunNatively, createNativeMachine } from "../../src/host/native-machine";
+import type { Machine, MachineOptions } from "../../src/machine/machine";
+import { createNodeMachine, type EmulatedMachine } from "../../src/machine/emulator/node/start";
+import { canRunNatively, NativeMachine } from "../../src/machine/native/native-machine";
 import { tracedGuest } from "../../src/host/trace/traced-guest";
+import { stagesFolder } from "../../src/host/cache";
 
 /**
  * The `native` option of tests that depend on neither the guest's kernel nor the emulator. They use the emulator without
@@ -18,8 +19,8 @@ import { tracedGuest } from "../../src/host/trace/traced-guest";
  */
 export const nativeIfPossible: boolean = canRunNatively() && process.env.DRYDOCK_NATIVE !== "0";
 
-export interface StartedMachine extends Pick<Guest, "events" | "engineLost"> {
-    machine: Machine;
+export interface StartedMachine<Kind extends Machine = Machine> extends Pick<Guest, "events" | "engineLost"> {
+    machine: Kind;
     agent: Agent;
     docker: Docker;
     /** Resolves when the engine answers: at once after a restore, some seconds after a cold boot. */
@@ -27,6 +28,10 @@ export interface StartedMachine extends Pick<Guest, "events" | "engineLost"> {
     /** Ends the machine and everything that waits for it. */
     stop(): Promise<void>;
 }
+
+export type StartedVm = StartedMachine<EmulatedMachine>;
+
+export type StartOptions = Partial<MachineOptions> & Partial<Pick<GuestOptions, "internet">>;
 
 /** Address of the latest image. Rejects with "image.missing", which says how to build one. */
 export async function imageBase(): Promise<string> {
@@ -37,18 +42,20 @@ export async function imageBase(): Promise<string> {
  * `internet` answers the guest's requests to the outside world; by default nothing is there. `native`: without the
  * emulator, for what only the guest's programs decide.
  */
-export async function startMachine(
-    options: Partial<MachineOptions> & Partial<Pick<GuestOptions, "internet">> & { native?: boolean } = {},
-): Promise<StartedMachine> {
+export function startMachine(options?: StartOptions & { native?: false }): Promise<StartedVm>;
+export function startMachine(options: StartOptions & { native?: boolean }): Promise<StartedMachine>;
+export async function startMachine(options: StartOptions & { native?: boolean } = {}): Promise<StartedMachine> {
     const {
         native = false,
         internet = () => new Response("nothing here", { status: 404 }),
         image = { base: await imageBase() },
         ...rest
     } = options;
-    const machine = native ? createNativeMachine(await currentImage()) : createNodeMachine({ ...rest, image });
+    const machine = native
+        ? new NativeMachine({ image: await currentImage(), disks: stagesFolder() })
+        : createNodeMachine({ ...rest, image });
     try {
-        const guest = tracedGuest(await openGuest(machine, { internet, onHostKernel: native }), {
+        const guest = tracedGuest(await openGuest(machine, { internet }), {
             manifest: (await currentImage()).manifest,
             native,
             prepared: rest.prepared,

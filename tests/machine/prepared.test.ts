@@ -8,7 +8,7 @@ import { makeState } from "../../src/authoring/prepared/make-state";
 import { LESSON_SCENE, sceneMark } from "../../src/engine/lesson-scenes";
 import { parseCourse } from "../../src/lesson/parse";
 import { course, kinds } from "../unit/lesson/fixture";
-import { startMachine, type StartedMachine } from "./machine";
+import { startMachine, type StartedVm } from "./machine";
 
 const folder = await mkdtemp(join(tmpdir(), "drydock-prepared-"));
 afterAll(() => rm(folder, { recursive: true, force: true }));
@@ -23,7 +23,7 @@ const lesson = {
     },
 };
 
-const shell = async ({ agent }: StartedMachine, command: string) => {
+const shell = async ({ agent }: StartedVm, command: string) => {
     const { stdout, stderr, code } = await agent.exec(["sh", "-c", command]);
     if (code !== 0) throw new Error(`${command}: ${code}\n${stderr}`);
     return stdout.trim();

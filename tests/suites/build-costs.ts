@@ -8,7 +8,7 @@ import { CORE, packNamed, withNeeds } from "../../src/image-builder/packs/list";
 import { builtPacks } from "../../src/image-builder/pipeline";
 import { BUILD_SECONDS, packSeconds, stageSeconds } from "../../src/image-builder/progress/build-times";
 import { kindOf } from "../../src/lesson/cluster/kinds";
-import { preparedPath } from "../../src/vm/machine";
+import { preparedPath } from "../../src/machine/machine";
 import type { BuildCosts } from "./selection/budget";
 
 const stages = (...names: string[]): number => names.reduce((sum, name) => sum + stageSeconds(name)!, 0);

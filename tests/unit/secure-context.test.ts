@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { secureContext } from "../../src/base/secure-context";
-import { sha256 } from "../../src/vm/image/digest";
+import { sha256 } from "../../src/machine/image/digest";
 
 const source = resolve(import.meta.dirname, "../../src");
 

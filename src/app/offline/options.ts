@@ -1,7 +1,7 @@
 import type { Storage } from "../../storage/memory";
 import type { Notices } from "../../ui/common/notices.svelte";
 import type { CourseList } from "../../ui/start/course-list";
-import type { KeptPoints } from "../../vm/kept/points";
+import type { KeptPoints } from "../../machine/checkpoints";
 import type { Lessons } from "../lessons";
 
 export interface OfflineOptions {

@@ -6,8 +6,8 @@ import type { BuiltImage } from "../../host/current-image";
 import { packsOfImages, withNeeds } from "../../image-builder/packs/list";
 import { parseCatalogue } from "../../internet/hub/catalogue";
 import type { Lesson } from "../../lesson/lesson";
-import { forClusters } from "../../vm/image/bare-base";
-import { baseIdOf } from "../../vm/image/base";
+import { forClusters } from "../../machine/image/bare-base";
+import { baseIdOf } from "../../machine/image/base";
 import { packsOfLesson } from "../lesson-packs";
 
 /** undefined: the image lacks the pack. One from before there were packs has them all. */

@@ -9,12 +9,11 @@ import { setScene } from "../../engine/scene";
 import { openHeadless, type HeadlessOptions } from "../../host/headless";
 import type { Lesson } from "../../lesson/lesson";
 import { createMemoryStorage } from "../../storage/memory";
-import { PointStore } from "../../vm/kept/point-store";
-import type { Machine } from "../../vm/machine";
-import { FolderFiles } from "../../vm/node/folder-files";
+import { capability, type Machine } from "../../machine/machine";
 import { createWorkspace } from "../../workspace/create-workspace";
 import { sceneProblem } from "../solve-run";
 import { recompress } from "./recompress";
+import { exportCheckpoint } from "../../machine/emulator/node/checkpoint-files";
 
 /** Bytes. Recompressing takes seconds for each megabyte, which is too long for a cluster. */
 const RECOMPRESSED_UP_TO = 12e6;
@@ -46,8 +45,8 @@ async function runSetup(lesson: Lesson, { image, bareBase, signal }: SetupOption
             await agent.files.write(sceneMark(lesson, LESSON_SCENE), "");
             leave();
             await calm(machine, signal);
-            const point = await machine.keep({ lesson: id, step: "", reason: "latest" });
-            return await new PointStore(new FolderFiles(folder)).export(point.id);
+            const point = await capability(machine, "checkpoints").keep({ lesson: id, step: "", reason: "latest" });
+            return await exportCheckpoint(folder, point.id);
         } finally {
             guest.close();
             await guest.machine.stop();
@@ -69,7 +68,7 @@ async function calm(machine: Machine, signal: AbortSignal | undefined): Promise<
     const end = Date.now() + PATIENCE;
     let before = -Infinity;
     const look = async () => {
-        const { instructions } = await machine.statistics();
+        const { instructions } = await capability(machine, "tuning").statistics();
         const isCalm = instructions - before < CALM || Date.now() > end;
         before = instructions;
         return isCalm ? true : undefined;

@@ -10,7 +10,7 @@ import { coreProgress } from "../../image-builder/progress/core-steps";
 import { runningStages, stageSecondsLeft } from "../../image-builder/progress/running-stages";
 import { stageWords } from "../../image-builder/workshop/stage-words";
 import { LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
-import { preparedPath } from "../../vm/machine";
+import { preparedPath } from "../../machine/machine";
 import { canAddPacks } from "./builder";
 import { backgroundPacks, checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";
 import { isFixed, missingPacks, packsIn } from "./fixed-image";

@@ -8,7 +8,7 @@ import type { BuiltImage } from "../../host/current-image";
 import { kindOf, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
 import type { Lesson } from "../../lesson/lesson";
 import { clusterPlaygrounds } from "../../lesson/playground";
-import { preparedPath } from "../../vm/machine";
+import { preparedPath } from "../../machine/machine";
 import type { Builder, Building } from "./builder";
 
 const playgroundWith = (kind: LargeKind): Lesson => clusterPlaygrounds.find(one => kindOf(one.cluster!) === kind)!;

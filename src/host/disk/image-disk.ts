@@ -2,10 +2,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Bytes } from "../../base/bytes";
-import { chunkPath, ChunkTable } from "../../vm/disk/chunk-table";
-import { LeftOut } from "../../vm/disk/left-out";
-import type { ImageManifest } from "../../vm/image/image";
-import { decodeFrame } from "../../vm/image/zstd";
+import { chunkPath, ChunkTable } from "../../machine/image/chunk-table";
+import { LeftOut } from "../../machine/image/left-out";
+import type { ImageManifest } from "../../machine/image/image";
+import { decodeFrame } from "../../machine/image/zstd";
 import { Ext4 } from "./ext4";
 
 export interface Disk {

@@ -1,8 +1,8 @@
 /** A preloaded image needs no request, so only the guest's engine knows whether it was used. */
 import { within } from "../../base/abort";
 import type { Guest } from "../../guest/guest";
-import { isClusterCheckpoint } from "../../vm/image/bare-base";
-import type { ImageManifest } from "../../vm/image/image";
+import { isClusterCheckpoint } from "../../machine/image/bare-base";
+import type { ImageManifest } from "../../machine/image/image";
 import { currentTrace } from "./trace";
 
 /**

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import type { ImageFile } from "../../vm/image/image";
+import type { ImageFile } from "../../machine/image/image";
 
 /** Copies `from` into the image's folder as `files/<16 hex>-<name>`. */
 export async function addFile(folder: string, from: string, name = basename(from)): Promise<ImageFile> {

@@ -1,7 +1,7 @@
 /** What a rehearsal leaves in its folder, beside files/. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { PrecompiledCode } from "../../vm/image/image";
+import type { PrecompiledCode } from "../../machine/image/image";
 import type { Reads } from "./rehearse";
 
 export const RECORD = "rehearsal.json";

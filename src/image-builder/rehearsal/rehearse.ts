@@ -9,12 +9,9 @@ import { openShell } from "../../agent/shell";
 import { openGuest } from "../../guest/guest";
 import { createFileBundle } from "../../host/file-bundle";
 import { createInternet } from "../../internet/router";
-import { PageHasher } from "../../vm/kept/page-hasher";
-import type { RecordedPage } from "../../vm/precompiled/code-module";
-import { Recorder } from "../../vm/precompiled/recorder";
 import { HASH_BYTES } from "../formats/chunks";
 import { FILES, FIRST, LATER } from "./commands";
-import { createWatchedMachine } from "./watched-machine";
+import { createWatchedMachine, PageHasher, type RecordedPage, Recorder } from "../../machine/emulator/node/precompile";
 
 export interface Reads {
     /** Chunk numbers in order of first use. */

@@ -3,8 +3,8 @@ import { execFile } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { encodeText } from "../../base/bytes";
 import { inParallel } from "../../base/parallel";
-import type { PrecompiledCode } from "../../vm/image/image";
-import { FIRST_INDEX, writeModule, type RecordedPage } from "../../vm/precompiled/code-module";
+import type { PrecompiledCode } from "../../machine/image/image";
+import { FIRST_INDEX, writeModule, type RecordedPage } from "../../machine/emulator/node/precompile";
 import { addBytes } from "../formats/manifest-files";
 
 /** Of v86's modules in one file. The VM's thread unpacks a file at once, and the guest waits meanwhile. */

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { PACKING, packFolder } from "../../host/packed-files";
-import type { BaseManifest } from "../../vm/image/image";
+import type { BaseManifest } from "../../machine/image/image";
 import { fillPool, LayeredDisk, placeChunks, planChunks } from "../formats/chunks";
 import { addFile, addFiles } from "../formats/manifest-files";
 import { defineStage, type Stage } from "../workshop/stage";

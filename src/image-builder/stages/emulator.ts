@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { writePatchedEmulator } from "../../vm/node/patch-emulator";
+import { writePatchedEmulator } from "../../machine/emulator/node/patch";
 import { defineStage, type Stage } from "../workshop/stage";
 import type { Inputs } from "./inputs";
 

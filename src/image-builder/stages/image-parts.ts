@@ -1,7 +1,7 @@
 /** What a draft (for the snapshot's boot) and the final image share. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { IMAGE_FORMAT, type ImageManifest } from "../../vm/image/image";
+import { IMAGE_FORMAT, type ImageManifest } from "../../machine/image/image";
 import { addBytes, addFile } from "../formats/manifest-files";
 import type { Stage } from "../workshop/stage";
 import type { Preloaded } from "./disk";

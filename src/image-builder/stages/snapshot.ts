@@ -8,9 +8,8 @@ import type { Agent } from "../../agent/agent";
 import { until } from "../../base/abort";
 import { DrydockError } from "../../base/errors";
 import { openGuest } from "../../guest/guest";
-import type { ImageManifest, SnapshotCode } from "../../vm/image/image";
-import type { Machine } from "../../vm/machine";
-import { createNodeMachine } from "../../vm/node/node-machine";
+import type { ImageManifest, SnapshotCode } from "../../machine/image/image";
+import { createNodeMachine, type EmulatedMachine } from "../../machine/emulator/node/start";
 import { fillPool, LayeredDisk, placeChunks, planChunks, type ChangedBlock } from "../formats/chunks";
 import { addBytes } from "../formats/manifest-files";
 import { run } from "../workshop/program";
@@ -135,7 +134,7 @@ sync
 `;
 
 /** Does what a page and its student do first, which also brings in the pages of the agent and of the shell. */
-async function visit(machine: Machine, signal: AbortSignal): Promise<void> {
+async function visit(machine: EmulatedMachine, signal: AbortSignal): Promise<void> {
     const guest = await openGuest(machine, { internet: () => new Response(null, { status: 404 }), signal });
     try {
         await guest.engineReady(signal);
@@ -190,9 +189,13 @@ async function makeDraft(folder: string, parts: ImageParts, context: StageContex
     await writeFile(join(folder, "image.json"), JSON.stringify(manifest));
 }
 
-async function connectWithin(machine: Machine, kernelLog: readonly string[], signal: AbortSignal): Promise<Agent> {
+async function connectWithin(
+    machine: EmulatedMachine,
+    kernelLog: readonly string[],
+    signal: AbortSignal,
+): Promise<Agent> {
     try {
-        return await connectAgent(machine.port(1), { signal, timeout: BOOT_TIMEOUT });
+        return await connectAgent(machine.connect(), { signal, timeout: BOOT_TIMEOUT });
     } catch (thrown) {
         throw new DrydockError(
             "image.guest-silent",

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { cacheFolder, stagesFolder } from "../../host/cache";
 import { imagesInUse } from "../../host/current-image";
 import { manifestIn, storedImages } from "../../host/stored-images";
-import { baseIdOf } from "../../vm/image/base";
+import { baseIdOf } from "../../machine/image/base";
 import { tryBuildLock } from "./build-lock";
 
 /** How many outputs of each stage a build leaves in the cache: going back to an earlier commit then costs nothing. */

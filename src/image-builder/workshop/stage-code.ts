@@ -14,7 +14,8 @@ const LEFT_OUT = [
     // these operate a guest; what an earlier version saved with them must open in every later one anyway
     /^src\/(agent|docker|guest|engine|workspace|storage|vm\/(worker|kept))\//,
     /^src\/(host\/headless|internet\/router|authoring\/solve-run)\./,
-    /^src\/vm\/(machine|remote-machine|errors|node\/(?!patch-emulator))/,
+    /^src\/vm\/(remote-machine|node\/(?!patch-emulator|watched-machine))/,
+    /^src\/machine\/(machine|errors|busy|wire-error|image\/deflate)\./,
 ];
 
 const graph = new CodeGraph(() => "errors");

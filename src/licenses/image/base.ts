@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileSystemOf, openDisk } from "../../host/disk/image-disk";
 import type { ImageLock } from "../../image-builder/pins/lock";
-import type { ImageManifest } from "../../vm/image/image";
+import type { ImageManifest } from "../../machine/image/image";
 import type { Component, DebianComponent, Section } from "../components";
 import { debianPackages } from "../dpkg";
 import { ownProgram } from "./own-program";

@@ -2,23 +2,17 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import type { Bytes } from "../../base/bytes";
 import { openDisk } from "../../host/disk/image-disk";
 import { sha256 } from "../../image-builder/formats/deb-repository";
 import { CLUSTER_KINDS, packWithCheckpoint } from "../../lesson/cluster/kinds";
-import { chunkPath } from "../../vm/disk/chunk-table";
-import { isClusterCheckpoint } from "../../vm/image/bare-base";
-import type { BaseManifest, ImageFile, ImageManifest, WasmFile } from "../../vm/image/image";
-import { PAGE_BYTES } from "../../vm/image/saved-state";
-import { DISK_ENTRY } from "../../vm/kept/draft";
-import { importFiles } from "../../vm/kept/exported";
-import { STATE } from "../../vm/kept/open-point";
-import { KIND, kindOf, numberOf } from "../../vm/kept/source";
-import { readState } from "../../vm/kept/state-file";
-import { PREPARED_FOLDER } from "../../vm/machine";
+import { chunkPath } from "../../machine/image/chunk-table";
+import { isClusterCheckpoint } from "../../machine/image/bare-base";
+import type { BaseManifest, ImageFile, ImageManifest, WasmFile } from "../../machine/image/image";
+import { PREPARED_FOLDER } from "../../machine/machine";
 import { filesBelow } from "../files-below";
 import type { Content } from "../site-options";
 import { rangesOf, unusedChunks } from "./left-out-layers";
+import { chunksNamedBy } from "../../machine/emulator/node/checkpoint-files";
 
 /**
  * Chunks of the prefetch list that a site keeps: those of a first `docker run`, 4 MB. The other 60 MB are for builds and
@@ -110,15 +104,4 @@ async function filesOfBase(
             snapshot: { ...snapshot, code },
         },
     };
-}
-
-/** A checkpoint takes a page from any chunk that was loaded and has the same bytes, whichever file they belong to. */
-async function chunksNamedBy(checkpoint: string, chunkBytes: number): Promise<number[]> {
-    const parts = await importFiles(new Blob([(await readFile(checkpoint)) as Bytes]));
-    const stateFile = parts.find(([name]) => name.endsWith(STATE))?.[1];
-    const state = stateFile && (await readState(stateFile));
-    if (typeof state !== "object") return []; // no VM can start from it
-    const sources = [...state.memory, ...state.disk.filter((_, at) => at % DISK_ENTRY === DISK_ENTRY - 1)];
-    const blocks = sources.filter(source => kindOf(source) === KIND.disk).map(numberOf);
-    return blocks.map(block => Math.floor((block * PAGE_BYTES) / chunkBytes));
 }

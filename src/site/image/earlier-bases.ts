@@ -7,10 +7,10 @@ import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { openDisk } from "../../host/disk/image-disk";
 import { manifestIn } from "../../host/stored-images";
-import { chunkPath } from "../../vm/disk/chunk-table";
-import { chunksIn } from "../../vm/disk/left-out";
-import { baseIdOf } from "../../vm/image/base";
-import { parseManifest } from "../../vm/image/manifest";
+import { chunkPath } from "../../machine/image/chunk-table";
+import { chunksIn } from "../../machine/image/left-out";
+import { baseIdOf } from "../../machine/image/base";
+import { parseManifest } from "../../machine/image/manifest";
 import type { Content } from "../site-options";
 import { unusedChunks } from "./left-out-layers";
 

@@ -6,8 +6,8 @@
 import { deflateRawSync } from "node:zlib";
 import type { Extent } from "../../host/disk/ext4";
 import { fileSystemOf, type Disk } from "../../host/disk/image-disk";
-import { BLOCK_BYTES, BLOCK_HEADER } from "../../vm/disk/left-out";
-import type { LeftOutChunks } from "../../vm/image/image";
+import { BLOCK_BYTES, BLOCK_HEADER } from "../../machine/image/left-out";
+import type { LeftOutChunks } from "../../machine/image/image";
 
 const LAYER_RECORDS = "var/lib/docker/image/overlay2/layerdb/sha256";
 const LAYER_FOLDERS = "var/lib/docker/overlay2";

@@ -1,6 +1,6 @@
 import { isAbort, messageOf } from "../../base/errors";
 import { spoken } from "../../checks/outcome";
-import type { SetAsidePoint } from "../../vm/kept/points";
+import type { SetAsidePoint } from "../../machine/checkpoints";
 import { explain } from "../common/explain";
 import { plural } from "../common/format";
 import type { Notices } from "../common/notices.svelte";

@@ -1,7 +1,7 @@
 /** Kept machines as the interface sees them: the one that runs, and earlier ones. `app/machine-keeper.ts` is the real part. */
 import type { DrydockError } from "../../base/errors";
 import type { Readable } from "../../base/store";
-import type { KeptPoint, SetAsidePoint } from "../../vm/kept/points";
+import type { KeptPoint, SetAsidePoint } from "../../machine/checkpoints";
 
 /** `at`: when the machine that runs was kept last, in milliseconds since 1970; undefined: not yet. */
 export type KeepState =

@@ -8,12 +8,12 @@
 import { abortable, delay } from "../../base/abort";
 import { toHex, type Bytes } from "../../base/bytes";
 import { DrydockError } from "../../base/errors";
-import { sha256 } from "../image/digest";
-import { chunkDamaged, chunkMissing, unreachable } from "../errors";
-import type { FetchFile } from "../image/loader";
-import { chunkPath, HASH_BYTES, type ChunkTable } from "./chunk-table";
+import { sha256 } from "../../machine/image/digest";
+import { chunkDamaged, chunkMissing, unreachable } from "../../machine/errors";
+import type { FetchFile } from "../../machine/image/loader";
+import { chunkPath, HASH_BYTES, type ChunkTable } from "../../machine/image/chunk-table";
 import { LeastRecentlyUsed } from "./least-recently-used";
-import { decodeFrame } from "../image/zstd";
+import { decodeFrame } from "../../machine/image/zstd";
 
 export interface ChunkStoreOptions {
     base: string;

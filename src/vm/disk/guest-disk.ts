@@ -1,7 +1,7 @@
 /** The guest's hard disk as v86 expects it: the image's chunks underneath, the guest's writes on top. */
 import type { V86Disk } from "../v86";
 import type { ChunkStore } from "./chunk-store";
-import type { LeftOut } from "./left-out";
+import type { LeftOut } from "../../machine/image/left-out";
 import { Overlay, SECTOR_BYTES } from "./overlay";
 
 /** Chunks to read ahead when the guest reads sequentially. */

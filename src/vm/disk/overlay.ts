@@ -3,7 +3,7 @@
  * 100 MB write needs 1,600 slabs and a single block needs one. Zeros take no memory: who tries out a full disk fills it
  * with them.
  */
-import { diskOutgrown } from "../errors";
+import { diskOutgrown } from "../../machine/errors";
 
 export const SECTOR_BYTES = 512;
 const SLAB_SECTORS = 128;

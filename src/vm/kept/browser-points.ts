@@ -1,4 +1,4 @@
-import { noPointStorage } from "../errors";
+import { noPointStorage } from "../../machine/errors";
 import { openBrowserFiles } from "./browser-files";
 import { PointStore } from "./point-store";
 

@@ -1,6 +1,6 @@
 import type { Bytes } from "../../base/bytes";
 import type { NamedFile } from "./exported";
-import type { PointLabel } from "./points";
+import type { PointLabel } from "../../machine/checkpoints";
 
 /** A part of what is stored: the pages from number `first` on are those of a pack. */
 export interface PackUse {

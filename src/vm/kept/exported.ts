@@ -1,7 +1,7 @@
 /** Several files as one, for a point that goes to another computer: a line that says what it is, their names and sizes, and their bytes. */
 import * as v from "valibot";
 import { concatBytes, decodeText, type Bytes } from "../../base/bytes";
-import { notAPoint, pointFileNewer } from "../errors";
+import { notAPoint, pointFileNewer } from "../../machine/errors";
 
 const VERSION = 1;
 const FIRST_LINE = `Drydock: a kept machine, form ${VERSION}\n`;

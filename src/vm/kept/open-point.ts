@@ -1,6 +1,6 @@
 /** Reads the files of a point for a machine that starts from it. */
 import type { Bytes } from "../../base/bytes";
-import { pointDamaged, pointMissing, pointNewer } from "../errors";
+import { pointDamaged, pointMissing, pointNewer } from "../../machine/errors";
 import type { DiskPages } from "./disk-pages";
 import type { PointState } from "./draft";
 import { readRecord, type PointRecord } from "./point-record";

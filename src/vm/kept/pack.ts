@@ -7,7 +7,7 @@
  */
 import type { Bytes } from "../../base/bytes";
 import { PAGE_BYTES } from "../image/saved-state";
-import { deflate } from "./deflate";
+import { deflate } from "../../machine/image/deflate";
 
 const PART_PAGES = 256;
 

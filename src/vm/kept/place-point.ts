@@ -1,7 +1,7 @@
 /** Puts a point's pages and blocks in place, in a machine that has just been restored from the snapshot. */
 import { inParallel } from "../../base/parallel";
 import { SECTOR_BYTES } from "../disk/overlay";
-import { pointDamaged } from "../errors";
+import { pointDamaged } from "../../machine/errors";
 import { PAGE_BYTES } from "../image/saved-state";
 import { DISK_ENTRY, type PointState } from "./draft";
 import { KIND, kindOf, numberOf, SAME, type Source } from "./source";

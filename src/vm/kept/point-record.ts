@@ -1,7 +1,7 @@
 /** The small file that makes a point: it is written last, so a point that can be read has all that it needs. */
 import * as v from "valibot";
 import { decodeText, encodeText, type Bytes } from "../../base/bytes";
-import type { Unreadable } from "./points";
+import type { Unreadable } from "../../machine/checkpoints";
 import { seal, unseal } from "./sealed";
 
 /** In version 1, which has no such field, `image` is an image id. From version 2 on it is a base id. */

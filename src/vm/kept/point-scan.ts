@@ -3,7 +3,7 @@ import { decodeText } from "../../base/bytes";
 import { RECORD, STATE } from "./open-point";
 import type { PointFiles } from "./point-files";
 import { readRecord, type PointRecord } from "./point-record";
-import type { Unreadable } from "./points";
+import type { Unreadable } from "../../machine/checkpoints";
 
 export const TEXT = ".text";
 export const PACK = ".pages";

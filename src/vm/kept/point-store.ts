@@ -6,7 +6,14 @@
  * A record that cannot be read is set aside with its files (point-scan.ts); only `remove` deletes it.
  */
 import { decodeText, encodeText, toHex } from "../../base/bytes";
-import { noPointStorage, noRoomForPoint, notAPoint, pointDamaged, pointFileNewer, pointMissing } from "../errors";
+import {
+    noPointStorage,
+    noRoomForPoint,
+    notAPoint,
+    pointDamaged,
+    pointFileNewer,
+    pointMissing,
+} from "../../machine/errors";
 import { PAGE_BYTES } from "../image/saved-state";
 import { DiskPageFiles, type DiskPages } from "./disk-pages";
 import type { PackUse, PointDraft } from "./draft";
@@ -16,7 +23,7 @@ import { packPages } from "./pack";
 import type { PointFiles } from "./point-files";
 import { readRecord, RECORD_VERSION, writeRecord, type PointRecord } from "./point-record";
 import { filesOf, PACK, scanPoints, TEXT, type Scan } from "./point-scan";
-import type { KeptPoint, KeptPoints, SetAsidePoint } from "./points";
+import type { KeptPoint, KeptPoints, SetAsidePoint } from "../../machine/checkpoints";
 import { seal, unseal } from "./sealed";
 import { KIND, kindOf, numberOf } from "./source";
 import { writeState } from "./state-file";

@@ -1,5 +1,5 @@
 import { concatBytes, type Bytes } from "../../base/bytes";
-import { sha256 } from "../image/digest";
+import { sha256 } from "../../machine/image/digest";
 
 const SEAL_BYTES = 32;
 

@@ -1,7 +1,7 @@
 import { decodeText, encodeText, type Bytes } from "../../base/bytes";
-import { deflate, inflate } from "./deflate";
+import { deflate, inflate } from "../../machine/image/deflate";
 import type { PointState } from "./draft";
-import type { Unreadable } from "./points";
+import type { Unreadable } from "../../machine/checkpoints";
 import { seal, unseal } from "./sealed";
 
 /** Version 1 is the same without the first line. It cannot be mistaken for one: no deflate stream begins with "v". */

@@ -1,9 +1,9 @@
 /** Reads packs. Apart from their writer, so that only the VM's thread loads the zstd decoder. */
 import type { Bytes } from "../../base/bytes";
-import { pointDamaged } from "../errors";
+import { pointDamaged } from "../../machine/errors";
 import { PAGE_BYTES } from "../image/saved-state";
-import { decodeFrame } from "../image/zstd";
-import { inflate } from "./deflate";
+import { decodeFrame } from "../../machine/image/zstd";
+import { inflate } from "../../machine/image/deflate";
 import { DISK_ENTRY } from "./draft";
 import type { OpenPoint } from "./open-point";
 import { ZSTD_PART_PAGES } from "./pack";

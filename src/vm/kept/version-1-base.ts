@@ -8,9 +8,9 @@
  */
 import { inParallel } from "../../base/parallel";
 import type { ChunkStore } from "../disk/chunk-store";
-import { pointOfOtherImage } from "../errors";
-import { baseIdOf } from "../image/base";
-import type { ImageManifest } from "../image/image";
+import { pointOfOtherImage } from "../../machine/errors";
+import { baseIdOf } from "../../machine/image/base";
+import type { ImageManifest } from "../../machine/image/image";
 import { PAGE_BYTES } from "../image/saved-state";
 import { CHUNKS_AT_ONCE } from "./place-point";
 import type { PointRecord } from "./point-record";

@@ -4,7 +4,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { DrydockError } from "../../base/errors";
 import { addBallasts } from "../image/ballast";
-import { KNOWN_EMULATOR } from "../image/known-emulator";
+import { KNOWN_EMULATOR } from "../../machine/image/known-emulator";
 import {
     patchError,
     patchScript,
@@ -55,7 +55,7 @@ function checkKnown(name: string, bytes: Uint8Array, known: string): void {
         throw new DrydockError(
             "image.patch-changed",
             `The patch of v86 gives another ${name} than the one the page runs: its sha256 is ${found}.`,
-            "If the patch was changed on purpose, put that into src/vm/image/known-emulator.ts.",
+            "If the patch was changed on purpose, put that into src/machine/image/known-emulator.ts.",
         );
 }
 

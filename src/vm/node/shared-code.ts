@@ -3,7 +3,7 @@
  * a machine's first minute. Threads share what has been optimised as long as one of them holds the module. This one does, so the next
  * machine finds it fast.
  */
-import { ImageLoader } from "../image/loader";
+import { ImageLoader } from "../../machine/image/loader";
 import { loadWasm } from "../worker/load-emulator";
 import { fetchFile } from "./file-fetch";
 

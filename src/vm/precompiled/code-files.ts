@@ -1,9 +1,9 @@
 /** How an image's files of precompiled code become modules. */
 import * as v from "valibot";
 import { decodeText } from "../../base/bytes";
-import type { PrecompiledCode } from "../image/image";
-import type { ImageLoader } from "../image/loader";
-import { decodeFrame } from "../image/zstd";
+import type { PrecompiledCode } from "../../machine/image/image";
+import type { ImageLoader } from "../../machine/image/loader";
+import { decodeFrame } from "../../machine/image/zstd";
 import type { CodeSource } from "./installer";
 
 const keysSchema = v.array(v.array(v.string()));

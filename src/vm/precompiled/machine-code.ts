@@ -1,13 +1,13 @@
 /** The precompiled code of one machine. Code that cannot be loaded only costs time, so nothing here rejects. */
 import * as v from "valibot";
-import type { PrecompiledCode } from "../image/image";
-import { ImageLoader } from "../image/loader";
-import { precompiled } from "../image/manifest";
+import type { PrecompiledCode } from "../../machine/image/image";
+import { ImageLoader } from "../../machine/image/loader";
+import { precompiled } from "../../machine/image/manifest";
 import { PageHasher } from "../kept/page-hasher";
 import type { V86Cpu } from "../v86";
 import { codeSources } from "./code-files";
 import { Installer, type CodeSource } from "./installer";
-import { OWN_CODE_INDEX, ownCodeFolder } from "./own-code";
+import { OWN_CODE_INDEX, ownCodeFolder } from "../../machine/image/own-code";
 
 export class MachineCode {
     #installer: Installer | undefined;

@@ -1,8 +1,8 @@
 import type { Bytes } from "../../base/bytes";
-import { noPointStorage } from "../errors";
+import { noPointStorage } from "../../machine/errors";
 import { openPoints } from "../kept/browser-points";
 import type { Written } from "../kept/point-store";
-import { fromWireError } from "../wire-error";
+import { fromWireError } from "../../machine/wire-error";
 import type { PointKeeping } from "./machine-points";
 import type { ToWrite, WriteResult } from "./point-writer";
 import { askWriter } from "./writer-link";

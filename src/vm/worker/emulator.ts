@@ -6,8 +6,7 @@ import { toHex, type Bytes } from "../../base/bytes";
 import type { DrydockError } from "../../base/errors";
 import { useBallast } from "../image/ballast";
 import { tableIndexOf } from "../image/compiled-code";
-import { guestEnded, noMemory } from "../errors";
-import type { SavedCode } from "../machine";
+import { guestEnded, noMemory } from "../../machine/errors";
 import { PAGE_BYTES, packState, type SavedState } from "../image/saved-state";
 import type { GuestMemory } from "../kept/point-maker";
 import { hotModule, shippedModules } from "../tuning/tuned-modules";
@@ -17,6 +16,7 @@ import { InstructionCounter, SAMPLE_MILLISECONDS } from "./instruction-counter";
 import { RawPorts, type PortListener } from "./ports";
 import { takeTurnsInThread } from "./turns";
 import { FIRST_SLOT, type V86, type V86Cpu, type V86Disk, type V86Module, type V86Settings } from "../v86";
+import type { SavedCode } from "../emulated-machine";
 
 /**
  * Guest pages in one compiled module. With one page, a first `docker run` takes 5.8 s; with two, 8 s; with v86's three,

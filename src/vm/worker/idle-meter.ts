@@ -1,5 +1,4 @@
-/** An idle engine takes about 5 M instructions a second, a command 50 M and more. */
-export const IDLE_PER_MILLISECOND = 20_000;
+import { IDLE_PER_MILLISECOND } from "../../machine/busy";
 
 /** A shorter interval says nothing, because the CPU runs in turns. */
 const LEAST_MILLISECONDS = 40;

@@ -9,7 +9,7 @@
 import { decodeText, encodeText, type Bytes } from "../../base/bytes";
 import { secureContext } from "../../base/secure-context";
 import { storageName } from "../../base/site";
-import type { ImageManifest } from "../image/image";
+import type { ImageManifest } from "../../machine/image/image";
 import type { StateReader } from "../image/saved-state";
 
 export type StateContent = ImageManifest["snapshot"]["raw"];

@@ -3,9 +3,9 @@
  * bundle.
  */
 import { abortable } from "../../base/abort";
-import { damaged, unreachable, wrongFormat } from "../errors";
-import type { ImageFile, WasmFile } from "../image/image";
-import type { ImageLoader } from "../image/loader";
+import { damaged, unreachable, wrongFormat } from "../../machine/errors";
+import type { ImageFile, WasmFile } from "../../machine/image/image";
+import type { ImageLoader } from "../../machine/image/loader";
 import type { LoadProgress } from "./load-progress";
 import type { V86Module } from "../v86";
 

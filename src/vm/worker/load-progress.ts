@@ -1,5 +1,5 @@
-import type { ImageFile } from "../image/image";
-import type { StartStage } from "../machine";
+import type { ImageFile } from "../../machine/image/image";
+import type { StartStage } from "../../machine/machine";
 import type { FromWorker } from "../protocol";
 
 /** Milliseconds between two progress reports. */

@@ -2,7 +2,7 @@
 import pLimit from "p-limit";
 import type { ChunkStore } from "../disk/chunk-store";
 import type { GuestDisk } from "../disk/guest-disk";
-import { noPointStorage, pointOfOtherImage } from "../errors";
+import { noPointStorage, pointOfOtherImage } from "../../machine/errors";
 import { PAGE_BYTES, type Run } from "../image/saved-state";
 import type { PointDraft } from "../kept/draft";
 import type { NamedFile } from "../kept/exported";
@@ -10,7 +10,7 @@ import { placePoint } from "../kept/place-point";
 import { PointMaker, type Stored } from "../kept/point-maker";
 import type { OpenPoint } from "../kept/open-point";
 import type { PointStore } from "../kept/point-store";
-import type { KeptPoint, PointLabel } from "../kept/points";
+import type { KeptPoint, PointLabel } from "../../machine/checkpoints";
 import { readStoredPages } from "../kept/stored-pages";
 import { refuseOtherDisk } from "../kept/version-1-base";
 import { TOUCHED_AT_START, type Emulator } from "./emulator";

@@ -1,11 +1,11 @@
 /** A thread that compresses and writes one point: work of a second or two, which the guest's own thread must not do. */
 import { asDrydockError } from "../../base/errors";
-import { noPointStorage } from "../errors";
+import { noPointStorage } from "../../machine/errors";
 import { openPoints } from "../kept/browser-points";
 import type { DiskPages } from "../kept/disk-pages";
 import type { PointDraft } from "../kept/draft";
 import type { Written } from "../kept/point-store";
-import { toWireError, type WireError } from "../wire-error";
+import { toWireError, type WireError } from "../../machine/wire-error";
 import { serveWriter } from "./writer-link";
 
 export type ToWrite = { draft: PointDraft } | { image: string; pages: DiskPages };

@@ -4,8 +4,8 @@
  */
 import { within } from "../../base/abort";
 import type { Bytes } from "../../base/bytes";
-import { pointDamaged, pointOfOtherImage } from "../errors";
-import { ImageLoader } from "../image/loader";
+import { pointDamaged, pointOfOtherImage } from "../../machine/errors";
+import { ImageLoader } from "../../machine/image/loader";
 import { readFiles } from "../kept/exported";
 import { openPoint, RECORD } from "../kept/open-point";
 import type { PointBasis, PreparedPoint } from "./machine-points";

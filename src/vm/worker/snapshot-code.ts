@@ -1,6 +1,6 @@
 import { within } from "../../base/abort";
-import type { SnapshotCode } from "../image/image";
-import type { ImageLoader } from "../image/loader";
+import type { SnapshotCode } from "../../machine/image/image";
+import type { ImageLoader } from "../../machine/image/loader";
 import type { SavedState } from "../image/saved-state";
 import type { Emulator } from "./emulator";
 import { loadWasm } from "./load-emulator";

@@ -1,10 +1,10 @@
 /** The snapshot's state of memory and devices, on its way into the emulator. */
 import { within } from "../../base/abort";
 import type { Bytes } from "../../base/bytes";
-import type { ImageManifest } from "../image/image";
-import type { ImageLoader } from "../image/loader";
+import type { ImageManifest } from "../../machine/image/image";
+import type { ImageLoader } from "../../machine/image/loader";
 import { readPieces, SavedState, type Run } from "../image/saved-state";
-import { openLarge } from "../image/zstd";
+import { openLarge } from "../../machine/image/zstd";
 import type { Emulator } from "./emulator";
 import type { KeptState, KeptStates, StateContent } from "./kept-states";
 import type { LoadProgress } from "./load-progress";

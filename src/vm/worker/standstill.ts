@@ -1,5 +1,5 @@
 import type { GuestDisk } from "../disk/guest-disk";
-import { saveRunning } from "../errors";
+import { saveRunning } from "../../machine/errors";
 import type { Brake } from "./brake";
 
 const ATTEMPTS = 20;

@@ -1,8 +1,8 @@
-import { basesOf, forClusters, isClusterCheckpoint } from "../image/bare-base";
-import { findBase } from "../image/find-base";
-import type { ImageManifest } from "../image/image";
-import { refuseUnknownEmulator } from "../image/known-emulator";
-import type { ImageLoader } from "../image/loader";
+import { basesOf, forClusters, isClusterCheckpoint } from "../../machine/image/bare-base";
+import { findBase } from "../../machine/image/find-base";
+import type { ImageManifest } from "../../machine/image/image";
+import { refuseUnknownEmulator } from "../../machine/image/known-emulator";
+import type { ImageLoader } from "../../machine/image/loader";
 import type { OpenPoint } from "../kept/open-point";
 import { refuseLaterBuild } from "../kept/version-1-base";
 import type { StartOptions } from "../protocol";

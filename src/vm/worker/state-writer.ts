@@ -1,6 +1,6 @@
 /** A thread that unpacks a snapshot again, into the browser's private file system. */
 import type { Bytes } from "../../base/bytes";
-import { openLarge } from "../image/zstd";
+import { openLarge } from "../../machine/image/zstd";
 import { forgetStates, writeState, type StateContent } from "./kept-states";
 import { serveWriter } from "./writer-link";
 

@@ -8,9 +8,9 @@ import { asDrydockError, DrydockError, messageOf } from "../../base/errors";
 import type { BALLASTS } from "../image/ballast";
 import { deferred } from "../../base/deferred";
 import { ChunkStore } from "../disk/chunk-store";
-import { ChunkTable } from "../disk/chunk-table";
+import { ChunkTable } from "../../machine/image/chunk-table";
 import { GuestDisk } from "../disk/guest-disk";
-import { LeftOut } from "../disk/left-out";
+import { LeftOut } from "../../machine/image/left-out";
 import { prefetchChunks } from "../disk/prefetch";
 import {
     diskWaiting,
@@ -20,17 +20,17 @@ import {
     notRunning,
     restoreFailed,
     workerDied,
-} from "../errors";
-import { baseIdOf } from "../image/base";
-import type { ImageManifest } from "../image/image";
-import { ImageLoader, type FetchFile } from "../image/loader";
+} from "../../machine/errors";
+import { baseIdOf } from "../../machine/image/base";
+import type { ImageManifest } from "../../machine/image/image";
+import { ImageLoader, type FetchFile } from "../../machine/image/loader";
 import type { Run } from "../image/saved-state";
-import type { KeptPoint } from "../kept/points";
-import type { StartedFrom } from "../machine";
+import type { KeptPoint } from "../../machine/checkpoints";
+import type { StartedFrom } from "../../machine/machine";
 import { MachineCode } from "../precompiled/machine-code";
 import type { FromWorker, SavedMachine, StartOptions, ToWorker } from "../protocol";
 import type { V86Cpu } from "../v86";
-import { toWireError } from "../wire-error";
+import { toWireError } from "../../machine/wire-error";
 import { Brake, type Release } from "./brake";
 import { Emulator } from "./emulator";
 import { IdleMeter } from "./idle-meter";

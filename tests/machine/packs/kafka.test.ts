@@ -9,7 +9,7 @@ import { openHeadless } from "../../../src/host/headless";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import { KAFKA_PLAYGROUND } from "../../../src/lesson/lesson-address";
 import { playgroundOf } from "../../../src/lesson/playground";
-import { preparedPath } from "../../../src/vm/machine";
+import { preparedPath } from "../../../src/machine/machine";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
 import { PATIENCE, testClocks, usePlayground } from "../playground";

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { decodeText, encodeText, readAll, type Bytes } from "../../../src/base/bytes";
 import { joinParts } from "../../../src/base/split-file";
 import { measure, planFiles } from "../../../src/site/content";
-import { ImageLoader } from "../../../src/vm/image/loader";
+import { ImageLoader } from "../../../src/machine/image/loader";
 
 const TEXT = "0123456789abcdefghijklmno";
 const PATH = "vm/files/large";

@@ -16,7 +16,7 @@ import type { BuildRequest } from "../../../src/image-builder/pipeline";
 import type { Reporter } from "../../../src/image-builder/workshop/reporter";
 import { KAFKA_PLAYGROUND, KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
 import { playgroundOf } from "../../../src/lesson/playground";
-import { preparedPath } from "../../../src/vm/machine";
+import { preparedPath } from "../../../src/machine/machine";
 
 const current = vi.hoisted(() => ({ folder: "", manifest: { packs: [] as { name: string }[] } }));
 vi.mock("../../../src/host/current-image", () => ({ currentImage: async () => structuredClone(current) }));

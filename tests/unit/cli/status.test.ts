@@ -8,7 +8,7 @@ import { status } from "../../../src/cli/status";
 import { makeCurrent } from "../../../src/host/current-image";
 import { noteOrigin } from "../../../src/host/image-origin";
 import { tryBuildLock } from "../../../src/image-builder/workshop/build-lock";
-import { IMAGE_FORMAT } from "../../../src/vm/image/image";
+import { IMAGE_FORMAT } from "../../../src/machine/image/image";
 
 const host = vi.hoisted(() => ({ isUpToDate: true }));
 vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => host.isUpToDate }));

@@ -1,7 +1,7 @@
 /** Checkpoints that release 318b8ed stored still resume. What the page added to them is in page/checkpoints.test.ts. */
 import { describe, expect, test, vi } from "vitest";
 import { decodeText } from "../../../src/base/bytes";
-import { baseIdOf } from "../../../src/vm/image/base";
+import { baseIdOf } from "../../../src/machine/image/base";
 import { MemoryPointFiles } from "../../../src/vm/kept/point-files";
 import { PointStore } from "../../../src/vm/kept/point-store";
 import { unseal } from "../../../src/vm/kept/sealed";

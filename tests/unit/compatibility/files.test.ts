@@ -7,7 +7,7 @@ import { readLessons } from "../../../src/authoring/read-lessons";
 import { readBundleLock } from "../../../src/image-builder/pins/bundle-lock";
 import { readLock } from "../../../src/image-builder/pins/lock";
 import { readPackage } from "../../../src/lesson/course-package";
-import { parseManifest } from "../../../src/vm/image/manifest";
+import { parseManifest } from "../../../src/machine/image/manifest";
 import { fixture, releasesWith } from "./releases";
 
 const json = (path: string): object => JSON.parse(readFileSync(path, "utf8"));

@@ -5,7 +5,7 @@ import { connectAgent } from "../../../src/agent/connect";
 import { Store } from "../../../src/base/store";
 import { clockSetterFor } from "../../../src/guest/clock";
 import { openGuest, type Guest, type GuestOptions } from "../../../src/guest/guest";
-import type { Machine, MachineState } from "../../../src/vm/machine";
+import type { Machine, MachineState } from "../../../src/machine/machine";
 
 vi.mock("../../../src/agent/connect", () => ({ connectAgent: vi.fn() }));
 
@@ -22,7 +22,7 @@ interface Opened {
     thaw: () => void;
 }
 
-async function opened(options: Partial<GuestOptions> = {}): Promise<Opened> {
+async function opened(options: Partial<GuestOptions> = {}, hasClock = true): Promise<Opened> {
     const times: number[] = [];
     vi.mocked(connectAgent).mockResolvedValue({
         setTime: async (milliseconds: number) => void times.push(milliseconds),
@@ -32,7 +32,10 @@ async function opened(options: Partial<GuestOptions> = {}): Promise<Opened> {
         standStill: () => undefined,
         close: () => undefined,
     } as unknown as Agent);
-    const machine = Object.assign(new Store<MachineState>({ kind: "running", from: "snapshot" }), { port: vi.fn() });
+    const machine = Object.assign(new Store<MachineState>({ kind: "running", from: "snapshot" }), {
+        connect: vi.fn(),
+        clock: hasClock ? {} : undefined,
+    });
     const guest = await openGuest(machine as unknown as Machine, { internet: () => new Response(), ...options });
     return { guest, times, thaw: () => machine.set({ kind: "running", from: "snapshot", freezes: 1 }) };
 }
@@ -59,7 +62,7 @@ test.each([
 test("the clock of a closed guest is left alone, and so is the host's own", async () => {
     const closed = await opened();
     closed.guest.close();
-    const native = await opened({ onHostKernel: true });
+    const native = await opened({}, false);
     vi.setSystemTime(START + HOUR);
     closed.thaw();
     native.thaw();

@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { tryBuildLock, withBuildLock } from "../../../src/image-builder/workshop/build-lock";
 import { currentImage, imagesInUse, makeCurrent } from "../../../src/host/current-image";
-import { IMAGE_FORMAT } from "../../../src/vm/image/image";
+import { IMAGE_FORMAT } from "../../../src/machine/image/image";
 import { image } from "../../../src/cli/image";
 import { planPruning, prune } from "../../../src/image-builder/workshop/prune";
 import { createReporter, seconds } from "../../../src/image-builder/workshop/reporter";

@@ -21,8 +21,8 @@ import { defineStage, hashOf, type Stage, type Workshop } from "../../../src/ima
 import { readUnbuilt } from "../../../src/internet/packs/unbuilt";
 import type { Lesson } from "../../../src/lesson/lesson";
 import { clusterPlaygrounds, playground } from "../../../src/lesson/playground";
-import { baseIdOf } from "../../../src/vm/image/base";
-import { parseManifest } from "../../../src/vm/image/manifest";
+import { baseIdOf } from "../../../src/machine/image/base";
+import { parseManifest } from "../../../src/machine/image/manifest";
 import { manifest } from "../vm/fake-manifest";
 
 let cache: string;

@@ -2,9 +2,9 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { chunkPath } from "../../../src/vm/disk/chunk-table";
-import { baseIdOf } from "../../../src/vm/image/base";
-import type { ImageFile, ImageManifest } from "../../../src/vm/image/image";
+import { chunkPath } from "../../../src/machine/image/chunk-table";
+import { baseIdOf } from "../../../src/machine/image/base";
+import type { ImageFile, ImageManifest } from "../../../src/machine/image/image";
 import { manifest as template } from "../vm/fake-manifest";
 
 const sha256 = (content: string | Uint8Array): string => createHash("sha256").update(content).digest("hex");

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { startServer, type RunningServer } from "../../../src/server/server";
 import { findVmFile } from "../../../src/server/vm-files";
-import { baseIdOf } from "../../../src/vm/image/base";
+import { baseIdOf } from "../../../src/machine/image/base";
 import { baseWith, manifest } from "../vm/fake-manifest";
 
 const folder = mkdtempSync(join(tmpdir(), "drydock-vm-files-"));

@@ -7,7 +7,7 @@ import { manifestIn } from "../../../src/host/stored-images";
 import { onCluster } from "../../../src/lesson/cluster/on-cluster";
 import { clusterPlaygrounds, playground } from "../../../src/lesson/playground";
 import { baseFiles, isLeftOut } from "../../../src/site/image/base-files";
-import { baseIdOf } from "../../../src/vm/image/base";
+import { baseIdOf } from "../../../src/machine/image/base";
 import { addBareBase, chunkOf, writeIn, writeTinyImage } from "../offline/tiny-image";
 
 // the tiny image's disk has no file system

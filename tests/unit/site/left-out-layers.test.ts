@@ -10,8 +10,8 @@ import { findProgram } from "../../../src/host/debian-packages";
 import { Ext4 } from "../../../src/host/disk/ext4";
 import type { Disk } from "../../../src/host/disk/image-disk";
 import { rangesOf, unusedChunks } from "../../../src/site/image/left-out-layers";
-import { ChunkTable } from "../../../src/vm/disk/chunk-table";
-import { LeftOut } from "../../../src/vm/disk/left-out";
+import { ChunkTable } from "../../../src/machine/image/chunk-table";
+import { LeftOut } from "../../../src/machine/image/left-out";
 
 const CHUNK = 64 << 10;
 const [STORE, RECORDS] = ["var/lib/docker/overlay2", "var/lib/docker/image/overlay2/layerdb/sha256"];

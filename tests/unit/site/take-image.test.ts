@@ -25,8 +25,8 @@ import { startServer } from "../../../src/server/server";
 import type { SiteFile } from "../../../src/site/site-file";
 import { openSource } from "../../../src/site/take/source";
 import { takeImage } from "../../../src/site/take/take-image";
-import type { ImageFile, ImageManifest } from "../../../src/vm/image/image";
-import { KNOWN_EMULATOR } from "../../../src/vm/image/known-emulator";
+import type { ImageFile, ImageManifest } from "../../../src/machine/image/image";
+import { KNOWN_EMULATOR } from "../../../src/machine/image/known-emulator";
 import { manifest as anyManifest } from "../vm/fake-manifest";
 
 const [FIRST, SECOND] = ["a".repeat(20), "b".repeat(20)];

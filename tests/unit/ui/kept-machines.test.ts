@@ -8,7 +8,7 @@ import type { Difference, KeepState, KeptMachine, KeptMachines } from "../../../
 import KeptDialog from "../../../src/ui/kept/KeptDialog.svelte";
 import { backWords } from "../../../src/ui/kept/kept-view.svelte";
 import QuestionDialog from "../../../src/ui/common/QuestionDialog.svelte";
-import type { SetAsidePoint } from "../../../src/vm/kept/points";
+import type { SetAsidePoint } from "../../../src/machine/checkpoints";
 import { expectAccessible } from "./accessible";
 import Bench from "./Bench.svelte";
 import { makeLesson, makeStep, makeWorkbench } from "./fakes";

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { isBusy } from "../../../src/vm/busy";
-import type { MachineStatistics } from "../../../src/vm/machine";
+import { isBusy } from "../../../src/machine/busy";
+import type { MachineStatistics } from "../../../src/machine/machine";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,8 +1,8 @@
 /** A small image folder in memory, served by a fetch function whose faults the test chooses. */
 import { zstdCompressSync } from "./zstd-frame";
 import { createHash } from "node:crypto";
-import type { FetchFile } from "../../../src/vm/image/loader";
-import { ChunkTable, chunkPath } from "../../../src/vm/disk/chunk-table";
+import type { FetchFile } from "../../../src/machine/image/loader";
+import { ChunkTable, chunkPath } from "../../../src/machine/image/chunk-table";
 
 export const BASE = "http://image.test/vm/";
 export const CHUNK_BYTES = 8192;

@@ -1,5 +1,5 @@
-import { IMAGE_FORMAT, type BaseManifest, type ImageFile, type ImageManifest } from "../../../src/vm/image/image";
-import { KNOWN_EMULATOR } from "../../../src/vm/image/known-emulator";
+import { IMAGE_FORMAT, type BaseManifest, type ImageFile, type ImageManifest } from "../../../src/machine/image/image";
+import { KNOWN_EMULATOR } from "../../../src/machine/image/known-emulator";
 
 const file = (path: string, bytes = 10): ImageFile => ({ path, bytes, sha256: "0".repeat(64) });
 

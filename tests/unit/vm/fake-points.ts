@@ -1,4 +1,4 @@
-import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../../../src/vm/kept/points";
+import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../../../src/machine/checkpoints";
 
 /** Points without machines, in memory. `add` is what `Machine.keep` does. */
 export class FakePoints implements KeptPoints {

@@ -1,6 +1,6 @@
 import type { FromWorker, ToWorker } from "../../../src/vm/protocol";
 import { RemoteMachine, type WorkerLink } from "../../../src/vm/remote-machine";
-import type { MachineOptions } from "../../../src/vm/machine";
+import type { MachineOptions } from "../../../src/machine/machine";
 
 /** A worker that sends only what the test tells it to. Messages are cloned, as between threads. */
 export class FakeWorker implements WorkerLink {

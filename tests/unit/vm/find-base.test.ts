@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
-import { baseIdOf, basePath } from "../../../src/vm/image/base";
-import { findBase } from "../../../src/vm/image/find-base";
-import type { ImageManifest } from "../../../src/vm/image/image";
-import { ImageLoader, type FetchFile } from "../../../src/vm/image/loader";
+import { baseIdOf, basePath } from "../../../src/machine/image/base";
+import { findBase } from "../../../src/machine/image/find-base";
+import type { ImageManifest } from "../../../src/machine/image/image";
+import { ImageLoader, type FetchFile } from "../../../src/machine/image/loader";
 import { BASE } from "./fake-image";
 import { manifest } from "./fake-manifest";
 

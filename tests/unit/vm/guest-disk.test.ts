@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from "vitest";
 import { ChunkStore } from "../../../src/vm/disk/chunk-store";
 import { GuestDisk } from "../../../src/vm/disk/guest-disk";
-import { LeftOut } from "../../../src/vm/disk/left-out";
-import { deflate } from "../../../src/vm/kept/deflate";
+import { LeftOut } from "../../../src/machine/image/left-out";
+import { deflate } from "../../../src/machine/image/deflate";
 import { BASE, CHUNK_BYTES, fakeImage, randomNumbers, type FakeImage, type Fault } from "./fake-image";
 
 function open(image: FakeImage, memoryLimit?: number) {

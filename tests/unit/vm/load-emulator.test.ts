@@ -1,8 +1,8 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test, vi, type Mock } from "vitest";
-import type { ImageFile } from "../../../src/vm/image/image";
-import { ImageLoader, type FetchFile } from "../../../src/vm/image/loader";
+import type { ImageFile } from "../../../src/machine/image/image";
+import { ImageLoader, type FetchFile } from "../../../src/machine/image/loader";
 import { loadModule, loadWasm } from "../../../src/vm/worker/load-emulator";
 
 /** The smallest module possible. */

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writePatchedEmulator } from "../../../src/vm/node/patch-emulator";
 import { addBallasts } from "../../../src/vm/image/ballast";
-import { KNOWN_EMULATOR } from "../../../src/vm/image/known-emulator";
+import { KNOWN_EMULATOR } from "../../../src/machine/image/known-emulator";
 import { patchScript, patchWasm } from "../../../src/vm/image/patch-emulator";
 
 const build = dirname(createRequire(import.meta.url).resolve("v86"));

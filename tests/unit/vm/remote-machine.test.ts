@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { watchFreezes } from "../../../src/vm/wall-clock";
+import { watchFreezes } from "../../../src/guest/wall-clock";
 import { createBrowserMachine } from "../../../src/vm/browser-machine";
-import type { MachineState } from "../../../src/vm/machine";
+import type { MachineState } from "../../../src/machine/machine";
 import { RemoteMachine } from "../../../src/vm/remote-machine";
 import { remoteMachine, runningMachine } from "./fake-worker";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { baseIdOf } from "../../../src/vm/image/base";
-import type { ImageManifest } from "../../../src/vm/image/image";
-import { ImageLoader } from "../../../src/vm/image/loader";
+import { baseIdOf } from "../../../src/machine/image/base";
+import type { ImageManifest } from "../../../src/machine/image/image";
+import { ImageLoader } from "../../../src/machine/image/loader";
 import type { OpenPoint } from "../../../src/vm/kept/open-point";
 import { startingBase } from "../../../src/vm/worker/starting-base";
 import { BASE } from "./fake-image";

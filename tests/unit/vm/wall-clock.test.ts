@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { watchWallClock } from "../../../src/vm/wall-clock";
+import { watchWallClock } from "../../../src/guest/wall-clock";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

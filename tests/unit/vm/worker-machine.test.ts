@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi, type MockInstance } from "vitest";
-import type { ImageFile } from "../../../src/vm/image/image";
-import type { FetchFile } from "../../../src/vm/image/loader";
+import type { ImageFile } from "../../../src/machine/image/image";
+import type { FetchFile } from "../../../src/machine/image/loader";
 import type { FromWorker, StartOptions } from "../../../src/vm/protocol";
 import { prepareCode } from "../../../src/vm/worker/snapshot-code";
 import { WorkerMachine } from "../../../src/vm/worker/worker-machine";

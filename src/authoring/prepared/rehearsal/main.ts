@@ -10,14 +10,16 @@ import { DrydockError, messageOf } from "../../../base/errors";
 import { terminalsOn } from "../../../guest/cluster/on-host";
 import { openGuest } from "../../../guest/guest";
 import { createFileBundle } from "../../../host/file-bundle";
-import { createWatchedMachine } from "../../../image-builder/rehearsal/watched-machine";
+import {
+    createWatchedMachine,
+    PageHasher,
+    type RecordedPage,
+    Recorder,
+} from "../../../machine/emulator/node/precompile";
 import { writeCode } from "../../../image-builder/rehearsal/write-code";
 import { createInternet } from "../../../internet/router";
-import { PageHasher } from "../../../vm/kept/page-hasher";
-import { startedFrom } from "../../../vm/machine";
-import type { RecordedPage } from "../../../vm/precompiled/code-module";
-import { FIRST_OWN_INDEX, OWN_CODE_INDEX } from "../../../vm/precompiled/own-code";
-import { Recorder } from "../../../vm/precompiled/recorder";
+import { startedFrom } from "../../../machine/machine";
+import { FIRST_OWN_INDEX, OWN_CODE_INDEX } from "../../../machine/image/own-code";
 import { CLUSTER_COMMANDS } from "./commands";
 import type { ClusterRehearsal } from "./start";
 

@@ -4,7 +4,7 @@ import { toHex, type Bytes } from "../../../../src/base/bytes";
 import { ChunkStore } from "../../../../src/vm/disk/chunk-store";
 import { Overlay } from "../../../../src/vm/disk/overlay";
 import type { Run } from "../../../../src/vm/image/saved-state";
-import type { KeptPoint, PointLabel } from "../../../../src/vm/kept/points";
+import type { KeptPoint, PointLabel } from "../../../../src/machine/checkpoints";
 import { MachinePoints, type PointKeeping } from "../../../../src/vm/worker/machine-points";
 import { BASE, CHUNK_BYTES, fakeImage, randomNumbers } from "../fake-image";
 

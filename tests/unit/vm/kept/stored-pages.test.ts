@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { recompress } from "../../../../src/authoring/prepared/recompress";
 import { PAGE_BYTES } from "../../../../src/vm/image/saved-state";
-import { deflate } from "../../../../src/vm/kept/deflate";
+import { deflate } from "../../../../src/machine/image/deflate";
 import { exportFiles, importFiles } from "../../../../src/vm/kept/exported";
 import { packPages, ZSTD_PART_PAGES } from "../../../../src/vm/kept/pack";
 import { seal } from "../../../../src/vm/kept/sealed";

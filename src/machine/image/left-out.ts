@@ -4,8 +4,8 @@
  * as a line that says why.
  */
 import { encodeText, type Bytes } from "../../base/bytes";
-import type { LeftOutChunks } from "../image/image";
-import { inflate } from "../kept/deflate";
+import type { LeftOutChunks } from "./image";
+import { inflate } from "./deflate";
 
 export const BLOCK_BYTES = 4096;
 /** In `LeftOutChunks.blocks`, each block follows its number: 4 bytes, little endian. */

@@ -1,13 +1,12 @@
 /**
- * The seam between the emulator and everything above it. A machine is one emulated PC with its disk; there may be
- * several. Above this file, nothing knows of v86, workers, chunks or snapshots.
+ * A machine runs one guest: in the emulator (emulator/), on this computer's kernel (native/), or behind a gateway (remote/).
+ * It starts, gives a connection to the guest's agent, and stops. All else is a capability that it may lack.
  */
-import type { Bytes } from "../base/bytes";
-import type { DrydockError } from "../base/errors";
+import { DrydockError } from "../base/errors";
 import type { Duplex } from "../base/duplex";
 import type { Readable } from "../base/store";
 import type { ImageSource } from "./image/image";
-import type { KeptPoint, PointLabel } from "./kept/points";
+import type { KeptPoint, PointLabel } from "./checkpoints";
 
 /**
  * Where a machine starts from. "auto": from the image's snapshot, or cold if that is missing or does not fit. `point`:
@@ -23,6 +22,7 @@ export const preparedPath = (name: string): string => `${PREPARED_FOLDER}/${name
 
 export type StartedFrom = "point" | "prepared" | "snapshot" | "cold";
 
+/** For the emulator. */
 export interface MachineOptions {
     image: ImageSource;
     /** Guest memory in MB. The snapshot restores only into the size it was made with; any other size boots cold. */
@@ -54,7 +54,7 @@ export interface MachineOptions {
     onKernelLog?: (line: string) => void;
 }
 
-export type StartStage = "emulator" | "snapshot" | "kernel" | "restore";
+export type StartStage = "emulator" | "snapshot" | "kernel" | "restore" | "agent";
 
 export type MachineState =
     | { kind: "off" }
@@ -90,40 +90,7 @@ export interface MachineStatistics {
     standstill: number;
 }
 
-/**
- * What the emulator has compiled. It fits only the state that was saved with it, which then includes the emulator's own
- * memory.
- */
-export interface SavedCode {
-    /** WebAssembly modules, with a function for each page of compiled code. */
-    modules: Bytes[];
-    /** Where the guest's memory begins in the emulator's, bytes. */
-    guestAt: number;
-    /** The guest's time stamp counter, low and high half. */
-    clock: [number, number];
-}
-
-export interface Machine extends Readable<MachineState> {
-    /** Resolves when the guest's CPU is running. Rejects with a DrydockError; aborting stops the machine. */
-    start(signal?: AbortSignal): Promise<void>;
-    /**
-     * The raw virtio port 1, 2 or 3 of the guest (/dev/vport*pN). There is one duplex for the machine's life, so ask
-     * once. When the machine stops or dies, `readable` and `writable` error with the reason.
-     */
-    port(number: 1 | 2 | 3): Duplex;
-    /**
-     * Call this when the guest has shown its prompt: what it will probably read from its disk is loaded ahead, a little
-     * later and while it is idle, and precompiled code for what it runs. Before that, the start needs the network.
-     */
-    prefetch(): void;
-    /** Drops all compiled code; whatever is hot afterwards is compiled again. */
-    forgetCode(): void;
-    /**
-     * Moves the guest's clocks ahead at its next idle moment, within five seconds: every timer up to then fires at once.
-     * This simulates a student's pause, for `solve --pause`. A frozen tab is different: see `hideFreezes`.
-     */
-    skipTime(milliseconds: number): void;
-    statistics(): Promise<MachineStatistics>;
+export interface Checkpoints {
     /**
      * Keeps a point. The guest stands still for some tenths of a second; the rest happens while it runs. Resolves when
      * the point is safe; until then, and whatever goes wrong, the earlier ones are. `page`: what the page needs to go on
@@ -131,12 +98,55 @@ export interface Machine extends Readable<MachineState> {
      * answer at once. Rejects with "point.no-room", "point.no-storage", or "vm.saving" if another save is under way.
      */
     keep(label: PointLabel, page?: () => string): Promise<KeptPoint>;
+}
+
+/** The guest has a kernel of its own, so whoever connects sets its time and seeds its random numbers. */
+export interface Clock {
     /**
-     * Saves the machine's state and the disk blocks changed so far, for the image builder. The guest is paused
-     * meanwhile. `state` as in saved-state.ts, uncompressed; `disk` pairs of byte offset and block; `code` if the
-     * machine keeps it.
+     * Moves the guest's clocks ahead at its next idle moment, within five seconds: every timer up to then fires at once.
+     * This simulates a student's pause, for `solve --pause`. A frozen tab is different: see `hideFreezes`.
      */
-    save(): Promise<{ state: Uint8Array; code?: SavedCode; disk: { offset: number; bytes: Uint8Array }[] }>;
+    skipTime(milliseconds: number): void;
+}
+
+/** The guest's CPU is emulated: its work can be counted, and preparing for it pays. */
+export interface Tuning {
+    /**
+     * Call this when the guest has shown its prompt: what it will probably read from its disk is loaded ahead, a little
+     * later and while it is idle, and precompiled code for what it runs. Before that, the start needs the network.
+     */
+    prefetch(): void;
+    statistics(): Promise<MachineStatistics>;
+}
+
+export interface Capabilities {
+    readonly checkpoints: Checkpoints;
+    readonly clock: Clock;
+    readonly tuning: Tuning;
+}
+
+export interface Machine extends Readable<MachineState>, Partial<Capabilities> {
+    /** Resolves when the guest runs; a second call joins the first. Rejects with a DrydockError; aborting stops the machine. */
+    start(signal?: AbortSignal): Promise<void>;
+    /**
+     * The byte stream to the guest's agent, once the machine has started. It is the same for the machine's life, and
+     * ends with it.
+     */
+    connect(): Duplex;
     /** Idempotent. Everything still waiting on the machine rejects with "vm.stopped". */
     stop(): Promise<void>;
 }
+
+/** For work that cannot do without it. Throws "machine.unsupported". */
+export function capability<Name extends keyof Capabilities>(
+    machine: Partial<Capabilities>,
+    name: Name,
+): Capabilities[Name] {
+    const found: Capabilities[Name] | undefined = machine[name];
+    if (found) return found;
+    throw new DrydockError("machine.unsupported", `This machine has no ${name}.`, "Use the VM: leave out --native.");
+}
+
+/** 0 where nothing counts them. */
+export const instructionsOf = async ({ tuning }: Machine): Promise<number> =>
+    (await tuning?.statistics())?.instructions ?? 0;

@@ -1,5 +1,5 @@
 import type { Stop } from "../base/lifetime";
-import type { Machine } from "./machine";
+import type { Machine } from "../machine/machine";
 
 /** Milliseconds between two looks, and the difference that counts as a jump: delays on a slow machine do not. */
 const LOOK_EVERY = 5000;

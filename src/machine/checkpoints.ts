@@ -46,7 +46,7 @@ export interface KeptPoints {
     latest(lesson: string): Promise<KeptPoint | undefined>;
     /** Bytes of all points together, with what they share. */
     bytes(): Promise<number>;
-    /** What the page gave to `Machine.keep`. Rejects with "point.missing" or "point.damaged". */
+    /** What the page gave to `Checkpoints.keep`. Rejects with "point.missing" or "point.damaged". */
     page(id: string): Promise<string>;
     /** Gives the point a name of the student's, so that no later point replaces it. */
     name(id: string, name: string): Promise<void>;

@@ -1,8 +1,8 @@
 #!/bin/bash
 # The guest's own programs (i386), run by this computer's processor instead of the emulated one: agent, containerd, dockerd.
-#   unshare --mount --net --pid --uts --ipc --fork --kill-child native-guest.sh DISK     (root)
+#   unshare --mount --net --pid --uts --ipc --fork --kill-child native-guest.sh DISK FD     (root)
 # DISK is the image's disk as one file. It is only read: writes go to memory, which goes with the namespaces. The agent serves file
-# descriptor 3; when its other end closes, the guest ends.
+# descriptor 3; when its other end closes, the guest ends. FD carries the requests to the sandbox's internet: 3, or 4 for a second agent.
 set -euo pipefail
 disk=$(realpath "$1")
 scripts=$(dirname "$(realpath "$0")")
@@ -62,9 +62,15 @@ rmdir /.host
 # shellcheck disable=SC2016 # the inner shell expands them
 exec setpriv --bounding-set=-sys_time,-sys_boot,-sys_module --inh-caps=-sys_time,-sys_boot,-sys_module /bin/bash -c '
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8
-env --default-signal /usr/libexec/drydock/agent -fd 3 -internet >/var/log/agent.log 2>&1 &
+serve() { exec env --default-signal /usr/libexec/drydock/agent "$@" >>/var/log/agent.log 2>&1; }
+if [ "$1" = 3 ]; then
+    serve -fd 3 -internet &
+else
+    serve -fd 4 -internet 3>&- &
+    serve -fd 3 4>&- &
+fi
 agent=$!
-exec 3>&-
+exec 3>&- 4>&-
 # The engine unmounts the files of a layer when it removes the layer, and those of all layers when it exits.
 mount_layers() {
     for files in /run/layers/*/diff; do
@@ -76,4 +82,4 @@ run() { env --default-signal "/usr/libexec/drydock/start-$1" 2>/dev/null; sleep 
 (while :; do run containerd; done) &
 (while :; do mount_layers; run dockerd; done) &
 wait $agent
-' native-guest
+' native-guest "$2"

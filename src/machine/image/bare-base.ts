@@ -2,7 +2,7 @@
  * The second base of an image, on which clusters run. It has neither Python nor the layers of large images, so it stays
  * the same, and the clusters' prebuilt checkpoints stay valid, when those change.
  */
-import { ownCodeFolder } from "../precompiled/own-code";
+import { ownCodeFolder } from "./own-code";
 import { baseIdOf } from "./base";
 import type { ImageManifest } from "./image";
 

@@ -1,9 +1,9 @@
-import type { Machine, MachineOptions } from "../../vm/machine";
-import { fetchFile } from "../../vm/node/file-fetch";
-import { tuneV8 } from "../../vm/node/tune-v8";
-import type { Recorder } from "../../vm/precompiled/recorder";
-import { RemoteMachine, type WorkerLink } from "../../vm/remote-machine";
-import { WorkerMachine } from "../../vm/worker/worker-machine";
+import type { Machine, MachineOptions } from "../../machine/machine";
+import { fetchFile } from "./file-fetch";
+import { tuneV8 } from "./tune-v8";
+import type { Recorder } from "../precompiled/recorder";
+import { RemoteMachine, type WorkerLink } from "../remote-machine";
+import { WorkerMachine } from "../worker/worker-machine";
 
 /** A machine in this thread, whose file reads and compiler can be observed. */
 export function createWatchedMachine(

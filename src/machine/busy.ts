@@ -1,11 +1,13 @@
 import { delay } from "../base/abort";
-import type { Machine } from "./machine";
-import { IDLE_PER_MILLISECOND } from "./worker/idle-meter";
+import type { Tuning } from "./machine";
+
+/** An idle engine takes about 5 M instructions a second, a command 50 M and more. */
+export const IDLE_PER_MILLISECOND = 20_000;
 
 const LOOK_MILLISECONDS = 1_000;
 
 /** Whether the guest computes, by its instructions during a second. Rejects if the machine has stopped. */
-export async function isBusy(machine: Pick<Machine, "statistics">): Promise<boolean> {
+export async function isBusy(machine: Pick<Tuning, "statistics">): Promise<boolean> {
     const before = await machine.statistics();
     const began = performance.now();
     await delay(LOOK_MILLISECONDS);

@@ -1,0 +1,45 @@
+/** Checkpoints as files, for the build and for sites. */
+import { readFile } from "node:fs/promises";
+import { concatBytes, type Bytes } from "../../../base/bytes";
+import { PAGE_BYTES } from "../../../vm/image/saved-state";
+import { DISK_ENTRY } from "../../../vm/kept/draft";
+import { exportFiles, importFiles } from "../../../vm/kept/exported";
+import { STATE } from "../../../vm/kept/open-point";
+import { packPages, ZSTD_PART_PAGES } from "../../../vm/kept/pack";
+import { PACK } from "../../../vm/kept/point-scan";
+import { PointStore } from "../../../vm/kept/point-store";
+import { seal } from "../../../vm/kept/sealed";
+import { KIND, kindOf, numberOf } from "../../../vm/kept/source";
+import { readState } from "../../../vm/kept/state-file";
+import { readPack } from "../../../vm/kept/stored-pages";
+import { FolderFiles } from "../../../vm/node/folder-files";
+
+/** `folder`: the machine's `pointsFolder`. */
+export const exportCheckpoint = (folder: string, id: string): Promise<Blob> =>
+    new PointStore(new FolderFiles(folder)).export(id);
+
+/** The same checkpoint, with its pages compressed by `compress`, which writes zstd. */
+export async function repack(checkpoint: Blob, compress: (raw: Bytes) => Promise<Bytes>): Promise<Blob> {
+    const files = await importFiles(checkpoint);
+    for (const file of files.filter(([name]) => name.endsWith(PACK))) {
+        const parts: Bytes[] = [];
+        await readPack(
+            ...file,
+            () => true,
+            (_first, pages) => parts.push(pages),
+        );
+        file[1] = await seal(await packPages([concatBytes(parts)], compress, ZSTD_PART_PAGES));
+    }
+    return exportFiles(files);
+}
+
+/** A checkpoint takes a page from any chunk that was loaded and has the same bytes, whichever file they belong to. */
+export async function chunksNamedBy(checkpoint: string, chunkBytes: number): Promise<number[]> {
+    const parts = await importFiles(new Blob([(await readFile(checkpoint)) as Bytes]));
+    const stateFile = parts.find(([name]) => name.endsWith(STATE))?.[1];
+    const state = stateFile && (await readState(stateFile));
+    if (typeof state !== "object") return []; // no VM can start from it
+    const sources = [...state.memory, ...state.disk.filter((_, at) => at % DISK_ENTRY === DISK_ENTRY - 1)];
+    const blocks = sources.filter(source => kindOf(source) === KIND.disk).map(numberOf);
+    return blocks.map(block => Math.floor((block * PAGE_BYTES) / chunkBytes));
+}

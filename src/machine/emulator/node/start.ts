@@ -1,0 +1,3 @@
+/** The emulator under Node. */
+export { createNodeMachine } from "../../../vm/node/node-machine";
+export type { EmulatedMachine } from "../../../vm/emulated-machine";

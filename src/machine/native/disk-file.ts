@@ -1,0 +1,47 @@
+import { existsSync } from "node:fs";
+import { mkdir, open, readFile, rename, rm, truncate } from "node:fs/promises";
+import { join } from "node:path";
+import { baseIdOf } from "../image/base";
+import { chunkPath, ChunkTable } from "../image/chunk-table";
+import type { ImageManifest } from "../image/image";
+import { decodeFrame } from "../image/zstd";
+
+export interface ImageFolder {
+    folder: string;
+    manifest: ImageManifest;
+}
+
+const disks = new Map<string, Promise<string>>();
+
+/** The image's disk as one file, made once for each base; machines that start together wait for the same one. */
+export function diskOf(image: ImageFolder, folder: string): Promise<string> {
+    const path = join(folder, `native-disk-${baseIdOf(image.manifest)}`, "disk.img");
+    if (existsSync(path)) return Promise.resolve(path);
+    const making = disks.get(path) ?? unpackDisk(image, path).finally(() => disks.delete(path));
+    disks.set(path, making);
+    return making;
+}
+
+async function unpackDisk({ folder, manifest: { disk } }: ImageFolder, path: string): Promise<string> {
+    const part = `${path}.${process.pid}.part`;
+    await mkdir(join(path, ".."), { recursive: true });
+    console.error("Unpacking the VM's disk (once for each base) ...");
+    const file = await open(part, "w");
+    try {
+        await truncate(part, disk.bytes);
+        const table = new ChunkTable(await readFile(join(folder, disk.table.path)), disk.chunkBytes);
+        for (let chunk = 0; chunk < table.length; chunk++) {
+            const hash = table.hash(chunk);
+            if (hash === undefined) continue;
+            const bytes = await decodeFrame(await readFile(join(folder, chunkPath(hash))), disk.chunkBytes);
+            await file.write(bytes, 0, bytes.length, chunk * disk.chunkBytes);
+        }
+        await file.close();
+        await rename(part, path);
+    } catch (thrown) {
+        await file.close();
+        await rm(part, { force: true });
+        throw thrown;
+    }
+    return path;
+}
