@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { DrydockError } from "../../base/errors";
 import { handBack } from "../../host/as-root";
 import { cacheFolder } from "../../host/cache";
-import { withFolderLock } from "../../vm/node/folder-lock";
+import { withFolderLock } from "../../base/node/folder-lock";
 import { run, type RunOptions } from "../workshop/program";
 import { hashOf } from "../workshop/stage";
 

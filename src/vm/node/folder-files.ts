@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { PointFiles } from "../kept/point-files";
-import { withFolderLock } from "./folder-lock";
+import { withFolderLock } from "../../base/node/folder-lock";
 
 const isMissing = (thrown: unknown): boolean => thrown instanceof Error && "code" in thrown && thrown.code === "ENOENT";
 

@@ -2,8 +2,8 @@
  * A lock for all threads and processes that use a folder. On macOS it holds within one thread, so each machine needs its
  * own folder there, which our commands give it.
  */
-import { until } from "../../base/abort";
-import { folderId, tryLock } from "../../base/node/process-lock";
+import { until } from "../abort";
+import { folderId, tryLock } from "./process-lock";
 
 /** Milliseconds. A point is written in a second or two; a holder that needs this long is stuck. */
 const PATIENCE = 300_000;
