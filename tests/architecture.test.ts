@@ -78,6 +78,7 @@ const allowed: Record<string, readonly string[]> = {
     host: ["guest", "docker", "agent", "machine", "internet", "base"],
     "image-builder": ["host", "guest", "docker", "agent", "machine", "internet", "base"],
     server: ["host", "base"],
+    gateway: ["server", "host", "agent", "machine", "internet", "base"],
     mirror: ["image-builder", "server", "host", "internet", "base"],
     "class-server": [
         "server",
@@ -130,6 +131,7 @@ const allowed: Record<string, readonly string[]> = {
         "base",
     ],
     cli: [
+        "gateway",
         "mirror",
         "portable",
         "licenses",
@@ -163,6 +165,7 @@ const owners: Record<string, readonly string[]> = {
     zstddec: ["machine", "image-builder", "licenses"],
     "workbox-precaching": ["offline"],
     "workbox-routing": ["offline"],
+    ws: ["gateway"],
     re2js: ["checks"],
     "node-sqlite3-wasm": ["class-server"],
     yauzl: ["grades", "mirror"],
@@ -228,6 +231,16 @@ describe("architecture", () => {
                     );
             }
         }
+        expect(wrong).toEqual([]);
+    });
+
+    test("only machine/emulator imports v86's side", () => {
+        const isInV86 = (path: string) => /^(vm|machine\/v86)\//.test(relative(source, path));
+        const outside = all.filter(file => !isInV86(file) && !relative(source, file).startsWith("machine/emulator/"));
+        const wrong = outside.filter(file =>
+            importsOf(file).some(name => name.startsWith(".") && isInV86(resolve(dirname(file), name))),
+        );
+        expect(all.some(isInV86)).toBe(true);
         expect(wrong).toEqual([]);
     });
 

@@ -33,8 +33,8 @@ export interface Guest {
 }
 
 export interface GuestOptions {
-    /** Answers the guest's requests to the outside world. */
-    internet: (request: Request) => Promise<Response> | Response;
+    /** Answers the guest's requests to the outside world; left out where a gateway does that. */
+    internet?: (request: Request) => Promise<Response> | Response;
     signal?: AbortSignal;
     /** A key that only this page has: terminals that were kept with the machine wait for it. */
     page?: string;
@@ -73,7 +73,7 @@ export async function openGuest(machine: Machine, options: GuestOptions): Promis
                 agent.reseed(crypto.getRandomValues(new Uint8Array(SEED_BYTES))),
             ]);
         }
-        lifetime.add(agent.serve(options.internet));
+        if (options.internet) lifetime.add(agent.serve(options.internet));
     } catch (thrown) {
         lifetime.end();
         throw thrown;

@@ -5,7 +5,7 @@
 import type { Bytes } from "../base/bytes";
 import { DrydockError, isAbort, messageOf } from "../base/errors";
 import { RawRequest } from "../base/http";
-import type { MissingImage, StandIn } from "../base/missing-image";
+import type { MissedImage, MissingImage, StandIn } from "../base/missing-image";
 import { ownPythonHost } from "./own-host";
 import { Store, type Readable } from "../base/store";
 import type { Internet } from "./internet";
@@ -49,7 +49,12 @@ const KEPT = 500;
 /** A layer arrives in thousands of chunks; listeners are told ten times a second. */
 const TELL_MILLISECONDS = 100;
 
+/** Of the images that were missing, so many are remembered for the checks. */
+const MOST_MISSED = 50;
+
 export class Traffic implements Readable<readonly Exchange[]> {
+    /** The images that were asked for and are not here, oldest first. `clear` leaves them. */
+    readonly missed = new Store<readonly MissedImage[]>([]);
     #exchanges = new Map<number, Exchange>();
     #store = new Store<readonly Exchange[]>([]);
     #next = 1;
@@ -85,7 +90,7 @@ export class Traffic implements Readable<readonly Exchange[]> {
                 else if (told.kind === "mirrored") answerer = "mirror";
                 else if (told.kind === "frozen") answerer = "frozen";
                 else if (told.kind === "registry") this.#change(id, () => ({ act: told.act }));
-                else if (told.kind === "missing-image") this.#change(id, () => ({ missing: told.image }));
+                else if (told.kind === "missing-image") this.#miss(id, told.image);
                 else if (told.kind === "stand-in" || told.kind === "package-stand-in")
                     this.#change(id, () => ({ standIn: told.standIn }));
                 else if (told.kind === "outside")
@@ -122,6 +127,11 @@ export class Traffic implements Readable<readonly Exchange[]> {
         while (this.#exchanges.size > this.kept) this.#exchanges.delete(this.#exchanges.keys().next().value!);
         this.#tell();
         return id;
+    }
+
+    #miss(id: number, missing: MissingImage): void {
+        this.missed.set([...this.missed.state.slice(1 - MOST_MISSED), { ...missing, at: Date.now() }]);
+        this.#change(id, () => ({ missing }));
     }
 
     #countUp(id: number, request: Request, body: ReadableStream<Bytes>): Request {

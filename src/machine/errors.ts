@@ -13,6 +13,13 @@ export const stoppedError = () =>
 
 export const notRunning = () => new DrydockError("vm.not-running", "The machine is not running.", "Start it first.");
 
+export const noNativeCluster = (): DrydockError =>
+    new DrydockError(
+        "native.cluster",
+        "A cluster cannot run on a native guest: it would change the settings and the clock of this computer's kernel.",
+        "Preview this lesson in the VM: leave out --native.",
+    );
+
 export const saveRunning = () =>
     new DrydockError("vm.saving", "The machine is already being saved.", "Wait until that has finished.");
 

@@ -20,7 +20,8 @@ export const PREPARED_FOLDER = "prepared";
 /** Where a prepared state lies below its image's folder. */
 export const preparedPath = (name: string): string => `${PREPARED_FOLDER}/${name}.point`;
 
-export type StartedFrom = "point" | "prepared" | "snapshot" | "cold";
+/** "reattached": the guest was running already, for an earlier page. */
+export type StartedFrom = "point" | "prepared" | "snapshot" | "cold" | "reattached";
 
 /** For the emulator. */
 export interface MachineOptions {
@@ -73,6 +74,10 @@ export type MachineState =
 
 export const startedFrom = ({ state }: Pick<Machine, "state">, from: StartedFrom): boolean =>
     state.kind === "running" && state.from === from;
+
+/** Whether the guest has the containers and terminals that an earlier page left in it. */
+export const isResumed = (machine: Pick<Machine, "state">): boolean =>
+    startedFrom(machine, "point") || startedFrom(machine, "reattached");
 
 export interface MachineStatistics {
     /** Guest instructions since start; does not wrap. */

@@ -1,7 +1,10 @@
 /** Sockets to listen on. */
-import { createServer, type RequestListener, type Server } from "node:http";
+import { createServer, type IncomingMessage, type RequestListener, type Server } from "node:http";
 import { createServer as createSecureServer } from "node:https";
 import type { AddressInfo } from "node:net";
+import type { Duplex } from "node:stream";
+
+export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 
 /** In PEM format. */
 export interface Certificate {
@@ -26,6 +29,7 @@ export async function listen(
     port: number,
     host: string,
     tls?: Certificate,
+    upgrade?: UpgradeListener,
 ): Promise<Listening> {
     const servers: Server[] = [];
     const stop = async () => {
@@ -33,6 +37,7 @@ export async function listen(
     };
     for (const [index, address] of addressesOf(host).entries()) {
         const server = tls ? createSecureServer(tls, handler) : createServer(handler);
+        if (upgrade) server.on("upgrade", upgrade);
         try {
             port = await open(server, port, address);
             servers.push(server);

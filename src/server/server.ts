@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DrydockError, messageOf } from "../base/errors";
 import { FROZEN_LOCK } from "../base/frozen-paths";
 import { locate, sendFile } from "../host/files";
-import { listen, type Certificate, type Listening } from "./listen";
+import { listen, type Certificate, type Listening, type UpgradeListener } from "./listen";
 import {
     bridgePolicy,
     commonHeaders,
@@ -63,6 +63,8 @@ export interface ServerOptions extends ServedImages {
     author?: (request: IncomingMessage, response: ServerResponse) => Promise<void>;
     /** Further handlers by path prefix, such as "/class/". They get every method. */
     routes?: Record<string, (request: IncomingMessage, response: ServerResponse) => Promise<void>>;
+    /** Takes the WebSockets on the page's port. Its owner closes them. */
+    upgrade?: UpgradeListener;
     /** Further fields of config.json. */
     config?: Record<string, unknown>;
     /** Serves the page over https. The preview then has no origin of its own, which the certificate would not cover. */
@@ -106,7 +108,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
         const wanted = first === 0 ? 0 : first + attempt * 2;
         const open: Listening[] = [];
         try {
-            open.push(await listen(page, wanted, host, options.tls));
+            open.push(await listen(page, wanted, host, options.tls, options.upgrade));
             ports.page = open[0]!.port;
             open.push(await listen(preview, options.previewPort ?? (wanted === 0 ? 0 : ports.page + 1), host));
             ports.preview = open[1]!.port;

@@ -1,0 +1,45 @@
+/** A gateway whose connections a test can cut, as a network would. */
+import type { Duplex } from "node:stream";
+import { WebSocket as NodeSocket } from "ws";
+import { Gateway } from "../../src/gateway/gateway";
+import type { StartGuest } from "../../src/gateway/hosted-guest";
+import { nativeGuests } from "../../src/gateway/native-guests";
+import { GatewayMachine, newId } from "../../src/machine/remote/gateway-machine";
+import { listen, type UpgradeListener } from "../../src/server/listen";
+
+export class TestGateway {
+    readonly gateway: Gateway;
+    readonly #sockets = new Set<Duplex>();
+    #isCut = false;
+
+    constructor(start: StartGuest = nativeGuests()) {
+        this.gateway = new Gateway(start);
+    }
+
+    readonly upgrade: UpgradeListener = (request, socket, head) => {
+        if (this.#isCut) return void socket.destroy();
+        this.#sockets.add(socket);
+        this.gateway.upgrade(request, socket, head);
+    };
+
+    /** Destroys all connections, and new ones until the returned function is called. */
+    cut() {
+        this.#isCut = true;
+        for (const socket of this.#sockets) socket.destroy();
+        return () => void (this.#isCut = false);
+    }
+
+    /** Without a page. */
+    async listen() {
+        const server = await listen((_, response) => response.end(), 0, "127.0.0.1", undefined, this.upgrade);
+        const host = `127.0.0.1:${server.port}`;
+        const socket = (headers: Record<string, string> = { origin: `http://${host}` }, path = "gateway") =>
+            new NodeSocket(`ws://${host}/${path}`, { headers });
+        return {
+            socket,
+            machine: (guest = newId(), secret = this.gateway.secret) =>
+                new GatewayMachine({ guest, secret, openSocket: () => socket() as unknown as WebSocket }),
+            close: () => this.gateway.close().then(server.close),
+        };
+    }
+}
