@@ -13,7 +13,7 @@ import { keptTranscripts } from "../storage/kept-transcripts";
 import type { Storage } from "../storage/memory";
 import type { StoredProgress } from "../storage/stores";
 import type { CollectedWork, HandIns } from "../ui/hand-in/hand-ins";
-import { startedFrom } from "../machine/machine";
+import { isResumed } from "../machine/machine";
 import { isPath } from "../workspace/kept-files";
 import type { LessonChanges } from "./lesson-changes";
 import type { Lessons } from "./lessons";
@@ -69,8 +69,9 @@ export class PageHandIns implements HandIns {
         const begin = () => {
             if (replaced) return;
             const { recordings, files } = memory ?? {};
-            const restored = startedFrom(machine, "point");
-            this.recorder.begin(point && { lesson: point.lesson, recordings, files, restored });
+            const restored = isResumed(machine);
+            const lesson = point?.lesson ?? memory?.engine.progress.lesson;
+            this.recorder.begin(lesson === undefined ? undefined : { lesson, recordings, files, restored });
         };
         started.then(begin, () => undefined); // the session reports the failure
     }

@@ -14,6 +14,7 @@ import { keptCourseIds, wantsStartPage } from "./several";
 import { startMachine } from "./starting";
 import { lessonMayBeFree } from "./tab";
 import { missingFeatures } from "./browser-features";
+import { secretIn } from "../machine/remote/address";
 
 /** The site's image. */
 const base = siteUrl("vm/").href;
@@ -31,6 +32,7 @@ const fetchFile = (path: string) => fetch(siteUrl(path), { cache: "no-cache" });
 
 const config = fetch(siteUrl("config.json"), { cache: "no-store" });
 config.catch(() => undefined); // whoever reads it reports the error
+const nativeSecret = secretIn(location.search);
 const asked = parseAddress(location.hash);
 
 /** undefined: the student chooses on the start page, or there is none. */
@@ -61,10 +63,11 @@ void lessonToOpen().then(async lesson => {
     // what a lesson of another course needs is in its own file; most need the usual machine
     const needs = (lesson !== undefined && start.machines[lesson]) || {};
     if (!main) return (await import("./reader")).read({ missing, own: start.first !== undefined, config, fetchFile });
-    const first = begin(lesson, needs);
+    const first = nativeSecret === undefined ? begin(lesson, needs) : Promise.resolve(undefined);
     const content = request(lesson);
     (await main).open({
         base,
+        nativeSecret,
         createMachine,
         openPoints,
         first,

@@ -16,7 +16,7 @@ import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../machin
 import { KeepTimes } from "./keep-times";
 import { readNote, writeNote } from "./last-machine";
 import type { LessonInHand } from "./open-lesson";
-import { readPageMemory, writePageMemory, type PageMemory } from "./page-memory";
+import { currentMemory, readPageMemory, writePageMemory, type PageMemory } from "./page-memory";
 import type { Session } from "./session";
 import { reportSetAside, setAside } from "./set-aside";
 import type { GoneBases } from "./site-image";
@@ -311,8 +311,7 @@ export class MachineKeeper implements KeptMachines {
                 throw new DOMException("The lesson has left this machine.", "AbortError");
             const { at } = await session.keep({ step: current, ...label, lesson: lesson.id }, life => {
                 if (!onTaken()) throw new DOMException("The student has skipped this checkpoint.", "AbortError");
-                const now = { at: Date.now(), engine: engine.memory, files: workspace.contents() };
-                return writePageMemory(amend({ ...life, ...now, terminals: terminals() }));
+                return writePageMemory(amend(currentMemory(life, { engine, workspace }, terminals())));
             });
             done(true);
             this.#told = undefined;

@@ -8,17 +8,11 @@ import { breath } from "../base/breath";
 import { DrydockError, isAbort, messageOf } from "../base/errors";
 import { profileStorage } from "../base/profile";
 import { siteStorage } from "../base/site";
-import { frozenCourses } from "../internet/frozen/courses";
-import { withFrozen } from "../internet/frozen/with-frozen";
 import { createHttpBundle } from "../internet/http-bundle";
-import { browserStorage, memoryStorage, type HubStorage } from "../internet/hub/storage";
-import { createHttpMirror } from "../internet/mirror/http-mirror";
-import { withMirror } from "../internet/mirror/with-mirror";
-import { createInternet } from "../internet/router";
 import { RunningCommands } from "../engine/running-commands";
 import { checkpointOwner } from "../lesson/cluster/checkpoint-stem";
 import type { Lesson } from "../lesson/lesson";
-import { courseOf, picturePath, usesFrozenOf, type MachineNeeds } from "../lesson/lesson-address";
+import { courseOf, picturePath, type MachineNeeds } from "../lesson/lesson-address";
 import { KeptValues } from "../storage/kept-values";
 import { openPreview } from "../preview/open";
 import App from "../ui/App.svelte";
@@ -45,13 +39,14 @@ import { createNetwork } from "./network";
 import { MachineKeeper } from "./machine-keeper";
 import { needsOf, suffices } from "./machine-needs";
 import { mark } from "./marks";
-import { explainBundle, NOT_DOWNLOADED } from "./offline/not-downloaded";
+import { NOT_DOWNLOADED } from "./offline/not-downloaded";
 import { warnAboutStorage } from "./offline/persistence";
 import { openLesson } from "./open-lesson";
 import { openSite } from "./open-site";
 import type { Opening } from "./opening";
 import { PagePacks } from "./packs";
-import { pageMemoryOf } from "./page-memory";
+import { createPageInternet } from "./page-internet";
+import { currentMemory, pageMemoryOf } from "./page-memory";
 import { recalled, recalledTerminals } from "./recall";
 import { saveAgain } from "./save-again";
 import { Session } from "./session";
@@ -68,21 +63,6 @@ const EDITOR_MILLISECONDS = 8_000;
 
 /** Downloads resume once the VM has started, or after this long. */
 const OFFLINE_MILLISECONDS = 60_000;
-
-/**
- * Storage for the images that students push; it survives a reload if the browser allows. `onRefusal` is called if it
- * does not, `tell` about damaged data.
- */
-async function hubStorage(onRefusal: () => void, tell: (error: DrydockError) => void): Promise<HubStorage> {
-    try {
-        return await browserStorage(tell);
-    } catch (thrown) {
-        console.warn("The browser gives no storage for pushed images.", thrown);
-        if (thrown instanceof DrydockError && thrown.code === "hub.storage-newer") tell(thrown);
-        else onRefusal();
-        return memoryStorage();
-    }
-}
 
 const notHere = (target: HTMLElement, title: string, advice: string): void =>
     void mount(NotHere, { target, props: { title, advice } });
@@ -106,7 +86,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const settings = new Settings(new KeptValues(() => siteStorage(), tell));
     followTheme(settings);
     await breath(); // lets the evaluation of this script finish
-    const { base, createMachine, openPoints, start } = opening;
+    const { base, createMachine, nativeSecret, openPoints, start } = opening;
     let changes = undefined as LessonChanges | undefined;
     const save = async (): Promise<void> => {
         if (!changes) return;
@@ -167,27 +147,25 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     const standIns = new StandInChoice(kept);
     const bundle = createHttpBundle(base);
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init), config.imagePending);
-    const internet = createInternet(explainBundle(bundle, tell), {
-        buildPack: packs.build,
-        hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
-        standIns: standIns.on,
-        report: tell,
-    });
-    const frozenFor = frozenCourses(config.frozen ?? [], usesFrozenOf, folder =>
-        explainBundle(createHttpBundle(new URL(`../${folder}`, base).href), tell),
-    );
-    const network = createNetwork(
-        withMirror(
-            withFrozen(internet, {
-                courses: () => frozenFor(changes?.present.engine.state.lesson.id ?? loaded.lesson.id),
+    const presentId = (): string => changes?.present.engine.state.lesson.id ?? loaded.lesson.id;
+    const native =
+        nativeSecret === undefined
+            ? undefined
+            : new (await import("./native/native-tab")).NativeTab(nativeSecret, standIns, presentId);
+    const network =
+        native?.network ??
+        createNetwork(
+            createPageInternet({
+                base,
                 bundle,
+                config,
+                buildPack: packs.build,
                 standIns: standIns.on,
-                report: tell,
+                presentId,
+                tell,
             }),
-            config.mirror ? createHttpMirror(new URL("..", base)) : undefined,
-        ),
-        standIns,
-    );
+            standIns,
+        );
     const running = new RunningCommands();
     const surroundings = { missedImages: network.missedImages, running: () => running.list() };
     const open = async (lesson: LoadedLesson) => {
@@ -205,24 +183,27 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     };
     const present = await open(loaded);
     let begun = await first;
-    const last = begun ? begun.point : await lastPoint(loaded.lesson.id, openPoints);
+    const last = begun || native ? begun?.point : await lastPoint(loaded.lesson.id, openPoints);
     const point = mayResume(last) ? last : undefined;
     // without the prebuilt checkpoint, the first script's VM would run the cluster's setup for many minutes
-    const isEarly = config.imagePending || (!point && (await packs.lacksCheckpoint(loaded.lesson)));
+    const isEarly = config.imagePending || (!native && !point && (await packs.lacksCheckpoint(loaded.lesson)));
     if (isEarly) begun = await stopped(first);
     const beforeStart = (from?: KeptPoint): Promise<void> =>
-        packs.forVm(from ? undefined : (changes?.present ?? present).engine.state.lesson).catch((thrown: unknown) => {
-            if (isAbort(thrown)) throw thrown; // another VM has replaced this one
-            explain(notices, thrown);
-        });
-    const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : undefined;
-    const presentId = () => (changes?.present ?? present).engine.state.lesson.id;
+        packs
+            .forVm(from || native ? undefined : (changes?.present ?? present).engine.state.lesson)
+            .catch((thrown: unknown) => {
+                if (isAbort(thrown)) throw thrown; // another VM has replaced this one
+                explain(notices, thrown);
+            });
+    const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : native?.memory();
     /** For the lesson that is open. */
     const machineFor = (needs: MachineNeeds, from?: StartFrom) =>
+        native?.createMachine(needs) ??
         createMachine({ ...needs, prepared: preparedFor((changes?.present ?? present).engine.state.lesson) }, from);
     const session = new Session({
         createMachine: machineFor,
         beforeStart,
+        native: native !== undefined,
         needs,
         lesson: present,
         network,
@@ -230,23 +211,26 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         openPreview: ports => openPreview({ ...ports, origins: config.previewOrigins, tabs: config.previewTabs }),
         ...handIns.shells,
     });
-    keeper = new MachineKeeper({
-        session,
-        points: openPoints,
-        present: () => changes?.present ?? present,
-        terminals: () => workbench.terminals.memory,
-        from: point,
-        amend: handIns.forCheckpoint,
-        goneBases: goneBases(base),
-        load: async (lesson, step) => {
-            await workbench.saveOrStay();
-            history.replaceState(history.state, "", addressOf(lesson, step));
-            location.reload();
-        },
-        onProblem: ({ message, advice }) =>
-            notices.problem(message, advice, { label: "Checkpoints", run: () => void workbench.kept?.open() }),
-    });
-    keeper.follow(present);
+    const machine = begun?.machine ?? machineFor(needs, point && { point: point.id });
+    keeper =
+        machine.checkpoints &&
+        new MachineKeeper({
+            session,
+            points: openPoints,
+            present: () => changes?.present ?? present,
+            terminals: () => workbench.terminals.memory,
+            from: point,
+            amend: handIns.forCheckpoint,
+            goneBases: goneBases(base),
+            load: async (lesson, step) => {
+                await workbench.saveOrStay();
+                history.replaceState(history.state, "", addressOf(lesson, step));
+                location.reload();
+            },
+            onProblem: ({ message, advice }) =>
+                notices.problem(message, advice, { label: "Checkpoints", run: () => void workbench.kept?.open() }),
+        });
+    keeper?.follow(present);
     const course = createCourseMenu(lessons, progress, presentId);
     const author = config.author
         ? new (await import("./author")).Author({
@@ -285,7 +269,10 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         workbench,
         session,
         checkpoints: {
-            has: lesson => lastPoint(lesson.id, openPoints).then(own => own !== undefined && resumesIn(lesson, own)),
+            has: async lesson => {
+                const own = keeper && (await lastPoint(lesson.id, openPoints));
+                return own !== undefined && resumesIn(lesson, own);
+            },
             save: async () => keeper?.idle(),
             resume: (id, step) => save().then(() => keeper?.goTo(id, step)),
         },
@@ -306,12 +293,13 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     };
     addEventListener("hashchange", () => changes && void follow(changes));
     author?.follow(new EventSource("/author/events"));
-    keeper.start();
+    keeper?.start();
+    native?.saveOnUnload(session, () =>
+        handIns.forCheckpoint(currentMemory(session.life, changes.present, workbench.terminals.memory)),
+    );
     inClass?.attach({ workbench, lessons: changes, keeper });
-    storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper: keeper!, tell }));
-    const starting =
-        begun ??
-        startMachine(machineFor(needs, point && { point: point.id }), point, isEarly ? beforeStart(point) : undefined);
+    storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper, tell }));
+    const starting = begun ?? startMachine(machine, point, isEarly ? beforeStart(point) : undefined);
     handIns.follow({ lessons: changes, saveFiles: () => workbench.saveOrStay(), session }, starting, memory);
     void session
         .start(recalled(starting, present, memory, tell))
@@ -324,9 +312,3 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
 
 const stopped = (first: Promise<Starting | undefined>): Promise<undefined> =>
     first.then(starting => void starting?.machine.stop());
-
-const pushesNotKept = new DrydockError(
-    "hub.not-kept",
-    "Images that you push are lost when you close this page, because the browser does not let it store anything.",
-    "Leave private browsing, or allow this site to store data, then reload the page.",
-);

@@ -8,11 +8,9 @@ import { Traffic } from "../internet/traffic";
 import type { Network } from "../ui/sandbox";
 import type { StandInChoice } from "./stand-ins";
 
-/** Of the images that were missing, so many are remembered for the checks. */
-const MOST_MISSED = 50;
-
 export interface PageNetwork extends Network {
-    readonly internet: Internet;
+    /** Left out where the server answers the guest. */
+    readonly internet?: Internet;
     /** The images that were asked for and are not here, oldest first. */
     missedImages(): readonly MissedImage[];
 }
@@ -21,16 +19,9 @@ export interface PageNetwork extends Network {
 export function createNetwork(internet: Internet, standIns: StandInChoice): PageNetwork {
     const traffic = new Traffic();
     const online = new Store(false);
-    let missed: readonly MissedImage[] = [];
-    const noting: Internet = (request, tell) =>
-        internet(request, told => {
-            if (told.kind === "missing-image")
-                missed = [...missed.slice(1 - MOST_MISSED), { ...told.image, at: Date.now() }];
-            tell?.(told);
-        });
     return {
-        internet: traffic.watch(withOnline(noting, { on: online, passage: createPassage(online) })),
-        missedImages: () => missed,
+        internet: traffic.watch(withOnline(internet, { on: online, passage: createPassage(online) })),
+        missedImages: () => traffic.missed.state,
         exchanges: traffic,
         clear: () => traffic.clear(),
         online,

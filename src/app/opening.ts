@@ -8,6 +8,8 @@ import type { Starting } from "./starting";
 export interface Opening {
     /** Address of the image's folder, ending in "/". */
     base: string;
+    /** From the address. With it, the guest runs on the server, and the emulator is not used. */
+    nativeSecret?: string | undefined;
     createMachine(needs: MachineNeeds, from?: StartFrom): Machine;
     openPoints(): Promise<KeptPoints>;
     /** undefined: another tab may hold the lesson. */

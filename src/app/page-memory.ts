@@ -9,6 +9,8 @@ import type { FileContent } from "../lesson/file-tree";
 import { readBack, written } from "../lesson/written-content";
 import type { TerminalMemory } from "../ui/terminal/terminal-tab.svelte";
 import type { KeptPoint, KeptPoints, Unreadable } from "../machine/checkpoints";
+import type { MachineLife } from "./machine-life";
+import type { LessonInHand } from "./open-lesson";
 import { setAside } from "./set-aside";
 
 export interface PageMemory {
@@ -73,6 +75,13 @@ const schema = v.object({
     terminals: v.array(v.object({ number, active: v.boolean(), screen: v.string(), shell: v.optional(shell) })),
     recordings: v.optional(v.unknown()),
 });
+
+/** The memory of this moment. */
+export const currentMemory = (
+    life: MachineLife,
+    { engine, workspace }: Pick<LessonInHand, "engine" | "workspace">,
+    terminals: readonly TerminalMemory[],
+): PageMemory => ({ ...life, at: Date.now(), engine: engine.memory, files: workspace.contents(), terminals });
 
 export function writePageMemory({ engine, files, ...rest }: PageMemory): string {
     const { progress, commands } = engine;

@@ -1,7 +1,7 @@
 /** Puts a lesson where it was when its machine was kept. */
 import { DrydockError } from "../base/errors";
 import type { RecalledTerminal } from "../ui/terminal/terminal-tab.svelte";
-import type { MachineState } from "../machine/machine";
+import { isResumed, type MachineState } from "../machine/machine";
 import { readNote, writeNote } from "./last-machine";
 import type { LessonInHand } from "./open-lesson";
 import type { PageMemory } from "./page-memory";
@@ -23,9 +23,9 @@ export function recalled(
     onProblem: (error: DrydockError) => void,
 ): Starting {
     const { machine, point } = starting;
-    if (!point) return starting;
+    if (!point && !memory) return starting;
     const { id } = lesson.engine.state.lesson;
-    const note = readNote(id);
+    const note = point && readNote(id);
     const started = starting.started.then(async () => {
         try {
             await recallLesson(lesson, memory, machine.state, note?.back === true);
@@ -38,7 +38,8 @@ export function recalled(
     const life = memory && {
         key: memory.key,
         since: memory.since,
-        gaps: [...memory.gaps, { from: memory.at ?? point.at, to: Date.now() }],
+        // a guest on a server has forgotten nothing
+        gaps: point ? [...memory.gaps, { from: memory.at ?? point.at, to: Date.now() }] : memory.gaps,
     };
     return { ...starting, started, life };
 }
@@ -54,7 +55,7 @@ export async function recallLesson(
     back: boolean,
 ): Promise<void> {
     if (machine.kind !== "running") return;
-    if (machine.from === "point" && !back) {
+    if (isResumed({ state: machine }) && !back) {
         if (memory) engine.recall({ commands: memory.engine.commands });
         workspace.changedSince(memory?.files);
     } else if (machine.from === "point") {

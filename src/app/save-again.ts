@@ -9,7 +9,7 @@ export interface SaveAgainParts {
     /** The lessons that have been opened since the page was loaded. */
     lessons: readonly { engine: Pick<Engine, "memory">; workspace: Pick<Workspace, "contents" | "saveAgain"> }[];
     storage: Pick<Storage, "progress" | "workspace">;
-    keeper: Pick<MachineKeeper, "keepAgain">;
+    keeper: Pick<MachineKeeper, "keepAgain"> | undefined;
     tell(error: DrydockError): void;
 }
 
@@ -17,7 +17,7 @@ export interface SaveAgainParts {
 export async function saveAgain({ lessons, storage, keeper, tell }: SaveAgainParts): Promise<void> {
     if (await allStored(lessons, storage)) return;
     for (const { workspace } of lessons) workspace.saveAgain();
-    keeper.keepAgain();
+    keeper?.keepAgain();
     try {
         for (const { progress } of lessons.map(({ engine }) => engine.memory)) {
             // a record that is still there may be one that could not be read

@@ -13,7 +13,7 @@ import { clockSetterFor } from "../guest/clock";
 import type { ClusterShape } from "../guest/cluster/cluster-ports";
 import { onHost } from "../guest/cluster/on-host";
 import { previewAddress } from "../guest/cluster/preview-address";
-import { openGuest, type Guest } from "../guest/guest";
+import { openGuest, type Guest, type GuestOptions } from "../guest/guest";
 import { LabWatch } from "../lab/lab-watch";
 import { hostOfTerminal, hostsOf } from "../lesson/cluster/cluster";
 import { usesCompose } from "../lesson/uses-compose";
@@ -23,7 +23,7 @@ import type { GuestPorts } from "../preview/ask";
 import type { PreviewBridge } from "../preview/bridge";
 import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../ui/sandbox";
 import type { KeptPoint, PointLabel } from "../machine/checkpoints";
-import { capability, startedFrom, type Machine, type MachineState } from "../machine/machine";
+import { capability, isResumed, startedFrom, type Machine, type MachineState } from "../machine/machine";
 import { isBusy } from "../machine/busy";
 import { takePrepared } from "../engine/prepared-lesson";
 import { GuestWatch } from "../guest/guest-watch";
@@ -43,7 +43,9 @@ export interface SessionOptions extends ShellOpeners {
     beforeStart?(): Promise<void>;
     /** What the machine given to `start` was made for. */
     needs: MachineNeeds;
-    network: Network & { internet(request: Request): Promise<Response> };
+    network: Network & Pick<GuestOptions, "internet">;
+    /** As in `Sandbox`. */
+    native?: boolean;
     lesson: GuestLesson;
     openPreview(ports: GuestPorts): PreviewBridge;
     /** Opens the guest; the real agent's if left out. */
@@ -62,6 +64,7 @@ const LULL_MILLISECONDS = 1_200;
 export class Session implements Sandbox {
     readonly preview: PreviewBridge;
     readonly network: Network;
+    readonly native: boolean;
     readonly #options: SessionOptions;
     readonly #lesson: LessonInGuest;
     #needs: MachineNeeds;
@@ -101,6 +104,8 @@ export class Session implements Sandbox {
         this.#lesson = new LessonInGuest(options.lesson);
         this.#needs = options.needs;
         this.network = options.network;
+        this.native = options.native ?? false;
+        this.#begin();
         const agent = async (signal: AbortSignal) => (await abortable(this.#guest.promise, signal)).agent;
         const address = (port: number) =>
             previewAddress(port, this.#clusterShape().hosts, this.cluster.previewOn.state);
@@ -177,7 +182,7 @@ export class Session implements Sandbox {
         try {
             await abortable(started, abort.signal);
             mark("machine");
-            this.#life = life && startedFrom(machine, "point") ? life : newLife();
+            this.#life = life && isResumed(machine) ? life : newLife();
             this.#stage("agent");
             const open = this.#options.openGuest ?? openGuest;
             const { internet } = this.#options.network;
@@ -251,6 +256,10 @@ export class Session implements Sandbox {
         return isBusy(capability(machine, "tuning"));
     }
 
+    get life(): MachineLife {
+        return this.#life;
+    }
+
     /** What the machine was made for. */
     get needs(): MachineNeeds {
         return this.#needs;
@@ -260,7 +269,7 @@ export class Session implements Sandbox {
         this.#needs = needs;
         this.renewed.emit();
         this.#renew(new DOMException("The machine is being restarted.", "AbortError"));
-        this.#state.set({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
+        this.#begin();
         await this.start(startMachine(this.#options.createMachine(needs), undefined, this.#options.beforeStart?.()));
     }
 
@@ -280,7 +289,11 @@ export class Session implements Sandbox {
         this.stall.set(error && { error, since });
     }
 
-    #stage(stage: "agent" | "files"): void {
+    #begin(): void {
+        this.#stage(this.native ? "agent" : "emulator");
+    }
+
+    #stage(stage: "emulator" | "agent" | "files"): void {
         this.#state.set({ kind: "starting", stage, loaded: 0, total: 0 });
     }
 

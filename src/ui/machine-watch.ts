@@ -4,12 +4,14 @@ import type { Sandbox, SandboxState, Stall } from "./sandbox";
 
 /** How the machine is, for components. */
 export class MachineWatch {
+    readonly native: boolean;
     readonly #state: Watched<SandboxState>;
     readonly #usage: Watched<GuestUsage | undefined>;
     readonly #warmUp: Watched<"idle" | "running" | "done">;
     readonly #stall: Watched<Stall | undefined>;
 
     constructor(sandbox: Sandbox) {
+        this.native = sandbox.native ?? false;
         this.#state = new Watched(sandbox);
         this.#usage = new Watched(sandbox.usage);
         this.#warmUp = new Watched(sandbox.warmUp);

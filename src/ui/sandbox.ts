@@ -39,7 +39,8 @@ export interface Network {
     clear(): void;
     /** Whether the page asks real hosts for what it lacks. */
     readonly online: Readable<boolean>;
-    setOnline(on: boolean): void;
+    /** Left out where the guest cannot go online. */
+    setOnline?(on: boolean): void;
     /** Whether other images may answer for those that are missing. */
     readonly standIns: Readable<StandInState>;
     /** The student's choice. */
@@ -58,6 +59,8 @@ export type TerminalShell = Pick<
 >;
 
 export interface Sandbox extends Readable<SandboxState> {
+    /** The guest runs on the server's kernel, and the server answers its requests. */
+    readonly native?: boolean;
     readonly preview: PreviewBridge;
     readonly network: Network;
     readonly cluster: Cluster;

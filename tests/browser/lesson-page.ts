@@ -72,7 +72,7 @@ export class LessonPage {
         return isRunner ? pane.contentFrame().frameLocator("iframe") : pane.contentFrame();
     }
 
-    async previewShows(port: number, text: string): Promise<void> {
+    async previewShows(port: number, text: string | RegExp): Promise<void> {
         await this.address.fill(`localhost:${port}/`);
         await this.address.press("Enter");
         await (await this.previewed()).getByText(text).waitFor({ timeout: SLOW });

@@ -1,9 +1,12 @@
 /**
- * The Flask and CAP lessons from their first prompt to "Lesson done", through nothing but the interface. Each deployment
- * has to get through both. `url` is the site's address, with a slash at the end.
+ * Lessons from their first prompt to "Lesson done", through nothing but the interface. Each deployment
+ * has to get through Flask and CAP. `url` is the site's address, with a slash at the end.
  */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { until } from "../../src/base/abort";
+import { root } from "../../src/host/project";
 import { LessonPage, SLOW, solution } from "../browser/lesson-page";
 
 export const FLASK = "images/flask";
@@ -49,16 +52,63 @@ export const flaskSteps = {
     },
 };
 
-export async function completeFlask(page: Page, url: string): Promise<LessonPage> {
+/** Something that happens in the middle of a lesson. */
+type Midway = (lesson: LessonPage) => Promise<void>;
+
+export async function completeFlask(page: Page, url: string, midway?: Midway): Promise<LessonPage> {
     const lesson = await load(page, url);
     await lesson.start();
     await lesson.writeApp();
-    for (const step of Object.values(flaskSteps)) await step(lesson);
+    for (const step of Object.values(flaskSteps)) {
+        await step(lesson);
+        if (step === flaskSteps.run) await midway?.(lesson);
+    }
+    return lesson;
+}
+
+/** Needs the pack redis. */
+export async function completeCounter(page: Page, url: string, midway?: Midway): Promise<LessonPage> {
+    const lesson = await load(page, url);
+    await lesson.student.open(url, "compose/counter");
+    const save = async (name: string): Promise<void> => {
+        const text = readFileSync(join(root, "lessons/03-compose/01-counter/solution", name), "utf8").trimEnd();
+        await lesson.student.writeFile("compose.yaml", text);
+        await lesson.succeeds(`until grep -q '${text.split("\n").at(-1)}$' compose.yaml; do sleep 0.2; done`);
+    };
+    const up = "docker compose up -d && until docker compose exec redis redis-cli ping; do sleep 1; done";
+
+    await lesson.succeeds("docker compose up -d");
+    await choose(lesson, "Start what is there", "radio", "A container that answers to the name redis");
+    await passesSoon(lesson, "Start what is there");
+
+    await save("step-redis.yaml");
+    await choose(lesson, "Add the database", "radio", "It leaves web running and creates redis");
+    await lesson.succeeds(up);
+    await passesSoon(lesson, "Add the database");
+
+    await lesson.succeeds("docker compose exec redis redis-cli set visitors 100");
+    await passesSoon(lesson, "Look inside");
+    await midway?.(lesson);
+
+    await lesson.succeeds(`docker compose down && ${up}`);
+    await choose(lesson, "Close the stall", "radio", "In a volume that no container uses any more");
+    await passesSoon(lesson, "Close the stall");
+
+    await save("compose.yaml");
+    await lesson.succeeds(`${up} && docker compose exec redis redis-cli set visitors 500`);
+    await lesson.succeeds(`docker compose down && ${up}`);
+    await passesSoon(lesson, "Keep the number");
+    await lesson.previewShows(8000, /\b5\d\d\b/);
+
+    await lesson.succeeds("docker compose down --volumes && docker network rm stall_default");
+    await choose(lesson, "Clean up", "radio", "The volume");
+    await passesSoon(lesson, "Clean up");
+    await page.getByText("Lesson done").waitFor();
     return lesson;
 }
 
 /** Needs the packs labstore and etcd. */
-export async function completeCap(page: Page, url: string): Promise<LessonPage> {
+export async function completeCap(page: Page, url: string, midway?: Midway): Promise<LessonPage> {
     const lesson = await load(page, url);
     await lesson.student.open(url, CAP);
     const run = async (...commands: string[]): Promise<void> => {
@@ -83,6 +133,7 @@ export async function completeCap(page: Page, url: string): Promise<LessonPage> 
     await passesSoon(lesson, "The shop closes");
 
     await run("docker exec anna labctl set partition=ap", cut);
+    await midway?.(lesson);
     await run("docker exec anna labctl append two 'The caller was the butler.'");
     await run("docker exec ben labctl append two 'The caller was the sea.'", connect, converged);
     await choose(lesson, "The battery dies", "radio", "Only Ben's ending");

@@ -5,6 +5,9 @@ import { LessonPage } from "../browser/lesson-page";
 import { currentImage } from "../../src/host/current-image";
 import { ensurePage } from "../../src/server/page";
 import { startServer, type RunningServer } from "../../src/server/server";
+import { nativeAddress } from "../../src/machine/remote/address";
+import { TestGateway } from "../gateway/test-gateway";
+import { nativeIfPossible } from "../machine/machine";
 
 export { SLOW, solution } from "../browser/lesson-page";
 
@@ -19,24 +22,42 @@ export class Visit extends LessonPage {
         readonly browser: Browser,
         page: Page,
         url: string,
+        /** Set if the guest is native. */
+        readonly hosted: TestGateway | undefined,
     ) {
         super(page, url);
         browser.context.on("request", request => this.asked.push(request.url()));
         page.on("pageerror", error => this.complaints.push(String(error)));
     }
 
-    /** `host`: the name that the browser uses for the server. */
-    static async open({ host = "localhost" } = {}): Promise<Visit> {
+    /**
+     * `host`: the name that the browser uses for the server.
+     * `native`: for tests that are not about the emulator; they use it only where no native guest can run.
+     */
+    static async open({ host = "localhost", native = false } = {}): Promise<Visit> {
         const { folder } = await currentImage();
-        const server = await startServer({ port: 0, dist: await ensurePage(), image: folder });
+        const hosted = native && nativeIfPossible ? new TestGateway() : undefined;
+        const server = await startServer({
+            port: 0,
+            dist: await ensurePage(),
+            image: folder,
+            upgrade: hosted?.upgrade,
+        });
         const browser = await openBrowser();
-        const url = new URL(server.url);
+        const url = new URL(hosted ? nativeAddress(server.url, hosted.gateway.secret) : server.url);
         url.hostname = host;
-        return new Visit(server, browser, browser.context.pages()[0] ?? (await browser.context.newPage()), url.href);
+        return new Visit(
+            server,
+            browser,
+            browser.context.pages()[0] ?? (await browser.context.newPage()),
+            url.href,
+            hosted,
+        );
     }
 
     async close(): Promise<void> {
         await this.browser.close();
+        await this.hosted?.gateway.close();
         await this.server.close();
     }
 }

@@ -30,7 +30,7 @@ export interface ClassParts {
 export interface LessonPage {
     workbench: Pick<Workbench, "saveOrStay">;
     lessons: Pick<LessonChanges, "all" | "present">;
-    keeper: Pick<MachineKeeper, "idle" | "leave">;
+    keeper: Pick<MachineKeeper, "idle" | "leave"> | undefined;
 }
 
 export interface OpenClass {
@@ -46,7 +46,7 @@ const CHECKPOINT_WAIT = 10_000;
 async function save({ workbench, lessons, keeper }: LessonPage): Promise<void> {
     await workbench.saveOrStay();
     const stored = lessons.all.flatMap(({ engine, workspace }) => [engine.idle(), workspace.idle()]);
-    await Promise.race([Promise.all([...stored, keeper.idle()]), delay(CHECKPOINT_WAIT)]);
+    await Promise.race([Promise.all([...stored, keeper?.idle()]), delay(CHECKPOINT_WAIT)]);
 }
 
 /** The code leaves the address bar, so that a reload or a bookmark does not ask to join again. */
@@ -68,7 +68,7 @@ export async function openClass({
         // one sign-out in another tab causes several storage events, and each would restart the navigation
         if (isReloading) return;
         isReloading = true;
-        page?.keeper.leave();
+        page?.keeper?.leave();
         if (toStart) history.replaceState(null, "", START_ADDRESS);
         location.reload();
     };

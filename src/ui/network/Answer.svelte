@@ -1,5 +1,8 @@
 <script lang="ts">
-    import { whoWords, type Who } from "./words";
+    import { getWorkbench } from "../context";
+    import { whoWordsFor, type Who } from "./words";
+
+    const whoWords = whoWordsFor(getWorkbench().machine);
 
     interface Props {
         who: Who;

@@ -5,7 +5,9 @@
     import OpenableRow from "../common/OpenableRow.svelte";
     import { getWorkbench } from "../context";
     import Answer from "./Answer.svelte";
-    import { whoOf, whoWords } from "./words";
+    import { whoOf, whoWordsFor } from "./words";
+
+    const whoWords = whoWordsFor(getWorkbench().machine);
 
     interface Props {
         title: string;

@@ -5,8 +5,9 @@
     import OnlineSwitch from "./OnlineSwitch.svelte";
     import StandInSwitch from "./StandInSwitch.svelte";
     import TransferRows from "./TransferRows.svelte";
-    import { exchangeWords, whoWords, type Who } from "./words";
+    import { exchangeWords, whoWordsFor, type Who } from "./words";
 
+    const whoWords = whoWordsFor(getWorkbench().machine);
     const view = getWorkbench().network;
     // most servers have no mirror, and most courses no frozen project
     const offered = (who: Who) =>
@@ -94,7 +95,7 @@
         {/if}
     </div>
     <StandInSwitch />
-    <OnlineSwitch />
+    {#if view.canGoOnline}<OnlineSwitch />{/if}
     <div class="visually-hidden" role="status">{view.announcement}</div>
 </section>
 

@@ -48,8 +48,12 @@ export class NetworkView {
         return this.#online.state;
     }
 
+    get canGoOnline(): boolean {
+        return this.#network.setOnline !== undefined;
+    }
+
     setOnline(on: boolean): void {
-        this.#network.setOnline(on);
+        this.#network.setOnline?.(on);
     }
 
     get standIns(): StandInState {

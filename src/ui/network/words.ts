@@ -11,7 +11,9 @@ export type Who =
 export const whoOf = ({ end, answeredBy, standIn }: Exchange): Who =>
     end === "failed" || end === "cancelled" ? end : standIn ? "stand-in" : (answeredBy ?? "open");
 
-export const whoWords: Record<Who, { short: string; long: string }> = {
+type WhoWords = Record<Who, { short: string; long: string }>;
+
+const inPage: WhoWords = {
     bundle: {
         short: "This page",
         long: "Served inside the page, from the content that came with it. Nothing left the page.",
@@ -41,6 +43,17 @@ export const whoWords: Record<Who, { short: string; long: string }> = {
     cancelled: { short: "Cancelled", long: "The process in the machine did not wait for the complete response." },
     open: { short: "Waiting", long: "There is no response yet." },
 };
+
+const onServer: WhoWords = {
+    ...inPage,
+    bundle: { short: "The server", long: "Served by this page's server, from the content that came with it." },
+    "stand-in": { short: "Stand-in", long: "Served by another image or version than the one asked for." },
+    browser: { short: "Pushed", long: "Served from the pushed images, which the server keeps until it stops." },
+    frozen: { short: "This course", long: "Served from the packages and images that the course's author added to it." },
+    refused: { short: "Refused", long: "The server does not have this, or does not allow it." },
+};
+
+export const whoWordsFor = ({ native }: { native: boolean }): WhoWords => (native ? onServer : inPage);
 
 /** "a1b2c3d4e5f6", as Docker shows digests. */
 export const shortDigest = (digest: string): string => digest.slice(digest.indexOf(":") + 1).slice(0, 12);

@@ -9,9 +9,10 @@
     let { queued = [], onforget }: { queued?: readonly string[]; onforget?: () => void } = $props();
 
     const workbench = getWorkbench();
+    const { native } = workbench.machine;
     const state = $derived(workbench.machine.state);
     const wait = $derived.by(getVmWait());
-    const lines = $derived(wait ? buildLines(wait) : bootLines(state));
+    const lines = $derived(wait ? buildLines(wait) : bootLines(state, native));
 </script>
 
 <div class="boot">
@@ -23,7 +24,8 @@
         <p>
             {wait
                 ? `The VM starts when the server has built ${wait.title}.`
-                : "A computer with Docker is starting in this page."} You can already read the lesson and edit files.
+                : `A computer with Docker is starting ${native ? "on the server" : "in this page"}.`} You can already read
+            the lesson and edit files.
         </p>
         <ol>
             {#each lines as line (line.words)}

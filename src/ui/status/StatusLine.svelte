@@ -55,7 +55,9 @@
         {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}>Restart</button
             >{/if}
     </div>
-    {#if usage && machine.kind === "ready"}
+    {#if workbench.machine.native}
+        <div title="Commands run as root on the server's kernel, without the emulator.">Native guest</div>
+    {:else if usage && machine.kind === "ready"}
         <div><span class="label memory">Memory</span> {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB</div>
         <div><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
     {/if}

@@ -27,12 +27,13 @@ export function amount(loaded: number, total: number): string {
     return loaded > 0 ? megabytes(loaded) : "";
 }
 
-export function bootLines(state: SandboxState): BootLine[] {
+export function bootLines(state: SandboxState, native = false): BootLine[] {
     if (state.kind !== "starting") return [];
     const cold = state.stage === "kernel";
-    const shown = stages.filter(({ stage }) =>
-        cold ? stage !== "snapshot" && stage !== "restore" : stage !== "kernel",
-    );
+    const first = native ? stages.findIndex(({ stage }) => stage === "agent") : 0;
+    const shown = stages
+        .slice(first)
+        .filter(({ stage }) => (cold ? stage !== "snapshot" && stage !== "restore" : stage !== "kernel"));
     const at = shown.findIndex(({ stage }) => stage === state.stage);
     return shown.map(({ words }, index) => ({
         words,
