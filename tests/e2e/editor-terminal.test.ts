@@ -15,7 +15,7 @@ describe("editor and terminal", () => {
     const refused: string[] = [];
 
     beforeAll(async () => {
-        visit = await Visit.open();
+        visit = await Visit.open({ native: true });
         ({ page, student } = visit);
         page.on("console", message => {
             if (message.type() === "error") refused.push(message.text());

@@ -1,5 +1,4 @@
 /** The lab's views of calls and layers, beside a terminal in which a student works. */
-// @slow
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Student } from "../browser/student";
@@ -20,7 +19,7 @@ describe("the lab in Chromium", () => {
     let lab: Locator;
 
     beforeAll(async () => {
-        visit = await Visit.open();
+        visit = await Visit.open({ native: true });
         ({ page, student } = visit);
         lab = page.getByRole("region", { name: "Inspector", exact: true });
         await student.open(visit.url);

@@ -1,5 +1,4 @@
 /** The lab: what the engine really holds, in the picture and in the tree, while a student uses Compose. */
-// @slow
 import { expect, onTestFinished, test } from "vitest";
 import { takeLongTasks, watchLongTasks } from "../bench/browser";
 import { step } from "../browser/step";
@@ -21,7 +20,7 @@ const compose = JSON.stringify({
 });
 
 test("the Inspector follows a Compose project", async () => {
-    const visit = await Visit.open();
+    const visit = await Visit.open({ native: true });
     onTestFinished(() => visit.close());
     const { page, student } = visit;
     await watchLongTasks(page);

@@ -1,43 +1,31 @@
 /** From lesson to lesson in one visit: the machine keeps running, and what belongs to a lesson is swapped. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Page } from "playwright-core";
-import { openBrowser, type Browser } from "../browser/chromium";
 import { step } from "../browser/step";
-import { Student } from "../browser/student";
-import { currentImage } from "../../src/host/current-image";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import type { Student } from "../browser/student";
+import { Visit } from "./visit";
 
 const LIFECYCLE = "The container lifecycle";
 const FLASK = "Flask in a container";
 const patience = { timeout: 120_000, interval: 200 };
 
 describe("changing lessons", () => {
-    let server: RunningServer;
-    let browser: Browser;
+    let visit: Visit;
     let page: Page;
     let student: Student;
     /** Files of the course that were requested. */
     const asked: string[] = [];
-    const complaints: string[] = [];
 
     beforeAll(async () => {
-        const { folder } = await currentImage();
-        server = await startServer({ port: 0, dist: await ensurePage(), image: folder });
-        browser = await openBrowser();
-        page = browser.context.pages()[0] ?? (await browser.context.newPage());
+        visit = await Visit.open({ native: true });
+        ({ page, student } = visit);
         page.on("request", request => {
             const { pathname } = new URL(request.url());
             if (pathname.startsWith("/lessons/")) asked.push(pathname);
         });
-        page.on("pageerror", error => complaints.push(String(error)));
-        student = new Student(page);
     });
 
-    afterAll(async () => {
-        await browser?.close();
-        await server?.close();
-    });
+    afterAll(() => visit?.close());
 
     const title = () => page.getByRole("heading", { level: 1 }).textContent();
     const opens = (wanted: string) => expect.poll(title, patience).toBe(wanted);
@@ -49,7 +37,7 @@ describe("changing lessons", () => {
 
     test("in one visit", async () => {
         await step("before the prompt, the page requests the opened lesson and no other", async () => {
-            await page.goto(`${server.url}#/containers/lifecycle`);
+            await page.goto(`${visit.url}#/containers/lifecycle`);
             await page.waitForFunction(() => performance.getEntriesByName("drydock:prompt").length > 0, undefined, {
                 timeout: 240_000,
                 polling: 20,
@@ -113,11 +101,12 @@ describe("changing lessons", () => {
             await page.getByText('The lesson "images/nowhere" does not exist here.').waitFor();
             await expect.poll(() => new URL(page.url()).hash, patience).toBe("#/images/flask");
             expect(await title()).toBe(FLASK);
-            expect(complaints).toEqual([]);
+            expect(visit.complaints).toEqual([]);
         });
 
         await step("a reload opens the lesson and the step of the address, with its files", async () => {
-            await page.goto(`${server.url}?again#/images/flask/build`);
+            await page.goto("about:blank");
+            await page.goto(`${visit.url}#/images/flask/build`);
             await student.ready();
             await opens(FLASK);
             await expect

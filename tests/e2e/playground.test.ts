@@ -9,11 +9,12 @@ import { expect, onTestFinished, test } from "vitest";
 import { unix, zipOf } from "../unit/workspace/transfer/zips";
 import { step } from "../browser/step";
 import { SLOW, Visit } from "./visit";
+import { saveCheckpoint } from "../browser/checkpoints";
 
 const patience = { timeout: 120_000, interval: 200 };
 
 test("a student brings a project to the playground, and finds it again", async () => {
-    const visit = await Visit.open();
+    const visit = await Visit.open({ native: true });
     onTestFinished(() => visit.close());
     const { page, student } = visit;
     const computer = mkdtempSync(join(tmpdir(), "drydock-project-"));
@@ -108,12 +109,7 @@ test("a student brings a project to the playground, and finds it again", async (
     });
 
     await step("after a reload its machine goes on, with the container", async () => {
-        await page.getByRole("button", { name: "Reset" }).click();
-        await page.getByRole("menuitem", { name: /^Restore a checkpoint/ }).click();
-        await page.getByRole("textbox", { name: "Name", exact: true }).fill("my project");
-        await page.getByRole("button", { name: "Save checkpoint" }).click();
-        await page.getByText("my project").first().waitFor({ timeout: SLOW });
-        await page.keyboard.press("Escape");
+        if (!visit.hosted) await saveCheckpoint(page, "my project");
         await page.reload();
         await student.ready();
         await student.type("clear; docker ps --format '{{.Names}} {{.State}}'");
@@ -121,4 +117,18 @@ test("a student brings a project to the playground, and finds it again", async (
         await page.getByRole("treeitem", { name: "compose.yaml" }).waitFor();
         expect(visit.complaints).toEqual([]);
     });
+});
+
+test("in the emulator, the playground resumes from a named checkpoint, with its container", async () => {
+    const visit = await Visit.open();
+    onTestFinished(() => visit.close());
+    await visit.student.open(visit.url, "playground");
+    await visit.succeeds("touch mine.txt; docker run -d --name web busybox sleep 1000");
+    await saveCheckpoint(visit.page, "my project");
+    await visit.page.reload();
+    await visit.student.ready();
+    await visit.succeeds("clear; docker ps --format '{{.Names}} {{.State}}'");
+    await visit.terminalShows("web running");
+    await visit.page.getByRole("treeitem", { name: "mine.txt" }).waitFor();
+    expect(visit.complaints).toEqual([]);
 });
