@@ -3,6 +3,7 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { svelteTesting } from "@testing-library/svelte/vite";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
+import { viteEmbed } from "./src/host/embed-plugins.ts";
 import { notePackages, pageLicenses } from "./src/licenses/page-plugin.ts";
 import { previewFiles, previewRunner } from "./src/server/preview-build.ts";
 import { offlineWorker } from "./src/server/offline-build.ts";
@@ -54,6 +55,7 @@ export default defineConfig({
     plugins: [
         svelte(),
         svelteTesting({ autoCleanup: false }),
+        viteEmbed(),
         lessonFiles(),
         pageLicenses(),
         previewFiles({ plugins: [notePackages()] }),
@@ -82,7 +84,7 @@ export default defineConfig({
             output: { codeSplitting: { groups: [loader, runtime, ...editorLayers, libraries] } },
         },
     },
-    worker: { format: "es", plugins: () => [notePackages()] },
+    worker: { format: "es", plugins: () => [viteEmbed(), notePackages()] },
     test: {
         root: ".",
         projects: [

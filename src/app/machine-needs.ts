@@ -1,5 +1,5 @@
 /** Which VM a lesson needs, and what the student is asked when the running one is not it. */
-import { kindOf } from "../lesson/cluster/kinds";
+import { kindOf } from "../lesson/cluster/registry";
 import type { Lesson } from "../lesson/lesson";
 import type { MachineNeeds } from "../lesson/lesson-address";
 import { USUAL_MEMORY } from "../lesson/schema";

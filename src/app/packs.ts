@@ -9,7 +9,7 @@ import { Store, type Readable } from "../base/store";
 import type { Bundle } from "../internet/internet";
 import { holdsImage, notBuilt, readUnbuilt, type BuildPack, type UnbuiltPack } from "../internet/packs/unbuilt";
 import { checkpointStem } from "../lesson/cluster/checkpoint-stem";
-import { CLUSTER_NAMES, LARGE_KINDS } from "../lesson/cluster/kinds";
+import { CLUSTERS, LARGE_KINDS } from "../lesson/cluster/registry";
 import type { Lesson } from "../lesson/lesson";
 import { indexesUsedBy } from "../lesson/uses-packages";
 import type { AwaitedPack } from "../ui/packs/awaited-pack";
@@ -34,7 +34,7 @@ const subjectOf = (pack: UnbuiltPack): Subject => ({
 function largeCheckpointOf(lesson: Lesson): Subject | undefined {
     const kind = LARGE_KINDS.find(one => checkpointStem(lesson) === `cluster-${one}`);
     if (!kind) return undefined;
-    const title = `the ${CLUSTER_NAMES[kind]} cluster`;
+    const title = `the ${CLUSTERS[kind].title} cluster`;
     return { name: checkpointPack(kind), summary: title, repositories: [], title, holdsVm: true };
 }
 

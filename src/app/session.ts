@@ -15,7 +15,8 @@ import { onHost } from "../guest/cluster/on-host";
 import { previewAddress } from "../guest/cluster/preview-address";
 import { openGuest, type Guest, type GuestOptions } from "../guest/guest";
 import { LabWatch } from "../lab/lab-watch";
-import { hostOfTerminal, hostsOf } from "../lesson/cluster/cluster";
+import { definitionOf, hostOfTerminal, hostsOf } from "../lesson/cluster/cluster";
+import { ROLE_PROBES } from "../lesson/cluster/registry";
 import { usesCompose } from "../lesson/uses-compose";
 import type { MachineNeeds } from "../lesson/lesson-address";
 import { ownPythonHost } from "../internet/own-host";
@@ -70,7 +71,7 @@ export class Session implements Sandbox {
     #needs: MachineNeeds;
     readonly #state = new Store<SandboxState>({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
     readonly stall = new Store<Stall | undefined>(undefined);
-    readonly cluster = new ClusterWatch(() => !document.hidden, onHost);
+    readonly cluster = new ClusterWatch(() => !document.hidden, onHost, ROLE_PROBES);
     readonly lab = new LabWatch(() => !document.hidden);
     readonly #watch = new GuestWatch(
         () => !document.hidden,
@@ -186,7 +187,7 @@ export class Session implements Sandbox {
             this.#stage("agent");
             const open = this.#options.openGuest ?? openGuest;
             const { internet } = this.#options.network;
-            const setClock = clockSetterFor(this.#lesson.lesson.engine.state.lesson.cluster);
+            const setClock = clockSetterFor(definitionOf(this.#lesson.lesson.engine.state.lesson.cluster));
             const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });
             lifetime.add(guest.close);
             void guest.agent.end.then(reason => abort.signal.aborted || this.#fail(reason));

@@ -17,7 +17,7 @@ import { createMemoryStorage } from "../storage/memory";
 import { clockSetterFor } from "../guest/clock";
 import type { Guest } from "../guest/guest";
 import { terminalsOn } from "../guest/cluster/on-host";
-import { hostOfTerminal } from "../lesson/cluster/cluster";
+import { definitionOf, hostOfTerminal } from "../lesson/cluster/cluster";
 import { sharesCheckpoint } from "../lesson/cluster/on-cluster";
 import type { Lesson } from "../lesson/lesson";
 import { capability, instructionsOf, preparedPath, startedFrom, type MachineOptions } from "../machine/machine";
@@ -85,7 +85,7 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
     const pointsFolder = await mkdtemp(join(tmpdir(), "drydock-solve-"));
     const hub = memoryStorage(); // the browser keeps it beside the machine
     const page = toHex(crypto.getRandomValues(new Uint8Array(16)));
-    const setClock = clockSetterFor(lesson.cluster);
+    const setClock = clockSetterFor(definitionOf(lesson.cluster));
 
     const joined = async (
         options: Pick<MachineOptions, "boot" | "leastMemory" | "prepared">,

@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { aboutTime } from "../base/estimate";
 import { currentImage } from "../host/current-image";
 import { usage } from "../host/usage";
-import { CLUSTER_NAMES, isLargeKind, LARGE_KINDS, type LargeKind } from "../lesson/cluster/kinds";
+import { CLUSTERS, isLargeKind, LARGE_KINDS, type LargeKind } from "../lesson/cluster/registry";
 import { withBuilder, type Builder, type Building } from "./build/builder";
 import { checkpointSeconds } from "./build/costs";
 import { isFixed, lacksPacks } from "./build/fixed-image";
@@ -23,7 +23,7 @@ export async function prepareCommand(argv: string[]): Promise<number> {
 
 async function prepareCluster(kind: LargeKind, builder: Builder, building: Building): Promise<void> {
     const image = await currentImage();
-    const title = `${CLUSTER_NAMES[kind]} cluster`;
+    const title = `${CLUSTERS[kind].title} cluster`;
     if (!hasLargeCheckpoint(kind, image)) {
         if (await isFixed(image)) throw await lacksPacks(image, [kind]);
         const time = aboutTime(checkpointSeconds(kind, image));

@@ -12,7 +12,7 @@ import { installDebianPackages } from "../host/debian-packages";
 import { packNamed, packs } from "../image-builder/packs/list";
 import { writeLock } from "../image-builder/pins/write-lock";
 import { createReporter, megabytes } from "../image-builder/workshop/reporter";
-import { LARGE_KINDS } from "../lesson/cluster/kinds";
+import { LARGE_KINDS } from "../lesson/cluster/registry";
 import { withBuilder } from "./build/builder";
 import { prepareCommand } from "./image-prepare";
 import { useImage } from "./image-use";

@@ -6,7 +6,7 @@ import { lessonsOf, packsOfLesson } from "../authoring/lesson-packs";
 import { ServedCourses } from "../authoring/served-courses";
 import { readFrozen, verifyFrozen } from "../host/frozen/folder";
 import { CORE, packs as allPacks, PIP, withNeeds } from "../image-builder/packs/list";
-import { kindOf, LARGE_KINDS, packWithCheckpoint } from "../lesson/cluster/kinds";
+import { kindOf, LARGE_KINDS, packWithCheckpoint } from "../lesson/cluster/registry";
 import { isPlayground } from "../lesson/lesson-address";
 import { debsNamedBy } from "../lesson/uses-packages";
 import { packOfImage } from "../site/image/hub-part";

@@ -2,7 +2,7 @@
 import { aboutTime, timeLeft } from "../base/estimate";
 import { whyNoBuild } from "../host/build-host.mjs";
 import { seconds } from "../image-builder/workshop/reporter";
-import { CLUSTER_NAMES, isLargeKind, type LargeKind } from "../lesson/cluster/kinds";
+import { CLUSTERS, isLargeKind, type LargeKind } from "../lesson/cluster/registry";
 import type { BuildStatus, Part } from "./build/build-status";
 import { packsSeconds } from "./build/costs";
 
@@ -24,7 +24,7 @@ function section(title: string, rows: readonly Row[]): string[] {
 }
 
 const namesOf = (parts: readonly Part[]): string[] => parts.map(({ name }) => name);
-const titleOf = ({ name }: Part<LargeKind>): string => `${CLUSTER_NAMES[name]} cluster`;
+const titleOf = ({ name }: Part<LargeKind>): string => `${CLUSTERS[name].title} cluster`;
 
 export function describeStatus(status: BuildStatus): string {
     const { image, building, packs, lessonCheckpoints: checkpoints, clusters } = status;

@@ -2,6 +2,7 @@ import { delay } from "../base/abort";
 import { asDrydockError, isAbort } from "../base/errors";
 import { HOSTS, type Host, type Place } from "../base/hosts";
 import { Lifetime, type Stop } from "../base/lifetime";
+import type { Program } from "../base/program-probe";
 import { Rereading } from "../base/rereading";
 import { Signal, Store, type Feed } from "../base/store";
 import { WhileWatched } from "../base/while-watched";
@@ -15,9 +16,6 @@ import { labmr } from "./labmr";
 import { ProgramWatch, type AskingAgent } from "./program-watch";
 import { StoreWatch } from "./store-watch";
 import { SwarmWatch } from "./swarm/swarm-watch";
-import { cassandra } from "./systems/cassandra";
-import { hdfs } from "./systems/hdfs";
-import { kafka } from "./systems/kafka";
 import { etcd, nats, redis } from "./systems/roles";
 
 /** Events come in bursts: `docker compose up` causes dozens, and each reading makes it slower. */
@@ -52,9 +50,7 @@ const nothing: ClusterState = {
     ring: undefined,
     brokers: [],
     masters: [],
-    kafka: [],
-    cassandra: [],
-    hdfs: [],
+    systems: new Map(),
     roles: [],
     swarm: undefined,
 };
@@ -73,6 +69,8 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
     constructor(
         private readonly visible: () => boolean,
         private readonly onHost: (agent: ClusterGuest["agent"], host: Host) => EngineSocket,
+        /** For the servers of data systems. */
+        private readonly probes: readonly Program<unknown>[] = [],
     ) {
         super(nothing);
     }
@@ -120,20 +118,16 @@ export class ClusterWatch extends WhileWatched<ClusterGuest, ClusterState> imple
         const stores = new StoreWatch(agent);
         const brokers = new ProgramWatch(agent, labmq);
         const masters = new ProgramWatch(agent, labmr);
-        const partitions = new ProgramWatch(agent, kafka);
-        const tokens = new ProgramWatch(agent, cassandra);
-        const blocks = new ProgramWatch(agent, hdfs);
+        const systems = new Map(this.probes.map(probe => [probe, new ProgramWatch(agent, probe)]));
         const servers = [redis, etcd, nats].map(program => new ProgramWatch(agent, program));
-        const programs = [stores, brokers, masters, partitions, tokens, blocks, ...servers];
+        const programs = [stores, brokers, masters, ...systems.values(), ...servers];
         const hosts = new SwarmWatch(host => this.onHost(agent, host));
         const tell = (news: Partial<ClusterState>) => {
             if (signal.aborted) return;
             const answers = { stores: stores.found, ring: stores.ring, brokers: brokers.found, masters: masters.found };
             this.tell({
                 ...answers,
-                kafka: partitions.found,
-                cassandra: tokens.found,
-                hdfs: blocks.found,
+                systems: new Map([...systems].map(([probe, { found }]) => [probe, found])),
                 roles: servers.flatMap(({ found }) => found),
                 ...news,
             });

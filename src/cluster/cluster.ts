@@ -4,16 +4,13 @@
  */
 import type { DrydockError } from "../base/errors";
 import type { Place } from "../base/hosts";
+import type { Answering, Program } from "../base/program-probe";
 import type { Readable, Store } from "../base/store";
 import type { FaultChange, FaultState } from "../faults/faults";
 import type { JobStatus } from "./labmr";
 import type { BrokerStatus } from "./labmq";
 import type { Ring, StoreAnswer } from "./labstore";
-import type { Answering } from "./program-watch";
 import type { Swarm } from "./swarm/swarm";
-import type { CassandraNode } from "./systems/cassandra";
-import type { BlockLocations } from "./systems/hdfs";
-import type { KafkaPartition } from "./systems/kafka";
 
 export type StoreNode = Answering<StoreAnswer>;
 
@@ -30,15 +27,16 @@ export interface ClusterState {
     brokers: readonly Answering<BrokerStatus>[];
     /** Masters of labmr. */
     masters: readonly Answering<JobStatus>[];
-    /** Brokers of Kafka. */
-    kafka: readonly Answering<KafkaPartition[]>[];
-    cassandra: readonly Answering<CassandraNode>[];
-    hdfs: readonly Answering<BlockLocations>[];
+    /** Servers of data systems, by the probe that found them. Read it with `answersTo`. */
+    systems: ReadonlyMap<Program<unknown>, readonly Answering<unknown>[]>;
     /** Servers of Redis, etcd and NATS. */
     roles: readonly Answering<string>[];
     /** undefined without hosts, and until they have been asked. */
     swarm: Swarm | undefined;
 }
+
+export const answersTo = <Answer>(probe: Program<Answer>, { systems }: ClusterState): readonly Answering<Answer>[] =>
+    (systems.get(probe) ?? []) as readonly Answering<Answer>[];
 
 /** The machine is asked only while somebody subscribes. */
 export interface Cluster extends Readable<ClusterState> {

@@ -1,6 +1,6 @@
 /** What a broker of labmq answers. vm-images/hub/labstore/README.md describes it. */
 import * as v from "valibot";
-import type { Answering, Program } from "./program-watch";
+import type { Answering, Program } from "../base/program-probe";
 
 const list = <T extends v.GenericSchema>(item: T) => v.nullish(v.array(item), []);
 const whole = v.nullish(v.number(), 0);

@@ -1,6 +1,6 @@
 /** What a master of labmr answers. vm-images/hub/labstore/README.md describes it. */
 import * as v from "valibot";
-import type { Program } from "./program-watch";
+import type { Program } from "../base/program-probe";
 
 const list = <T extends v.GenericSchema>(item: T) => v.nullish(v.array(item), []);
 const text = v.nullish(v.string(), "");

@@ -1,6 +1,6 @@
 /** What a node of labstore answers. vm-images/hub/labstore/README.md describes it. */
 import * as v from "valibot";
-import type { Get } from "./program-watch";
+import type { Get } from "../base/program-probe";
 
 /** Go leaves out what is empty, and writes some empty lists as null. */
 const list = <T extends v.GenericSchema>(item: T) => v.nullish(v.array(item), []);

@@ -2,24 +2,10 @@
 import type { Agent } from "../agent/agent";
 import { limited } from "../base/abort";
 import { ByteReader } from "../base/byte-reader";
-import type { Bytes } from "../base/bytes";
 import { DrydockError } from "../base/errors";
 import { inParallel } from "../base/parallel";
+import type { Answering, Get, Program, Send } from "../base/program-probe";
 import type { FaultNode } from "../faults/faults";
-
-/** A container with the program in it. */
-export interface Answering<Answer> {
-    container: string;
-    /**
-     * Since when it does not answer, milliseconds since 1970; undefined if it does, and while it may only be slow, as all
-     * programs of a busy machine are.
-     */
-    silent: number | undefined;
-    /** Whether it answered when it was asked last. If not, `answer` may be out of date. */
-    current: boolean;
-    /** What it answered last. */
-    answer: Answer;
-}
 
 interface Known<Answer> {
     answer: Answer;
@@ -32,15 +18,6 @@ interface Known<Answer> {
     since: number;
 }
 
-/** GET of one path, or POST with a `body`; resolves to the parsed JSON. */
-export type Get = (path: string, body?: string) => Promise<unknown>;
-
-/** For a program that does not speak HTTP: sends a request on a new connection, and has the response read. */
-export type Send = <T>(
-    request: Bytes,
-    read: (response: ByteReader, sendNext: (request: Bytes) => Promise<void>) => Promise<T>,
-) => Promise<T>;
-
 export type AskingAgent = Pick<Agent, "exec" | "http" | "dial">;
 
 /** A program that is alive answers within some hundredths of a second. While an emulated machine is busy, it takes seconds. */
@@ -51,17 +28,6 @@ const UNANSWERED_LIMIT = 3;
 
 /** Containers asked at the same time. They share one processor: asked all at once, each of them would seem slow. */
 const ASKED_AT_ONCE = 2;
-
-export interface Program<Answer> {
-    port: number;
-    /** Whether a container with this command and image should have it. No other container gets requests that it does not expect. */
-    isStartedBy(command: string, image: string): boolean;
-    /**
-     * `last`: what the same process answered before; `all`: something may have changed that it does not tell. Rejects
-     * if something else is on the port.
-     */
-    ask(get: Get, last: Answer | undefined, all: boolean, send: Send): Promise<Answer>;
-}
 
 const noAnswer = (name: string): DrydockError =>
     new DrydockError("cluster.silent", `${name} does not answer.`, "See whether it is running.");

@@ -7,7 +7,7 @@ export type SetClock = (agent: Pick<Agent, "setTime" | "exec">, milliseconds: nu
 
 export const setClock: SetClock = (agent, milliseconds) => agent.setTime(milliseconds);
 
-/** Never sets it back. Kafka's timers would stand still until the clock had caught up. */
+/** Never sets it back. Some servers' timers would stand still until the clock had caught up. */
 export const advanceClock: SetClock = async (agent, milliseconds) => {
     const began = performance.now();
     const { stdout } = await agent.exec(["date", "+%s%3N"]);
@@ -16,9 +16,9 @@ export const advanceClock: SetClock = async (agent, milliseconds) => {
     if (milliseconds > Number(stdout) + took) await agent.setTime(Math.round(milliseconds + took));
 };
 
-/** How the clock of a VM with this cluster is set. */
-export const clockSetterFor = (cluster: { kafka?: boolean | undefined } | undefined): SetClock =>
-    cluster?.kafka ? advanceClock : setClock;
+/** How the clock of a VM with this kind of cluster is set. */
+export const clockSetterFor = (cluster: { clockOnlyAdvances?: boolean } | undefined): SetClock =>
+    cluster?.clockOnlyAdvances ? advanceClock : setClock;
 
 /** Sets the guest's time of day again after the VM was frozen, the computer has slept, or its clock was set. */
 export function followClock(machine: Pick<Machine, "subscribe">, agent: Parameters<SetClock>[0], set: SetClock): Stop {

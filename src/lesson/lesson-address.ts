@@ -2,6 +2,7 @@
  * Where a page finds its courses, and what its first script must know about them. Small, because it is loaded before
  * everything else.
  */
+import { CLUSTER_KINDS, type ClusterKind } from "../base/cluster-kinds";
 import type { LessonCluster } from "./cluster/cluster";
 
 /** What a lesson needs from its machine, if that differs from the usual machine; {} for most. */
@@ -38,24 +39,11 @@ export const inCourse = (course: string | undefined, id: string): string =>
  */
 export const PLAYGROUND = "playground";
 
-/** These have the form of a lesson's id, which addresses, backups and class servers accept. */
-export const SWARM_PLAYGROUND = "playground/swarm";
-export const KUBERNETES_PLAYGROUND = "playground/kubernetes";
-export const KAFKA_PLAYGROUND = "playground/kafka";
-export const CASSANDRA_PLAYGROUND = "playground/cassandra";
-export const HDFS_PLAYGROUND = "playground/hdfs";
-export const SPARK_PLAYGROUND = "playground/spark";
+/** It has the form of a lesson's id, which addresses, backups and class servers accept. */
+export const playgroundId = (kind: ClusterKind): string => `${PLAYGROUND}/${kind}`;
 
 export const isPlayground = (id: string): boolean =>
-    [
-        PLAYGROUND,
-        SWARM_PLAYGROUND,
-        KUBERNETES_PLAYGROUND,
-        KAFKA_PLAYGROUND,
-        CASSANDRA_PLAYGROUND,
-        HDFS_PLAYGROUND,
-        SPARK_PLAYGROUND,
-    ].includes(id);
+    id === PLAYGROUND || CLUSTER_KINDS.some(kind => kind !== "hosts" && id === playgroundId(kind));
 
 /** The course of a lesson's id within the page; undefined for the page's own. */
 export const courseOf = (lesson: string): string | undefined => /^@([^/]+)\//.exec(lesson)?.[1];

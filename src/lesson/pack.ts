@@ -1,5 +1,5 @@
 /** Packs a course for the page (see packed.ts), and unpacks a lesson there. Both use the linter's parser. */
-import { kindOf } from "./cluster/kinds";
+import { kindOf } from "./cluster/registry";
 import type { CourseAbout } from "./course-schema";
 import { underRules, type CourseRules } from "./course-rules";
 import type { FileContent } from "./file-tree";

@@ -3,7 +3,7 @@
  * address follows from its id, so opening one needs no index.
  */
 import * as v from "valibot";
-import { CLUSTER_KINDS } from "./cluster/kinds";
+import { CLUSTER_KINDS } from "../base/cluster-kinds";
 import { scoringSchema } from "./course-schema";
 import { USUAL_MEMORY } from "./schema";
 

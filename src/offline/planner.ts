@@ -1,5 +1,6 @@
 /** Works out which of the files in site.json each lesson needs. */
 import { decodeText, type Bytes } from "../base/bytes";
+import { CLUSTER_KINDS } from "../base/cluster-kinds";
 import { DrydockError } from "../base/errors";
 import { FROZEN_LOCK, frozenPartPath } from "../base/frozen-paths";
 import { parseImage } from "../base/image-reference";
@@ -9,7 +10,6 @@ import { parseCatalogue, type Catalogue } from "../internet/hub/catalogue";
 import { adviceOn } from "../internet/hub/image-families";
 import { parseManifest as parseImageManifest } from "../internet/hub/manifest";
 import { UNBUILT_PATH } from "../internet/packs/unbuilt";
-import { CLUSTER_KINDS } from "../lesson/cluster/kinds";
 import { lessonPath, picturePath, courseOf, isPlayground, usesFrozenOf } from "../lesson/lesson-address";
 import type { SiteFile } from "../site/site-file";
 import { chunkPath, ChunkTable } from "../machine/image/chunk-table";

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import { build } from "esbuild";
+import { esbuildEmbed } from "../host/embed-plugins";
 import { root } from "../host/project";
 
 export const SERVER_FILE = "server.mjs";
@@ -22,6 +23,7 @@ export async function bundleServer(entry: string): Promise<Map<string, string | 
         absWorkingDir: root,
         tsconfigRaw: {},
         bundle: true,
+        plugins: [esbuildEmbed()],
         platform: "node",
         format: "esm",
         target: "node20",

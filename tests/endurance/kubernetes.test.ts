@@ -2,7 +2,7 @@
 // @prebuilt playground/kubernetes
 /** Kubernetes stays healthy through long use and a frozen tab. tests/machine/packs has its restores with other clocks. */
 import { expect, test } from "vitest";
-import { KUBERNETES_PLAYGROUND } from "../../src/lesson/lesson-address";
+import { playgroundId } from "../../src/lesson/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
 import { kubernetesOf, rolledOut } from "./kubernetes";
 import { testLongUse } from "./long-use";
@@ -41,7 +41,7 @@ spec:
       containers: [{ name: agent, image: busybox, command: [sleep, 365d] }]
 `;
 
-const machine = playgroundMachine(KUBERNETES_PLAYGROUND);
+const machine = playgroundMachine(playgroundId("kubernetes"));
 const kubernetes = kubernetesOf(machine);
 const { sh } = machine;
 

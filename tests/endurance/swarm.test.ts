@@ -2,7 +2,7 @@
 /** A swarm of three hosts stays healthy through long use, jumps of the clock and the Cluster panel's faults. */
 import { expect, test } from "vitest";
 import type { FaultChange } from "../../src/faults/faults";
-import { SWARM_PLAYGROUND } from "../../src/lesson/lesson-address";
+import { playgroundId } from "../../src/lesson/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
 import { press } from "./host-buttons";
 import { testLongUse } from "./long-use";
@@ -10,7 +10,7 @@ import { answers, stillWorks, WEB } from "./orchestrator";
 import { PATIENCE, playgroundMachine } from "./playground-machine";
 import { nodeStates, swarmOf } from "./swarm";
 
-const machine = playgroundMachine(SWARM_PLAYGROUND);
+const machine = playgroundMachine(playgroundId("swarm"));
 const swarm = swarmOf(machine);
 
 const container = "node3";

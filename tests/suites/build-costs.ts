@@ -7,7 +7,7 @@ import { currentImage } from "../../src/host/current-image";
 import { CORE, packNamed, withNeeds } from "../../src/image-builder/packs/list";
 import { builtPacks } from "../../src/image-builder/pipeline";
 import { BUILD_SECONDS, packSeconds, stageSeconds } from "../../src/image-builder/progress/build-times";
-import { kindOf } from "../../src/lesson/cluster/kinds";
+import { CLUSTERS, kindOf } from "../../src/lesson/cluster/registry";
 import { preparedPath } from "../../src/machine/machine";
 import type { BuildCosts } from "./selection/budget";
 
@@ -32,8 +32,8 @@ export async function buildCosts(): Promise<BuildCosts> {
         }
         for (const { id, cluster } of lacking.filter(lesson => prebuilt.includes(lesson.id))) {
             const kind = cluster && kindOf(cluster);
-            const { clusters, clusterRehearsal } = BUILD_SECONDS;
-            costs.set(kind ?? id, kind ? clusters[kind === "hosts" ? "swarm" : kind] + clusterRehearsal : LESSON_SETUP);
+            const { clusterRehearsal } = BUILD_SECONDS;
+            costs.set(kind ?? id, kind ? CLUSTERS[kind].setupSeconds + clusterRehearsal : LESSON_SETUP);
             if (kind && !image?.manifest.bareBase) costs.set("bare base", stages("disk", "chunks", "snapshot"));
         }
         return costs;

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { FROZEN_LOCK } from "../../base/frozen-paths";
 import { shortHash } from "../../host/fingerprint/module";
 import { BARE_BASE_IMAGES } from "../../image-builder/packs/bare-images";
+import { definitionOf } from "../../lesson/cluster/cluster";
 import type { Lesson } from "../../lesson/lesson";
 import { indexesUsedBy } from "../../lesson/uses-packages";
 import type { ChosenLesson } from "../solve-choice";
@@ -15,8 +16,8 @@ import { inputOfRef } from "./used";
 
 const SOLVER = "src/authoring/solve-lesson.ts";
 
-/** The registry leads to every check kind, and these folders to every cluster's setup. A lesson has its own share. */
-const OF_ALL_LESSONS = /^src\/(checks\/registry\.ts|lesson\/(playground\.ts|cluster\/(.*setup|host-scripts)\.ts))$/;
+/** The registry leads to every check kind, and these to every cluster's setup. A lesson holds its own, expanded. */
+const OF_ALL_LESSONS = /^src\/(checks\/registry\.ts|lesson\/(playground\.ts|cluster\/kinds\/.*))$/;
 
 /** Without the VM image's. */
 export function lessonInputs(
@@ -30,6 +31,7 @@ export function lessonInputs(
         "the lesson": shortHash([lesson, ...variants].map(solvedPart).join()),
         "the commands in its text": shortHash(followedPart(lesson)),
         ...(existsSync(frozen) && { "the frozen projects": shortHash(readFileSync(frozen)) }),
+        ...(definitionOf(lesson.cluster)?.clockOnlyAdvances && { "its clock": "only advances" }),
         ...code(entries, path => OF_ALL_LESSONS.test(path)),
     };
 }

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { setupOf } from "../../lesson/cluster/cluster";
-import { kindOf } from "../../lesson/cluster/kinds";
+import { kindOf } from "../../lesson/cluster/registry";
 import { sharesCheckpoint } from "../../lesson/cluster/on-cluster";
 import type { Lesson } from "../../lesson/lesson";
 import { playground } from "../../lesson/playground";

@@ -12,7 +12,8 @@ import { share, shareFolder } from "../../image-builder/formats/chunks";
 import { withNeeds } from "../../image-builder/packs/list";
 import { silentReporter } from "../../image-builder/workshop/reporter";
 import { defineStage, type Stage, type Workshop } from "../../image-builder/workshop/stage";
-import { kindOf } from "../../lesson/cluster/kinds";
+import { hostOfTerminal } from "../../lesson/cluster/cluster";
+import { CLUSTERS, kindOf } from "../../lesson/cluster/registry";
 import type { Lesson } from "../../lesson/lesson";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
 import { preparedPath } from "../../machine/machine";
@@ -21,7 +22,6 @@ import { packsOfLesson } from "../lesson-packs";
 import { clusterInputs, lessonInputs, packIdIn } from "./checkpoint-inputs";
 import { makeState } from "./make-state";
 import { prebuiltLesson, preparedName } from "./name";
-import { CLUSTER_COMMANDS } from "./rehearsal/commands";
 import { rehearseCluster } from "./rehearsal/start";
 
 const FILE = "checkpoint.point";
@@ -86,14 +86,15 @@ async function wantedIn(
         const codeFolder = ownCodeFolder(path);
         if (codeFolder !== undefined) {
             const kind = kindOf(wanting.cluster!);
+            const typed = { commands: CLUSTERS[kind].rehearsal, host: hostOfTerminal(wanting.cluster, 1) };
             all.push({
                 stage: defineStage(workshop, {
                     name: `rehearsal-${kind}`,
                     code: ["src/authoring/prepared/rehearsal/main.ts"],
-                    inputs: [checkpoint.stage.key, JSON.stringify(CLUSTER_COMMANDS[kind])],
+                    inputs: [checkpoint.stage.key, JSON.stringify(typed)],
                     needs: [],
                     run: context =>
-                        rehearse({ image: image.folder, path, kind, memory: lesson.requires.memory }, context),
+                        rehearse({ image: image.folder, path, ...typed, memory: lesson.requires.memory }, context),
                 }),
                 file: join(image.folder, codeFolder, OWN_CODE_INDEX),
                 link: output => shareFolder(output, join(image.folder, codeFolder)),

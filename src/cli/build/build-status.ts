@@ -9,10 +9,17 @@ import { CORE, packs } from "../../image-builder/packs/list";
 import { coreProgress } from "../../image-builder/progress/core-steps";
 import { runningStages, stageSecondsLeft } from "../../image-builder/progress/running-stages";
 import { stageWords } from "../../image-builder/workshop/stage-words";
-import { LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
+import { LARGE_KINDS, type LargeKind } from "../../lesson/cluster/registry";
 import { preparedPath } from "../../machine/machine";
 import { canAddPacks } from "./builder";
-import { backgroundPacks, checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";
+import {
+    backgroundPacks,
+    checkpointSeconds,
+    isDataSystem,
+    packsSeconds,
+    speedUpSeconds,
+    setupStageSeconds,
+} from "./costs";
 import { isFixed, missingPacks, packsIn } from "./fixed-image";
 import { hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
 import { ownLessons } from "./own-lessons";
@@ -66,7 +73,7 @@ export async function buildStatus(): Promise<BuildStatus> {
             stage: stage.name,
             description: stageWords(stage.name),
             elapsedSeconds: Math.max(0, Math.round((Date.now() - stage.started) / 1000)),
-            secondsLeft: stageSecondsLeft(stage),
+            secondsLeft: stageSecondsLeft(stage, Date.now(), setupStageSeconds(stage.name)),
         })),
         packs: packs
             .filter(({ name }) => name !== CORE)

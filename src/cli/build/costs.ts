@@ -3,13 +3,13 @@ import { packsOfLesson } from "../../authoring/lesson-packs";
 import type { BuiltImage } from "../../host/current-image";
 import { CORE, GENERAL_PACKS, withNeeds } from "../../image-builder/packs/list";
 import { BUILD_SECONDS, packSeconds } from "../../image-builder/progress/build-times";
-import { isLargeKind, kindOf, type LargeKind } from "../../lesson/cluster/kinds";
+import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../lesson/cluster/registry";
 import type { Lesson } from "../../lesson/lesson";
 import { clusterPlaygrounds } from "../../lesson/playground";
 import { packsIn } from "./fixed-image";
 
-/** Kafka, Cassandra, HDFS and Spark: together their checkpoints take hours. */
-export const isDataSystem = (name: string): boolean => isLargeKind(name) && name !== "kubernetes";
+/** These are built only on request: together their checkpoints take hours. */
+export const isDataSystem = (name: string): boolean => isLargeKind(name) && CLUSTERS[name].builtOnRequest === true;
 
 /** In the order of the lessons. */
 export function backgroundPacks(lessons: readonly Lesson[]): string[] {
@@ -23,17 +23,21 @@ export const packsSeconds = (names: readonly string[], built: readonly string[])
         .filter(name => name !== CORE && !built.includes(name))
         .reduce((all, name) => all + packSeconds(name), 0);
 
-const { stages, clusters, clusterRehearsal } = BUILD_SECONDS;
+const { stages, clusterRehearsal } = BUILD_SECONDS;
 const baseSeconds = ["disk", "chunks", "snapshot"].reduce((all, name) => all + stages[name]!, 0);
 const bareBaseSeconds = (image: BuiltImage | undefined): number => (image?.manifest.bareBase ? 0 : baseSeconds);
+
+/** undefined: the stage is not a cluster's setup. */
+export const setupStageSeconds = (stage: string): number | undefined =>
+    Object.entries(CLUSTERS).find(([kind]) => stage === `lesson-cluster-${kind}`)?.[1].setupSeconds;
 
 /** With the packs and the bare base that it needs, as far as `image` lacks them. */
 export function checkpointSeconds(kind: LargeKind, image: BuiltImage | undefined): number {
     const playground = clusterPlaygrounds.find(({ cluster }) => kindOf(cluster!) === kind)!;
     const packs = packsSeconds(packsOfLesson(playground), image ? packsIn(image) : []);
-    return packs + bareBaseSeconds(image) + clusters[kind] + clusterRehearsal;
+    return packs + bareBaseSeconds(image) + CLUSTERS[kind].setupSeconds + clusterRehearsal;
 }
 
 /** For a base with the layers of large images, its precompiled code, and Swarm, the longest of the other checkpoints. */
 export const speedUpSeconds = (image: BuiltImage | undefined): number =>
-    baseSeconds + stages.rehearsal! + bareBaseSeconds(image) + clusters.swarm + clusterRehearsal;
+    baseSeconds + stages.rehearsal! + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds + clusterRehearsal;

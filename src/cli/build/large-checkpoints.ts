@@ -5,7 +5,7 @@ import { packsOfLesson } from "../../authoring/lesson-packs";
 import { preparedName } from "../../authoring/prepared/name";
 import { DrydockError } from "../../base/errors";
 import type { BuiltImage } from "../../host/current-image";
-import { kindOf, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
+import { kindOf, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/registry";
 import type { Lesson } from "../../lesson/lesson";
 import { clusterPlaygrounds } from "../../lesson/playground";
 import { preparedPath } from "../../machine/machine";

@@ -3,7 +3,7 @@ import { aboutTime } from "../../base/estimate";
 import { checkpointPack, type PackStatus } from "../../base/pack-status";
 import { currentImage, type BuiltImage } from "../../host/current-image";
 import { packs } from "../../image-builder/packs/list";
-import { CLUSTER_NAMES, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/kinds";
+import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/registry";
 import type { ServedPacks } from "../../server/pack-routes";
 import type { BuildView } from "./build-view";
 import type { Builder } from "./builder";
@@ -23,7 +23,7 @@ export const isServedPack = (name: string): boolean =>
 
 function titleOf(name: string): string {
     const kind = kindOfCheckpoint(name);
-    return kind ? `the ${CLUSTER_NAMES[kind]} cluster` : `the pack ${name}`;
+    return kind ? `the ${CLUSTERS[kind].title} cluster` : `the pack ${name}`;
 }
 
 function isIn(image: BuiltImage, name: string): boolean {

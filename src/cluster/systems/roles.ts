@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { encodeText } from "../../base/bytes";
 import { parseImage } from "../../base/image-reference";
-import type { Program } from "../program-watch";
+import type { Program } from "../../base/program-probe";
 
 const isImage =
     (name: string): Program<string>["isStartedBy"] =>

@@ -1,6 +1,6 @@
 /**
- * Every figure behind an estimate, in seconds on two cores. All were measured: see "Building and testing" and "Clusters" in
- * docs/performance.md. Of a range, this is the upper end.
+ * The figures behind estimates, in seconds on two cores. All were measured: see "Building and testing" and "Clusters" in
+ * docs/performance.md. Of a range, this is the upper end. Each kind of cluster has its own `setupSeconds`.
  */
 export const BUILD_SECONDS = {
     /** By name. Those of the core that are not listed are short, or run beside a longer one. */
@@ -18,8 +18,6 @@ export const BUILD_SECONDS = {
         rehearsal: 240,
         "kubernetes-programs": 450,
     } as Readonly<Record<string, number>>,
-    /** A cluster's setup, by its kind. */
-    clusters: { swarm: 150, kubernetes: 540, kafka: 2_100, cassandra: 2_700, hdfs: 2_100, spark: 4_980 },
     /** Precompiling a cluster's commands. */
     clusterRehearsal: 300,
 } as const;
@@ -30,8 +28,7 @@ export const packSeconds = (name: string): number =>
 
 /** undefined: it was not measured. */
 export function stageSeconds(stage: string): number | undefined {
-    const { stages, clusters, clusterRehearsal } = BUILD_SECONDS;
+    const { stages, clusterRehearsal } = BUILD_SECONDS;
     if (stage.startsWith("rehearsal-")) return clusterRehearsal;
-    const cluster = Object.entries(clusters).find(([kind]) => stage === `lesson-cluster-${kind}`);
-    return cluster?.[1] ?? stages[stage];
+    return stages[stage];
 }

@@ -29,8 +29,11 @@ export async function runningStages(): Promise<RunningStage[]> {
 }
 
 /** 0 if it takes longer than usual; undefined if there is no figure for it. */
-export function stageSecondsLeft({ name, started, progress = "" }: RunningStage, now = Date.now()): number | undefined {
-    const usual = stageSeconds(name);
+export function stageSecondsLeft(
+    { name, started, progress = "" }: RunningStage,
+    now = Date.now(),
+    usual = stageSeconds(name),
+): number | undefined {
     if (usual === undefined) return undefined;
     // by a percentage, the estimate does not run out on a slow computer
     const percent = /(\d+) %/.exec(progress)?.[1];

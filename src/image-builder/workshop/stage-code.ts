@@ -10,7 +10,7 @@ const LEFT_OUT = [
     /^src\/image-builder\/workshop\/(stage|stage-code|reporter|build-lock|turns|program|host-packages|go-toolchain)\./,
     // a stage names its own share of these among its inputs, so that one pin or image does not rebuild all others
     /^src\/image-builder\/(pins\/(lock|bundle-lock|pinned|debian)|stages\/container-images|packs\/list)\./,
-    /^src\/(lesson\/|authoring\/(lesson-packs|passes\/|prepared\/rehearsal\/commands))/,
+    /^src\/(lesson\/|authoring\/(lesson-packs|passes\/))/,
     // these operate a guest; what an earlier version saved with them must open in every later one anyway
     /^src\/(agent|docker|guest|engine|workspace|storage|vm\/(worker|kept))\//,
     /^src\/(host\/headless|internet\/router|authoring\/solve-run)\./,

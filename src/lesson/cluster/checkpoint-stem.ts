@@ -2,7 +2,7 @@ import type { Lesson } from "../lesson";
 import { courseOf } from "../lesson-address";
 import { clusterPlaygrounds } from "../playground";
 import { setupOf } from "./cluster";
-import { kindOf } from "./kinds";
+import { kindOf } from "./registry";
 import { sharesCheckpoint } from "./on-cluster";
 
 type Starting = Pick<Lesson, "id" | "cluster" | "ahead" | "requires">;

@@ -2,9 +2,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { CLUSTER_KINDS } from "../../base/cluster-kinds";
 import { openDisk } from "../../host/disk/image-disk";
 import { sha256 } from "../../image-builder/formats/deb-repository";
-import { CLUSTER_KINDS, packWithCheckpoint } from "../../lesson/cluster/kinds";
+import { packWithCheckpoint } from "../../lesson/cluster/registry";
 import { chunkPath } from "../../machine/image/chunk-table";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
 import type { BaseManifest, ImageFile, ImageManifest, WasmFile } from "../../machine/image/image";

@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { tokenOwners } from "../../cluster/systems/cassandra";
+    import { tokenOwners } from "../../lesson/cluster/kinds/cassandra/roles";
     import { getWorkbench } from "../context";
 
     const view = getWorkbench().cluster;

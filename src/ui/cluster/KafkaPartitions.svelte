@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { reportsOf } from "../../cluster/systems/kafka";
+    import { reportsOf } from "../../lesson/cluster/kinds/kafka/roles";
     import { getWorkbench } from "../context";
     import ReportTable from "./ReportTable.svelte";
 

@@ -1,5 +1,8 @@
-import type { Cluster, ClusterState, StoreNode } from "../../cluster/cluster";
+import { answersTo, type Cluster, type ClusterState, type StoreNode } from "../../cluster/cluster";
 import type { FaultChange, FaultNode } from "../../faults/faults";
+import { cassandra } from "../../lesson/cluster/kinds/cassandra/roles";
+import { hdfs } from "../../lesson/cluster/kinds/hdfs/roles";
+import { kafka } from "../../lesson/cluster/kinds/kafka/roles";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
 import { Watched } from "../common/watched.svelte";
@@ -89,9 +92,9 @@ export class ClusterView {
     readonly stores = $derived.by(() => this.state.stores.filter(this.#isShown));
     readonly brokers = $derived.by(() => this.state.brokers.filter(this.#isShown));
     readonly masters = $derived.by(() => this.state.masters.filter(this.#isShown));
-    readonly kafka = $derived.by(() => this.state.kafka.filter(this.#isShown));
-    readonly cassandra = $derived.by(() => this.state.cassandra.filter(this.#isShown));
-    readonly hdfs = $derived.by(() => this.state.hdfs.filter(this.#isShown));
+    readonly kafka = $derived.by(() => answersTo(kafka, this.state).filter(this.#isShown));
+    readonly cassandra = $derived.by(() => answersTo(cassandra, this.state).filter(this.#isShown));
+    readonly hdfs = $derived.by(() => answersTo(hdfs, this.state).filter(this.#isShown));
 
     /** As the container's program reports it; "" if it has none or does not respond. */
     roleOf(name: string): string {

@@ -1,5 +1,5 @@
 <script lang="ts">
-    import type { ClusterKind } from "../../lesson/cluster/kinds";
+    import type { ClusterKind } from "../../base/cluster-kinds";
     import { clusterWords, memoryWarning } from "./cluster-words";
 
     /** `memory`: of the VM, in MB. */

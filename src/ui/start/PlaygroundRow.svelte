@@ -1,6 +1,6 @@
 <script lang="ts">
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
-    import { kindOf } from "../../lesson/cluster/kinds";
+    import { kindOf } from "../../lesson/cluster/registry";
     import { PLAYGROUND } from "../../lesson/lesson-address";
     import { clusterPlaygrounds } from "../../lesson/playground";
     import { addressOf } from "../address";

@@ -1,9 +1,10 @@
 /** What a lesson with a cluster asks of the student's device. */
-import { CLUSTER_NAMES, DOWNLOAD_MEGABYTES, type ClusterKind } from "../../lesson/cluster/kinds";
+import type { ClusterKind } from "../../base/cluster-kinds";
+import { CLUSTERS } from "../../lesson/cluster/registry";
 
 /** `memory`: of the VM, in MB. */
 export const clusterWords = (kind: ClusterKind, memory: number): string =>
-    `${CLUSTER_NAMES[kind]} in a VM with ${memory} MB of memory. The first start downloads about ${DOWNLOAD_MEGABYTES[kind]} MB.`;
+    `${CLUSTERS[kind].title} in a VM with ${memory} MB of memory. The first start downloads about ${CLUSTERS[kind].downloadMegabytes} MB.`;
 
 /** In GB, rounded. Only Chromium tells it, and only in a secure context. */
 const deviceMemory = (): number | undefined => (navigator as Navigator & { deviceMemory?: number }).deviceMemory;

@@ -1,8 +1,8 @@
 /** What the pages outside a lesson show, and what can be done there. */
+import type { ClusterKind } from "../../base/cluster-kinds";
 import type { Readable } from "../../base/store";
 import type { EarlierResult } from "../../engine/earlier-results";
 import type { StepScore } from "../../engine/scoring/score";
-import type { ClusterKind } from "../../lesson/cluster/kinds";
 import type { SearchText } from "../../lesson/search-texts";
 import type { HandIns } from "../hand-in/hand-ins";
 

@@ -2,17 +2,10 @@
  * What is typed in each cluster's playground. A waiting command shares the one emulated CPU with what it waits for, so
  * none of them repeats `docker` or `kubectl`, which take seconds to start.
  */
-import {
-    CASSANDRA_PLAYGROUND,
-    HDFS_PLAYGROUND,
-    KAFKA_PLAYGROUND,
-    KUBERNETES_PLAYGROUND,
-    SPARK_PLAYGROUND,
-    SWARM_PLAYGROUND,
-} from "../../../src/lesson/lesson-address";
+import type { ClusterKind } from "../../../src/base/cluster-kinds";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 
-export const CLUSTERS = ["swarm", "kubernetes", "kafka", "cassandra", "hdfs", "spark"] as const;
-export type Cluster = (typeof CLUSTERS)[number];
+export type Cluster = Exclude<ClusterKind, "hosts">;
 
 export interface Scenario {
     playground: string;
@@ -55,7 +48,7 @@ const WORD_COUNT = `cell 'assert text.flatMap(str.split).map(lambda word: (word,
 
 export const scenarios: Record<Cluster, Scenario> = {
     swarm: {
-        playground: SWARM_PLAYGROUND,
+        playground: playgroundId("swarm"),
         nodes: "docker node ls | grep -cw Ready | grep -x 3",
         list: "docker service ls",
         replicas: `${CREATE_SERVICE} && ${untilThreeRun(["node1", "node2", "node3"])}`,
@@ -66,7 +59,7 @@ export const scenarios: Record<Cluster, Scenario> = {
         recovery: untilThreeRun(["node1", "node2"]),
     },
     kubernetes: {
-        playground: KUBERNETES_PLAYGROUND,
+        playground: playgroundId("kubernetes"),
         nodes: "kubectl get nodes | grep -w Ready",
         list: "kubectl get pods",
         replicas: "kubectl create deployment web --image=nginx --replicas=3 && kubectl rollout status deployment/web",
@@ -78,7 +71,7 @@ export const scenarios: Record<Cluster, Scenario> = {
             "until kubectl wait --for=condition=Ready pod -l 'old!=yes' --timeout=200s; do sleep 2; done",
     },
     kafka: {
-        playground: KAFKA_PLAYGROUND,
+        playground: playgroundId("kafka"),
         nodes: "kcat -b kafka1 -m 60 -L | grep '3 brokers'",
         list: `${TOPICS} --list`,
         beforeReplicas: `${TOPICS} --create --topic bench --partitions 3 --replication-factor 3`,
@@ -88,7 +81,7 @@ export const scenarios: Record<Cluster, Scenario> = {
         recovery: `until kcat -b kafka1 -L -t bench | grep '2 brokers'; do sleep 2; done; ${PRODUCE}`,
     },
     cassandra: {
-        playground: CASSANDRA_PLAYGROUND,
+        playground: playgroundId("cassandra"),
         nodes: "nodetool status | grep -c ^UN | grep -x 3",
         list: "cqlsh -e 'SELECT * FROM sample.planets'",
         replicas: writeRow("ALL"),
@@ -97,7 +90,7 @@ export const scenarios: Record<Cluster, Scenario> = {
         recovery: `until nodetool status | grep ^DN; do sleep 5; done; ${writeRow("QUORUM")}`,
     },
     hdfs: {
-        playground: HDFS_PLAYGROUND,
+        playground: playgroundId("hdfs"),
         nodes: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
         list: "hdfs dfs -ls /",
         replicas: "seq 100 | hdfs dfs -D dfs.replication=3 -put - one",
@@ -106,7 +99,7 @@ export const scenarios: Record<Cluster, Scenario> = {
         recovery: "until hdfs dfsadmin -report | grep 'Dead datanodes (1)'; do sleep 5; done; hdfs dfs -cp one two",
     },
     spark: {
-        playground: SPARK_PLAYGROUND,
+        playground: playgroundId("spark"),
         nodes: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
         list: "cell sc.version",
         beforeReplicas: `seq 100 | hdfs dfs -put - one && cell 'text = sc.textFile("one", 2)'`,
@@ -115,3 +108,5 @@ export const scenarios: Record<Cluster, Scenario> = {
         recovery: `docker kill worker2 && ${WORD_COUNT}`,
     },
 };
+
+export const CLUSTERS = Object.keys(scenarios) as readonly Cluster[];

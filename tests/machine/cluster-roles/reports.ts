@@ -1,4 +1,5 @@
-import { ProgramWatch, type Program } from "../../../src/cluster/program-watch";
+import type { Program } from "../../../src/base/program-probe";
+import { ProgramWatch } from "../../../src/cluster/program-watch";
 import { createFaults } from "../../../src/faults/guest-faults";
 import type { TestGuest } from "../test-guest";
 

@@ -2,9 +2,9 @@
 // @prebuilt playground/cassandra
 /** The image by itself, and the ring that lessons start from. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { cassandra } from "../../../src/cluster/systems/cassandra";
+import { cassandra } from "../../../src/lesson/cluster/kinds/cassandra/roles";
 import { packNamed } from "../../../src/image-builder/packs/list";
-import { CASSANDRA_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
 import { PATIENCE, testClocks, usePlayground } from "../playground";
@@ -46,7 +46,7 @@ describe("the image", () => {
 });
 
 describe("the ring", () => {
-    const playground = usePlayground(CASSANDRA_PLAYGROUND);
+    const playground = usePlayground(playgroundId("cassandra"));
     const { said } = playground;
     const stillWorks = async (name: string) => {
         const write = `cqlsh -e "CONSISTENCY ALL; UPDATE sample.planets SET moons = 7 WHERE name = '${name}'"; echo $?`;

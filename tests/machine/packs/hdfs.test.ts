@@ -2,9 +2,9 @@
 // @prebuilt playground/hdfs
 /** The image by itself, and the cluster that lessons start from. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { hdfs } from "../../../src/cluster/systems/hdfs";
+import { hdfs } from "../../../src/lesson/cluster/kinds/hdfs/roles";
 import { packNamed } from "../../../src/image-builder/packs/list";
-import { HDFS_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
 import { PATIENCE, testClocks, usePlayground } from "../playground";
@@ -41,7 +41,7 @@ describe("the image", () => {
 });
 
 describe("the cluster", () => {
-    const playground = usePlayground(HDFS_PLAYGROUND);
+    const playground = usePlayground(playgroundId("hdfs"));
     const { said } = playground;
 
     test("each call of the resident tools has its own directory, options, streams and status", async () => {

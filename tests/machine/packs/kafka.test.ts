@@ -3,11 +3,11 @@
 /** The image by itself, and the cluster that lessons start from. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
-import { kafka } from "../../../src/cluster/systems/kafka";
+import { kafka } from "../../../src/lesson/cluster/kinds/kafka/roles";
 import { advanceClock } from "../../../src/guest/clock";
 import { openHeadless } from "../../../src/host/headless";
 import { packNamed } from "../../../src/image-builder/packs/list";
-import { KAFKA_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 import { playgroundOf } from "../../../src/lesson/playground";
 import { preparedPath } from "../../../src/machine/machine";
 import { reports } from "../cluster-roles/reports";
@@ -52,7 +52,7 @@ describe("the image", () => {
 
 describe("the cluster", () => {
     const TOPICS = "kafka-topics.sh --bootstrap-server kafka1:9092";
-    const playground = usePlayground(KAFKA_PLAYGROUND, () => fill("old"));
+    const playground = usePlayground(playgroundId("kafka"), () => fill("old"));
     const { sh } = playground;
     const inSync = (topic: string) =>
         expect.poll(() => sh(`kcat -b kafka1 -m 60 -L -t ${topic} | grep -c 'isrs: .,.,.'`), PATIENCE).toBe("3");
@@ -86,7 +86,7 @@ describe("the cluster", () => {
 });
 
 test("the cluster works on a computer whose clock is behind its checkpoint", async () => {
-    const lesson = playgroundOf(KAFKA_PLAYGROUND)!;
+    const lesson = playgroundOf(playgroundId("kafka"))!;
     const guest = await openHeadless({
         leastMemory: lesson.requires.memory,
         prepared: preparedPath(preparedName(lesson)!),

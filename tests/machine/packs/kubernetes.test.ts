@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { checkKinds } from "../../../src/checks/registry";
 import { packNamed } from "../../../src/image-builder/packs/list";
 import type { Step } from "../../../src/lesson/lesson";
-import { KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 import { usePlayground } from "../playground";
 import { describeFiles } from "./describe-files";
 
@@ -52,7 +52,7 @@ spec:
 `;
 
 describe("the cluster", { timeout: 600_000 }, () => {
-    const playground = usePlayground(KUBERNETES_PLAYGROUND, deploy);
+    const playground = usePlayground(playgroundId("kubernetes"), deploy);
     const { sh } = playground;
     const fetched = (address: string) => sh(`curl -sf --retry 30 --retry-delay 2 --retry-all-errors -m 10 ${address}`);
 

@@ -3,7 +3,7 @@
 /** The image by itself, and the cluster that lessons start from. */
 import { describe, expect, test } from "vitest";
 import { packNamed } from "../../../src/image-builder/packs/list";
-import { SPARK_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 import { nativeIfPossible } from "../machine";
 import { testClocks, usePlayground } from "../playground";
 import { useGuest } from "../test-guest";
@@ -27,7 +27,7 @@ END`);
 });
 
 describe("the cluster", () => {
-    const playground = usePlayground(SPARK_PLAYGROUND);
+    const playground = usePlayground(playgroundId("spark"));
     const { said } = playground;
 
     test("cell keeps variables, reports errors, and interrupts the kernel when it is ended", async () => {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { resumesIn } from "../../../src/app/last-machine";
 import { canTakeOver, freshQuestion, needsOf } from "../../../src/app/machine-needs";
-import { DOWNLOAD_MEGABYTES } from "../../../src/lesson/cluster/kinds";
+import { CLUSTERS } from "../../../src/lesson/cluster/registry";
 import { onCluster } from "../../../src/lesson/cluster/on-cluster";
 import { playground as plain } from "../../../src/lesson/playground";
 
@@ -26,7 +26,7 @@ test("a lesson with a cluster resumes only its own checkpoints", () => {
 
 test("the question says why the VM is replaced, and what the new one takes", () => {
     expect(freshQuestion(kubernetes, {}).text).toContain(
-        `1024 MB of memory. The first start downloads about ${DOWNLOAD_MEGABYTES.kubernetes} MB.`,
+        `1024 MB of memory. The first start downloads about ${CLUSTERS.kubernetes.downloadMegabytes} MB.`,
     );
     expect(freshQuestion(plain, needsOf(hosts)).text).toMatch(/^This machine runs a cluster/);
 });

@@ -14,7 +14,7 @@ import { openServedImage } from "../../../src/cli/build/served-image";
 import type { BuiltImage } from "../../../src/host/current-image";
 import type { BuildRequest } from "../../../src/image-builder/pipeline";
 import type { Reporter } from "../../../src/image-builder/workshop/reporter";
-import { KAFKA_PLAYGROUND, KUBERNETES_PLAYGROUND } from "../../../src/lesson/lesson-address";
+import { playgroundId } from "../../../src/lesson/lesson-address";
 import { playgroundOf } from "../../../src/lesson/playground";
 import { preparedPath } from "../../../src/machine/machine";
 
@@ -57,7 +57,7 @@ async function server({ setUp = async () => true, others = Promise.resolve(), st
                 return structuredClone(current) as unknown as BuiltImage;
             },
             async checkpoints(ids) {
-                const large = [KUBERNETES_PLAYGROUND, KAFKA_PLAYGROUND].find(id => ids.includes(id));
+                const large = [playgroundId("kubernetes"), playgroundId("kafka")].find(id => ids.includes(id));
                 if (!large) return others.then(() => void built.push("other checkpoints"));
                 if (!(await setUp())) return;
                 const file = join(current.folder, preparedPath(preparedName(playgroundOf(large)!)!));

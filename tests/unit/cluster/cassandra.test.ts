@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tokenOwners } from "../../../src/cluster/systems/cassandra";
+import { tokenOwners } from "../../../src/lesson/cluster/kinds/cassandra/roles";
 
 /** `quarters`: of the ring, from -2 to 2. */
 const node = (cluster: string, ...quarters: bigint[]) => ({

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { Feed, Signal } from "../../../src/base/store";
+import { answersTo } from "../../../src/cluster/cluster";
 import { ClusterWatch } from "../../../src/cluster/cluster-watch";
 import type { ContainerDetails, ContainerSummary, DockerEvent } from "../../../src/docker/docker";
 import { onHost } from "../../../src/guest/cluster/on-host";
@@ -81,6 +82,18 @@ describe("cluster watch", () => {
         expect(did).toEqual([]);
         stop();
         expect(watch.state.faults).toBeUndefined();
+    });
+
+    test("asks with the probes that it is given, and keeps their answers apart", async () => {
+        const present = { port: 1, isStartedBy: () => true, ask: async () => "leader" };
+        const absent = { ...present, isStartedBy: () => false };
+        const watch = new ClusterWatch(() => true, onHost, [present, absent]);
+        watch.start(guest().parts);
+        const leave = watch.subscribe(() => undefined);
+        await vi.advanceTimersByTimeAsync(1_000);
+        expect(answersTo(present, watch.state).map(({ answer }) => answer)).toEqual(names.map(() => "leader"));
+        expect(answersTo(absent, watch.state)).toEqual([]);
+        leave();
     });
 
     test("asks hosts about their swarm only while somebody looks, and about nothing else", async () => {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { ByteReader } from "../../../src/base/byte-reader";
-import { hdfs } from "../../../src/cluster/systems/hdfs";
+import { hdfs } from "../../../src/lesson/cluster/kinds/hdfs/roles";
 
 const ask = (...lines: string[]) =>
     hdfs.ask(vi.fn(), undefined, true, (_request, read) =>

@@ -3,9 +3,9 @@
  * on a. Then c was asked, and after it b.
  */
 import type { Agent } from "../../../src/agent/agent";
+import type { Get } from "../../../src/base/program-probe";
 import type { StoreNode } from "../../../src/cluster/cluster";
 import { askStore } from "../../../src/cluster/labstore";
-import type { Get } from "../../../src/cluster/program-watch";
 import type { FaultNode } from "../../../src/faults/faults";
 import recorded from "./recorded";
 

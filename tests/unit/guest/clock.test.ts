@@ -5,6 +5,7 @@ import { connectAgent } from "../../../src/agent/connect";
 import { Store } from "../../../src/base/store";
 import { clockSetterFor } from "../../../src/guest/clock";
 import { openGuest, type Guest, type GuestOptions } from "../../../src/guest/guest";
+import { definitionOf } from "../../../src/lesson/cluster/cluster";
 import type { Machine, MachineState } from "../../../src/machine/machine";
 
 vi.mock("../../../src/agent/connect", () => ({ connectAgent: vi.fn() }));
@@ -49,9 +50,9 @@ test("the clock is set again after a freeze", async () => {
 
 test.each([
     ["follows the computer's in both directions", undefined, [0, 2, 1]],
-    ["of a Kafka cluster only advances", { kafka: true }, [0, 2]],
+    ["of a Kafka cluster only advances", { kafka: true as const }, [0, 2]],
 ])("the clock %s", async (_, cluster, hours) => {
-    const { times } = await opened({ setClock: clockSetterFor(cluster) });
+    const { times } = await opened({ setClock: clockSetterFor(definitionOf(cluster)) });
     for (const hour of [2, 1]) {
         vi.setSystemTime(START + hour * HOUR);
         await vi.advanceTimersByTimeAsync(10_000);

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { preparedName } from "../../../src/authoring/prepared/name";
-import { hostScripts } from "../../../src/lesson/cluster/host-scripts";
 import { parseFence } from "../../../src/lesson/fences";
 import { parseCourse } from "../../../src/lesson/parse";
+import { clusterPlaygrounds } from "../../../src/lesson/playground";
 import { parseSolveLine } from "../../../src/lesson/solve-script";
 import { course, kinds } from "./fixture";
 
@@ -85,6 +85,10 @@ describe("naming a host", () => {
     });
 });
 
-test.each(Object.entries(hostScripts))("the script %s is valid bash", (_name, input) => {
+const scripts = clusterPlaygrounds
+    .flatMap(({ prepare }) => prepare!.files)
+    .filter(({ path }) => !path.endsWith(".yaml"));
+
+test.each(scripts)("the script $path is valid bash once it is expanded", ({ content: input }) => {
     expect(spawnSync("bash", ["-n"], { input, encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
 });

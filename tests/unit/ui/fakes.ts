@@ -132,9 +132,7 @@ export class FakeCluster extends Store<ClusterState> implements Cluster {
             ring: undefined,
             brokers: [],
             masters: [],
-            kafka: [],
-            cassandra: [],
-            hdfs: [],
+            systems: new Map(),
             roles: [],
             swarm: undefined,
         });

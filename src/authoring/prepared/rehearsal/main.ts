@@ -20,20 +20,19 @@ import { writeCode } from "../../../image-builder/rehearsal/write-code";
 import { createInternet } from "../../../internet/router";
 import { startedFrom } from "../../../machine/machine";
 import { FIRST_OWN_INDEX, OWN_CODE_INDEX } from "../../../machine/image/own-code";
-import { CLUSTER_COMMANDS } from "./commands";
 import type { ClusterRehearsal } from "./start";
 
-async function rehearse({ image, path, kind, memory }: ClusterRehearsal): Promise<RecordedPage[]> {
+async function rehearse({ image, path, commands, host, memory }: ClusterRehearsal): Promise<RecordedPage[]> {
     const recorder = new Recorder(await PageHasher.create());
     const options = { image: { base: pathToFileURL(`${image}/`).href }, leastMemory: memory, prepared: path };
     const machine = createWatchedMachine(options, () => undefined, recorder);
     const guest = await openGuest(machine, { internet: createInternet(createFileBundle(image)) });
     await guest.engineReady();
     if (!startedFrom(machine, "prepared")) throw new Error("The VM did not start from the cluster's checkpoint.");
-    const terminals = terminalsOn(guest.agent, kind === "hosts" || kind === "swarm" ? "node1" : undefined);
+    const terminals = terminalsOn(guest.agent, host);
     const shell = await openShell(terminals, { columns: 100, rows: 30 });
     shell.output.pipeTo(new WritableStream()).catch(() => undefined); // it ends with the guest
-    for (const command of CLUSTER_COMMANDS[kind]) {
+    for (const command of commands) {
         console.error(`rehearsing: ${command.slice(0, 50)}`);
         const { code, output } = await shell.run(command, AbortSignal.timeout(COMMAND_MILLISECONDS));
         // on a host under heavy load a client may time out; what it has run until then still counts

@@ -1,15 +1,17 @@
 import { join } from "node:path";
+import type { Host } from "../../../base/hosts";
 import { root } from "../../../host/project";
 import { run } from "../../../image-builder/workshop/program";
 import type { StageContext } from "../../../image-builder/workshop/stage";
-import type { ClusterKind } from "../../../lesson/cluster/kinds";
 
 export interface ClusterRehearsal {
     /** The folder of an image. */
     image: string;
     /** Of the cluster's checkpoint, in that folder. */
     path: string;
-    kind: ClusterKind;
+    commands: readonly string[];
+    /** Where they are typed; undefined for the VM. */
+    host: Host | undefined;
     /** MB */
     memory: number;
 }

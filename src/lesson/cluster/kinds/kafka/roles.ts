@@ -1,6 +1,6 @@
 /** What a Kafka broker knows of partitions: version 4 of the protocol's Metadata request. */
-import { decodeText, type Bytes } from "../../base/bytes";
-import type { Answering, Program } from "../program-watch";
+import { decodeText, type Bytes } from "../../../../base/bytes";
+import type { Answering, Program } from "../../../../base/program-probe";
 
 export interface KafkaPartition {
     topic: string;

@@ -1,6 +1,6 @@
 /** Where an HDFS NameNode says that the blocks are. Its `fsck` has all files in one response, unlike WebHDFS. */
-import { encodeText } from "../../base/bytes";
-import type { Program } from "../program-watch";
+import { encodeText } from "../../../../base/bytes";
+import type { Program } from "../../../../base/program-probe";
 
 export interface Block {
     file: string;

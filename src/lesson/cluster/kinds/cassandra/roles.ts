@@ -1,8 +1,8 @@
 /** The tokens that a Cassandra node says it has, read with version 4 of the CQL protocol. */
 import * as v from "valibot";
-import type { ByteReader } from "../../base/byte-reader";
-import { decodeText, encodeText, type Bytes } from "../../base/bytes";
-import type { Answering, Program } from "../program-watch";
+import type { ByteReader } from "../../../../base/byte-reader";
+import { decodeText, encodeText, type Bytes } from "../../../../base/bytes";
+import type { Answering, Program } from "../../../../base/program-probe";
 
 const OPCODE = { startup: 1, ready: 2, query: 7, result: 8 };
 const LEVEL_ONE = [0, 1];

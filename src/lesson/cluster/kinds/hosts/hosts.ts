@@ -1,0 +1,11 @@
+/** A swarm's hosts before it is formed. */
+import type { ClusterDefinition } from "../../definition";
+import { swarmCluster } from "../swarm/swarm";
+
+export const hostsCluster = {
+    title: "Several Docker hosts",
+    setup: swarmCluster.setup,
+    rehearsal: ["docker swarm init --advertise-addr 10.9.0.1 --dispatcher-heartbeat 8s", ...swarmCluster.rehearsal],
+    downloadMegabytes: 100,
+    setupSeconds: 150,
+} satisfies ClusterDefinition;
