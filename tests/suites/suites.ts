@@ -1,7 +1,7 @@
 /** The suites of `npm test`, in the order of the summary. */
 export const suites = {
     types: "TypeScript and Svelte",
-    style: "Prettier, ESLint and ShellCheck",
+    style: "Prettier, ESLint, ShellCheck, Ruff and Checkstyle",
     unit: "everything that needs no VM, including the agent's client against the native agent",
     agent: "the guest's Go programs, natively",
     conformance: "the Docker Hub in the page: the OCI distribution specification's suite, our tests, two clients",

@@ -11,12 +11,14 @@ export function isShellScript(path: string, beginning: () => string = () => begi
 }
 
 /** Scripts that are older than the check and do not pass it. */
-export const exemptScripts = (): string[] =>
-    readFileSync(join(import.meta.dirname, "shellcheck-exempt.txt"), "utf8")
+export const exemptScripts = (): string[] => readExemptList(join(import.meta.dirname, "shellcheck-exempt.txt"));
+
+export const readExemptList = (file: string): string[] =>
+    readFileSync(file, "utf8")
         .split("\n")
         .filter(line => line !== "" && !line.startsWith("#"));
 
-function beginningOf(path: string): string {
+export function beginningOf(path: string): string {
     const bytes = Buffer.alloc(128);
     const file = openSync(join(root, path), "r");
     try {

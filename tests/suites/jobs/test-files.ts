@@ -29,7 +29,7 @@ export function unitJobs(tests: readonly TestFile[]): Job[] {
             suite: "unit",
             name: shards === 1 ? "unit" : `unit ${shard + 1}/${shards}`,
             seconds: files.length * SECONDS.unit,
-            needs: { go: true, skopeo: true },
+            needs: { go: true, skopeo: true, debian: own.flatMap(({ debian = [] }) => debian) },
             run: context => runVitest("unit", files, context),
         };
     });

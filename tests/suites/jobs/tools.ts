@@ -7,9 +7,10 @@ import { hashOf } from "../../../src/image-builder/workshop/stage";
 import { runConformance } from "../conformance";
 import type { Job } from "../job";
 import { npmProgram, runCheck, script } from "../program";
-import type { Changes } from "../selection/changes";
+import type { Project } from "../selection/project";
 import type { SuiteName } from "../suites";
 import { goPrograms, runGoTests } from "./go";
+import { runLinter } from "./image-linters/linters";
 import { SETUP } from "./set-up";
 
 export interface Tool {
@@ -27,7 +28,7 @@ function prettierCache(): string[] {
 }
 
 /** With `changes`, the formatter and the linters read only the files that those can affect. */
-export function toolJobs(shellScripts: readonly string[], changes: Changes | undefined): Tool[] {
+export function toolJobs({ shellScripts, imageSources, changes }: Project): Tool[] {
     const some = changes?.everything === false ? changes : undefined;
     const changed = (pattern: RegExp): boolean => some?.paths.some(path => pattern.test(path)) ?? true;
     const reaches = (path: string): boolean => some?.reach(path) ?? true;
@@ -62,6 +63,16 @@ export function toolJobs(shellScripts: readonly string[], changes: Changes | und
             job: { ...check("style", "shellcheck", 5, ["shellcheck", ...scripts]), needs: { shellcheck: true } },
             affected: scripts.length > 0,
         },
+        ...[...imageSources].map(([linter, files]): Tool => ({
+            job: {
+                suite: "style",
+                name: linter.name,
+                seconds: 5,
+                needs: { debian: [linter.debian] },
+                run: context => runLinter(linter, files, context),
+            },
+            affected: files.length > 0 && [...files, "tests/suites/jobs/image-linters"].some(reaches),
+        })),
         ...Object.entries(goPrograms).map(([program, folder]): Tool => ({
             job: {
                 suite: "agent",

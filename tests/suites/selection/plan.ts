@@ -56,7 +56,7 @@ export function planRun(choice: Choice, project: Project, evidence: Known): Plan
         return choice.due || choice.record ? sincePass(job, evidence) : SLOW;
     }
 
-    const tools = toolJobs(project.shellScripts, changes);
+    const tools = toolJobs(project);
     for (const { job, affected } of tools.filter(({ job }) => chosen(job)))
         add(job, affected ? judge(job) : UNAFFECTED);
     // ESLint reads the declarations that tsc writes

@@ -6,6 +6,7 @@ import { lessonFolders, readLessons } from "../../../src/authoring/read-lessons"
 import type { ChosenLesson } from "../../../src/authoring/solve-choice";
 import { callerPath } from "../../../src/host/caller-path";
 import { root } from "../../../src/host/project";
+import { imageSources, type ImageLinter } from "../jobs/image-linters/linters";
 import { exemptScripts, isShellScript } from "../jobs/shell-scripts";
 import type { TestOptions } from "../options";
 import { changesOf, type Changes } from "./changes";
@@ -26,6 +27,7 @@ export interface Project {
     tests: TestFile[];
     lessons: LessonEntry[];
     shellScripts: string[];
+    imageSources: ReadonlyMap<ImageLinter, string[]>;
     /** Only with --changed. */
     changes: Changes | undefined;
     /** A path as it was typed, from the project's root. */
@@ -46,6 +48,7 @@ export async function readProject({ since, only }: Partial<Pick<TestOptions, "si
         tests: findTestFiles(files, readText),
         lessons: (only?.some(suite => WITH_GUEST.test(suite)) ?? true) ? await readLessonEntries() : [],
         shellScripts: files.filter(path => !exempt.includes(path) && isShellScript(path)),
+        imageSources: imageSources(files),
         pathOf: word => relative(root, callerPath(word)),
     };
 }

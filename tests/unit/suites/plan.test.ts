@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Standing } from "../../../src/authoring/passes/pass";
 import { parseCourse } from "../../../src/lesson/parse";
+import { imageSources } from "../../suites/jobs/image-linters/linters";
 import { buildNeeds, withSetup } from "../../suites/jobs/set-up";
 import { testOptions } from "../../suites/options";
 import { changesOf } from "../../suites/selection/changes";
@@ -51,7 +52,19 @@ function plan(line: string, evidence: Known = { standingOf: refuse, changesOf: r
     const options = testOptions(line.split(" ").filter(Boolean));
     const files = [...tests.map(({ path }) => path), ...changed];
     const changes = options.since === undefined ? undefined : changesOf(changed, files, () => "");
-    return planRun(options, { files, tests, lessons, shellScripts: ["x.sh"], changes, pathOf: word => word }, evidence);
+    return planRun(
+        options,
+        {
+            files,
+            tests,
+            lessons,
+            shellScripts: ["x.sh"],
+            imageSources: imageSources(["vm-images/x.py", "vm-images/X.java"], () => ""),
+            changes,
+            pathOf: word => word,
+        },
+        evidence,
+    );
 }
 const names = ({ jobs }: Plan): string[] => jobs.map(({ name }) => name);
 const withGuest = ({ jobs }: Plan): string[] => jobs.filter(({ needs }) => needs?.packs).map(({ name }) => name);
@@ -158,6 +171,9 @@ describe("--changed", () => {
         [[], []],
         [["docs/hub.md"], ["prettier"]],
         [["x.sh"], ["prettier", "shellcheck"]],
+        [["vm-images/x.py"], ["prettier", "ruff"]],
+        [["vm-images/X.java"], ["prettier", "checkstyle"]],
+        [["tests/suites/jobs/image-linters/exempt.txt"], ["prettier", "ruff", "checkstyle"]],
         [["tests/unit/a.test.ts"], ["tsc", "svelte-check", "prettier", "eslint", "unit"]],
         [["vm-images/agent/link_test.go"], ["prettier", "go test agent"]],
     ])("%j runs %j", (changed, expected) => {
