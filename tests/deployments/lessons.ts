@@ -98,6 +98,7 @@ export async function completeCounter(page: Page, url: string, midway?: Midway):
     await lesson.succeeds(`${up} && docker compose exec redis redis-cli set visitors 500`);
     await lesson.succeeds(`docker compose down && ${up}`);
     await passesSoon(lesson, "Keep the number");
+    await page.getByRole("tab", { name: "Preview", exact: true }).click(); // an earlier step has opened the Inspector
     await lesson.previewShows(8000, /\b5\d\d\b/);
 
     await lesson.succeeds("docker compose down --volumes && docker network rm stall_default");

@@ -71,7 +71,7 @@ describe.runIf(nativeIfPossible)("on a native guest", () => {
             const panel = page.getByRole("region", { name: "Network" });
             await panel.getByRole("row", { name: /flask.*The server/ }).waitFor();
             expect(await panel.getByRole("switch").count()).toBe(1);
-            await panel.getByRole("switch", { name: /stand-in/i }).click();
+            await page.getByRole("button", { name: "Use stand-ins" }).click();
             await lesson.succeeds("docker pull python:3.9-slim");
             await shows("for python:3.9-slim");
         });
