@@ -1,14 +1,13 @@
 /** The jobs that are neither test files nor lessons. Their `seconds` are guesses, used until a duration is recorded. */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { cacheFolder } from "../../../src/host/cache";
-import { root } from "../../../src/host/project";
-import { hashOf } from "../../../src/image-builder/workshop/stage";
 import { runConformance } from "../conformance";
 import type { Job } from "../job";
 import { npmProgram, runCheck, script } from "../program";
-import type { Project } from "../selection/project";
+import { listFiles } from "../selection/files";
+import { readText, type Project } from "../selection/project";
 import type { SuiteName } from "../suites";
+import { checkOnce, fileKeys } from "./check-cache";
 import { goPrograms, runGoTests } from "./go";
 import { runLinter } from "./image-linters/linters";
 import { SETUP } from "./set-up";
@@ -21,14 +20,30 @@ export interface Tool {
 
 export const TSC = "tsc";
 
-/** Prettier's key has the file, the options and its own version, but not its plugins': the lockfile's hash adds those. */
-function prettierCache(): string[] {
-    const packages = hashOf(readFileSync(join(root, "package-lock.json"), "utf8")).slice(0, 16);
-    return ["--cache", "--cache-strategy=content", `--cache-location=${join(cacheFolder(), "prettier", packages)}`];
-}
+const CODE = /\.([cm]?[jt]s|tsx|svelte)$/;
+
+/** A job that gives `command` those of `paths` that have not passed it yet. `typed`: see `fileKeys`. */
+const styleJob = (
+    name: string,
+    seconds: number,
+    command: string[],
+    paths: readonly string[],
+    { typed }: { typed: boolean },
+): Tool["job"] => ({
+    suite: "style",
+    name,
+    seconds,
+    run: context =>
+        checkOnce(
+            join(cacheFolder(), "style", name),
+            paths,
+            () => fileKeys(listFiles(), readText, typed),
+            due => runCheck(name, [...command, ...due], context),
+        ),
+});
 
 /** With `changes`, the formatter and the linters read only the files that those can affect. */
-export function toolJobs({ shellScripts, imageSources, changes }: Project): Tool[] {
+export function toolJobs({ files: all, shellScripts, imageSources, changes }: Project): Tool[] {
     const some = changes?.everything === false ? changes : undefined;
     const changed = (pattern: RegExp): boolean => some?.paths.some(path => pattern.test(path)) ?? true;
     const reaches = (path: string): boolean => some?.reach(path) ?? true;
@@ -40,25 +55,24 @@ export function toolJobs({ shellScripts, imageSources, changes }: Project): Tool
     });
 
     const code = changed(/\.(ts|svelte|m?js)$|^(src|tests)\/.*\.json$/);
-    const formatted = some?.existing ?? ["."];
-    const linted = some?.sources ?? ["."];
+    const formatted = some?.existing ?? all;
+    const linted = some?.sources ?? all.filter(path => CODE.test(path));
     const scripts = shellScripts.filter(path => some?.paths.includes(path) ?? true);
     const svelteCheck = ["--tsconfig", "src/app/tsconfig.json", "--fail-on-warnings", "--output", "human"];
-    const prettier = [
-        npmProgram("prettier"),
-        "--check",
-        "--ignore-unknown",
-        "--log-level=warn",
-        ...prettierCache(),
-        ...formatted,
-    ];
-    const eslint = [npmProgram("eslint"), "--max-warnings=0", "--no-warn-ignored", ...linted];
+    const prettier = [npmProgram("prettier"), "--check", "--ignore-unknown", "--log-level=warn"];
+    const eslint = [npmProgram("eslint"), "--max-warnings=0", "--no-warn-ignored"];
     return [
         { job: check("types", TSC, 60, [npmProgram("tsc"), "-b"]), affected: code },
         { job: check("types", "svelte-check", 60, [npmProgram("svelte-check"), ...svelteCheck]), affected: code },
-        { job: check("style", "prettier", 30, prettier), affected: formatted.length > 0 },
+        {
+            job: styleJob("prettier", 30, prettier, formatted, { typed: false }),
+            affected: !some || formatted.length > 0,
+        },
         // ESLint reads the declarations that tsc writes
-        { job: { ...check("style", "eslint", 150, eslint), after: [TSC] }, affected: linted.length > 0 },
+        {
+            job: { ...styleJob("eslint", 150, eslint, linted, { typed: true }), after: [TSC] },
+            affected: !some || linted.length > 0,
+        },
         {
             job: { ...check("style", "shellcheck", 5, ["shellcheck", ...scripts]), needs: { shellcheck: true } },
             affected: scripts.length > 0,
