@@ -1,12 +1,13 @@
 import { join } from "node:path";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { svelteTesting } from "@testing-library/svelte/vite";
-import { defineConfig, type ViteUserConfig } from "vitest/config";
+import { defineConfig, type TestProjectConfiguration, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
 import { viteEmbed } from "./src/host/embed-plugins.ts";
 import { notePackages, pageLicenses } from "./src/licenses/page-plugin.ts";
 import { previewFiles, previewRunner } from "./src/server/preview-build.ts";
 import { offlineWorker } from "./src/server/offline-build.ts";
+import { unitGroups } from "./tests/suites/unit-groups.ts";
 import { projectFiles, type ProjectName } from "./tests/suites/projects.ts";
 
 /** Monaco, split into its own layers, each built on those before it: the page evaluates them one at a time (see `loadMonaco`). */
@@ -46,6 +47,24 @@ const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteU
         ...options,
     },
 });
+
+const unitProject = (options: ViteUserConfig["test"]): TestProjectConfiguration => ({
+    extends: true,
+    test: {
+        root: ".",
+        environment: "node",
+        setupFiles: ["tests/unit/ui/set-up.ts"],
+        // These limits only catch hangs: the tests share two cores with a guest or an image build.
+        testTimeout: 60_000,
+        hookTimeout: 60_000,
+        expect: { poll: { timeout: 20_000 } },
+        ...options,
+    },
+});
+
+const { isolated, dom } = process.env.VITEST
+    ? unitGroups(import.meta.dirname, "tests/unit")
+    : { isolated: [], dom: [] };
 
 export default defineConfig({
     root: "src/app",
@@ -88,20 +107,9 @@ export default defineConfig({
     test: {
         root: ".",
         projects: [
-            {
-                extends: true,
-                test: {
-                    name: "unit",
-                    root: ".",
-                    ...projectFiles.unit,
-                    environment: "node",
-                    setupFiles: ["tests/unit/ui/set-up.ts"],
-                    // These limits only catch hangs: the tests share two cores with a guest or an image build.
-                    testTimeout: 60_000,
-                    hookTimeout: 60_000,
-                    expect: { poll: { timeout: 20_000 } },
-                },
-            },
+            unitProject({ name: "unit:node", ...projectFiles.unit, exclude: [...isolated, ...dom], isolate: false }),
+            unitProject({ name: "unit:dom", include: dom, isolate: false }),
+            unitProject({ name: "unit:isolated", include: isolated }),
             // a guest keeps one core busy, and 600 MB
             guestProject("machine", { maxWorkers: 2, testTimeout: 600_000 }),
             guestProject("promises", { maxWorkers: 2, testTimeout: 600_000 }),

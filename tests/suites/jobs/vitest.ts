@@ -23,7 +23,7 @@ export async function runVitest(project: ProjectName, files: readonly string[], 
     const file = join(tmpdir(), `drydock-vitest-${randomUUID()}.json`);
     // --update=none: a missing snapshot fails instead of being written into the tree
     const options = [
-        `--project=${project}`,
+        `--project=${project === "unit" ? "unit:*" : project}`,
         "--maxWorkers=1",
         "--update=none",
         "--reporter=default",

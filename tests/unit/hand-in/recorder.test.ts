@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test, vi } from "vitest";
 import type { ShellEvent, ShellState } from "../../../src/agent/shell";
 import { readBackup, writeBackup } from "../../../src/backup/backup-file";
 import { createBackup } from "../../../src/backup/create-backup";
@@ -21,6 +21,13 @@ import { seedOf, tinyCourse } from "../grades/tiny-course";
 
 const files = new Map(Object.entries(tinyCourse).map(([path, text]) => [`lessons/${path}`, text]));
 const lesson = parseCourse(files, checkKinds).course.parts[0]!.lessons[0]!;
+
+// A pass is known by its step and time, and only a test passes a step twice within a millisecond.
+beforeEach(() => {
+    let now = Date.now();
+    const clock = vi.spyOn(Date, "now").mockImplementation(() => ++now);
+    return () => clock.mockRestore();
+});
 
 /** Newest first, as "id name". */
 const dockerWith = (...containers: string[]): DockerLists => ({

@@ -1,7 +1,19 @@
-/**
- * Vitest's setup file for unit tests: unmounts Svelte components after each test. Only where there is a DOM, because loading
- * Svelte takes longer than most other test files do.
- */
-if ("document" in globalThis) await import("@testing-library/svelte/vitest");
+/** Vitest's setup file for unit tests. It runs before each file, also where files share a process. */
+import { beforeEach, vi } from "vitest";
+import "./equal-bytes";
 
-export {};
+vi.useRealTimers();
+
+// Only where there is a DOM, because loading Svelte takes longer than most other test files do.
+if ("document" in globalThis) {
+    document.body.replaceChildren();
+    localStorage.clear();
+    sessionStorage.clear();
+    history.replaceState(null, "", "/");
+    // The library's own hook is registered on import, which is once for all files of a process.
+    const { act, cleanup, setup } = await import("@testing-library/svelte");
+    beforeEach(async () => {
+        await setup();
+        return () => act().then(cleanup);
+    });
+}

@@ -1,9 +1,10 @@
-import { expect, test } from "vitest";
-import { decodeFrame, openLarge } from "../../../src/machine/image/zstd";
+import { expect, test, vi } from "vitest";
 import { randomNumbers } from "./fake-image";
 import { zstdCompressSync } from "./zstd-frame";
 
 test("a large frame comes out whole, once; small ones can be decoded before and after", async () => {
+    vi.resetModules(); // the module remembers that it has opened a large frame
+    const { decodeFrame, openLarge } = await import("../../../src/machine/image/zstd");
     const random = randomNumbers(9);
     const content = Uint8Array.from({ length: 3_000_000 }, () => random() * 256);
     const small = content.slice(0, 8192);
