@@ -6,9 +6,9 @@ import ts from "typescript-eslint";
 const projects = [
     "src/tsconfig.json",
     "src/tsconfig.node.json",
-    "src/app/tsconfig.json",
-    "src/preview/tsconfig.json",
-    "src/preview/worker/tsconfig.json",
+    "src/web/app/tsconfig.json",
+    "src/sandbox/preview/tsconfig.json",
+    "src/sandbox/preview/worker/tsconfig.json",
     "tests/tsconfig.json",
 ];
 

@@ -3,10 +3,10 @@ import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { svelteTesting } from "@testing-library/svelte/vite";
 import { defineConfig, type TestProjectConfiguration, type ViteUserConfig } from "vitest/config";
 import { lessonFiles } from "./src/authoring/lesson-files.ts";
-import { viteEmbed } from "./src/host/embed-plugins.ts";
-import { notePackages, pageLicenses } from "./src/licenses/page-plugin.ts";
-import { previewFiles, previewRunner } from "./src/server/preview-build.ts";
-import { offlineWorker } from "./src/server/offline-build.ts";
+import { viteEmbed } from "./src/shared/node/embed-plugins.ts";
+import { notePackages, pageLicenses } from "./src/image/licenses/page-plugin.ts";
+import { previewFiles, previewRunner } from "./src/hosting/server/preview-build.ts";
+import { offlineWorker } from "./src/hosting/server/offline-build.ts";
 import { unitGroups } from "./tests/suites/unit-groups.ts";
 import { projectFiles, type ProjectName } from "./tests/suites/projects.ts";
 
@@ -19,7 +19,7 @@ const editorLayers = ["base", "platform", "editor/common"].map(layer => ({
 /** What the first script shares with others: inside one of Monaco's layers, it would make the machine wait for Monaco. */
 const loader = {
     name: "loader",
-    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/base\/(errors|advice|site|profile)\.ts/,
+    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/shared\/(errors|advice|browser\/(site|profile))\.ts/,
     priority: 1,
 };
 
@@ -29,10 +29,12 @@ const runtime = { name: "runtime", test: /node_modules\/(svelte|clsx|esm-env)\//
 /** Half of what the page loads, evaluated by itself: see libraries.ts. Nothing of it may be in the first script. */
 const libraries = {
     name: "libraries",
-    test: /node_modules\/(yaml|markdown-it|entities|linkify-it|mdurl|uc\.micro|punycode\.js|dompurify|hono|semver|bits-ui|svelte-toolbelt|runed|paneforge|@floating-ui)\/|src\/app\/libraries\.ts/,
+    test: /node_modules\/(yaml|markdown-it|entities|linkify-it|mdurl|uc\.micro|punycode\.js|dompurify|hono|semver|bits-ui|svelte-toolbelt|runed|paneforge|@floating-ui)\/|src\/web\/app\/startup\/libraries\.ts/,
 };
 
-const documents = ["index.html", "laptop.html", "board.html"].map(name => join(import.meta.dirname, "src/app", name));
+const documents = ["index.html", "laptop.html", "board.html"].map(name =>
+    join(import.meta.dirname, "src/web/app", name),
+);
 
 /** These projects import no Svelte. Without the page's plugins, each of their files starts seconds sooner. */
 const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteUserConfig => ({
@@ -53,7 +55,7 @@ const unitProject = (options: ViteUserConfig["test"]): TestProjectConfiguration 
     test: {
         root: ".",
         environment: "node",
-        setupFiles: ["tests/unit/ui/set-up.ts"],
+        setupFiles: ["tests/unit/web/ui/set-up.ts"],
         // These limits only catch hangs: the tests share two cores with a guest or an image build.
         testTimeout: 60_000,
         hookTimeout: 60_000,
@@ -67,10 +69,10 @@ const { isolated, dom } = process.env.VITEST
     : { isolated: [], dom: [] };
 
 export default defineConfig({
-    root: "src/app",
+    root: "src/web/app",
     // relative, so that one build works under any path
     base: "./",
-    publicDir: "../../static",
+    publicDir: "../../../static",
     plugins: [
         svelte(),
         svelteTesting({ autoCleanup: false }),
@@ -86,11 +88,11 @@ export default defineConfig({
             // monaco-worker-manager 2.0 still uses the path that Monaco had before 0.55
             "monaco-editor/esm/vs/editor/editor.worker.js": "monaco-editor/editor/editor.worker",
             // as dockerfile-language-service imports it
-            "./dockerRegistryClient": join(import.meta.dirname, "src/ui/editor/dockerfile-registry-client.ts"),
+            "./dockerRegistryClient": join(import.meta.dirname, "src/web/ui/editor/dockerfile-registry-client.ts"),
         },
     },
     build: {
-        outDir: "../../dist",
+        outDir: "../../../dist",
         emptyOutDir: true,
         target: "es2022",
         sourcemap: true,

@@ -1,4 +1,4 @@
-// For browsers that cannot parse the page's scripts, so it is ES5 and no module. Others get src/app/reader.ts.
+// For browsers that cannot parse the page's scripts, so it is ES5 and no module. Others get src/web/app/startup/reader.ts.
 (function () {
     function explain() {
         var app = document.getElementById("app");

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from "node:fs";
-import { DrydockError, messageOf } from "../base/errors";
-import { tagsOf } from "../internet/hub/blob-source";
-import { bundledSource } from "../internet/hub/bundled-source";
-import { familiar } from "../internet/hub/names";
-import { callerPath } from "../host/caller-path";
-import { currentImage } from "../host/current-image";
-import { nameOf, offeredImages } from "../image-builder/stages/container-images";
-import { createFileBundle } from "../host/file-bundle";
-import { usage } from "../host/usage";
-import { parseImageList, type BundledImage } from "./lint";
+import { DrydockError, messageOf } from "../shared/errors";
+import { tagsOf } from "../sandbox/internet/hub/blob-source";
+import { bundledSource } from "../sandbox/internet/hub/bundled-source";
+import { familiar } from "../sandbox/internet/hub/names";
+import { callerPath } from "../shared/node/caller-path";
+import { currentImage } from "../image/store/current-image";
+import { nameOf, offeredImages } from "../image/builder/stages/container-images";
+import { createFileBundle } from "../image/store/file-bundle";
+import { usage } from "../shared/node/usage";
+import { parseImageList, type BundledImage } from "./lint/lint";
 
 /** Everything that the image build makes is for linux/386. */
 const here = (refs: readonly string[]): BundledImage[] => [...new Set(refs)].map(ref => ({ ref, architecture: "386" }));

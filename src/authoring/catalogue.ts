@@ -1,9 +1,9 @@
 /** docs/catalogue.md: the images and packages of the sandbox, from the lists and the lockfile that the build reads. */
-import { packs } from "../image-builder/packs/list";
-import { readLock, readWishes, type ImageLock, type Wishes } from "../image-builder/pins/lock";
-import { pinnedRefsOf } from "../image-builder/stages/container-image";
-import { nameOf, type ContainerImage } from "../image-builder/stages/container-images";
-import { imageDebs } from "../image-builder/stages/image-debs";
+import { packs } from "../image/builder/packs/list";
+import { readLock, readWishes, type ImageLock, type Wishes } from "../image/builder/pins/lock";
+import { pinnedRefsOf } from "../image/builder/stages/container-image";
+import { nameOf, type ContainerImage } from "../image/builder/stages/container-images";
+import { imageDebs } from "../image/builder/stages/image-debs";
 
 const IN_THE_STORE: Record<ContainerImage["preloaded"], string> = {
     image: "the image",

@@ -1,13 +1,13 @@
 /** Courses in folders anywhere on disk, as `--course` names them. Each has the layout of `lessons/`. */
 import { existsSync, statSync } from "node:fs";
 import { basename, relative, resolve } from "node:path";
-import { DrydockError } from "../base/errors";
-import { callerPath } from "../host/caller-path";
-import { usage } from "../host/usage";
-import { COURSE_FILE, readCourseFile } from "../lesson/course-file";
-import type { CourseAbout } from "../lesson/course-schema";
-import type { FileContent } from "../lesson/file-tree";
-import type { Problem } from "../lesson/lesson";
+import { DrydockError } from "../shared/errors";
+import { callerPath } from "../shared/node/caller-path";
+import { usage } from "../shared/node/usage";
+import { COURSE_FILE, readCourseFile } from "../course/format/parse/course-file";
+import type { CourseAbout } from "../course/format/schema/course-schema";
+import type { FileContent } from "../course/format/file-tree";
+import type { Problem } from "../course/format/lesson";
 import { lessonFolders, lessonsFolder, readLessons } from "./read-lessons";
 
 export interface CourseFolder {

@@ -1,7 +1,7 @@
 /** Notices that an author has saved something below a folder. */
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { delay } from "../base/abort";
+import { delay } from "../shared/async/abort";
 import { listCourse } from "./list-course";
 
 /**

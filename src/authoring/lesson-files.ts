@@ -6,7 +6,7 @@ import { relative, resolve } from "node:path";
 import { runnerImport, type Plugin } from "vite";
 import type { PackedFolder } from "./pack-lessons.ts";
 
-/** Imported by src/app/index.ts; its content is a `CourseStart`. */
+/** Imported by src/web/app/index.ts; its content is a `CourseStart`. */
 const MODULE = "virtual:drydock-course";
 const RESOLVED = `\0${MODULE}`;
 

@@ -1,8 +1,8 @@
-import { checkKinds } from "../checks/registry";
-import { packs, packsOfImages } from "../image-builder/packs/list";
-import type { Lesson } from "../lesson/lesson";
-import { parseCourse } from "../lesson/parse";
-import { indexesUsedBy } from "../lesson/uses-packages";
+import { checkKinds } from "../course/checks/registry";
+import { packs, packsOfImages } from "../image/builder/packs/list";
+import type { Lesson } from "../course/format/lesson";
+import { parseCourse } from "../course/format/parse/parse";
+import { indexesUsedBy } from "../course/format/requirements/uses-packages";
 import type { CourseFolder } from "./course-folder";
 
 /** The packs beyond the core that a lesson needs. */

@@ -1,10 +1,10 @@
 /** Lists a course's folder without reading a file. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { DrydockError } from "../base/errors";
-import { isPublishedBeside } from "../lesson/markdown";
-import { LIMITS } from "../lesson/read/limits";
-import { isIgnored, isInTree, isParsedName, lessonFolderOf, standardPath } from "../lesson/read/names";
+import { DrydockError } from "../shared/errors";
+import { isPublishedBeside } from "../course/format/markdown/markdown";
+import { LIMITS } from "../course/format/read/limits";
+import { isIgnored, isInTree, isParsedName, lessonFolderOf, standardPath } from "../course/format/read/names";
 
 export interface ListedFile {
     /** Below the folder, with "/" between its parts. */

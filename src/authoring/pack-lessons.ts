@@ -1,9 +1,9 @@
 /** The course from disk, packed for the page. */
-import { checkKinds } from "../checks/registry";
-import { packCourse } from "../lesson/pack";
-import type { CourseStart } from "../lesson/lesson-address";
-import { formatProblems } from "./lint";
-import { preparedName } from "./prepared/name";
+import { checkKinds } from "../course/checks/registry";
+import { packCourse } from "../course/format/packaging/pack-course";
+import type { CourseStart } from "../course/format/lesson-address";
+import { formatProblems } from "./lint/lint";
+import { preparedName } from "./prebuilt/name";
 import { readLessons } from "./read-lessons";
 
 export interface PackedFolder {

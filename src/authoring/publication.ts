@@ -1,5 +1,5 @@
 /** Tells an author what `serve`, `site` and `course pack` publish of a course. */
-import type { Publication } from "../lesson/publish/course-files";
+import type { Publication } from "../course/format/publish/course-files";
 
 /** A folder without a published file is named as a whole if it has more files than this. */
 const LISTED = 5;

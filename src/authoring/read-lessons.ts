@@ -1,15 +1,15 @@
 /** Reads lessons from disk, in the form that the parser takes. */
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { root } from "../host/project";
-import { parseDocument } from "../lesson/document";
-import { textOf, type FileContent } from "../lesson/file-tree";
-import type { Problem } from "../lesson/lesson";
-import { CourseFiles } from "../lesson/read/course-files";
-import { SizeLimits } from "../lesson/read/limits";
-import { isParsedName, lessonFolderOf } from "../lesson/read/names";
-import { YamlFile } from "../lesson/yaml-file";
-import { isFields } from "../lesson/yaml-shape";
+import { root } from "../shared/node/project";
+import { parseDocument } from "../course/format/markdown/document";
+import { textOf, type FileContent } from "../course/format/file-tree";
+import type { Problem } from "../course/format/lesson";
+import { CourseFiles } from "../course/format/read/course-files";
+import { SizeLimits } from "../course/format/read/limits";
+import { isParsedName, lessonFolderOf } from "../course/format/read/names";
+import { YamlFile } from "../course/format/yaml/yaml-file";
+import { isFields } from "../course/format/yaml/yaml-shape";
 import { listCourse, unreadable } from "./list-course";
 
 /** The course that comes with Drydock. */

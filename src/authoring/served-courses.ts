@@ -1,15 +1,15 @@
 /** Courses that the server has beside the page's own: packed again when their author has changed something. */
 import { readFile } from "node:fs/promises";
-import { messageOf } from "../base/errors";
-import { FROZEN_LOCK, frozenPartPath, isFrozenPart } from "../base/frozen-paths";
-import { checkKinds } from "../checks/registry";
-import { locate } from "../host/files";
-import { readFrozen } from "../host/frozen/folder";
-import { partsOf, type FrozenPart } from "../internet/frozen/lock";
-import { packCourse } from "../lesson/pack";
+import { messageOf } from "../shared/errors";
+import { FROZEN_LOCK, frozenPartPath, isFrozenPart } from "../shared/domain/frozen-paths";
+import { checkKinds } from "../course/checks/registry";
+import { locate } from "../shared/node/file-serving/files";
+import { readFrozen } from "../image/headless/frozen/folder";
+import { partsOf, type FrozenPart } from "../sandbox/internet/frozen/lock";
+import { packCourse } from "../course/format/packaging/pack-course";
 import { inCourse, ownCourse, readCourse, refuseBroken, refuseTaken, type CourseFolder } from "./course-folder";
 import { stateOf } from "./folder-changes";
-import { formatProblems } from "./lint";
+import { formatProblems } from "./lint/lint";
 import { describePublication } from "./publication";
 import { readLessons } from "./read-lessons";
 

@@ -9,7 +9,7 @@ import { createRequire } from "node:module";
 import { homedir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { whyNoBuild } from "../host/build-host.mjs";
+import { whyNoBuild } from "../shared/node/build-host.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -41,7 +41,7 @@ if (!ranges.some(range => (major === range.major ? minor >= range.minor : range.
 function buildsImage() {
     if (argv.includes("--help") || argv.includes("-h")) return false;
     if ((argv[0] === "image" && argv[1] === "build") || argv.join(" ") === "test") return true;
-    // These take an image from `image use` if the cache (src/host/cache.ts) has one. Under sudo it is another user's.
+    // These take an image from `image use` if the cache (src/shared/node/cache.ts) has one. Under sudo it is another user's.
     if (!["start", "site"].includes(argv[0]) || process.env.SUDO_UID) return false;
     const { DRYDOCK_CACHE, XDG_CACHE_HOME } = process.env;
     const cache = DRYDOCK_CACHE || join(XDG_CACHE_HOME || join(homedir(), ".cache"), "drydock");

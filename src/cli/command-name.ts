@@ -3,7 +3,7 @@
  * way, it is replaced on its way out, so that they can paste what they read.
  */
 import { join } from "node:path";
-import { isCheckout, root } from "../host/project";
+import { isCheckout, root } from "../shared/node/project";
 
 const IN_CHECKOUT = "npm run drydock --";
 

@@ -1,5 +1,5 @@
 /** Finds the command, runs it and prints errors as sentences. */
-import { DrydockError, messageOf } from "../base/errors";
+import { DrydockError, messageOf } from "../shared/errors";
 import type { Command } from "./command";
 
 /** By name. Each is loaded only when needed. */

@@ -1,5 +1,5 @@
 /** The command line. */
-import { isCheckout } from "../host/project";
+import { isCheckout } from "../shared/node/project";
 import type { Command } from "./command";
 import { printCommandAs, typedCommand } from "./command-name";
 import { dispatch, type Commands } from "./dispatch";
@@ -11,27 +11,27 @@ async function fromTests(path: string, name: string): Promise<Command> {
 }
 
 const commands: Commands = {
-    start: async () => (await import("./start")).start,
-    status: async () => (await import("./status")).status,
+    start: async () => (await import("./commands/start")).start,
+    status: async () => (await import("./commands/status")).status,
     test: () => fromTests("suites/command.ts", "test"),
-    bundle: async () => (await import("./bundle")).bundle,
-    image: async () => (await import("./image")).image,
-    exec: async () => (await import("./exec")).exec,
-    new: async () => (await import("./new")).create,
-    lint: async () => (await import("./lint")).lint,
-    import: async () => (await import("./import")).importLessons,
-    docs: async () => (await import("./docs")).docs,
-    course: async () => (await import("./course")).course,
-    sources: async () => (await import("./sources")).sources,
-    solve: async () => (await import("./solve")).solve,
-    preview: async () => (await import("./preview")).preview,
-    "try-check": async () => (await import("./try-check")).tryCheck,
-    grades: async () => (await import("./grades")).grades,
+    bundle: async () => (await import("./commands/bundle/bundle")).bundle,
+    image: async () => (await import("./commands/image/image")).image,
+    exec: async () => (await import("./commands/exec")).exec,
+    new: async () => (await import("./commands/new")).create,
+    lint: async () => (await import("./commands/lint")).lint,
+    import: async () => (await import("./commands/import")).importLessons,
+    docs: async () => (await import("./commands/docs")).docs,
+    course: async () => (await import("./commands/course")).course,
+    sources: async () => (await import("./commands/sources")).sources,
+    solve: async () => (await import("./commands/solve")).solve,
+    preview: async () => (await import("./commands/preview")).preview,
+    "try-check": async () => (await import("./commands/try-check")).tryCheck,
+    grades: async () => (await import("./commands/grades")).grades,
     bench: () => fromTests("bench/command.ts", "bench"),
-    page: async () => (await import("./page")).page,
-    serve: async () => (await import("./serve")).serve,
-    site: async () => (await import("./site")).site,
-    class: async () => (await import("./class")).classCommand,
+    page: async () => (await import("./commands/page")).page,
+    serve: async () => (await import("./commands/serve")).serve,
+    site: async () => (await import("./commands/site/site")).site,
+    class: async () => (await import("./commands/class/class")).classCommand,
 };
 
 // an installed package has no tests/, and comes with its page

@@ -1,10 +1,10 @@
 /** --mirror and its settings, for `serve`, `class` and `exec`. */
 import { join } from "node:path";
-import { cacheFolder } from "../host/cache";
-import { usage } from "../host/usage";
-import type { PullThrough } from "../mirror/pull-through";
-import { KINDS } from "../mirror/upstream";
-import { chooseUpstreams, problemOf, type UpstreamChoices } from "../mirror/upstreams";
+import { cacheFolder } from "../shared/node/cache";
+import { usage } from "../shared/node/usage";
+import type { PullThrough } from "../hosting/mirror/pull-through";
+import { KINDS } from "../hosting/mirror/upstream";
+import { chooseUpstreams, problemOf, type UpstreamChoices } from "../hosting/mirror/upstreams";
 
 const DEFAULT_MEGABYTES = 4096;
 
@@ -64,8 +64,8 @@ export function mirrorSettings(command: string, values: Values): MirrorSettings 
 export async function openMirror(settings: MirrorSettings | undefined): Promise<PullThrough | undefined> {
     if (!settings) return undefined;
     const [{ hostClients }, { openPullThrough }] = await Promise.all([
-        import("../mirror/host-clients"),
-        import("../mirror/pull-through"),
+        import("../hosting/mirror/host-clients"),
+        import("../hosting/mirror/pull-through"),
     ]);
     const { upstreams, lines } = await chooseUpstreams(settings, hostClients);
     console.error("The mirror passes on whatever these upstreams give this computer without a login:");

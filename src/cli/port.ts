@@ -1,4 +1,4 @@
-import { usage } from "../host/usage";
+import { usage } from "../shared/node/usage";
 
 /** Reads an option that takes a port; undefined if it was not given. Throws "cli.usage". */
 export function port(command: string, value: string | undefined, option: string): number | undefined {

@@ -1,9 +1,9 @@
-/** The command line of a portable folder, bundled into its portable/server.mjs. Start files: src/portable/start-files.ts. */
+/** The command line of a portable folder, bundled into its portable/server.mjs. Start files: src/hosting/portable/start-files.ts. */
 import { fileURLToPath } from "node:url";
-import { classInSite } from "./class-command/in-site";
+import { classInSite } from "./commands/class/in-site";
 import { printCommandAs } from "./command-name";
 import { dispatch } from "./dispatch";
-import { serveSite } from "./serve-site";
+import { serveSite } from "./commands/serve-site";
 
 const site = fileURLToPath(new URL("..", import.meta.url));
 

@@ -4,11 +4,11 @@
  */
 import { devNull } from "node:os";
 import { delimiter, dirname } from "node:path";
-import { currentImage } from "../host/current-image";
-import { findProgram, installDebianPackages } from "../host/debian-packages";
-import { ensureGo } from "../image-builder/workshop/go-toolchain";
-import { imageHostPackages } from "../image-builder/workshop/host-packages";
-import { ensurePage } from "../server/page";
+import { currentImage } from "../image/store/current-image";
+import { findProgram, installDebianPackages } from "../shared/node/debian-packages";
+import { ensureGo } from "../image/builder/stage-runner/go-toolchain";
+import { imageHostPackages } from "../image/builder/stage-runner/host-packages";
+import { ensurePage } from "../hosting/server/page";
 import { withBuilder } from "./build/builder";
 import { fixedImage, isFixed, lacksPacks, missingPacks } from "./build/fixed-image";
 

@@ -1,4 +1,4 @@
-import { delay } from "../base/abort";
+import { delay } from "../shared/async/abort";
 import type { Tuning } from "./machine";
 
 /** An idle engine takes about 5 M instructions a second, a command 50 M and more. */

@@ -1,6 +1,6 @@
 /** The named errors of this layer, in one place, so that a problem has the same words wherever it shows. */
-import { adviceFor, BUILD_AGAIN, RUN_AGAIN } from "../base/advice";
-import { DrydockError } from "../base/errors";
+import { adviceFor, BUILD_AGAIN, RUN_AGAIN } from "../shared/advice";
+import { DrydockError } from "../shared/errors";
 
 /** MB. With less, the guest's Linux does not start; the emulator would silently accept a smaller number. */
 export const LEAST_MEMORY = 64;

@@ -1,7 +1,7 @@
-import { abortable } from "../base/abort";
-import { asDrydockError, messageOf } from "../base/errors";
-import type { Stop } from "../base/lifetime";
-import { Store } from "../base/store";
+import { abortable } from "../shared/async/abort";
+import { asDrydockError, messageOf } from "../shared/errors";
+import type { Stop } from "../shared/async/lifetime";
+import { Store } from "../shared/state/store";
 import { stoppedError } from "./errors";
 import type { MachineState, StartedFrom } from "./machine";
 

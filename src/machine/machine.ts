@@ -2,9 +2,9 @@
  * A machine runs one guest: in the emulator (emulator/), on this computer's kernel (native/), or behind a gateway (remote/).
  * It starts, gives a connection to the guest's agent, and stops. All else is a capability that it may lack.
  */
-import { DrydockError } from "../base/errors";
-import type { Duplex } from "../base/duplex";
-import type { Readable } from "../base/store";
+import { DrydockError } from "../shared/errors";
+import type { Duplex } from "../shared/bytes/duplex";
+import type { Readable } from "../shared/state/store";
 import type { ImageSource } from "./image/image";
 import type { KeptPoint, PointLabel } from "./checkpoints";
 

@@ -1,5 +1,5 @@
 /** Errors as they cross between threads: structured cloning loses the class and the fields of a DrydockError. */
-import { DrydockError, messageOf } from "../base/errors";
+import { DrydockError, messageOf } from "../shared/errors";
 
 export interface WireError {
     code: string;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page, Request } from "playwright-core";
-import { DrydockError } from "../../src/base/errors";
+import { DrydockError } from "../../src/shared/errors";
 import { openBrowser } from "../browser/chromium";
 import { Student } from "../browser/student";
 import type { Run, Runner } from "./runner";

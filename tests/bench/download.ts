@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { delay } from "../../src/base/abort";
+import { delay } from "../../src/shared/async/abort";
 import { openBrowser } from "../browser/chromium";
 import { completeFlask } from "../deployments/lessons";
 import { byKind, megabytes, serveStatic, writeTestSite } from "../deployments/static-site";

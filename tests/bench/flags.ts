@@ -1,5 +1,5 @@
 /** The options that `bench --lessons` and `bench --clusters` share. Each function throws "cli.usage". */
-import { usage } from "../../src/host/usage";
+import { usage } from "../../src/shared/node/usage";
 
 /** The pause before each later step, as a share of that before the first. */
 export const STEP_SHARE = 1 / 8;

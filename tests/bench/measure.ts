@@ -1,5 +1,5 @@
 /** Runs the workload on a runner and summarises each command's runs. */
-import { DrydockError } from "../../src/base/errors";
+import { DrydockError } from "../../src/shared/errors";
 import type { Run, Runner } from "./runner";
 import { execContainer, flask, prepare, workloads } from "./workload";
 

@@ -6,17 +6,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Duplex as NodeDuplex } from "node:stream";
 import { ZSTDDecoder } from "zstddec";
-import { connectAgent } from "../../src/agent/connect";
-import type { Agent } from "../../src/agent/agent";
-import type { Duplex } from "../../src/base/duplex";
-import { DrydockError } from "../../src/base/errors";
-import { toHex } from "../../src/base/bytes";
+import { connectAgent } from "../../src/machine/agent/connect";
+import type { Agent } from "../../src/machine/agent/agent";
+import type { Duplex } from "../../src/shared/bytes/duplex";
+import { DrydockError } from "../../src/shared/errors";
+import { toHex } from "../../src/shared/bytes/bytes";
 import type { ImageManifest } from "../../src/machine/image/image";
-import { createDocker } from "../../src/docker/client";
-import { engineAnswers } from "../../src/guest/guest";
-import { createInternet } from "../../src/internet/router";
-import { createFileBundle } from "../../src/host/file-bundle";
-import { findProgram } from "../../src/host/debian-packages";
+import { createDocker } from "../../src/machine/docker/client";
+import { engineAnswers } from "../../src/machine/guest/guest";
+import { createInternet } from "../../src/sandbox/internet/router";
+import { createFileBundle } from "../../src/image/store/file-bundle";
+import { findProgram } from "../../src/shared/node/debian-packages";
 
 const HASH_BYTES = 16;
 

@@ -1,5 +1,5 @@
 /** One place where the workload runs: Chromium, Node or QEMU. */
-import type { Agent } from "../../src/agent/agent";
+import type { Agent } from "../../src/machine/agent/agent";
 import type { Machine } from "../../src/machine/machine";
 
 export interface Run {

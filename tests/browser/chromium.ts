@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type BrowserContext } from "playwright-core";
-import { DrydockError } from "../../src/base/errors";
-import { findProgram } from "../../src/host/debian-packages";
+import { DrydockError } from "../../src/shared/errors";
+import { findProgram } from "../../src/shared/node/debian-packages";
 
 /**
  * A name that leads to this machine but that the browser takes for another computer: over plain http it is not a secure

@@ -1,6 +1,6 @@
 /** The interface as a student uses it, in a browser behind a `Driver`. */
-import { until } from "../../src/base/abort";
-import { messageOf } from "../../src/base/errors";
+import { until } from "../../src/shared/async/abort";
+import { messageOf } from "../../src/shared/errors";
 import type { Driver } from "./driver";
 
 /** Milliseconds after which the page counts as hung. Generous, because the machines that run this are slow. */

@@ -1,8 +1,8 @@
 /** Debian's Firefox, through WebDriver BiDi. Playwright drives only its own patched build. */
 import puppeteer, { type KeyInput } from "puppeteer-core";
-import { within } from "../../src/base/abort";
-import { DrydockError, messageOf } from "../../src/base/errors";
-import { findProgram } from "../../src/host/debian-packages";
+import { within } from "../../src/shared/async/abort";
+import { DrydockError, messageOf } from "../../src/shared/errors";
+import { findProgram } from "../../src/shared/node/debian-packages";
 import { VIEWPORT, withoutProxies, type Driver } from "./driver";
 
 /** Puppeteer's own preferences stop updates, telemetry and Safe Browsing; these stop the rest. */

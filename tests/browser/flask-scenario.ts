@@ -2,10 +2,10 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, test } from "vitest";
-import { currentImage } from "../../src/host/current-image";
-import { root } from "../../src/host/project";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { currentImage } from "../../src/image/store/current-image";
+import { root } from "../../src/shared/node/project";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import { FLASK, SENTENCE } from "../deployments/lessons";
 import { DrivenStudent } from "./driven-student";
 import type { Driver } from "./driver";

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { FrameLocator, Locator, Page } from "playwright-core";
-import { until } from "../../src/base/abort";
-import { root } from "../../src/host/project";
+import { until } from "../../src/shared/async/abort";
+import { root } from "../../src/shared/node/project";
 import { Student } from "./student";
 
 /** The slowest thing to wait for: pip inside a build on a busy machine. */

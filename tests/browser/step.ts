@@ -2,7 +2,7 @@
  * Named steps for a test whose parts build on each other. As separate tests, they could be neither selected with `-t`
  * nor shuffled.
  */
-import { messageOf } from "../../src/base/errors";
+import { messageOf } from "../../src/shared/errors";
 
 /** Milliseconds, for a test that takes a whole lesson. It only catches hangs: each wait in a step has a limit of its own. */
 export const WHOLE_LESSON = 3_600_000;

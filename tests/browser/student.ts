@@ -1,6 +1,6 @@
 /** The interface as a student uses it: by role and text, never through a test hook. */
 import type { Locator, Page } from "playwright-core";
-import { DrydockError } from "../../src/base/errors";
+import { DrydockError } from "../../src/shared/errors";
 
 export interface CommandMeasure {
     command: string;

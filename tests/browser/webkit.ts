@@ -5,9 +5,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { until } from "../../src/base/abort";
-import { DrydockError } from "../../src/base/errors";
-import { findProgram } from "../../src/host/debian-packages";
+import { until } from "../../src/shared/async/abort";
+import { DrydockError } from "../../src/shared/errors";
+import { findProgram } from "../../src/shared/node/debian-packages";
 import { VIEWPORT, withoutProxies, type Driver } from "./driver";
 
 /** WebDriver's code points for keys. */

@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { secretIn } from "../../src/class/codes";
-import { PORTABLE_MAIN } from "../../src/cli/site-portable";
-import { root } from "../../src/host/project";
-import { writePortable } from "../../src/portable/write-portable";
+import { secretIn } from "../../src/classroom/api/codes";
+import { PORTABLE_MAIN } from "../../src/cli/commands/site/site-portable";
+import { root } from "../../src/shared/node/project";
+import { writePortable } from "../../src/hosting/portable/write-portable";
 import { writeSmallSite } from "./small-site";
 import type { ClassAccess } from "./students";
 

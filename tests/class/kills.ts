@@ -1,7 +1,7 @@
 /** Kills a class server while students write, and compares what it has afterwards with what it acknowledged. */
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { DrydockError } from "../../src/base/errors";
+import { DrydockError } from "../../src/shared/errors";
 import { spawnClass, type ClassProcess } from "./class-process";
 import { base64, clientOf, join, progressIn, typed } from "./students";
 

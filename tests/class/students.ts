@@ -1,10 +1,10 @@
 /** A class's students and instructor without a browser, for the tests and the benchmark. */
-import { ClassClient } from "../../src/class/client";
-import { randomToken } from "../../src/class/codes";
-import { applyMessage, type Board, type FeedMessage } from "../../src/class/feed";
-import type { StudentView } from "../../src/class/model";
-import type { TranscriptEntry } from "../../src/engine/transcript";
-import type { StoredProgress } from "../../src/storage/stores";
+import { ClassClient } from "../../src/classroom/api/client";
+import { randomToken } from "../../src/classroom/api/codes";
+import { applyMessage, type Board, type FeedMessage } from "../../src/classroom/api/feed";
+import type { StudentView } from "../../src/classroom/api/model";
+import type { TranscriptEntry } from "../../src/course/runner/transcript";
+import type { StoredProgress } from "../../src/shared/storage/stores";
 
 export interface ClassAccess {
     url: string;

@@ -4,11 +4,11 @@
  * sentence that says why.
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { standInWords } from "../../src/base/missing-image";
-import { Store } from "../../src/base/store";
-import { currentImage } from "../../src/host/current-image";
-import { createFileBundle } from "../../src/host/file-bundle";
-import { createInternet } from "../../src/internet/router";
+import { standInWords } from "../../src/shared/domain/missing-image";
+import { Store } from "../../src/shared/state/store";
+import { currentImage } from "../../src/image/store/current-image";
+import { createFileBundle } from "../../src/image/store/file-bundle";
+import { createInternet } from "../../src/sandbox/internet/router";
 import { nativeIfPossible, startMachine, type StartedMachine } from "../machine/machine";
 import type { CourseDocument, DocumentLine } from "./course-document";
 import { typeAll, wrongWith, type Heard } from "./typed-lines";

@@ -3,11 +3,11 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, test, vi } from "vitest";
-import { grades } from "../../src/cli/grades";
-import type { MarkPoints } from "../../src/grades/marks";
-import { readHandIn } from "../../src/hand-in/hand-in";
-import { root } from "../../src/host/project";
-import { readCatalog } from "../../src/verify/catalog";
+import { grades } from "../../src/cli/commands/grades";
+import type { MarkPoints } from "../../src/classroom/grades/marks";
+import { readHandIn } from "../../src/classroom/hand-in/hand-in";
+import { root } from "../../src/shared/node/project";
+import { readCatalog } from "../../src/classroom/verify/catalog";
 import { SLOW, Visit } from "../e2e/visit";
 import { step, WHOLE_LESSON } from "../browser/step";
 

@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { until } from "../../src/base/abort";
-import { root } from "../../src/host/project";
+import { until } from "../../src/shared/async/abort";
+import { root } from "../../src/shared/node/project";
 import { LessonPage, SLOW, solution } from "../browser/lesson-page";
 
 export const FLASK = "images/flask";

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { root } from "../../src/host/project";
+import { root } from "../../src/shared/node/project";
 import { openBrowser } from "../browser/chromium";
 import { step, WHOLE_LESSON } from "../browser/step";
 import { completeFlask } from "./lessons";
@@ -61,7 +61,7 @@ const installs: Install[] = [
 
 /** The names of the stages that the image is made of, which hold the hashes of their inputs. */
 const STAGES = `
-    const { planImage } = await import("./src/image-builder/plan.ts");
+    const { planImage } = await import("./src/image/builder/plan.ts");
     const plan = await planImage({ signal: new AbortController().signal });
     const stages = [(await plan.base([...plan.packs.keys()])).stage, ...[...plan.packs.values()].map(pack => pack.stage)];
     console.log(stages.map(({ name, key }) => name + "-" + key).join("\\n"));`;

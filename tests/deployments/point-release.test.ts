@@ -9,8 +9,8 @@ import { closeSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync,
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "../../src/host/project";
-import { readLock, saveLock } from "../../src/image-builder/pins/lock";
+import { root } from "../../src/shared/node/project";
+import { readLock, saveLock } from "../../src/image/builder/pins/lock";
 import { copyProject } from "../suites/copy-project";
 
 const LOGS = join(root, "tests/output/point-release");

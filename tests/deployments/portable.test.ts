@@ -4,7 +4,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { root } from "../../src/host/project";
+import { root } from "../../src/shared/node/project";
 import { CLASSROOM, openBrowser } from "../browser/chromium";
 import { completeCap, completeFlask } from "./lessons";
 import { run, serving, unprivileged, type Serving } from "./programs";

@@ -4,10 +4,10 @@ import { once } from "node:events";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { currentImage } from "../../src/host/current-image";
-import { ensurePage } from "../../src/server/page";
-import type { SiteOptions, WrittenSite } from "../../src/site/site-options";
-import { writeSite } from "../../src/site/write-site";
+import { currentImage } from "../../src/image/store/current-image";
+import { ensurePage } from "../../src/hosting/server/page";
+import type { SiteOptions, WrittenSite } from "../../src/hosting/site/site-options";
+import { writeSite } from "../../src/hosting/site/write-site";
 
 /** With only the core, unless `options` say otherwise. */
 export async function writeTestSite(out: string, options: Partial<SiteOptions> = {}): Promise<WrittenSite> {

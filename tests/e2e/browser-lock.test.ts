@@ -5,7 +5,7 @@ import { CLASSROOM } from "../browser/chromium";
 import { serveScript } from "./script-page";
 
 const openTab = serveScript(`
-    import { browserLock } from ${JSON.stringify(resolve(import.meta.dirname, "../../src/base/browser-lock"))};
+    import { browserLock } from ${JSON.stringify(resolve(import.meta.dirname, "../../src/shared/browser/browser-lock"))};
     const exclusively = browserLock("test");
     globalThis.work = () => exclusively(async () => {
         await report("begins");

@@ -2,10 +2,10 @@
 // @slow
 import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { delay } from "../../src/base/abort";
-import { currentImage } from "../../src/host/current-image";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { delay } from "../../src/shared/async/abort";
+import { currentImage } from "../../src/image/store/current-image";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import type { Student } from "../browser/student";
 import { SLOW, Visit } from "./visit";
 

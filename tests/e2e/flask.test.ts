@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { takeLongTasks, watchLongTasks } from "../bench/browser";
 import { flaskSteps, SENTENCE } from "../deployments/lessons";
-import { root } from "../../src/host/project";
+import { root } from "../../src/shared/node/project";
 import { step, WHOLE_LESSON } from "../browser/step";
 import { SLOW, solution, Visit } from "./visit";
 

@@ -10,11 +10,11 @@ import { dirname, join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import type { Page } from "playwright-core";
 import { openBrowser, type Browser } from "../browser/chromium";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import type { ImageManifest } from "../../src/machine/image/image";
-import { writePatchedEmulator } from "../../src/vm/node/patch-emulator";
-import { manifest } from "../unit/vm/fake-manifest";
+import { writePatchedEmulator } from "../../src/machine/v86/node/patch-emulator";
+import { manifest } from "../unit/machine/v86/fake-manifest";
 
 /** Shows that it ran: the request that it makes can be seen. */
 const script = `fetch(new URL("ran", import.meta.url)); export class V86 { constructor() { fetch(new URL("ran", import.meta.url)); } }`;

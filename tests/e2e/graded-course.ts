@@ -1,6 +1,6 @@
 /** A course with a scoring policy, a prediction and a challenge. */
-import { checkKinds } from "../../src/checks/registry";
-import { packCourse } from "../../src/lesson/pack";
+import { checkKinds } from "../../src/course/checks/registry";
+import { packCourse } from "../../src/course/format/packaging/pack-course";
 
 export const PORTS = ["80", "443", "5000", "6379", "8000", "8080", "None of these"];
 

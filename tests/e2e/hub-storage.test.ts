@@ -4,13 +4,13 @@ import { describe, expect, test } from "vitest";
 import { CLASSROOM } from "../browser/chromium";
 import { serveScript } from "./script-page";
 
-const hub = resolve(import.meta.dirname, "../../src/internet/hub");
+const hub = resolve(import.meta.dirname, "../../src/sandbox/internet/hub");
 
 /** What the page does, as a module: it pushes 5 MB in one visit and pulls it in the next. */
 const pageScript = `
     import { createHub } from ${JSON.stringify(`${hub}/hub`)};
     import { emptySource } from ${JSON.stringify(`${hub}/blob-source`)};
-    import { browserStorage } from ${JSON.stringify(`${hub}/storage`)};
+    import { browserStorage } from ${JSON.stringify(`${hub}/storage/storage`)};
     import { digestOf } from ${JSON.stringify(`${hub}/digest`)};
     const layer = new Uint8Array(5_000_000).map((_, at) => at * 7 + (at >> 8));
     const digest = digestOf(layer);

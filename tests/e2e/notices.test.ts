@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { currentImage } from "../../src/host/current-image";
-import { root } from "../../src/host/project";
-import { readPins } from "../../src/image-builder/pins/pins";
-import { licenseNotices } from "../../src/licenses/notices";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { currentImage } from "../../src/image/store/current-image";
+import { root } from "../../src/shared/node/project";
+import { readPins } from "../../src/image/builder/pins/pins";
+import { licenseNotices } from "../../src/image/licenses/notices";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 
 let server: RunningServer;
 let notices: string;

@@ -11,18 +11,18 @@ import { join, resolve } from "node:path";
 import { chromium, type Browser, type Page } from "playwright-core";
 import { build } from "vite";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import { makeCertificate } from "../browser/certificate";
 import { QUIET } from "../browser/chromium";
-import type { Exchange } from "../../src/internet/traffic";
+import type { Exchange } from "../../src/sandbox/internet/traffic";
 
 const source = resolve(import.meta.dirname, "../../src");
 
 /** The page's own parts below the interface; its only lab is empty. */
 const script = `
-    import { createNetwork } from ${JSON.stringify(`${source}/app/network`)};
-    import { StandInChoice } from ${JSON.stringify(`${source}/app/stand-ins`)};
-    import { createInternet } from ${JSON.stringify(`${source}/internet/router`)};
+    import { createNetwork } from ${JSON.stringify(`${source}/web/app/session/network`)};
+    import { StandInChoice } from ${JSON.stringify(`${source}/web/app/session/stand-ins`)};
+    import { createInternet } from ${JSON.stringify(`${source}/sandbox/internet/router`)};
     const bundle = { open: async () => ({ bytes: 15, body: new Blob(['{"packages":{}}']).stream() }) };
     const network = createNetwork(createInternet(bundle), new StandInChoice({ read: () => undefined, write: () => undefined }));
     globalThis.setOnline = network.setOnline;

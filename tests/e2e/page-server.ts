@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll } from "vitest";
-import type { PackedCourse } from "../../src/lesson/pack";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import type { PackedCourse } from "../../src/course/format/packaging/pack-course";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 
 /** Served while the tests of the file run. Returns the server; call that within a test. */
 export function servePage(id: string, { files }: Pick<PackedCourse, "files">): () => RunningServer {

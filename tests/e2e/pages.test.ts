@@ -2,11 +2,11 @@
 // @slow
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { checkKinds } from "../../src/checks/registry";
-import { packCourse } from "../../src/lesson/pack";
+import { checkKinds } from "../../src/course/checks/registry";
+import { packCourse } from "../../src/course/format/packaging/pack-course";
 import { violations } from "../browser/axe";
 import { openBrowser, type Browser } from "../browser/chromium";
-import { generatedCourse } from "../unit/lesson/generated";
+import { generatedCourse } from "../unit/course/format/generated";
 import { servePage } from "./page-server";
 
 const long = packCourse(generatedCourse(50), checkKinds);

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, wr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { unix, zipOf } from "../unit/workspace/transfer/zips";
+import { unix, zipOf } from "../unit/course/workspace/transfer/zips";
 import { step } from "../browser/step";
 import { SLOW, Visit } from "./visit";
 import { saveCheckpoint } from "../browser/checkpoints";

@@ -1,10 +1,10 @@
 /** Chromium with features taken away, as an old or locked-down browser. No VM starts. */
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { checkKinds } from "../../src/checks/registry";
-import { packCourse } from "../../src/lesson/pack";
+import { checkKinds } from "../../src/course/checks/registry";
+import { packCourse } from "../../src/course/format/packaging/pack-course";
 import { openBrowser, type Browser } from "../browser/chromium";
-import { generatedCourse } from "../unit/lesson/generated";
+import { generatedCourse } from "../unit/course/format/generated";
 import { servePage } from "./page-server";
 
 const server = servePage("generated", packCourse(generatedCourse(2), checkKinds));

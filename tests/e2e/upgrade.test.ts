@@ -2,9 +2,9 @@
 // @slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { currentImage } from "../../src/host/current-image";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { currentImage } from "../../src/image/store/current-image";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { step } from "../browser/step";
 import { Student } from "../browser/student";

@@ -2,9 +2,9 @@
 import type { Page } from "playwright-core";
 import { openBrowser, type Browser } from "../browser/chromium";
 import { LessonPage } from "../browser/lesson-page";
-import { currentImage } from "../../src/host/current-image";
-import { ensurePage } from "../../src/server/page";
-import { startServer, type RunningServer } from "../../src/server/server";
+import { currentImage } from "../../src/image/store/current-image";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import { nativeAddress } from "../../src/machine/remote/address";
 import { TestGateway } from "../gateway/test-gateway";
 import { nativeIfPossible } from "../machine/machine";

@@ -1,10 +1,10 @@
 /** Runs what the buttons of a host's card run, with the page's own `commandsFor`. */
 import { expect } from "vitest";
-import { addressOfHost, HOST_NETWORK, HOSTS } from "../../src/base/hosts";
-import type { ContainerDetails } from "../../src/docker/docker";
-import { commandsFor } from "../../src/faults/commands";
-import type { FaultChange } from "../../src/faults/faults";
-import { parseKernelFaults } from "../../src/faults/kernel-faults";
+import { addressOfHost, HOST_NETWORK, HOSTS } from "../../src/shared/domain/hosts";
+import type { ContainerDetails } from "../../src/machine/docker/docker";
+import { commandsFor } from "../../src/sandbox/network-faults/commands";
+import type { FaultChange } from "../../src/sandbox/network-faults/faults";
+import { parseKernelFaults } from "../../src/sandbox/network-faults/kernel-faults";
 import type { PlaygroundMachine } from "./playground-machine";
 
 /** As much of the hosts as `commandsFor` reads. */

@@ -2,7 +2,7 @@
 // @prebuilt playground/kubernetes
 /** Kubernetes stays healthy through long use and a frozen tab. tests/machine/packs has its restores with other clocks. */
 import { expect, test } from "vitest";
-import { playgroundId } from "../../src/lesson/lesson-address";
+import { playgroundId } from "../../src/course/format/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
 import { kubernetesOf, rolledOut } from "./kubernetes";
 import { testLongUse } from "./long-use";

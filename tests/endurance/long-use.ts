@@ -1,6 +1,6 @@
 /** Rounds of what students do, until the VM has been in use for DRYDOCK_ENDURANCE_MINUTES. */
 import { expect, test } from "vitest";
-import { delay } from "../../src/base/abort";
+import { delay } from "../../src/shared/async/abort";
 import { freezeTab } from "../machine/frozen-tab";
 import { survives, TEN_MINUTES } from "./frozen-tab";
 import { answers, WEB, type Orchestrator } from "./orchestrator";

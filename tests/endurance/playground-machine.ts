@@ -1,6 +1,6 @@
 /** The VM of a file's tests. */
 import { afterEach } from "vitest";
-import { terminalOn, VM } from "../../src/base/hosts";
+import { terminalOn, VM } from "../../src/shared/domain/hosts";
 import { usePlayground, type Playground } from "../machine/playground";
 
 /** For `expect.poll`. The limit only catches a hang, and each look costs the guest a second or more. */

@@ -1,8 +1,8 @@
 // @prebuilt playground/swarm
 /** A swarm of three hosts stays healthy through long use, jumps of the clock and the Cluster panel's faults. */
 import { expect, test } from "vitest";
-import type { FaultChange } from "../../src/faults/faults";
-import { playgroundId } from "../../src/lesson/lesson-address";
+import type { FaultChange } from "../../src/sandbox/network-faults/faults";
+import { playgroundId } from "../../src/course/format/lesson-address";
 import { testFrozenTab } from "./frozen-tab";
 import { press } from "./host-buttons";
 import { testLongUse } from "./long-use";

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { HOSTS } from "../../src/base/hosts";
+import { HOSTS } from "../../src/shared/domain/hosts";
 import { serverOf, type App, type Orchestrator } from "./orchestrator";
 import { PATIENCE, type PlaygroundMachine } from "./playground-machine";
 

@@ -1,11 +1,11 @@
 /** A gateway whose connections a test can cut, as a network would. */
 import type { Duplex } from "node:stream";
 import { WebSocket as NodeSocket } from "ws";
-import { Gateway } from "../../src/gateway/gateway";
-import type { StartGuest } from "../../src/gateway/hosted-guest";
-import { nativeGuests } from "../../src/gateway/native-guests";
+import { Gateway } from "../../src/hosting/gateway/gateway";
+import type { StartGuest } from "../../src/hosting/gateway/hosted-guest";
+import { nativeGuests } from "../../src/hosting/gateway/native-guests";
 import { GatewayMachine, newId } from "../../src/machine/remote/gateway-machine";
-import { listen, type UpgradeListener } from "../../src/server/listen";
+import { listen, type UpgradeListener } from "../../src/hosting/server/listen";
 
 export class TestGateway {
     readonly gateway: Gateway;

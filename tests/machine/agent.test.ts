@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Agent } from "../../src/agent/agent";
-import { connectAgent } from "../../src/agent/connect";
-import { openShell } from "../../src/agent/shell";
-import { until } from "../../src/base/abort";
-import { encodeText } from "../../src/base/bytes";
-import { describeAgent } from "../unit/agent/agent-suite";
+import type { Agent } from "../../src/machine/agent/agent";
+import { connectAgent } from "../../src/machine/agent/connect";
+import { openShell } from "../../src/machine/agent/shell";
+import { until } from "../../src/shared/async/abort";
+import { encodeText } from "../../src/shared/bytes/bytes";
+import { describeAgent } from "../unit/machine/agent/agent-suite";
 import { startMachine, type StartedMachine } from "./machine";
 
 const AGENT_PORT = 1;

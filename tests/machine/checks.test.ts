@@ -4,9 +4,9 @@
  */
 import * as v from "valibot";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import type { CheckResult, CommandRecord } from "../../src/checks/check";
-import { checkKinds } from "../../src/checks/registry";
-import { runChecks } from "../../src/checks/runner/run";
+import type { CheckResult, CommandRecord } from "../../src/course/checks/check";
+import { checkKinds } from "../../src/course/checks/registry";
+import { runChecks } from "../../src/course/checks/runner/run";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { dockerSuite, preparation } from "../unit/docker/engine-suite";
+import { dockerSuite, preparation } from "../unit/machine/docker/engine-suite";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine | undefined;

@@ -2,9 +2,9 @@
 // @packs labstore
 // @slow
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { StoreWatch } from "../../src/cluster/store-watch";
-import { createFaults } from "../../src/faults/guest-faults";
-import type { FaultChange, Faults, FaultState } from "../../src/faults/faults";
+import { StoreWatch } from "../../src/sandbox/cluster-state/store-watch";
+import { createFaults } from "../../src/sandbox/network-faults/guest-faults";
+import type { FaultChange, Faults, FaultState } from "../../src/sandbox/network-faults/faults";
 import { startMachine, startWithInternet, type StartedMachine } from "./machine";
 
 const [a, b, c] = ["lab-a-1", "lab-b-1", "lab-c-1"] as const;

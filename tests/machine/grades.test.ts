@@ -2,9 +2,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { grades } from "../../src/cli/grades";
-import type { MarkPoints } from "../../src/grades/marks";
-import { checked, deskOf, fileOf, folderWith, ran, seedOf, tinyCourse } from "../unit/grades/tiny-course";
+import { grades } from "../../src/cli/commands/grades";
+import type { MarkPoints } from "../../src/classroom/grades/marks";
+import { checked, deskOf, fileOf, folderWith, ran, seedOf, tinyCourse } from "../unit/classroom/grades/tiny-course";
 
 test("an honest hand-in is verified; an edited score and a shortcut fail", async () => {
     const honest = await fileOf({

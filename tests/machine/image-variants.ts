@@ -5,13 +5,13 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll } from "vitest";
-import { cacheFolder } from "../../src/host/cache";
-import { currentImage } from "../../src/host/current-image";
-import { addBytes } from "../../src/image-builder/formats/manifest-files";
+import { cacheFolder } from "../../src/shared/node/cache";
+import { currentImage } from "../../src/image/store/current-image";
+import { addBytes } from "../../src/image/builder/formats/manifest-files";
 import { HASH_BYTES } from "../../src/machine/image/chunk-table";
 import type { ImageManifest } from "../../src/machine/image/image";
-import { createNodeMachine } from "../../src/vm/node/node-machine";
-import { zstdCompressSync } from "../unit/vm/zstd-frame";
+import { createNodeMachine } from "../../src/machine/v86/node/node-machine";
+import { zstdCompressSync } from "../unit/machine/v86/zstd-frame";
 import { imageBase } from "./machine";
 
 /** May add files to `folder`, but must not write into any: they are the current image's too. */

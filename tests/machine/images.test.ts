@@ -1,6 +1,6 @@
 /** The container images of the core. Those of the other packs are tested in packs/. */
 import { describe, expect, test } from "vitest";
-import { CORE } from "../../src/image-builder/packs/list";
+import { CORE } from "../../src/image/builder/packs/list";
 import { nativeIfPossible } from "./machine";
 import { describePack } from "./packs/describe-pack";
 import { useGuest } from "./test-guest";

@@ -1,8 +1,8 @@
 /** Large requests and responses through the VM's one port, which terminals share with them. */
 // @slow
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { until } from "../../src/base/abort";
-import { decodeText, type Bytes } from "../../src/base/bytes";
+import { until } from "../../src/shared/async/abort";
+import { decodeText, type Bytes } from "../../src/shared/bytes/bytes";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;

@@ -3,7 +3,7 @@
  * own shell.
  */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { decodeText } from "../../src/base/bytes";
+import { decodeText } from "../../src/shared/bytes/bytes";
 import { startMachine, type StartedMachine } from "./machine";
 
 /** Each copy starts two more and waits for them. */

@@ -1,17 +1,17 @@
 /** The real machine under Node, for all machine suites: the latest image, booted from its snapshot in a second. */
 import { pathToFileURL } from "node:url";
-import type { Agent } from "../../src/agent/agent";
-import { Store } from "../../src/base/store";
-import { currentImage } from "../../src/host/current-image";
-import { createFileBundle } from "../../src/host/file-bundle";
-import type { Docker } from "../../src/docker/docker";
-import { openGuest, type Guest, type GuestOptions } from "../../src/guest/guest";
-import { createInternet } from "../../src/internet/router";
+import type { Agent } from "../../src/machine/agent/agent";
+import { Store } from "../../src/shared/state/store";
+import { currentImage } from "../../src/image/store/current-image";
+import { createFileBundle } from "../../src/image/store/file-bundle";
+import type { Docker } from "../../src/machine/docker/docker";
+import { openGuest, type Guest, type GuestOptions } from "../../src/machine/guest/guest";
+import { createInternet } from "../../src/sandbox/internet/router";
 import type { Machine, MachineOptions } from "../../src/machine/machine";
 import { createNodeMachine, type EmulatedMachine } from "../../src/machine/emulator/node/start";
 import { canRunNatively, NativeMachine } from "../../src/machine/native/native-machine";
-import { tracedGuest } from "../../src/host/trace/traced-guest";
-import { stagesFolder } from "../../src/host/cache";
+import { tracedGuest } from "../../src/image/trace/traced-guest";
+import { stagesFolder } from "../../src/shared/node/cache";
 
 /**
  * The `native` option of tests that depend on neither the guest's kernel nor the emulator. They use the emulator without

@@ -1,8 +1,8 @@
 /** A playground's cluster in the VM, from its prebuilt checkpoint if there is one. */
 import { afterAll, afterEach, beforeEach, expect, test } from "vitest";
-import { openTarget, type OpenTarget } from "../../src/authoring/solve-target";
-import { plainText } from "../../src/base/plain-text";
-import { playgroundOf } from "../../src/lesson/playground";
+import { openTarget, type OpenTarget } from "../../src/authoring/solve/solve-target";
+import { plainText } from "../../src/shared/text/plain-text";
+import { playgroundOf } from "../../src/course/format/playground";
 import { freezeTab, SHORT_FREEZE, stopProcess } from "./frozen-tab";
 
 export const PATIENCE = { timeout: 500_000, interval: 3_000 };

@@ -5,8 +5,8 @@
 // @slow
 // @packs labstore
 import { expect, test } from "vitest";
-import { containerImages } from "../../src/image-builder/stages/container-images";
-import { BundledImages } from "./image-promises/bundled-image";
+import { containerImages } from "../../src/image/builder/stages/container-images";
+import { BundledImages } from "./image-contracts/bundled-image";
 import { nativeIfPossible } from "./machine";
 import { layersRequested, listedImages, pullPreloaded } from "./packs/pulls";
 import { useGuest } from "./test-guest";

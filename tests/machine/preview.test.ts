@@ -2,11 +2,11 @@
  * The preview's side of a request, on real ports of the real guest: some listen, some do not, and some only seem to.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Bytes, decodeText, encodeText, readAll } from "../../src/base/bytes";
-import { answer } from "../../src/preview/answer";
-import { receiveBody, sendBody } from "../../src/preview/body";
-import { CookieJar } from "../../src/preview/cookies";
-import { PROTOCOL, type PortMessage } from "../../src/preview/protocol";
+import { type Bytes, decodeText, encodeText, readAll } from "../../src/shared/bytes/bytes";
+import { answer } from "../../src/sandbox/preview/answer";
+import { receiveBody, sendBody } from "../../src/sandbox/preview/body";
+import { CookieJar } from "../../src/sandbox/preview/cookies";
+import { PROTOCOL, type PortMessage } from "../../src/sandbox/preview/protocol";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;

@@ -1,10 +1,10 @@
 /** Lessons solved on the real engine with their solutions respelled: proves that the spellings really do the same. */
 import { expect, test } from "vitest";
 import { packsOfLesson } from "../../src/authoring/lesson-packs";
-import { chooseLessons } from "../../src/authoring/solve-choice";
-import { runSolution } from "../../src/authoring/solve-run";
-import { openTarget } from "../../src/authoring/solve-target";
-import { respell } from "../unit/checks/respell";
+import { chooseLessons } from "../../src/authoring/solve/solve-choice";
+import { runSolution } from "../../src/authoring/solve/solve-run";
+import { openTarget } from "../../src/authoring/solve/solve-target";
+import { respell } from "../unit/course/checks/respell";
 import { nativeIfPossible } from "./machine";
 
 const { lessons } = await chooseLessons([], ["containers/lifecycle", "images/instructions"]);

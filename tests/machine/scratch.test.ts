@@ -1,10 +1,10 @@
 /** Scratch runs and resolved Compose files against the real engine and the real Compose. */
 import * as v from "valibot";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import type { CheckResult } from "../../src/checks/check";
-import { checkKinds } from "../../src/checks/registry";
-import { runChecks } from "../../src/checks/runner/run";
-import type { DockerEvent } from "../../src/docker/docker";
+import type { CheckResult } from "../../src/course/checks/check";
+import { checkKinds } from "../../src/course/checks/registry";
+import { runChecks } from "../../src/course/checks/runner/run";
+import type { DockerEvent } from "../../src/machine/docker/docker";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;

@@ -1,7 +1,7 @@
 /** A recorded pass depends on the preloaded images that the guest's engine says were used. */
 import { expect, test } from "vitest";
 import { usedBy } from "../../src/authoring/passes/used";
-import { withTrace, type Touched } from "../../src/host/trace/trace";
+import { withTrace, type Touched } from "../../src/image/trace/trace";
 import { nativeIfPossible, startWithInternet } from "./machine";
 
 test.each([

@@ -1,7 +1,7 @@
 /** What a student can break in the machine, and what is left of it. */
 // @slow
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { until } from "../../src/base/abort";
+import { until } from "../../src/shared/async/abort";
 import { startWithInternet, type StartedMachine } from "./machine";
 
 const MINUTES = 60_000;

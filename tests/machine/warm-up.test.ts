@@ -1,8 +1,8 @@
 // @slow
 import { afterEach, expect, test } from "vitest";
-import { ownPythonHost } from "../../src/internet/own-host";
-import { createWarmUp, type WarmUp } from "../../src/guest/warm-up/warm-up";
-import type { DockerEvent } from "../../src/docker/docker";
+import { ownPythonHost } from "../../src/sandbox/internet/own-host";
+import { createWarmUp, type WarmUp } from "../../src/machine/guest/warm-up/warm-up";
+import type { DockerEvent } from "../../src/machine/docker/docker";
 import { nativeIfPossible, startWithInternet, type StartedMachine } from "./machine";
 
 let machine: StartedMachine;

@@ -1,9 +1,9 @@
 /** The workspace on the real guest: both directions, a real watch, one machine replaced by another. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
-import type { Stop } from "../../src/base/lifetime";
-import { createWorkspace } from "../../src/workspace/create-workspace";
-import { createMemoryStorage } from "../../src/storage/memory";
-import type { Workspace } from "../../src/workspace/workspace";
+import type { Stop } from "../../src/shared/async/lifetime";
+import { createWorkspace } from "../../src/course/workspace/create-workspace";
+import { createMemoryStorage } from "../../src/shared/storage/memory";
+import type { Workspace } from "../../src/course/workspace/workspace";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
 const start = {

@@ -1,13 +1,13 @@
 /** How long the builds take that a job needs and the cache lacks. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { preparedName } from "../../src/authoring/prepared/name";
+import { preparedName } from "../../src/authoring/prebuilt/name";
 import { ownLessons } from "../../src/cli/build/own-lessons";
-import { currentImage } from "../../src/host/current-image";
-import { CORE, packNamed, withNeeds } from "../../src/image-builder/packs/list";
-import { builtPacks } from "../../src/image-builder/pipeline";
-import { BUILD_SECONDS, packSeconds, stageSeconds } from "../../src/image-builder/progress/build-times";
-import { CLUSTERS, kindOf } from "../../src/lesson/cluster/registry";
+import { currentImage } from "../../src/image/store/current-image";
+import { CORE, packNamed, withNeeds } from "../../src/image/builder/packs/list";
+import { builtPacks } from "../../src/image/builder/pipeline";
+import { BUILD_SECONDS, packSeconds, stageSeconds } from "../../src/image/builder/progress/build-times";
+import { CLUSTERS, kindOf } from "../../src/course/format/cluster/registry";
 import { preparedPath } from "../../src/machine/machine";
 import type { BuildCosts } from "./selection/budget";
 

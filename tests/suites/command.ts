@@ -1,8 +1,8 @@
 /** `npm test`: selects jobs, sets up what they need, and runs them two at a time. */
 import { join } from "node:path";
 import type { Command } from "../../src/cli/command";
-import { interrupted } from "../../src/host/interrupted";
-import { root } from "../../src/host/project";
+import { interrupted } from "../../src/shared/node/interrupted";
+import { root } from "../../src/shared/node/project";
 import { buildCosts } from "./build-costs";
 import { readDurations, recordDuration } from "./durations";
 import type { Evidence } from "./evidence/evidence";

@@ -4,8 +4,8 @@
  */
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { DrydockError } from "../../src/base/errors";
-import { root } from "../../src/host/project";
+import { DrydockError } from "../../src/shared/errors";
+import { root } from "../../src/shared/node/project";
 import { serveHub } from "./hub-server";
 import type { JobContext, Outcome } from "./job";
 import { runProgram, type ProgramResult } from "./program";

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { root } from "../../src/host/project";
+import { root } from "../../src/shared/node/project";
 import { GENERATED } from "./selection/files";
 
 /** The working tree as a fresh clone of it would be, in a new temporary folder. */

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as v from "valibot";
-import { DrydockError } from "../../src/base/errors";
+import { DrydockError } from "../../src/shared/errors";
 
 const FILE = join(import.meta.dirname, "durations.json");
 

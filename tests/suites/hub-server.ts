@@ -4,14 +4,14 @@ import type { AddressInfo } from "node:net";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream as NodeStream } from "node:stream/web";
-import { encodeText } from "../../src/base/bytes";
-import { DrydockError, messageOf } from "../../src/base/errors";
-import { bundledSource } from "../../src/internet/hub/bundled-source";
-import type { Catalogue } from "../../src/internet/hub/catalogue";
-import { digestOf } from "../../src/internet/hub/digest";
-import { createHub } from "../../src/internet/hub/hub";
-import { memoryStorage } from "../../src/internet/hub/storage";
-import type { Bundle, Internet } from "../../src/internet/internet";
+import { encodeText } from "../../src/shared/bytes/bytes";
+import { DrydockError, messageOf } from "../../src/shared/errors";
+import { bundledSource } from "../../src/sandbox/internet/hub/bundled-source";
+import type { Catalogue } from "../../src/sandbox/internet/hub/catalogue";
+import { digestOf } from "../../src/sandbox/internet/hub/digest";
+import { createHub } from "../../src/sandbox/internet/hub/hub";
+import { memoryStorage } from "../../src/sandbox/internet/hub/storage/storage";
+import type { Bundle, Internet } from "../../src/sandbox/internet/internet";
 
 export interface HubServer {
     /** "http://127.0.0.1:4711" */

@@ -1,6 +1,6 @@
 /** The command line of `npm test`. */
 import { parseArgs } from "node:util";
-import { usage } from "../../src/host/usage";
+import { usage } from "../../src/shared/node/usage";
 import { suiteNames, type SuiteName } from "./suites";
 
 export interface TestOptions {

@@ -1,7 +1,7 @@
 /** Child processes of jobs. */
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { root } from "../../src/host/project";
+import { root } from "../../src/shared/node/project";
 import type { JobContext, Outcome } from "./job";
 
 export interface ProgramOptions {

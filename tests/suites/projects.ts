@@ -1,7 +1,7 @@
 /** Which test files belong to which Vitest project. vite.config.ts and `npm test` both read this table. */
 export type ProjectName = "unit" | "machine" | "promises" | "courses" | "e2e" | "deployments" | "endurance";
 
-const promises = ["tests/machine/image-promises/{systems,web,stores}.test.ts"];
+const promises = ["tests/machine/image-contracts/{systems,web,stores}.test.ts"];
 
 export const projectFiles: Record<ProjectName, { include: string[]; exclude: string[] }> = {
     unit: { include: ["tests/unit/**/*.test.ts", "tests/architecture.test.ts"], exclude: [] },

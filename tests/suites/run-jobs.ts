@@ -1,8 +1,8 @@
 /** Runs jobs through the queue and prints each one's output in one piece. */
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { messageOf } from "../../src/base/errors";
-import { readTrace, TRACE_VARIABLE, type Touched } from "../../src/host/trace/trace";
+import { messageOf } from "../../src/shared/errors";
+import { readTrace, TRACE_VARIABLE, type Touched } from "../../src/image/trace/trace";
 import { hasPassed, type Job, type Omission, type Outcome } from "./job";
 import { runQueue } from "./queue";
 

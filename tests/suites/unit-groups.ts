@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix, sep } from "node:path";
-import { resolveImport, scanImports } from "../../src/host/fingerprint/imports.ts";
+import { resolveImport, scanImports } from "../../src/image/fingerprint/imports.ts";
 
 const CHANGES_PROCESS =
     /\bvi\.(mock|doMock|resetModules|stubGlobal|stubEnv)\(|\b(globalThis|process\.env)\.\w+ = |"fake-indexeddb\/auto"/;

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-const interfaces = join(import.meta.dirname, "../../src/ui");
+const interfaces = join(import.meta.dirname, "../../src/web/ui");
 
 /**
  * With its lock on scrolling, an overlay of bits-ui makes the whole page deaf to the mouse until a moment after it has closed, and

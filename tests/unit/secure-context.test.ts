@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { secureContext } from "../../src/base/secure-context";
+import { secureContext } from "../../src/shared/browser/secure-context";
 import { sha256 } from "../../src/machine/image/digest";
 
 const source = resolve(import.meta.dirname, "../../src");
@@ -17,22 +17,25 @@ const guarded =
     /\bisSecureContext\b|\bcrypto\??\.(?:subtle|randomUUID)\b|\bcaches\.|\bcookieStore\b|\bSharedArrayBuffer\b|\bshow(?:OpenFile|SaveFile|Directory)Picker\b|\bnew (?:Notification|PaymentRequest|AudioWorkletNode|WebTransport)\b|\bClipboardItem\b|\bnavigator\??\.(?:clipboard|locks|storage|serviceWorker|wakeLock|credentials|gpu|keyboard|usb|serial|hid|bluetooth|geolocation|mediaDevices|share|canShare|deviceMemory|userAgentData|storageBuckets|setAppBadge)\b/;
 
 /** The preview's service worker: the bridge checks for it, and uses the runner where there is none. */
-const ownMatter = /^preview\//;
+const ownMatter = /^sandbox\/preview\//;
 
 /** Programs under Node, not pages. */
-const underNode = /^(?:cli|host|server|image-builder|authoring|vm\/node)\//;
+const underNode =
+    /^(?:cli|shared\/node|hosting\/server|image\/(?:builder|store|headless|trace|fingerprint)|authoring|machine\/v86\/node)\//;
 
 /** Code without its comments, which may name the APIs they explain. */
 const codeOf = (file: string) => readFileSync(file, "utf8").replace(/\/\*[^]*?\*\/|(?<=^|\s)\/\/.*$/gm, "");
 
 describe("secure contexts", () => {
-    test("only base/secure-context.ts uses what they alone offer", () => {
+    test("only shared/browser/secure-context.ts uses what they alone offer", () => {
         const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter(
             file => /\.(?:ts|svelte|mjs)$/.test(file) && !ownMatter.test(file) && !underNode.test(file),
         );
         expect(files.length).toBeGreaterThan(100);
         const asking = files.filter(file => guarded.test(codeOf(join(source, file))));
-        expect(asking.map(file => relative(source, join(source, file)))).toEqual([join("base", "secure-context.ts")]);
+        expect(asking.map(file => relative(source, join(source, file)))).toEqual([
+            join("shared", "browser", "secure-context.ts"),
+        ]);
     });
 });
 

@@ -2,10 +2,10 @@
  * Records the rest of each recorded image. The engine skips a layer that it has from another image, and a student may pull
  * the two in the other order, or only one of them.
  */
-import { readAll } from "../../base/bytes";
-import { digestOf } from "../../internet/hub/digest";
-import { parseManifest } from "../../internet/hub/manifest";
-import { typeOf } from "../../internet/mirror/images";
+import { readAll } from "../../shared/bytes/bytes";
+import { digestOf } from "../../sandbox/internet/hub/digest";
+import { parseManifest } from "../../sandbox/internet/hub/manifest";
+import { typeOf } from "../../sandbox/internet/mirror/images";
 import type { Recording } from "./recording";
 
 /** Rejects as the mirror does. */

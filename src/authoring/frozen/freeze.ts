@@ -2,10 +2,10 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { abortable } from "../../base/abort";
-import { readFrozen, writeFrozen, type CoursePlace } from "../../host/frozen/folder";
-import { openHeadless, type HeadlessOptions } from "../../host/headless";
-import type { FrozenProject } from "../../internet/frozen/lock";
+import { abortable } from "../../shared/async/abort";
+import { readFrozen, writeFrozen, type CoursePlace } from "../../image/headless/frozen/folder";
+import { openHeadless, type HeadlessOptions } from "../../image/headless/headless";
+import type { FrozenProject } from "../../sandbox/internet/frozen/lock";
 import { completeImages } from "./complete-images";
 import { refuseImpossible, type ImageSources } from "./impossible-images";
 import { packageManifests, type Project } from "./project";

@@ -1,10 +1,10 @@
 /** Names the images that a project cannot get, before minutes are spent on its build. */
-import { DrydockError } from "../../base/errors";
-import { parseImage, sameImage } from "../../base/image-reference";
-import { adviceOn, spelled } from "../../internet/hub/image-families";
-import { attempt, wordsOf } from "../../internet/mirror/answers";
-import { isMissing, type Mirror } from "../../internet/mirror/mirror";
-import { shelfOf, type BundledImage } from "../lint";
+import { DrydockError } from "../../shared/errors";
+import { parseImage, sameImage } from "../../shared/domain/image-reference";
+import { adviceOn, spelled } from "../../sandbox/internet/hub/image-families";
+import { attempt, wordsOf } from "../../sandbox/internet/mirror/answers";
+import { isMissing, type Mirror } from "../../sandbox/internet/mirror/mirror";
+import { shelfOf, type BundledImage } from "../lint/lint";
 import type { ProjectImage } from "./project-images";
 
 export interface ImageSources {

@@ -1,8 +1,8 @@
 /** What other commands need to know of a course's frozen projects. */
-import { readFrozen, type CoursePlace } from "../../host/frozen/folder";
-import { packs, packsOfImages } from "../../image-builder/packs/list";
-import { frozenImages, type FrozenProject } from "../../internet/frozen/lock";
-import type { BundledImage } from "../lint";
+import { readFrozen, type CoursePlace } from "../../image/headless/frozen/folder";
+import { packs, packsOfImages } from "../../image/builder/packs/list";
+import { frozenImages, type FrozenProject } from "../../sandbox/internet/frozen/lock";
+import type { BundledImage } from "../lint/lint";
 
 /** The packs beyond the core from which the projects take something. */
 export const packsOfFrozen = (projects: readonly FrozenProject[]): string[] =>

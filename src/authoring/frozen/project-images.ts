@@ -1,8 +1,8 @@
 /** The images that a project's build and start will pull, from its Compose files and Dockerfiles. */
 import { posix } from "node:path";
 import { DockerfileParser, ModifiableInstruction } from "dockerfile-ast";
-import { parseDockerfile } from "../../checks/kinds/file/dockerfile";
-import { YamlFile } from "../../lesson/yaml-file";
+import { parseDockerfile } from "../../course/checks/kinds/file/dockerfile";
+import { YamlFile } from "../../course/format/yaml/yaml-file";
 import { textIn, type Project } from "./project";
 
 export interface ProjectImage {

@@ -1,9 +1,9 @@
 /** A project's folder, read as the page reads one that a student drops. */
 import { lstat, readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { decodeText } from "../../base/bytes";
-import { asDrydockError, DrydockError } from "../../base/errors";
-import { isWanted, select, type Incoming } from "../../workspace/transfer/incoming";
+import { decodeText } from "../../shared/bytes/bytes";
+import { asDrydockError, DrydockError } from "../../shared/errors";
+import { isWanted, select, type Incoming } from "../../course/workspace/transfer/incoming";
 
 export interface Project {
     /** By path below the folder. */

@@ -2,12 +2,12 @@
 import { createHash } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { FROZEN_FOLDER, frozenPartPath } from "../../base/frozen-paths";
-import { createFileBundle } from "../../host/file-bundle";
-import { refuseTooLarge } from "../../host/frozen/folder";
-import { openParts } from "../../internet/frozen/files";
-import { FROZEN_LIMITS, PART_BYTES, type FrozenPart } from "../../internet/frozen/lock";
-import type { Mirror, MirrorFile } from "../../internet/mirror/mirror";
+import { FROZEN_FOLDER, frozenPartPath } from "../../shared/domain/frozen-paths";
+import { createFileBundle } from "../../image/store/file-bundle";
+import { refuseTooLarge } from "../../image/headless/frozen/folder";
+import { openParts } from "../../sandbox/internet/frozen/files";
+import { FROZEN_LIMITS, PART_BYTES, type FrozenPart } from "../../sandbox/internet/frozen/lock";
+import type { Mirror, MirrorFile } from "../../sandbox/internet/mirror/mirror";
 
 export class Recording implements Mirror {
     /** By the mirror's paths. */

@@ -1,7 +1,7 @@
 /** Tells an author what was frozen. */
-import { FROZEN_FOLDER, FROZEN_LOCK } from "../../base/frozen-paths";
-import { frozenImages, partsOf, sizeOf, type FrozenProject } from "../../internet/frozen/lock";
-import { inUnits } from "../../lesson/read/limits";
+import { FROZEN_FOLDER, FROZEN_LOCK } from "../../shared/domain/frozen-paths";
+import { frozenImages, partsOf, sizeOf, type FrozenProject } from "../../sandbox/internet/frozen/lock";
+import { inUnits } from "../../course/format/read/limits";
 import type { Frozen } from "./freeze";
 
 /** For each kind of the mirror, the name and version in the path of a package's main file. */

@@ -1,8 +1,8 @@
 /** Follows the guest's requests during a build: what the catalogue answered, and when the last one ended. */
-import { familiarImage } from "../../base/image-reference";
-import type { Internet } from "../../internet/internet";
-import { PIP_PATH } from "../../internet/python-packages";
-import type { Told } from "../../internet/told";
+import { familiarImage } from "../../shared/domain/image-reference";
+import type { Internet } from "../../sandbox/internet/internet";
+import { PIP_PATH } from "../../sandbox/internet/package-indexes/python-packages";
+import type { Told } from "../../sandbox/internet/request-events";
 
 /** The folders of the package indexes that are packs of their own. */
 const INDEXES = new Map([

@@ -1,7 +1,7 @@
 /** Builds and starts a project in a guest, as a student would. */
-import { delay } from "../../base/abort";
-import { DrydockError } from "../../base/errors";
-import type { Guest } from "../../guest/guest";
+import { delay } from "../../shared/async/abort";
+import { DrydockError } from "../../shared/errors";
+import type { Guest } from "../../machine/guest/guest";
 import type { Project } from "./project";
 import type { Requests } from "./requests";
 

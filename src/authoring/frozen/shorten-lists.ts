@@ -3,8 +3,8 @@
  * course to a newest version whose file was never fetched.
  */
 import maxSatisfying from "semver/ranges/max-satisfying";
-import { isNpmList, isPythonList, NOT_FROZEN, type NpmList } from "../../internet/frozen/lists";
-import type { MirroredPythonFile } from "../../internet/mirror/mirror";
+import { isNpmList, isPythonList, NOT_FROZEN, type NpmList } from "../../sandbox/internet/frozen/lists";
+import type { MirroredPythonFile } from "../../sandbox/internet/mirror/mirror";
 import type { Recording } from "./recording";
 
 const DEPENDENCIES = ["dependencies", "optionalDependencies", "peerDependencies", "devDependencies"];

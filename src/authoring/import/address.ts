@@ -1,5 +1,5 @@
 /** Where a link of the source leads here. */
-import { parseLink } from "../../lesson/links";
+import { parseLink } from "../../course/format/markdown/links";
 
 /** The lesson's spelling of `address`; undefined if a lesson cannot link there. */
 export function lessonAddress(address: string): string | undefined {

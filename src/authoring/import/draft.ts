@@ -1,6 +1,6 @@
 /** A lesson on its way into a course's folder. */
-import type { FileContent } from "../../lesson/file-tree";
-import { writeYaml } from "../../lesson/write-yaml";
+import type { FileContent } from "../../course/format/file-tree";
+import { writeYaml } from "../../course/format/yaml/write-yaml";
 import type { Lack } from "./kubernetes-lacks";
 import type { Place } from "./report";
 

@@ -1,5 +1,5 @@
 /** Fences as the lesson format spells them. */
-import { fenceLanguages, isWorkspacePath, spelledLanguage } from "../../lesson/fences";
+import { fenceLanguages, isWorkspacePath, spelledLanguage } from "../../course/format/markdown/fences";
 
 /** "text" for a language that lessons do not know. */
 export function languageOf(word: string): string {

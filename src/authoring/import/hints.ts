@@ -1,5 +1,5 @@
 /** The three hints that a step needs, from vague to exact: from the source's tips and solution, the rest made up. */
-import { parseCommand, splitLine } from "../../checks/shell/command-line";
+import { parseCommand, splitLine } from "../../course/checks/shell/command-line";
 import { fenceFor } from "./fence-words";
 import type { ImportReport, Place } from "./report";
 

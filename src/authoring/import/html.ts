@@ -1,5 +1,5 @@
 /** HTML of the source as Markdown: lessons have no HTML. Code between backticks is left alone. */
-import { markdownParser } from "../../lesson/markdown";
+import { markdownParser } from "../../course/format/markdown/markdown";
 import type { ImportReport, Place } from "./report";
 
 const marks: Record<string, string> = { b: "**", strong: "**", i: "*", em: "*", code: "`", kbd: "`", tt: "`" };

@@ -1,11 +1,11 @@
 /** The container images that a source uses, and what the sandbox has of them. */
-import { canonicalImage, parseImage, repositoryOf } from "../../base/image-reference";
-import { adviceOn, spelled } from "../../internet/hub/image-families";
-import { isRepositoryName } from "../../internet/hub/names";
-import { baseImages } from "../../lesson/base-images";
-import { YamlFile } from "../../lesson/yaml-file";
-import { imagesOfLine, imagesOfServices } from "../image-names";
-import { shelfOf, standInFor, type BundledImage } from "../lint";
+import { canonicalImage, parseImage, repositoryOf } from "../../shared/domain/image-reference";
+import { adviceOn, spelled } from "../../sandbox/internet/hub/image-families";
+import { isRepositoryName } from "../../sandbox/internet/hub/names";
+import { baseImages } from "../../course/format/requirements/base-images";
+import { YamlFile } from "../../course/format/yaml/yaml-file";
+import { imagesOfLine, imagesOfServices } from "../lint/image-names";
+import { shelfOf, standInFor, type BundledImage } from "../lint/lint";
 import type { ImportReport, Place } from "./report";
 
 export interface ImageFound {

@@ -1,15 +1,15 @@
 /** Imports a course of another format: converts, chooses images, and says what its author must know. */
 import { basename, posix } from "node:path";
-import { asDrydockError, DrydockError, messageOf } from "../../base/errors";
-import { lintedKinds } from "../../checks/authors/remarks";
-import type { FileContent } from "../../lesson/file-tree";
-import { lintCourse, type BundledImage } from "../lint";
+import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
+import { lintedKinds } from "../../course/checks/authors/remarks";
+import type { FileContent } from "../../course/format/file-tree";
+import { lintCourse, type BundledImage } from "../lint/lint";
 import { draftFiles, type LessonDraft } from "./draft";
 import { available } from "./images";
-import { convertScenario } from "./killercoda";
-import { scenariosIn } from "./killercoda-layout";
+import { convertScenario } from "./killercoda/killercoda";
+import { scenariosIn } from "./killercoda/killercoda-layout";
 import { reportKubernetes } from "./kubernetes";
-import { convertLabspace, labspacesIn } from "./labspace";
+import { convertLabspace, labspacesIn } from "./labspace/labspace";
 import { place, type PlacedLesson, type ReadyLesson, type Target } from "./placed";
 import { ImportReport, type ImportNote } from "./report";
 import type { SourceFiles } from "./source";

@@ -1,6 +1,6 @@
 /** JSON with the line of every value. Comments and a comma after the last item are accepted, as many tools do. */
 import { findNodeAtLocation, parseTree, printParseErrorCode, type Node, type ParseError } from "jsonc-parser";
-import { DrydockError } from "../../base/errors";
+import { DrydockError } from "../../shared/errors";
 
 type Path = (string | number)[];
 

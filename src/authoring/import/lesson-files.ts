@@ -1,5 +1,5 @@
 /** Room for a file in the lesson's folder. */
-import type { FileContent } from "../../lesson/file-tree";
+import type { FileContent } from "../../course/format/file-tree";
 
 /** `path` cannot be a file: it is a folder of another file, or one of its own folders is a file. */
 export const clashes = (path: string, files: ReadonlyMap<string, FileContent>): boolean =>

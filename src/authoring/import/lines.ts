@@ -1,6 +1,6 @@
 /** Markdown while it is converted: lines that remember where they stood in the source, and what the parser says of them. */
 import type { Env, Token } from "markdown-it";
-import { markdownParser as parser } from "../../lesson/markdown";
+import { markdownParser as parser } from "../../course/format/markdown/markdown";
 
 export interface Line {
     text: string;

@@ -1,6 +1,6 @@
 /** Pictures of the source in the lesson's folder. */
 import { posix } from "node:path";
-import type { FileContent } from "../../lesson/file-tree";
+import type { FileContent } from "../../course/format/file-tree";
 import { addFile } from "./lesson-files";
 import { within, type SourceFiles } from "./source";
 

@@ -1,9 +1,9 @@
 /** Where imported lessons go in a course's folder. Nothing that is there is changed. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { DrydockError } from "../../base/errors";
-import type { FileContent } from "../../lesson/file-tree";
-import { writeYaml } from "../../lesson/write-yaml";
+import { DrydockError } from "../../shared/errors";
+import type { FileContent } from "../../course/format/file-tree";
+import { writeYaml } from "../../course/format/yaml/write-yaml";
 import { lessonFolders } from "../read-lessons";
 import type { LessonDraft } from "./draft";
 

@@ -1,7 +1,7 @@
 /** Markdown of the source as a lesson's prose. What differs between the formats is in the `Dialect`. */
-import type { FenceAction } from "../../lesson/fences";
-import { parseLink } from "../../lesson/links";
-import { isPicturePath } from "../../lesson/markdown";
+import type { FenceAction } from "../../course/format/markdown/fences";
+import { parseLink } from "../../course/format/markdown/links";
+import { isPicturePath } from "../../course/format/markdown/markdown";
 import { lessonAddress } from "./address";
 import { fenceFor } from "./fence-words";
 import { withoutHtml } from "./html";

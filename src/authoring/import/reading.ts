@@ -1,6 +1,6 @@
 /** Whether a script only reads. In doubt it does not: a check that changes something must not run by itself. */
-import { parseCommand } from "../../checks/shell/command-line";
-import { isReadable, simpleCommands } from "../../checks/shell/script";
+import { parseCommand } from "../../course/checks/shell/command-line";
+import { isReadable, simpleCommands } from "../../course/checks/shell/script";
 
 const readers = new Set(
     (

@@ -1,5 +1,5 @@
 /** What an import did that its author must know: left out, missing, made up, or written in another way. */
-import type { DrydockError } from "../../base/errors";
+import type { DrydockError } from "../../shared/errors";
 
 export interface ImportNote {
     /** Path below the source folder. */

@@ -1,6 +1,6 @@
 /** Shell text as a person types it: which lines belong together, and what can be typed by a machine. */
-import { parseCommand, splitLine } from "../../checks/shell/command-line";
-import { isReadable } from "../../checks/shell/script";
+import { parseCommand, splitLine } from "../../course/checks/shell/command-line";
+import { isReadable } from "../../course/checks/shell/script";
 
 /** Commands of one line or more, without comments, empty lines and a leading "$ ". */
 export function commandUnits(code: string): string[] {

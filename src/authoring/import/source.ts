@@ -1,8 +1,8 @@
 /** The files of a course that is to be imported. */
 import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { join, posix, sep } from "node:path";
-import { DrydockError, messageOf } from "../../base/errors";
-import { asText, type FileContent } from "../../lesson/file-tree";
+import { DrydockError, messageOf } from "../../shared/errors";
+import { asText, type FileContent } from "../../course/format/file-tree";
 import { ImportReport } from "./report";
 
 /** By path below the source folder, with "/" between its parts. Text has line ends of one character. */

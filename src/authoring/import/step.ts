@@ -1,9 +1,9 @@
 /** A step from its converted text: its checks, its hints and the lines of its solution. */
-import { simpleCommands } from "../../checks/shell/script";
-import type { FileContent } from "../../lesson/file-tree";
+import { simpleCommands } from "../../course/checks/shell/script";
+import type { FileContent } from "../../course/format/file-tree";
 import { saveLine, type Scene, type StepDraft } from "./draft";
 import { hintsFor, type Help } from "./hints";
-import type { Quiz } from "./katacoda-quiz";
+import type { Quiz } from "./killercoda/katacoda-quiz";
 import { addFile } from "./lesson-files";
 import type { Prose, Typed } from "./prose";
 import { onlyReads } from "./reading";

@@ -1,5 +1,5 @@
 /** Dockerfiles that start from an image which the sandbox lacks. The linter takes those in start/ and solution/ for buildable. */
-import { baseImages } from "../../lesson/base-images";
+import { baseImages } from "../../course/format/requirements/base-images";
 import { saveLine, type LessonDraft } from "./draft";
 import { addFile } from "./lesson-files";
 

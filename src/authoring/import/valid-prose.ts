@@ -3,9 +3,9 @@
  * one text at a time; this closes what a text leaves open, and turns into plain text what the format would refuse.
  */
 import type { Env, Token } from "markdown-it";
-import { parseFence } from "../../lesson/fences";
-import { parseLink } from "../../lesson/links";
-import { attribute, markdownParser, uncommented } from "../../lesson/markdown";
+import { parseFence } from "../../course/format/markdown/fences";
+import { parseLink } from "../../course/format/markdown/links";
+import { attribute, markdownParser, uncommented } from "../../course/format/markdown/markdown";
 import type { LessonDraft } from "./draft";
 import { codeLines, linesOf, maskCode, outsideCode } from "./lines";
 import type { ImportReport, Place } from "./report";

@@ -1,8 +1,8 @@
 /** `new course`, `new part` and `new lesson`. Each returns what was written, by name, below the folder that it names. */
 import { basename, join } from "node:path";
-import { suggestion } from "../../base/closest";
-import { DrydockError } from "../../base/errors";
-import { callerPath } from "../../host/caller-path";
+import { suggestion } from "../../shared/text/closest";
+import { DrydockError } from "../../shared/errors";
+import { callerPath } from "../../shared/node/caller-path";
 import { jsonSchemaOf } from "../json-schema";
 import { lessonFolders } from "../read-lessons";
 import { nextNumber, openCourse, partFolders, requireId, taken, writeFolder } from "./place";

@@ -3,12 +3,12 @@ import { existsSync, statSync } from "node:fs";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
-import { DrydockError } from "../../base/errors";
-import { requireCheckout } from "../../host/project";
-import { COURSE_FILE } from "../../lesson/course-file";
-import { textOf, type FileContent } from "../../lesson/file-tree";
-import type { CourseFiles } from "../../lesson/read/course-files";
-import { name } from "../../lesson/schema";
+import { DrydockError } from "../../shared/errors";
+import { requireCheckout } from "../../shared/node/project";
+import { COURSE_FILE } from "../../course/format/parse/course-file";
+import { textOf, type FileContent } from "../../course/format/file-tree";
+import type { CourseFiles } from "../../course/format/read/course-files";
+import { name } from "../../course/format/schema/schema";
 import { locate } from "../course-folder";
 import { idIn, lessonsFolder, readLessons } from "../read-lessons";
 

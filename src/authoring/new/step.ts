@@ -1,14 +1,14 @@
 /** `new step`: appends a step to the three files of a lesson. */
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { suggestion } from "../../base/closest";
-import { DrydockError } from "../../base/errors";
-import { parseDocument } from "../../lesson/document";
-import { decodeFile } from "../../lesson/read/decode";
-import { LESSON_FILES } from "../../lesson/read/names";
-import { tidy } from "../../lesson/read/tidy";
-import { splitSolveScript } from "../../lesson/solve-script";
-import { YamlFile } from "../../lesson/yaml-file";
+import { suggestion } from "../../shared/text/closest";
+import { DrydockError } from "../../shared/errors";
+import { parseDocument } from "../../course/format/markdown/document";
+import { decodeFile } from "../../course/format/read/decode";
+import { LESSON_FILES } from "../../course/format/read/names";
+import { tidy } from "../../course/format/read/tidy";
+import { splitSolveScript } from "../../course/format/solve-script";
+import { YamlFile } from "../../course/format/yaml/yaml-file";
 import { lessonFolders } from "../read-lessons";
 import type { Created } from "./create";
 import { openCourse, requireId, taken } from "./place";

@@ -1,17 +1,18 @@
-/** The code that a run loads, as inputs: one for each folder of src, each check kind and each npm package. */
+/** The code that a run loads, as inputs: one for each part of src, each check kind and each npm package. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CodeGraph, hashOfFiles, type CodeFile } from "../../host/fingerprint/code-graph";
-import { root } from "../../host/project";
+import { CodeGraph, hashOfFiles, type CodeFile } from "../../image/fingerprint/code-graph";
+import { root } from "../../shared/node/project";
 import { VM, type Inputs } from "./inputs";
 
 /** Their sentences go to people. Those of other folders may go to the guest's programs, or be what a test expects. */
-const SPEAKS_TO_PEOPLE = /^src\/(checks|engine|authoring|lesson(?!\/cluster))\//;
+const SPEAKS_TO_PEOPLE = /^src\/(authoring|course\/(checks|runner|format(?!\/cluster)))\//;
 
 /** A native guest loads it too, but runs none of it. */
-const EMULATOR = "src/vm/node/node-machine.ts";
+const EMULATOR = "src/machine/v86/node/node-machine.ts";
 
-const groupOf = (path: string): string => /^(tests|src\/(checks\/kinds\/)?[^/]+)/.exec(path)?.[0] ?? path;
+const groupOf = (path: string): string =>
+    /^(tests|src\/(shared|authoring|cli|course\/checks\/kinds\/[^/]+|[^/]+(\/[^/]+(?=\/))?))/.exec(path)?.[0] ?? path;
 
 /** Returns a function from entry modules to their inputs. `skips`: as in `CodeGraph.closure`. */
 export function codeInputs(folder = root): (entries: readonly string[], skips?: (path: string) => boolean) => Inputs {

@@ -1,5 +1,5 @@
 /** Which lessons must be solved: those without a valid recorded pass. */
-import type { Lesson } from "../../lesson/lesson";
+import type { Lesson } from "../../course/format/lesson";
 import { describeStanding, type Standing } from "./pass";
 
 export interface Due {

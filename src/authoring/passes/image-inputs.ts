@@ -1,14 +1,14 @@
 /** The parts of the VM image as inputs. They need no built image. */
-import { currentImage } from "../../host/current-image";
-import { originOf } from "../../host/image-origin";
-import { ADDED_IMAGES } from "../../image-builder/packs/list";
-import { readBundleLock, withBundle } from "../../image-builder/pins/bundle-lock";
-import { readLock, readWishes } from "../../image-builder/pins/lock";
-import type { Pins } from "../../image-builder/pins/pins";
-import { planImage } from "../../image-builder/plan";
-import type { ContainerImage } from "../../image-builder/stages/container-images";
-import { silentReporter } from "../../image-builder/workshop/reporter";
-import type { Stage } from "../../image-builder/workshop/stage";
+import { currentImage } from "../../image/store/current-image";
+import { originOf } from "../../image/store/image-origin";
+import { ADDED_IMAGES } from "../../image/builder/packs/list";
+import { readBundleLock, withBundle } from "../../image/builder/pins/bundle-lock";
+import { readLock, readWishes } from "../../image/builder/pins/lock";
+import type { Pins } from "../../image/builder/pins/pins";
+import { planImage } from "../../image/builder/plan";
+import type { ContainerImage } from "../../image/builder/stages/container-images";
+import { silentReporter } from "../../image/builder/stage-runner/reporter";
+import type { Stage } from "../../image/builder/stage-runner/stage";
 import { VM, type Inputs } from "./inputs";
 
 export const imageInput = ({ folder }: Pick<ContainerImage, "folder">): string => `image ${folder}`;

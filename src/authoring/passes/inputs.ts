@@ -1,4 +1,4 @@
-/** What a run depends on, as hashes by names that people can read: "image python", "code src/agent", "VM kernel". */
+/** What a run depends on, as hashes by names that people can read: "image python", "code src/machine/agent", "VM kernel". */
 
 export type Inputs = Record<string, string>;
 

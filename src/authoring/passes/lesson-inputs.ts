@@ -1,23 +1,23 @@
 /** Everything that decides whether a lesson can be solved. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { FROZEN_LOCK } from "../../base/frozen-paths";
-import { shortHash } from "../../host/fingerprint/module";
-import { BARE_BASE_IMAGES } from "../../image-builder/packs/bare-images";
-import { definitionOf } from "../../lesson/cluster/cluster";
-import type { Lesson } from "../../lesson/lesson";
-import { indexesUsedBy } from "../../lesson/uses-packages";
-import type { ChosenLesson } from "../solve-choice";
+import { FROZEN_LOCK } from "../../shared/domain/frozen-paths";
+import { shortHash } from "../../image/fingerprint/module";
+import { BARE_BASE_IMAGES } from "../../image/builder/packs/bare-images";
+import { definitionOf } from "../../course/format/cluster/cluster";
+import type { Lesson } from "../../course/format/lesson";
+import { indexesUsedBy } from "../../course/format/requirements/uses-packages";
+import type { ChosenLesson } from "../solve/solve-choice";
 import type { codeInputs } from "./code-inputs";
 import { indexInput } from "./image-inputs";
 import type { Inputs, Used } from "./inputs";
 import { followedPart, solvedPart } from "./solved-part";
 import { inputOfRef } from "./used";
 
-const SOLVER = "src/authoring/solve-lesson.ts";
+const SOLVER = "src/authoring/solve/solve-lesson.ts";
 
 /** The registry leads to every check kind, and these to every cluster's setup. A lesson holds its own, expanded. */
-const OF_ALL_LESSONS = /^src\/(checks\/registry\.ts|lesson\/(playground\.ts|cluster\/kinds\/.*))$/;
+const OF_ALL_LESSONS = /^src\/course\/(checks\/registry\.ts|format\/(playground\.ts|cluster\/kinds\/.*))$/;
 
 /** Without the VM image's. */
 export function lessonInputs(
@@ -25,7 +25,7 @@ export function lessonInputs(
     code: ReturnType<typeof codeInputs>,
 ): Inputs {
     const kinds = new Set(lesson.steps.flatMap(step => step.expect.map(({ kind }) => kind)));
-    const entries = [SOLVER, ...[...kinds].map(kind => `src/checks/kinds/${kind}/${kind}.ts`)];
+    const entries = [SOLVER, ...[...kinds].map(kind => `src/course/checks/kinds/${kind}/${kind}.ts`)];
     const frozen = join(course, FROZEN_LOCK);
     return {
         "the lesson": shortHash([lesson, ...variants].map(solvedPart).join()),

@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { arch, availableParallelism, cpus, platform } from "node:os";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
-import { shortHash } from "../../host/fingerprint/module";
-import { readPins } from "../../image-builder/pins/pins";
+import { shortHash } from "../../image/fingerprint/module";
+import { readPins } from "../../image/builder/pins/pins";
 import { repositoryPins } from "./image-inputs";
 import { differences, narrowed, usedIn, type Inputs } from "./inputs";
 

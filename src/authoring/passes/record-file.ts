@@ -1,7 +1,7 @@
 /** A JSON file of records by name, which people commit. */
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import * as v from "valibot";
-import { DrydockError } from "../../base/errors";
+import { DrydockError } from "../../shared/errors";
 
 /** undefined if there is no file. Throws "passes.unreadable". */
 export function readRecords<S extends v.GenericSchema>(file: string, schema: S): v.InferOutput<S> | undefined {

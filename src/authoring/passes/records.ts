@@ -1,5 +1,5 @@
 /** The recorded passes of the lessons that are to be solved: which of them are due, and what their runs proved. */
-import type { ChosenLesson } from "../solve-choice";
+import type { ChosenLesson } from "../solve/solve-choice";
 import { codeInputs } from "./code-inputs";
 import { imageInputs } from "./image-inputs";
 import { narrowed, type Inputs, type Used } from "./inputs";

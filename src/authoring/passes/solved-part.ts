@@ -1,5 +1,5 @@
-import { filesOf } from "../../lesson/file-tree";
-import type { Lesson } from "../../lesson/lesson";
+import { filesOf } from "../../course/format/file-tree";
+import type { Lesson } from "../../course/format/lesson";
 import { blocksOf } from "../prose/blocks";
 
 /** Sentences of a check that only the student reads: the reason beside a wrong answer, or for a missing event. */

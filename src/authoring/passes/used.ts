@@ -1,9 +1,9 @@
 /** Names what a traced run has touched. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Touched } from "../../host/trace/trace";
-import { imageNamed } from "../../image-builder/packs/list";
-import { parseCatalogue } from "../../internet/hub/catalogue";
+import type { Touched } from "../../image/trace/trace";
+import { imageNamed } from "../../image/builder/packs/list";
+import { parseCatalogue } from "../../sandbox/internet/hub/catalogue";
 import { ADDED_INPUT, imageInput, indexInput } from "./image-inputs";
 import { VM, type Used } from "./inputs";
 

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { AuthorState, TryAnswer, TryRequest } from "../../engine/author";
+import type { AuthorState, TryAnswer, TryRequest } from "../../course/runner/author";
 
 export type { TryAnswer, TryRequest };
 

@@ -1,9 +1,9 @@
 /** What an author must know about a lesson as it is on disk now. */
-import { lintedKinds } from "../../checks/authors/remarks";
-import type { AuthorState } from "../../engine/author";
-import { courseOf } from "../../lesson/lesson-address";
+import { lintedKinds } from "../../course/checks/authors/remarks";
+import type { AuthorState } from "../../course/runner/author";
+import { courseOf } from "../../course/format/lesson-address";
 import { inCourse, type CourseFolder } from "../course-folder";
-import { lintCourse, type BundledImage } from "../lint";
+import { lintCourse, type BundledImage } from "../lint/lint";
 import { lessonFolders } from "../read-lessons";
 
 /** `lesson`: its id within the page. Mistakes in other lessons are left out. */

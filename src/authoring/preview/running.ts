@@ -1,8 +1,8 @@
 /** Where the preview that runs on this computer is: `preview` notes it, `try-check` reads it. */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DrydockError } from "../../base/errors";
-import { cacheFolder } from "../../host/cache";
+import { DrydockError } from "../../shared/errors";
+import { cacheFolder } from "../../shared/node/cache";
 
 export interface RunningPreview {
     /** The page's address, with a slash at the end. */

@@ -1,4 +1,4 @@
-import type { Tried } from "../../engine/author";
+import type { Tried } from "../../course/runner/author";
 
 /** How many lines of an answer are shown. */
 const SHOWN = 10;

@@ -1,10 +1,10 @@
 /** A check that its author types: one entry below `expect`, or several. */
-import { suggestion } from "../../base/closest";
-import { DrydockError } from "../../base/errors";
-import { checkKinds } from "../../checks/registry";
-import type { Expectation } from "../../lesson/lesson";
-import { YamlFile } from "../../lesson/yaml-file";
-import { formatProblems } from "../lint";
+import { suggestion } from "../../shared/text/closest";
+import { DrydockError } from "../../shared/errors";
+import { checkKinds } from "../../course/checks/registry";
+import type { Expectation } from "../../course/format/lesson";
+import { YamlFile } from "../../course/format/yaml/yaml-file";
+import { formatProblems } from "../lint/lint";
 
 /** Throws "try-check.mistakes", which names the lines as the linter does. */
 export function typedChecks(text: string): Expectation[] {

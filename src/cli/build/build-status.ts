@@ -1,15 +1,15 @@
 /** What is ready, what any process is building, and what the rest costs. It changes nothing in the cache. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { preparedName } from "../../authoring/prepared/name";
-import { whyNoBuild } from "../../host/build-host.mjs";
-import { currentImage } from "../../host/current-image";
-import { originOf } from "../../host/image-origin";
-import { CORE, packs } from "../../image-builder/packs/list";
-import { coreProgress } from "../../image-builder/progress/core-steps";
-import { runningStages, stageSecondsLeft } from "../../image-builder/progress/running-stages";
-import { stageWords } from "../../image-builder/workshop/stage-words";
-import { LARGE_KINDS, type LargeKind } from "../../lesson/cluster/registry";
+import { preparedName } from "../../authoring/prebuilt/name";
+import { whyNoBuild } from "../../shared/node/build-host.mjs";
+import { currentImage } from "../../image/store/current-image";
+import { originOf } from "../../image/store/image-origin";
+import { CORE, packs } from "../../image/builder/packs/list";
+import { coreProgress } from "../../image/builder/progress/core-steps";
+import { runningStages, stageSecondsLeft } from "../../image/builder/progress/running-stages";
+import { stageWords } from "../../image/builder/stage-runner/stage-words";
+import { LARGE_KINDS, type LargeKind } from "../../course/format/cluster/registry";
 import { preparedPath } from "../../machine/machine";
 import { canAddPacks } from "./builder";
 import {

@@ -1,8 +1,8 @@
 /** A server's builds in its terminal: one line for each while it runs, and one when it is done. */
 import { format } from "node:util";
-import { aboutTime, timeLeft } from "../../base/estimate";
-import { LiveLines } from "../../image-builder/workshop/live-lines";
-import { seconds } from "../../image-builder/workshop/reporter";
+import { aboutTime, timeLeft } from "../../shared/text/estimate";
+import { LiveLines } from "../../image/builder/stage-runner/live-lines";
+import { seconds } from "../../image/builder/stage-runner/reporter";
 import { WatchedBuild } from "./watched-build";
 
 export interface ShownBuild {

@@ -1,14 +1,14 @@
 /** Builds for the commands. Only the process that builds stages is root: the server and everything else are not. */
 import { join } from "node:path";
-import { linkPrebuilt } from "../../authoring/prepared/prepare-lessons";
-import { asRoot } from "../../host/as-root";
-import { currentImage, type BuiltImage } from "../../host/current-image";
-import { installDebianPackages } from "../../host/debian-packages";
-import { root } from "../../host/project";
-import { isBuilt, type BuildRequest } from "../../image-builder/pipeline";
-import { imageHostPackages } from "../../image-builder/workshop/host-packages";
-import { createReporter, type Reporter } from "../../image-builder/workshop/reporter";
-import { sharesCheckpoint } from "../../lesson/cluster/on-cluster";
+import { linkPrebuilt } from "../../authoring/prebuilt/prebuild-lessons";
+import { asRoot } from "../../shared/node/as-root";
+import { currentImage, type BuiltImage } from "../../image/store/current-image";
+import { installDebianPackages } from "../../shared/node/debian-packages";
+import { root } from "../../shared/node/project";
+import { isBuilt, type BuildRequest } from "../../image/builder/pipeline";
+import { imageHostPackages } from "../../image/builder/stage-runner/host-packages";
+import { createReporter, type Reporter } from "../../image/builder/stage-runner/reporter";
+import { sharesCheckpoint } from "../../course/format/cluster/on-cluster";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";

@@ -1,8 +1,8 @@
 /** Builds the VM image, or brings it up to date, while the page is served already. */
-import { deferred } from "../../base/deferred";
-import type { BuildStep, PackStatus } from "../../base/pack-status";
-import { coreProgress, isCoreStage, type CoreProgress } from "../../image-builder/progress/core-steps";
-import { runningStages, type RunningStage } from "../../image-builder/progress/running-stages";
+import { deferred } from "../../shared/async/deferred";
+import type { BuildStep, PackStatus } from "../../shared/domain/pack-status";
+import { coreProgress, isCoreStage, type CoreProgress } from "../../image/builder/progress/core-steps";
+import { runningStages, type RunningStage } from "../../image/builder/progress/running-stages";
 import type { BuildView, ShownBuild } from "./build-view";
 import type { Builder } from "./builder";
 import { briefCauseOf, causeOf } from "./failures";

@@ -1,11 +1,11 @@
 /** What `start` builds by itself, what it builds only when asked, and how long each takes. */
 import { packsOfLesson } from "../../authoring/lesson-packs";
-import type { BuiltImage } from "../../host/current-image";
-import { CORE, GENERAL_PACKS, withNeeds } from "../../image-builder/packs/list";
-import { BUILD_SECONDS, packSeconds } from "../../image-builder/progress/build-times";
-import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../lesson/cluster/registry";
-import type { Lesson } from "../../lesson/lesson";
-import { clusterPlaygrounds } from "../../lesson/playground";
+import type { BuiltImage } from "../../image/store/current-image";
+import { CORE, GENERAL_PACKS, withNeeds } from "../../image/builder/packs/list";
+import { BUILD_SECONDS, packSeconds } from "../../image/builder/progress/build-times";
+import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster/registry";
+import type { Lesson } from "../../course/format/lesson";
+import { clusterPlaygrounds } from "../../course/format/playground";
 import { packsIn } from "./fixed-image";
 
 /** These are built only on request: together their checkpoints take hours. */

@@ -1,5 +1,5 @@
 /** Why a server's build has failed. */
-import { DrydockError, messageOf } from "../../base/errors";
+import { DrydockError, messageOf } from "../../shared/errors";
 
 /** For the terminal. */
 export const causeOf = (thrown: unknown): string =>

@@ -1,9 +1,9 @@
 /** Images to which no pack can be added here: those taken from a site, and all on a system that cannot build. */
-import { DrydockError } from "../../base/errors";
-import { whyNoBuild } from "../../host/build-host.mjs";
-import { currentImage, type BuiltImage } from "../../host/current-image";
-import { originOf } from "../../host/image-origin";
-import type { Lesson } from "../../lesson/lesson";
+import { DrydockError } from "../../shared/errors";
+import { whyNoBuild } from "../../shared/node/build-host.mjs";
+import { currentImage, type BuiltImage } from "../../image/store/current-image";
+import { originOf } from "../../image/store/image-origin";
+import type { Lesson } from "../../course/format/lesson";
 import { packsOfLesson } from "../../authoring/lesson-packs";
 
 export const isFixed = async ({ folder }: BuiltImage): Promise<boolean> =>

@@ -1,8 +1,8 @@
 /** What a build worker does, and the messages between it and its parent: one line of JSON each. */
-import { linkPrebuilt, prepareLessons } from "../../authoring/prepared/prepare-lessons";
-import { currentImage } from "../../host/current-image";
-import { buildImage, whileImageStays, type BuildRequest } from "../../image-builder/pipeline";
-import type { Reporter } from "../../image-builder/workshop/reporter";
+import { linkPrebuilt, prepareLessons } from "../../authoring/prebuilt/prebuild-lessons";
+import { currentImage } from "../../image/store/current-image";
+import { buildImage, whileImageStays, type BuildRequest } from "../../image/builder/pipeline";
+import type { Reporter } from "../../image/builder/stage-runner/reporter";
 import { ownLessons } from "./own-lessons";
 
 export type Job = ({ kind: "image"; request: BuildRequest } | { kind: "checkpoints"; lessons: readonly string[] }) & {

@@ -2,12 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { packsOfLesson } from "../../authoring/lesson-packs";
-import { preparedName } from "../../authoring/prepared/name";
-import { DrydockError } from "../../base/errors";
-import type { BuiltImage } from "../../host/current-image";
-import { kindOf, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/registry";
-import type { Lesson } from "../../lesson/lesson";
-import { clusterPlaygrounds } from "../../lesson/playground";
+import { preparedName } from "../../authoring/prebuilt/name";
+import { DrydockError } from "../../shared/errors";
+import type { BuiltImage } from "../../image/store/current-image";
+import { kindOf, LARGE_KINDS, type LargeKind } from "../../course/format/cluster/registry";
+import type { Lesson } from "../../course/format/lesson";
+import { clusterPlaygrounds } from "../../course/format/playground";
 import { preparedPath } from "../../machine/machine";
 import type { Builder, Building } from "./builder";
 

@@ -1,6 +1,6 @@
 /** For a headless guest: builds a pack when a request needs it. */
-import { currentImage, type BuiltImage } from "../../host/current-image";
-import { notBuilt, type UnbuiltPack } from "../../internet/packs/unbuilt";
+import { currentImage, type BuiltImage } from "../../image/store/current-image";
+import { notBuilt, type UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
 import { canAddPacks, withBuilder } from "./builder";
 import { isFixed, lacksPacks } from "./fixed-image";
 

@@ -1,10 +1,10 @@
 /** The packs and the large clusters' checkpoints that a server builds: when a student asks, and in the background. */
-import { aboutTime } from "../../base/estimate";
-import { checkpointPack, type PackStatus } from "../../base/pack-status";
-import { currentImage, type BuiltImage } from "../../host/current-image";
-import { packs } from "../../image-builder/packs/list";
-import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../lesson/cluster/registry";
-import type { ServedPacks } from "../../server/pack-routes";
+import { aboutTime } from "../../shared/text/estimate";
+import { checkpointPack, type PackStatus } from "../../shared/domain/pack-status";
+import { currentImage, type BuiltImage } from "../../image/store/current-image";
+import { packs } from "../../image/builder/packs/list";
+import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../course/format/cluster/registry";
+import type { ServedPacks } from "../../hosting/server/pack-routes";
 import type { BuildView } from "./build-view";
 import type { Builder } from "./builder";
 import { checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";

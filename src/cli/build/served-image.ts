@@ -1,10 +1,10 @@
 /** The image as a server has it: always the current one, with earlier bases, and packs built while it runs. */
-import { IMAGE_PACK } from "../../base/pack-status";
-import { currentImage } from "../../host/current-image";
-import { storedImages } from "../../host/stored-images";
-import { servedNotices } from "../../licenses/notices";
-import type { ServedPacks } from "../../server/pack-routes";
-import type { ServerOptions } from "../../server/server";
+import { IMAGE_PACK } from "../../shared/domain/pack-status";
+import { currentImage } from "../../image/store/current-image";
+import { storedImages } from "../../image/store/stored-images";
+import { servedNotices } from "../../image/licenses/notices";
+import type { ServedPacks } from "../../hosting/server/pack-routes";
+import type { ServerOptions } from "../../hosting/server/server";
 import { BuildView } from "./build-view";
 import { canAddPacks, type Builder } from "./builder";
 import { CoreBuild, type InstallTools } from "./core-build";

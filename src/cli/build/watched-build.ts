@@ -1,7 +1,7 @@
 /** One build of a server, as those who wait for it see it: what it does now, in words, and how long it still takes. */
-import type { RunningStage } from "../../image-builder/progress/running-stages";
-import type { Reporter, StageReport } from "../../image-builder/workshop/reporter";
-import { stageWords, withCount } from "../../image-builder/workshop/stage-words";
+import type { RunningStage } from "../../image/builder/progress/running-stages";
+import type { Reporter, StageReport } from "../../image/builder/stage-runner/reporter";
+import { stageWords, withCount } from "../../image/builder/stage-runner/stage-words";
 
 export interface BuildListener {
     /** The cache does not have everything: a stage has begun, or the builder has something to say. */

@@ -1,9 +1,9 @@
 /** The process that builds. It exits when its standard input closes: under sudo, its parent cannot signal it. */
 import { constants, setPriority } from "node:os";
 import { createInterface } from "node:readline";
-import { asDrydockError, messageOf } from "../../base/errors";
-import { interrupted } from "../../host/interrupted";
-import type { Reporter } from "../../image-builder/workshop/reporter";
+import { asDrydockError, messageOf } from "../../shared/errors";
+import { interrupted } from "../../shared/node/interrupted";
+import type { Reporter } from "../../image/builder/stage-runner/reporter";
 import { runJob, type JobEvent, type ToWorker } from "./jobs";
 
 console.log = console.error; // standard output carries the messages

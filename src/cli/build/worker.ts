@@ -1,9 +1,9 @@
 import { spawn, type ChildProcessByStdio } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
-import { DrydockError } from "../../base/errors";
-import { root } from "../../host/project";
-import type { Reporter, StageReport } from "../../image-builder/workshop/reporter";
+import { DrydockError } from "../../shared/errors";
+import { root } from "../../shared/node/project";
+import type { Reporter, StageReport } from "../../image/builder/stage-runner/reporter";
 import type { FromWorker, Job, JobEvent, ToWorker } from "./jobs";
 
 const AGAIN = "Run the command again; finished stages are not built again.";

@@ -1,2 +1,2 @@
 /** The emulator in the page. The entry chunk loads it. */
-export { createBrowserMachine } from "../../vm/browser-machine";
+export { createBrowserMachine } from "../v86/browser-machine";

@@ -1,4 +1,4 @@
-import { toHex } from "../../base/bytes";
+import { toHex } from "../../shared/bytes/bytes";
 
 /** Bytes of a chunk's hash in the table: the first half of its sha256. */
 export const HASH_BYTES = 16;

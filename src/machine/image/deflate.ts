@@ -1,4 +1,4 @@
-import { readAll, type Bytes } from "../../base/bytes";
+import { readAll, type Bytes } from "../../shared/bytes/bytes";
 
 const FORMAT = "deflate-raw";
 

@@ -1,5 +1,5 @@
 /** Finds the base that a checkpoint names, among those that a site serves. */
-import { DrydockError } from "../../base/errors";
+import { DrydockError } from "../../shared/errors";
 import { pointOfOtherImage } from "../errors";
 import { onBase } from "./bare-base";
 import type { ImageManifest } from "./image";

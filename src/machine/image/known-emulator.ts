@@ -2,7 +2,7 @@
  * The one emulator that this version runs. Its script runs in the page's own origin, and it comes with the image, which
  * people copy from elsewhere. So an image whose emulator has other hashes is refused before any of it runs.
  */
-import { DrydockError } from "../../base/errors";
+import { DrydockError } from "../../shared/errors";
 import type { ImageManifest } from "./image";
 
 /**

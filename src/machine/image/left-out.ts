@@ -3,7 +3,7 @@
  * files, but root may list and read them. So the folders among them come from one small file, and every other block reads
  * as a line that says why.
  */
-import { encodeText, type Bytes } from "../../base/bytes";
+import { encodeText, type Bytes } from "../../shared/bytes/bytes";
 import type { LeftOutChunks } from "./image";
 import { inflate } from "./deflate";
 

@@ -1,8 +1,8 @@
 /** Fetches whole files of an image, checks their size and hash, and reports progress. */
-import { within } from "../../base/abort";
-import { toHex, type Bytes } from "../../base/bytes";
-import { DrydockError, isAbort } from "../../base/errors";
-import { joinParts } from "../../base/split-file";
+import { within } from "../../shared/async/abort";
+import { toHex, type Bytes } from "../../shared/bytes/bytes";
+import { DrydockError, isAbort } from "../../shared/errors";
+import { joinParts } from "../../shared/bytes/split-file";
 import { basePath } from "./base";
 import { sha256 } from "./digest";
 import { damaged, unreachable, wrongFormat } from "../errors";

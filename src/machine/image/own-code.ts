@@ -1,5 +1,5 @@
 /** A cluster's prebuilt checkpoint has precompiled code of its own, in a folder beside it. */
-import { CLUSTER_KINDS } from "../../base/cluster-kinds";
+import { CLUSTER_KINDS } from "../../shared/domain/cluster-kinds";
 
 const CLUSTER_CHECKPOINT = new RegExp(`^prepared/cluster-(${CLUSTER_KINDS.join("|")})-[0-9a-f]+\\.point$`);
 

@@ -1,6 +1,6 @@
 import { ZSTDDecoder } from "zstddec";
 import { ZSTDDecoder as StreamDecoder } from "zstddec/stream";
-import type { Bytes } from "../../base/bytes";
+import type { Bytes } from "../../shared/bytes/bytes";
 
 /** Bytes of input given to the streaming decoder at a time, so that its WebAssembly memory stays small. */
 const PIECE_BYTES = 1 << 20;

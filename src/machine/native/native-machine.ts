@@ -9,8 +9,8 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { Duplex as NodeDuplex } from "node:stream";
 import { fileURLToPath } from "node:url";
-import type { Duplex } from "../../base/duplex";
-import { DrydockError } from "../../base/errors";
+import type { Duplex } from "../../shared/bytes/duplex";
+import { DrydockError } from "../../shared/errors";
 import { notRunning } from "../errors";
 import type { Machine, StartedFrom } from "../machine";
 import { MachineLifecycle } from "../lifecycle";

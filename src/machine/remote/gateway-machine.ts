@@ -1,10 +1,10 @@
 /** A guest on a server, reached through the gateway's WebSocket. A dropped connection is a stall, not a failure. */
-import { delay } from "../../base/abort";
-import { toHex, type Bytes } from "../../base/bytes";
-import { deferred } from "../../base/deferred";
-import type { Duplex } from "../../base/duplex";
-import { DrydockError } from "../../base/errors";
-import { Signal } from "../../base/store";
+import { delay } from "../../shared/async/abort";
+import { toHex, type Bytes } from "../../shared/bytes/bytes";
+import { deferred } from "../../shared/async/deferred";
+import type { Duplex } from "../../shared/bytes/duplex";
+import { DrydockError } from "../../shared/errors";
+import { Signal } from "../../shared/state/store";
 import { MachineLifecycle } from "../lifecycle";
 import type { Machine, StartedFrom } from "../machine";
 import { fromWireError } from "../wire-error";

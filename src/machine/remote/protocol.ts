@@ -1,6 +1,6 @@
 /** Between a page and the gateway, over one WebSocket: binary messages are the agent's stream, text messages are these. */
 import * as v from "valibot";
-import type { Bytes } from "../../base/bytes";
+import type { Bytes } from "../../shared/bytes/bytes";
 import type { WireError } from "../wire-error";
 import type { Acknowledgement } from "./resumable-stream";
 

@@ -2,9 +2,9 @@
  * One end of a byte stream that outlasts its connections. Each end keeps what the other has not acknowledged, and sends
  * the missing part again on the next connection. So the agent's session never notices a dropped one.
  */
-import type { Bytes } from "../../base/bytes";
-import type { Duplex } from "../../base/duplex";
-import { Signal } from "../../base/store";
+import type { Bytes } from "../../shared/bytes/bytes";
+import type { Duplex } from "../../shared/bytes/duplex";
+import { Signal } from "../../shared/state/store";
 
 /** Unacknowledged bytes at which a writer waits. WebSockets have no backpressure of their own. */
 export const WINDOW = 1 << 20;

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setUp } from "../../../src/cli/set-up";
-import { usage } from "../../../src/host/usage";
+import { usage } from "../../../src/shared/node/usage";
 import { realClass, smallClass, spawnClass, type ClassProcess } from "../../class/class-process";
 import { killWhileWriting } from "../../class/kills";
 import { bar, type Bar } from "../bars";

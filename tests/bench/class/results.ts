@@ -1,10 +1,10 @@
 /** Simulated students at work, and the time from each result's request to its message in the board's feed. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { messageOf } from "../../../src/base/errors";
-import { PRESENCE_SECONDS } from "../../../src/class/limits";
-import type { BoardLesson } from "../../../src/class/model";
-import type { RequestOf } from "../../../src/class/routes";
+import { messageOf } from "../../../src/shared/errors";
+import { PRESENCE_SECONDS } from "../../../src/classroom/api/limits";
+import type { BoardLesson } from "../../../src/classroom/api/model";
+import type { RequestOf } from "../../../src/classroom/api/routes";
 import {
     base64,
     failedCheck,

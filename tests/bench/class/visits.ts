@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { Agent, createServer, request, type IncomingHttpHeaders, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { pipeline } from "node:stream/promises";
-import { messageOf } from "../../../src/base/errors";
+import { messageOf } from "../../../src/shared/errors";
 import { CLASSROOM, openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { join, progressIn, type ClassAccess } from "../../class/students";

@@ -1,10 +1,10 @@
 /** `bench --clusters`. */
 import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { setUp } from "../../../src/cli/set-up";
-import { currentImage } from "../../../src/host/current-image";
-import { playgroundOf } from "../../../src/lesson/playground";
-import { ensurePage } from "../../../src/server/page";
-import { startServer } from "../../../src/server/server";
+import { currentImage } from "../../../src/image/store/current-image";
+import { playgroundOf } from "../../../src/course/format/playground";
+import { ensurePage } from "../../../src/hosting/server/page";
+import { startServer } from "../../../src/hosting/server/server";
 import { STEP_SHARE } from "../flags";
 import { clusterTable, type ClusterResult } from "./figures";
 import type { ClusterOptions } from "./options";

@@ -1,5 +1,5 @@
 /** The command line of `bench --clusters`. */
-import { usage } from "../../../src/host/usage";
+import { usage } from "../../../src/shared/node/usage";
 import { againstOf, readingOf } from "../flags";
 import { CLUSTERS, type Cluster } from "./scenarios";
 

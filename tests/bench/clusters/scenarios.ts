@@ -2,8 +2,8 @@
  * What is typed in each cluster's playground. A waiting command shares the one emulated CPU with what it waits for, so
  * none of them repeats `docker` or `kubectl`, which take seconds to start.
  */
-import type { ClusterKind } from "../../../src/base/cluster-kinds";
-import { playgroundId } from "../../../src/lesson/lesson-address";
+import type { ClusterKind } from "../../../src/shared/domain/cluster-kinds";
+import { playgroundId } from "../../../src/course/format/lesson-address";
 
 export type Cluster = Exclude<ClusterKind, "hosts">;
 

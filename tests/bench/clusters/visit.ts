@@ -1,7 +1,7 @@
 /** A first visit to a cluster's playground in Chromium, with the pauses of a student who reads. */
 import type { Page } from "playwright-core";
-import { until } from "../../../src/base/abort";
-import { DrydockError } from "../../../src/base/errors";
+import { until } from "../../../src/shared/async/abort";
+import { DrydockError } from "../../../src/shared/errors";
 import { openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { countBytes, visitOf } from "../browser";

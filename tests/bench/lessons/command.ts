@@ -1,9 +1,9 @@
 /** `bench --lessons`. */
 import { setUp } from "../../../src/cli/set-up";
-import { currentImage } from "../../../src/host/current-image";
-import { usage } from "../../../src/host/usage";
-import { ensurePage } from "../../../src/server/page";
-import { startServer } from "../../../src/server/server";
+import { currentImage } from "../../../src/image/store/current-image";
+import { usage } from "../../../src/shared/node/usage";
+import { ensurePage } from "../../../src/hosting/server/page";
+import { startServer } from "../../../src/hosting/server/server";
 import type { Bar } from "../bars";
 import { againstOf, readingOf } from "../flags";
 import { findQemu } from "../qemu";

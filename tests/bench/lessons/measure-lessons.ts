@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { BuiltImage } from "../../../src/host/current-image";
+import type { BuiltImage } from "../../../src/image/store/current-image";
 import { bar, type Bar } from "../bars";
 import { succeed } from "../measure";
 import { startQemu } from "../qemu";

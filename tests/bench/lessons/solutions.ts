@@ -1,10 +1,10 @@
 /** The lessons whose waits are added up, as commands that any version of Drydock and QEMU can run. */
 import { readLessons } from "../../../src/authoring/read-lessons";
-import { checkKinds } from "../../../src/checks/registry";
-import { filesOf, type FileContent } from "../../../src/lesson/file-tree";
-import type { Lesson } from "../../../src/lesson/lesson";
-import { parseCourse } from "../../../src/lesson/parse";
-import { solveActions } from "../../../src/lesson/solve-script";
+import { checkKinds } from "../../../src/course/checks/registry";
+import { filesOf, type FileContent } from "../../../src/course/format/file-tree";
+import type { Lesson } from "../../../src/course/format/lesson";
+import { parseCourse } from "../../../src/course/format/parse/parse";
+import { solveActions } from "../../../src/course/format/solve-script";
 import { succeed } from "../measure";
 import type { Runner } from "../runner";
 

@@ -2,7 +2,7 @@
 // @slow
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { boardLink } from "../../../src/class/codes";
+import { boardLink } from "../../../src/classroom/api/codes";
 import { openBrowser, type Browser } from "../../browser/chromium";
 import { progressIn, resume, type Joined } from "../../class/students";
 import { ClassRoom, LESSON, press, shows, violations } from "./class-room";

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { AxeResults } from "axe-core";
 import type { Page } from "playwright-core";
-import { checkKinds } from "../../../src/checks/registry";
-import { startClass, type ClassOptions, type RunningClass } from "../../../src/class-server/start";
-import { packCourse } from "../../../src/lesson/pack";
-import { ensurePage } from "../../../src/server/page";
+import { checkKinds } from "../../../src/course/checks/registry";
+import { startClass, type ClassOptions, type RunningClass } from "../../../src/classroom/server/start";
+import { packCourse } from "../../../src/course/format/packaging/pack-course";
+import { ensurePage } from "../../../src/hosting/server/page";
 import { CLASSROOM } from "../../browser/chromium";
 
 export const LESSON = "@tiny/basics/notes";

@@ -1,5 +1,5 @@
 /** A large class without browsers. What each student has done follows from their number. */
-import { randomToken } from "../../../src/class/codes";
+import { randomToken } from "../../../src/classroom/api/codes";
 import { base64, failedCheck, join, progressIn, typed, type ClassAccess, type Joined } from "../../class/students";
 import { LESSON } from "./class-room";
 

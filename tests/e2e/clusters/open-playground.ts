@@ -1,5 +1,5 @@
 import { expect, onTestFinished } from "vitest";
-import { currentImage } from "../../../src/host/current-image";
+import { currentImage } from "../../../src/image/store/current-image";
 import { scenarios, type Cluster } from "../../bench/clusters/scenarios";
 import { SLOW, Visit } from "../visit";
 

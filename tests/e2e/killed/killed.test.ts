@@ -1,6 +1,6 @@
 /**
  * The browser killed at random moments while it keeps machines, with its real private files. `DRYDOCK_KILLS=200` kills it
- * that often. What a power cut adds to this is in tests/unit/vm/kept/power-cut.test.ts.
+ * that often. What a power cut adds to this is in tests/unit/machine/v86/checkpoints/power-cut.test.ts.
  */
 // @slow
 import { spawn } from "node:child_process";
@@ -13,9 +13,9 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { build } from "vite";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { delay } from "../../../src/base/abort";
-import { Signal } from "../../../src/base/store";
-import { findProgram } from "../../../src/host/debian-packages";
+import { delay } from "../../../src/shared/async/abort";
+import { Signal } from "../../../src/shared/state/store";
+import { findProgram } from "../../../src/shared/node/debian-packages";
 import { QUIET } from "../../browser/chromium";
 
 const KILLS = Number(process.env.DRYDOCK_KILLS ?? 5);

@@ -1,10 +1,10 @@
 /** Keeps one point after the other, and reports each. First it reports what an earlier page has left, and whether it is whole. */
-import { browserKeeping } from "../../../src/vm/worker/browser-keeping";
-import { openPoints } from "../../../src/vm/kept/browser-points";
-import type { PackUse } from "../../../src/vm/kept/draft";
-import { KIND, sourceOf } from "../../../src/vm/kept/source";
-import type { StartWriter } from "../../../src/vm/worker/writer-link";
-import { Writers } from "../../../src/vm/writers";
+import { browserKeeping } from "../../../src/machine/v86/worker/checkpoint-storage";
+import { openPoints } from "../../../src/machine/v86/checkpoints/browser-checkpoints";
+import type { PackUse } from "../../../src/machine/v86/checkpoints/draft";
+import { KIND, sourceOf } from "../../../src/machine/v86/checkpoints/source";
+import type { StartWriter } from "../../../src/machine/v86/worker/writer-link";
+import { Writers } from "../../../src/machine/v86/writers";
 
 const PAGES = 300;
 const PAGE_BYTES = 4096;

@@ -2,7 +2,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 import { openBrowser } from "../../browser/chromium";
 import { LessonPage } from "../../browser/lesson-page";
 import { step } from "../../browser/step";

@@ -1,7 +1,7 @@
 /** A backup from one browser storage into another: localhost and the classroom's name are two origins. No VM is needed. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
-import { readBackup } from "../../../src/backup/backup-file";
+import { readBackup } from "../../../src/classroom/backup/backup-file";
 import { CLASSROOM, openBrowser } from "../../browser/chromium";
 import { OfflineDialog } from "../../browser/offline-dialog";
 import { Student } from "../../browser/student";

@@ -3,11 +3,11 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs"
 import { request as forward, type RequestListener } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { listen } from "../../../src/server/listen";
-import { buildOfflineWorker, writeOfflineWorker } from "../../../src/server/offline-build";
-import { ensurePage } from "../../../src/server/page";
-import { startServer } from "../../../src/server/server";
-import { writeIn, writeTinyImage } from "../../unit/offline/tiny-image";
+import { listen } from "../../../src/hosting/server/listen";
+import { buildOfflineWorker, writeOfflineWorker } from "../../../src/hosting/server/offline-build";
+import { ensurePage } from "../../../src/hosting/server/page";
+import { startServer } from "../../../src/hosting/server/server";
+import { writeIn, writeTinyImage } from "../../unit/web/offline/tiny-image";
 
 export class ChangingSite {
     /** Paths that reached the server, without the leading slash. */

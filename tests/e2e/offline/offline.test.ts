@@ -7,7 +7,7 @@ import { violations } from "../../browser/axe";
 import { openBrowser, type Browser } from "../../browser/chromium";
 import { OfflineDialog } from "../../browser/offline-dialog";
 import { step } from "../../browser/step";
-import { chunkOf, layerOf } from "../../unit/offline/tiny-image";
+import { chunkOf, layerOf } from "../../unit/web/offline/tiny-image";
 import { ChangingSite } from "./changing-site";
 
 const COUNTER = "Compose files: a counter in two containers";
@@ -119,7 +119,7 @@ test("a download is made, used offline, updated and removed", async () => {
             await old.getByRole("heading", { level: 1, name: COUNTER }).waitFor();
             await old.evaluate(() => (document.documentElement.dataset.build = "first, not reloaded"));
 
-            await site.newBuild("second", /^LabPane-/);
+            await site.newBuild("second", /^InspectorPane-/);
             site.newBase(["shared", "second"]);
             site.drops = path => path === chunkOf("second");
             site.asked = [];
@@ -145,7 +145,7 @@ test("a download is made, used offline, updated and removed", async () => {
             expect(await build()).toBe("second");
 
             await old.bringToFront();
-            const script = old.waitForResponse(/assets\/LabPane-.*\.js/);
+            const script = old.waitForResponse(/assets\/InspectorPane-.*\.js/);
             await old.getByRole("tab", { name: "Inspector" }).click();
             expect((await script).status()).toBe(200);
             expect(await build(old)).toBe("first, not reloaded");
@@ -154,7 +154,7 @@ test("a download is made, used offline, updated and removed", async () => {
     );
 
     await onlineStep("the old version's files go once no tab needs them", async () => {
-        const isOld = (path: string) => path === chunkOf("first") || path.startsWith("assets/LabPane-");
+        const isOld = (path: string) => path === chunkOf("first") || path.startsWith("assets/InspectorPane-");
         expect((await stored()).paths.filter(isOld)).not.toEqual([]);
         await load("#/course");
         await expect.poll(async () => (await stored()).paths.filter(isOld)).toEqual([]);

@@ -5,7 +5,7 @@
 import { createServer } from "node:http";
 import type { BrowserContext } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { BOOT } from "../../../src/preview/runner/boot";
+import { BOOT } from "../../../src/sandbox/preview/runner/boot";
 import { hostilePage, leavings, paths, type Targets, webRtcInFrame } from "./hostile-page";
 import { startEar } from "./listener";
 import { type Deployment, deployments, ELSEWHERE, listenOnLoopback, openStage, type Stage, stop } from "./stage";

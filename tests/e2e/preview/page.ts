@@ -1,9 +1,9 @@
 /** A page with nothing but a preview; the "guest" is a Node server to which the test's own server forwards requests. */
-import type { Bytes } from "../../../src/base/bytes";
-import { DrydockError } from "../../../src/base/errors";
-import type { AskGuest, DialGuest } from "../../../src/preview/ask";
-import type { PreviewBridge } from "../../../src/preview/bridge";
-import { openPreview } from "../../../src/preview/open";
+import type { Bytes } from "../../../src/shared/bytes/bytes";
+import { DrydockError } from "../../../src/shared/errors";
+import type { AskGuest, DialGuest } from "../../../src/sandbox/preview/ask";
+import type { PreviewBridge } from "../../../src/sandbox/preview/bridge";
+import { openPreview } from "../../../src/sandbox/preview/open";
 
 declare global {
     interface Window {

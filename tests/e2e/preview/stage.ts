@@ -6,11 +6,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { build } from "vite";
-import { root } from "../../../src/host/project";
-import { buildPreview, previewRunner } from "../../../src/server/preview-build";
-import { RUNNER_FILE } from "../../../src/server/preview-policy";
+import { root } from "../../../src/shared/node/project";
+import { buildPreview, previewRunner } from "../../../src/hosting/server/preview-build";
+import { RUNNER_FILE } from "../../../src/hosting/server/preview-policy";
 import { CLASSROOM, PARTITIONED, QUIET } from "../../browser/chromium";
-import { type RunningServer, startServer } from "../../../src/server/server";
+import { type RunningServer, startServer } from "../../../src/hosting/server/server";
 import { startGuests } from "./guest";
 import { type Listener, startProgram } from "./listener";
 

@@ -1,6 +1,6 @@
-import type { Program } from "../../../src/base/program-probe";
-import { ProgramWatch } from "../../../src/cluster/program-watch";
-import { createFaults } from "../../../src/faults/guest-faults";
+import type { Program } from "../../../src/shared/domain/program-probe";
+import { ProgramWatch } from "../../../src/sandbox/cluster-state/program-watch";
+import { createFaults } from "../../../src/sandbox/network-faults/guest-faults";
 import type { TestGuest } from "../test-guest";
 
 /** What the Cluster panel would get from each container of the program now. */

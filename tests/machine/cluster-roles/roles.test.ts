@@ -1,8 +1,8 @@
 // @tests-packs redis etcd nats
 /** The Cluster panel's roles, from the real servers. */
 import { afterEach, beforeAll, expect, test } from "vitest";
-import type { Program } from "../../../src/base/program-probe";
-import { etcd, nats, redis } from "../../../src/cluster/systems/roles";
+import type { Program } from "../../../src/shared/domain/program-probe";
+import { etcd, nats, redis } from "../../../src/sandbox/cluster-state/systems/roles";
 import { nativeIfPossible } from "../machine";
 import { useGuest } from "../test-guest";
 import { reports } from "./reports";

@@ -1,10 +1,10 @@
 /** What a pack's images promise before they run, read from their files: configuration, names, labels and layers. */
 import { beforeAll, describe, expect, test } from "vitest";
-import { CORE, packsOfImages, type Pack } from "../../../src/image-builder/packs/list";
-import { containerImages, nameOf } from "../../../src/image-builder/stages/container-images";
-import { BundledImages } from "../image-promises/bundled-image";
-import { configurations } from "../image-promises/configurations";
-import { documentedRefs } from "../image-promises/documented-images";
+import { CORE, packsOfImages, type Pack } from "../../../src/image/builder/packs/list";
+import { containerImages, nameOf } from "../../../src/image/builder/stages/container-images";
+import { BundledImages } from "../image-contracts/bundled-image";
+import { configurations } from "../image-contracts/configurations";
+import { documentedRefs } from "../image-contracts/documented-images";
 
 export function describeFiles({ name, images }: Pack): void {
     describe(`the files of ${name}`, () => {

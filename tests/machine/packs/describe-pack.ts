@@ -1,8 +1,8 @@
 /** The tests that every pack of container images gets: its files, its preloaded layers, and a smoke test in the VM. */
 import { beforeAll, describe, expect, test } from "vitest";
-import { packNamed } from "../../../src/image-builder/packs/list";
-import { BundledImages } from "../image-promises/bundled-image";
-import { once } from "../image-promises/promises";
+import { packNamed } from "../../../src/image/builder/packs/list";
+import { BundledImages } from "../image-contracts/bundled-image";
+import { once } from "../image-contracts/contracts";
 import { useGuest } from "../test-guest";
 import { describeFiles } from "./describe-files";
 import { pullPreloaded } from "./pulls";

@@ -2,9 +2,9 @@
 // @prebuilt playground/hdfs
 /** The image by itself, and the cluster that lessons start from. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { hdfs } from "../../../src/lesson/cluster/kinds/hdfs/roles";
-import { packNamed } from "../../../src/image-builder/packs/list";
-import { playgroundId } from "../../../src/lesson/lesson-address";
+import { hdfs } from "../../../src/course/format/cluster/kinds/hdfs/roles";
+import { packNamed } from "../../../src/image/builder/packs/list";
+import { playgroundId } from "../../../src/course/format/lesson-address";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";
 import { PATIENCE, testClocks, usePlayground } from "../playground";

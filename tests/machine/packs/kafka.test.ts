@@ -2,13 +2,13 @@
 // @prebuilt playground/kafka
 /** The image by itself, and the cluster that lessons start from. */
 import { describe, expect, onTestFinished, test } from "vitest";
-import { preparedName } from "../../../src/authoring/prepared/name";
-import { kafka } from "../../../src/lesson/cluster/kinds/kafka/roles";
-import { advanceClock } from "../../../src/guest/clock";
-import { openHeadless } from "../../../src/host/headless";
-import { packNamed } from "../../../src/image-builder/packs/list";
-import { playgroundId } from "../../../src/lesson/lesson-address";
-import { playgroundOf } from "../../../src/lesson/playground";
+import { preparedName } from "../../../src/authoring/prebuilt/name";
+import { kafka } from "../../../src/course/format/cluster/kinds/kafka/roles";
+import { advanceClock } from "../../../src/machine/guest/clock";
+import { openHeadless } from "../../../src/image/headless/headless";
+import { packNamed } from "../../../src/image/builder/packs/list";
+import { playgroundId } from "../../../src/course/format/lesson-address";
+import { playgroundOf } from "../../../src/course/format/playground";
 import { preparedPath } from "../../../src/machine/machine";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";

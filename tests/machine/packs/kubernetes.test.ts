@@ -3,10 +3,10 @@
 /** What lessons and students expect of the cluster. */
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
-import { checkKinds } from "../../../src/checks/registry";
-import { packNamed } from "../../../src/image-builder/packs/list";
-import type { Step } from "../../../src/lesson/lesson";
-import { playgroundId } from "../../../src/lesson/lesson-address";
+import { checkKinds } from "../../../src/course/checks/registry";
+import { packNamed } from "../../../src/image/builder/packs/list";
+import type { Step } from "../../../src/course/format/lesson";
+import { playgroundId } from "../../../src/course/format/lesson-address";
 import { usePlayground } from "../playground";
 import { describeFiles } from "./describe-files";
 

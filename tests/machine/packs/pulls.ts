@@ -1,6 +1,6 @@
 /** What a pull transfers. */
 import { expect } from "vitest";
-import { BundledImages } from "../image-promises/bundled-image";
+import { BundledImages } from "../image-contracts/bundled-image";
 import type { TestGuest } from "../test-guest";
 
 /** The digests of the image's layers that the guest has requested in the running test. */

@@ -2,8 +2,8 @@
 // @prebuilt playground/spark
 /** The image by itself, and the cluster that lessons start from. */
 import { describe, expect, test } from "vitest";
-import { packNamed } from "../../../src/image-builder/packs/list";
-import { playgroundId } from "../../../src/lesson/lesson-address";
+import { packNamed } from "../../../src/image/builder/packs/list";
+import { playgroundId } from "../../../src/course/format/lesson-address";
 import { nativeIfPossible } from "../machine";
 import { testClocks, usePlayground } from "../playground";
 import { useGuest } from "../test-guest";

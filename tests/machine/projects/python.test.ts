@@ -1,8 +1,8 @@
 // @tests-packs pip python-full postgres
 /** Python projects as they are written for other computers. */
 import { expect, test } from "vitest";
-import { readWishes } from "../../../src/image-builder/pins/lock";
-import { once } from "../image-promises/promises";
+import { readWishes } from "../../../src/image/builder/pins/lock";
+import { once } from "../image-contracts/contracts";
 import { nativeIfPossible } from "../machine";
 import { useGuest } from "../test-guest";
 

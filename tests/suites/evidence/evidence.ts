@@ -7,9 +7,9 @@ import { makePass, originOfRun, standingOf, type Standing } from "../../../src/a
 import type { PassRecords } from "../../../src/authoring/passes/records";
 import { followedPart, solvedPart } from "../../../src/authoring/passes/solved-part";
 import { usedBy } from "../../../src/authoring/passes/used";
-import { packNamed } from "../../../src/image-builder/packs/list";
-import type { Lesson } from "../../../src/lesson/lesson";
-import { playgroundOf } from "../../../src/lesson/playground";
+import { packNamed } from "../../../src/image/builder/packs/list";
+import type { Lesson } from "../../../src/course/format/lesson";
+import { playgroundOf } from "../../../src/course/format/playground";
 import { hasPassed, type Job, type Subject } from "../job";
 import type { Finished } from "../run-jobs";
 import type { Project } from "../selection/project";

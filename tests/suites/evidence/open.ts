@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { repositoryPins, sourceInputs } from "../../../src/authoring/passes/image-inputs";
 import { PassRecords } from "../../../src/authoring/passes/records";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 import { mergeBase } from "../selection/git";
 import type { Project } from "../selection/project";
 import { Evidence, type AllInputs } from "./evidence";

@@ -5,10 +5,10 @@ import type { codeInputs } from "../../../src/authoring/passes/code-inputs";
 import { ADDED_INPUT, imageInput, indexInput } from "../../../src/authoring/passes/image-inputs";
 import type { Inputs, Used } from "../../../src/authoring/passes/inputs";
 import { declaredBy } from "../../../src/authoring/passes/lesson-inputs";
-import { shortHash } from "../../../src/host/fingerprint/module";
-import { root } from "../../../src/host/project";
-import { ADDED_IMAGES, CORE, packNamed } from "../../../src/image-builder/packs/list";
-import type { Lesson } from "../../../src/lesson/lesson";
+import { shortHash } from "../../../src/image/fingerprint/module";
+import { root } from "../../../src/shared/node/project";
+import { ADDED_IMAGES, CORE, packNamed } from "../../../src/image/builder/packs/list";
+import type { Lesson } from "../../../src/course/format/lesson";
 import { Dependencies, isSource } from "../selection/dependencies";
 import { readText } from "../selection/project";
 import { inBrowser, type TestFile } from "../selection/test-files";
@@ -16,7 +16,7 @@ import { inBrowser, type TestFile } from "../selection/test-files";
 /** Runs write them. */
 const RECORDS = /\/(passes|durations)\.json$/;
 /** The page is built from these. */
-const PAGE = /^(src\/(?!cli\/|image-builder\/)|static\/|lessons\/(?!README\.md)|package-lock\.json|vite\.config\.ts)/;
+const PAGE = /^(src\/(?!cli\/|image\/builder\/)|static\/|lessons\/(?!README\.md)|package-lock\.json|vite\.config\.ts)/;
 
 export const hashOfContent = (paths: readonly string[]): string =>
     shortHash(

@@ -1,6 +1,6 @@
 /** The tests of the Go programs that run in the guest. */
 import { join } from "node:path";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 import type { JobContext, Outcome } from "../job";
 import { runProgram, type ProgramResult } from "../program";
 

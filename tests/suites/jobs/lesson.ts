@@ -2,7 +2,7 @@
 import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { runsForAlternatives } from "../../../src/authoring/passes/due";
 import type { RanIn } from "../../../src/authoring/passes/pass";
-import type { SolvedLesson } from "../../../src/authoring/solve-lesson";
+import type { SolvedLesson } from "../../../src/authoring/solve/solve-lesson";
 import type { Job, JobContext, Outcome } from "../job";
 import { runProgram, script, type ProgramResult } from "../program";
 import type { LessonEntry } from "../selection/project";

@@ -1,7 +1,7 @@
 /** What Drydock's own course promises about the work that a student does unaided. */
 import { blocksOf } from "../../../src/authoring/prose/blocks";
-import type { Lesson } from "../../../src/lesson/lesson";
-import { solveActions } from "../../../src/lesson/solve-script";
+import type { Lesson } from "../../../src/course/format/lesson";
+import { solveActions } from "../../../src/course/format/solve-script";
 
 export function stepsWithoutBlocks(lesson: Lesson): string[] {
     const blocks = blocksOf(lesson);

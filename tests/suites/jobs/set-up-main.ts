@@ -1,5 +1,5 @@
 /** The process of the setup job. Its argument is a `Needs` as JSON. */
-import { DrydockError, messageOf } from "../../../src/base/errors";
+import { DrydockError, messageOf } from "../../../src/shared/errors";
 import { setUp, type Needs } from "../../../src/cli/set-up";
 
 try {

@@ -1,7 +1,7 @@
 /** What the chosen jobs need: Debian packages first, then the image and the page as a job in the queue. */
 import { spawnSync } from "node:child_process";
 import { setUp, type Needs } from "../../../src/cli/set-up";
-import { findProgram, installDebianPackages } from "../../../src/host/debian-packages";
+import { findProgram, installDebianPackages } from "../../../src/shared/node/debian-packages";
 import type { Job, JobNeeds } from "../job";
 import { runCheck, script } from "../program";
 

@@ -1,7 +1,7 @@
 /** Which files ShellCheck reads. */
 import { closeSync, openSync, readFileSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 
 const SHEBANG = /^#!\s*\S*\/(?:(?:env|busybox)\s+(?:-\S+\s+)*)?(?:ba|da|a|k)?sh(?:\s|$)/;
 

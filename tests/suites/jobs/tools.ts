@@ -1,6 +1,6 @@
 /** The jobs that are neither test files nor lessons. Their `seconds` are guesses, used until a duration is recorded. */
 import { join } from "node:path";
-import { cacheFolder } from "../../../src/host/cache";
+import { cacheFolder } from "../../../src/shared/node/cache";
 import { runConformance } from "../conformance";
 import type { Job } from "../job";
 import { npmProgram, runCheck, script } from "../program";
@@ -58,7 +58,7 @@ export function toolJobs({ files: all, shellScripts, imageSources, changes }: Pr
     const formatted = some?.existing ?? all;
     const linted = some?.sources ?? all.filter(path => CODE.test(path));
     const scripts = shellScripts.filter(path => some?.paths.includes(path) ?? true);
-    const svelteCheck = ["--tsconfig", "src/app/tsconfig.json", "--fail-on-warnings", "--output", "human"];
+    const svelteCheck = ["--tsconfig", "src/web/app/tsconfig.json", "--fail-on-warnings", "--output", "human"];
     const prettier = [npmProgram("prettier"), "--check", "--ignore-unknown", "--log-level=warn"];
     const eslint = [npmProgram("eslint"), "--max-warnings=0", "--no-warn-ignored"];
     return [
@@ -104,7 +104,7 @@ export function toolJobs({ files: all, shellScripts, imageSources, changes }: Pr
         {
             // it reads the image if there is one, so it must not run while that is replaced
             job: { ...check("lint", "lint", 10, script("src/cli/main.ts", "lint")), after: [SETUP] },
-            affected: reaches("src/cli/lint.ts"),
+            affected: reaches("src/cli/commands/lint.ts"),
         },
     ];
 }

@@ -4,7 +4,7 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 import type { JobContext, Outcome } from "../job";
 import { npmProgram, runProgram, type ProgramResult } from "../program";
 import type { ProjectName } from "../projects";

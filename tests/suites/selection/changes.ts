@@ -17,7 +17,7 @@ export interface Changes {
 }
 
 const CONFIGURATION =
-    /^(package(-lock)?\.json|vite\.config\.ts|tests\/(suites\/(projects|unit-groups)|unit\/ui\/(set-up|equal-bytes))\.ts|eslint\.config\.js|\.prettier\w+(\.json)?)$|tsconfig[\w.]*\.json$/;
+    /^(package(-lock)?\.json|vite\.config\.ts|tests\/(suites\/(projects|unit-groups)|unit\/web\/ui\/(set-up|equal-bytes))\.ts|eslint\.config\.js|\.prettier\w+(\.json)?)$|tsconfig[\w.]*\.json$/;
 
 /** `files`: those that exist. */
 export function changesOf(paths: readonly string[], files: readonly string[], read: (path: string) => string): Changes {

@@ -3,7 +3,7 @@
  * such as `join(root, "vm-images/agent")`. When in doubt it finds too much.
  */
 import { dirname, join } from "node:path";
-import { resolveImport, scanImports } from "../../../src/host/fingerprint/imports";
+import { resolveImport, scanImports } from "../../../src/image/fingerprint/imports";
 
 export const isSource = (path: string): boolean => /\.(ts|svelte|m?js)$/.test(path);
 

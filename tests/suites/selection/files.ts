@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 
 export const GENERATED = /^(\.git|dist|coverage|tests\/output)$|(^|\/)node_modules$/;
 

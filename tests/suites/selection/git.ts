@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { DrydockError } from "../../../src/base/errors";
-import { root } from "../../../src/host/project";
+import { DrydockError } from "../../../src/shared/errors";
+import { root } from "../../../src/shared/node/project";
 
 const gitIn = (cwd: string, ...argv: string[]): string =>
     execFileSync("git", argv, { cwd, encoding: "utf8", stdio: "pipe" });

@@ -1,6 +1,6 @@
 /** Which jobs a run has, and why it leaves out the rest. */
 import { isContent, isOfVm } from "../../../src/authoring/passes/inputs";
-import { usage } from "../../../src/host/usage";
+import { usage } from "../../../src/shared/node/usage";
 import type { Evidence } from "../evidence/evidence";
 import type { Job, Omission } from "../job";
 import { isRepeatInVm, lessonJob, smokeJob } from "../jobs/lesson";

@@ -1,11 +1,11 @@
 /** The project's tests and lessons, read from the working tree. It reads no record, no pin and no built image. */
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { chooseWithHidden } from "../../../src/authoring/hidden-checks";
+import { chooseWithHidden } from "../../../src/authoring/solve/hidden-checks";
 import { lessonFolders, readLessons } from "../../../src/authoring/read-lessons";
-import type { ChosenLesson } from "../../../src/authoring/solve-choice";
-import { callerPath } from "../../../src/host/caller-path";
-import { root } from "../../../src/host/project";
+import type { ChosenLesson } from "../../../src/authoring/solve/solve-choice";
+import { callerPath } from "../../../src/shared/node/caller-path";
+import { root } from "../../../src/shared/node/project";
 import { imageSources, type ImageLinter } from "../jobs/image-linters/linters";
 import { exemptScripts, isShellScript } from "../jobs/shell-scripts";
 import type { TestOptions } from "../options";

@@ -1,7 +1,7 @@
 /** The test files, and what their comments say they need. */
 import { matchesGlob } from "node:path";
-import { DrydockError } from "../../../src/base/errors";
-import { packs as allPacks } from "../../../src/image-builder/packs/list";
+import { DrydockError } from "../../../src/shared/errors";
+import { packs as allPacks } from "../../../src/image/builder/packs/list";
 import { projectFiles, type ProjectName } from "../projects";
 
 export interface TestFile {

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { catalogue } from "../../../src/authoring/catalogue";
-import { root } from "../../../src/host/project";
-import { nameOf, offeredImages } from "../../../src/image-builder/stages/container-images";
+import { root } from "../../../src/shared/node/project";
+import { nameOf, offeredImages } from "../../../src/image/builder/stages/container-images";
 
 test("docs/catalogue.md is current; its first lines say how to generate it", async () => {
     expect(readFileSync(join(root, "docs/catalogue.md"), "utf8")).toBe(await catalogue());

@@ -3,11 +3,11 @@ import { dirname, join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { chooseFrom, inCourse, ownCourse, readCourse, readCourses } from "../../../src/authoring/course-folder";
 import { ServedCourses } from "../../../src/authoring/served-courses";
-import { lint } from "../../../src/cli/lint";
-import { start } from "../../../src/cli/start";
-import { checkKinds } from "../../../src/checks/registry";
-import { parseCourse } from "../../../src/lesson/parse";
-import { course as small } from "../lesson/fixture";
+import { lint } from "../../../src/cli/commands/lint";
+import { start } from "../../../src/cli/commands/start";
+import { checkKinds } from "../../../src/course/checks/registry";
+import { parseCourse } from "../../../src/course/format/parse/parse";
+import { course as small } from "../course/format/fixture";
 import { aboutMine, onDisk } from "./on-disk";
 
 const mine = (more = {}) => onDisk("lab", { "course.yaml": aboutMine, ...more });

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { course } from "../../../src/cli/course";
-import { readPackage } from "../../../src/lesson/course-package";
+import { course } from "../../../src/cli/commands/course";
+import { readPackage } from "../../../src/course/format/packaging/course-package";
 import { aboutMine, onDisk } from "./on-disk";
 
 beforeEach(() => {

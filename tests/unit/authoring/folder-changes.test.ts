@@ -2,7 +2,7 @@ import { renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "vitest";
 import { followChanges } from "../../../src/authoring/folder-changes";
-import { until } from "../../../src/base/abort";
+import { until } from "../../../src/shared/async/abort";
 import { onDisk } from "./on-disk";
 
 test("written, replaced and removed files are noticed; an end stops the look", async () => {

@@ -2,9 +2,9 @@ import { Ajv, type ValidateFunction } from "ajv";
 import { describe, expect, test } from "vitest";
 import { jsonSchemaOf, schemaNames, type SchemaName } from "../../../src/authoring/json-schema";
 import { readLessons } from "../../../src/authoring/read-lessons";
-import { checkKinds } from "../../../src/checks/registry";
-import { parseDocument } from "../../../src/lesson/document";
-import { YamlFile } from "../../../src/lesson/yaml-file";
+import { checkKinds } from "../../../src/course/checks/registry";
+import { parseDocument } from "../../../src/course/format/markdown/document";
+import { YamlFile } from "../../../src/course/format/yaml/yaml-file";
 
 const validator = (name: SchemaName): ValidateFunction => new Ajv().compile(jsonSchemaOf(name));
 const yaml = (text: string) => new YamlFile("test.yaml", text).value;

@@ -3,13 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { readCourse } from "../../../src/authoring/course-folder";
-import { PLACEHOLDER } from "../../../src/authoring/lint-placeholders";
-import { formatProblems, lintCourse } from "../../../src/authoring/lint";
+import { PLACEHOLDER } from "../../../src/authoring/lint/lint-placeholders";
+import { formatProblems, lintCourse } from "../../../src/authoring/lint/lint";
 import { newCourse, newLesson, newPart } from "../../../src/authoring/new/create";
 import { newStep } from "../../../src/authoring/new/step";
 import { titleOf } from "../../../src/authoring/new/texts";
-import { lintedKinds } from "../../../src/checks/authors/remarks";
-import { solveActions } from "../../../src/lesson/solve-script";
+import { lintedKinds } from "../../../src/course/checks/authors/remarks";
+import { solveActions } from "../../../src/course/format/solve-script";
 
 let home: string;
 let course: string;

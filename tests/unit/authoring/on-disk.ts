@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { FileContent } from "../../../src/lesson/file-tree";
-import { course } from "../lesson/fixture";
+import type { FileContent } from "../../../src/course/format/file-tree";
+import { course } from "../course/format/fixture";
 
 export const aboutMine = "id: my-course\ntitle: My course\nsummary: What it is.\n";
 

@@ -1,6 +1,6 @@
 /** What Drydock's own course promises beyond the linter's rules. */
 import { expect, test } from "vitest";
-import { chooseLessons } from "../../../src/authoring/solve-choice";
+import { chooseLessons } from "../../../src/authoring/solve/solve-choice";
 import { ownWorkProblems, stepsWithoutBlocks } from "../../suites/jobs/own-work";
 
 const lessons = (await chooseLessons([], [])).lessons.map(({ lesson }) => lesson);

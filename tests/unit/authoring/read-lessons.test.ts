@@ -3,12 +3,12 @@ import { readdirSync, readFileSync, symlinkSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { readCourse } from "../../../src/authoring/course-folder";
-import { chooseWithHidden } from "../../../src/authoring/hidden-checks";
+import { chooseWithHidden } from "../../../src/authoring/solve/hidden-checks";
 import { newStep } from "../../../src/authoring/new/step";
 import { ServedCourses } from "../../../src/authoring/served-courses";
-import { course as pack } from "../../../src/cli/course";
-import { lint } from "../../../src/cli/lint";
-import { edit, inWindows1252, realCourse, rename, SMALL, type Files } from "../lesson/saved";
+import { course as pack } from "../../../src/cli/commands/course";
+import { lint } from "../../../src/cli/commands/lint";
+import { edit, inWindows1252, realCourse, rename, SMALL, type Files } from "../course/format/saved";
 import { aboutMine, onDisk } from "./on-disk";
 
 const LESSON = "02-images/01-small";

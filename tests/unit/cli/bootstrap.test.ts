@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { satisfies } from "semver";
 import { afterAll, expect, test } from "vitest";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 
 interface Package {
     version?: string;
@@ -27,7 +27,7 @@ test("`engines` allows exactly the versions that every locked package accepts", 
 const clone = mkdtempSync(join(tmpdir(), "drydock-bootstrap-"));
 afterAll(() => rmSync(clone, { recursive: true }));
 
-const SCRIPTS = ["src/cli/bootstrap.mjs", "src/host/build-host.mjs"];
+const SCRIPTS = ["src/cli/bootstrap.mjs", "src/shared/node/build-host.mjs"];
 
 interface Computer {
     node?: string;

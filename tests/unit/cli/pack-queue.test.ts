@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { deferred } from "../../../src/base/deferred";
-import { DrydockError } from "../../../src/base/errors";
+import { deferred } from "../../../src/shared/async/deferred";
+import { DrydockError } from "../../../src/shared/errors";
 import { PackQueue, RETRY_AFTER } from "../../../src/cli/build/pack-queue";
 
 /** A queue whose builds end when the test says so. */

@@ -21,7 +21,7 @@ import { PassThrough } from "node:stream";
 import { build } from "esbuild";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { printCommandAs, typedCommand } from "../../../src/cli/command-name";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 
 const top = mkdtempSync(join(tmpdir(), "drydock-package-"));
 const [source, installed, work] = [join(top, "source"), join(top, "node_modules/drydock"), join(top, "my work")];
@@ -66,12 +66,12 @@ test("has the page, and every file that the image's id and the lessons depend on
 test("declares every package that a command or its threads import, however late", async () => {
     const mains = filesIn(join(installed, "src")).filter(path => /src\/(cli\/main|.*-main)\.ts$/.test(path));
     const { metafile } = await build({
-        entryPoints: [...mains, join(installed, "src/vm/node/worker-entry.mjs")],
+        entryPoints: [...mains, join(installed, "src/machine/v86/node/worker-entry.mjs")],
         absWorkingDir: installed,
         tsconfigRaw: {},
         bundle: true,
         packages: "external",
-        external: ["../server/develop"], // `serve --dev` needs a checkout
+        external: ["../../hosting/server/develop"], // `serve --dev` needs a checkout
         platform: "node",
         format: "esm",
         outdir: "out",

@@ -3,23 +3,23 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { preparedName } from "../../../src/authoring/prepared/name";
-import { deferred } from "../../../src/base/deferred";
-import { DrydockError } from "../../../src/base/errors";
+import { preparedName } from "../../../src/authoring/prebuilt/name";
+import { deferred } from "../../../src/shared/async/deferred";
+import { DrydockError } from "../../../src/shared/errors";
 import type { InstallTools } from "../../../src/cli/build/core-build";
 import { backgroundPacks } from "../../../src/cli/build/costs";
 import { usesLargeCheckpoint } from "../../../src/cli/build/large-checkpoints";
 import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { openServedImage } from "../../../src/cli/build/served-image";
-import type { BuiltImage } from "../../../src/host/current-image";
-import type { BuildRequest } from "../../../src/image-builder/pipeline";
-import type { Reporter } from "../../../src/image-builder/workshop/reporter";
-import { playgroundId } from "../../../src/lesson/lesson-address";
-import { playgroundOf } from "../../../src/lesson/playground";
+import type { BuiltImage } from "../../../src/image/store/current-image";
+import type { BuildRequest } from "../../../src/image/builder/pipeline";
+import type { Reporter } from "../../../src/image/builder/stage-runner/reporter";
+import { playgroundId } from "../../../src/course/format/lesson-address";
+import { playgroundOf } from "../../../src/course/format/playground";
 import { preparedPath } from "../../../src/machine/machine";
 
 const current = vi.hoisted(() => ({ folder: "", manifest: { packs: [] as { name: string }[] } }));
-vi.mock("../../../src/host/current-image", () => ({ currentImage: async () => structuredClone(current) }));
+vi.mock("../../../src/image/store/current-image", () => ({ currentImage: async () => structuredClone(current) }));
 vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => true }));
 // reading the course takes seconds
 vi.mock(import("../../../src/cli/build/own-lessons"), async original => {

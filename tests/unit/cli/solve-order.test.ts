@@ -1,10 +1,10 @@
 import { setTimeout } from "node:timers/promises";
 import { expect, test, vi } from "vitest";
-import { solveLesson } from "../../../src/authoring/solve-lesson";
-import { resultsOf } from "../../../src/authoring/solve-run";
-import { solve } from "../../../src/cli/solve";
+import { solveLesson } from "../../../src/authoring/solve/solve-lesson";
+import { resultsOf } from "../../../src/authoring/solve/solve-run";
+import { solve } from "../../../src/cli/commands/solve";
 
-vi.mock("../../../src/authoring/solve-lesson");
+vi.mock("../../../src/authoring/solve/solve-lesson");
 vi.mock("../../../src/cli/set-up");
 
 test("a lesson is finished before the next one gets the VM", async () => {

@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { BuildStatus } from "../../../src/cli/build/build-status";
-import { status } from "../../../src/cli/status";
-import { makeCurrent } from "../../../src/host/current-image";
-import { noteOrigin } from "../../../src/host/image-origin";
-import { tryBuildLock } from "../../../src/image-builder/workshop/build-lock";
+import { status } from "../../../src/cli/commands/status";
+import { makeCurrent } from "../../../src/image/store/current-image";
+import { noteOrigin } from "../../../src/image/store/image-origin";
+import { tryBuildLock } from "../../../src/image/builder/stage-runner/build-lock";
 import { IMAGE_FORMAT } from "../../../src/machine/image/image";
 
 const host = vi.hoisted(() => ({ isUpToDate: true }));

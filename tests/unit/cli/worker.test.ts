@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import type { Job } from "../../../src/cli/build/jobs";
 import { Worker } from "../../../src/cli/build/worker";
-import { silentReporter } from "../../../src/image-builder/workshop/reporter";
+import { silentReporter } from "../../../src/image/builder/stage-runner/reporter";
 
 const job: Job = { kind: "checkpoints", lessons: [], background: false };
 

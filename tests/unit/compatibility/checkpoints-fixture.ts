@@ -3,9 +3,9 @@
  * `FakeGuest` on an image with the id "image", with texts of `writePageMemory`; `writeNote` the value for localStorage.
  * saved.json also has the hash of each guest as it was saved. Never write them again with later code.
  */
-import { decodeText, fromBase64, type Bytes } from "../../../src/base/bytes";
-import { MemoryPointFiles } from "../../../src/vm/kept/point-files";
-import { PointStore } from "../../../src/vm/kept/point-store";
+import { decodeText, fromBase64, type Bytes } from "../../../src/shared/bytes/bytes";
+import { MemoryPointFiles } from "../../../src/machine/v86/checkpoints/checkpoint-files";
+import { PointStore } from "../../../src/machine/v86/checkpoints/checkpoint-store";
 
 const FOLDER = "./checkpoints-318b8ed/";
 

@@ -1,15 +1,15 @@
 /** Checkpoints that release 318b8ed stored still resume. What the page added to them is in page/checkpoints.test.ts. */
 import { describe, expect, test, vi } from "vitest";
-import { decodeText } from "../../../src/base/bytes";
+import { decodeText } from "../../../src/shared/bytes/bytes";
 import { baseIdOf } from "../../../src/machine/image/base";
-import { MemoryPointFiles } from "../../../src/vm/kept/point-files";
-import { PointStore } from "../../../src/vm/kept/point-store";
-import { unseal } from "../../../src/vm/kept/sealed";
-import { refuseLaterBuild, refuseOtherDisk } from "../../../src/vm/kept/version-1-base";
-import { loadPrepared, preparedFor } from "../../../src/vm/worker/prepared-state";
-import { BASE, randomNumbers } from "../vm/fake-image";
-import { manifest } from "../vm/fake-manifest";
-import { FakeGuest } from "../vm/kept/fake-guest";
+import { MemoryPointFiles } from "../../../src/machine/v86/checkpoints/checkpoint-files";
+import { PointStore } from "../../../src/machine/v86/checkpoints/checkpoint-store";
+import { unseal } from "../../../src/machine/v86/checkpoints/sealed";
+import { refuseLaterBuild, refuseOtherDisk } from "../../../src/machine/v86/checkpoints/version-1-base";
+import { loadPrepared, preparedFor } from "../../../src/machine/v86/worker/prebuilt-checkpoint";
+import { BASE, randomNumbers } from "../machine/v86/fake-image";
+import { manifest } from "../machine/v86/fake-manifest";
+import { FakeGuest } from "../machine/v86/checkpoints/fake-guest";
 import { fixture, saved, stored } from "./checkpoints-fixture";
 
 const { step, latest } = saved;

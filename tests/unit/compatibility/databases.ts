@@ -1,6 +1,6 @@
 /** The browser's databases as JSON, and back: fixtures hold what a release's own code has stored. */
 import { openDB, type IDBPDatabase } from "idb";
-import { fromBase64, toBase64 } from "../../../src/base/bytes";
+import { fromBase64, toBase64 } from "../../../src/shared/bytes/bytes";
 
 interface StoreDump {
     keyPath: string | string[] | null;

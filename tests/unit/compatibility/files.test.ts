@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { readLessons } from "../../../src/authoring/read-lessons";
-import { readBundleLock } from "../../../src/image-builder/pins/bundle-lock";
-import { readLock } from "../../../src/image-builder/pins/lock";
-import { readPackage } from "../../../src/lesson/course-package";
+import { readBundleLock } from "../../../src/image/builder/pins/bundle-lock";
+import { readLock } from "../../../src/image/builder/pins/lock";
+import { readPackage } from "../../../src/course/format/packaging/course-package";
 import { parseManifest } from "../../../src/machine/image/manifest";
 import { fixture, releasesWith } from "./releases";
 

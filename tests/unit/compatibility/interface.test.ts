@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, describe, expect, test } from "vitest";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 import { fixture, releasesWith } from "./releases";
 
 type Facts = Record<string, string[]>;

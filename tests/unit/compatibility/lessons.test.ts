@@ -1,14 +1,14 @@
 import { describe, expect, test, vi } from "vitest";
-import { formatProblems, lintCourse } from "../../../src/authoring/lint";
+import { formatProblems, lintCourse } from "../../../src/authoring/lint/lint";
 import { readLessons } from "../../../src/authoring/read-lessons";
-import { checkKinds } from "../../../src/checks/registry";
-import { lintedKinds } from "../../../src/checks/authors/remarks";
-import { lint } from "../../../src/cli/lint";
-import type { Lesson } from "../../../src/lesson/lesson";
-import { lessonPath } from "../../../src/lesson/lesson-address";
-import { packCourse, unpackLesson } from "../../../src/lesson/pack";
-import { readPacked } from "../../../src/lesson/packed";
-import { check } from "../checks/fakes";
+import { checkKinds } from "../../../src/course/checks/registry";
+import { lintedKinds } from "../../../src/course/checks/authors/remarks";
+import { lint } from "../../../src/cli/commands/lint";
+import type { Lesson } from "../../../src/course/format/lesson";
+import { lessonPath } from "../../../src/course/format/lesson-address";
+import { packCourse, unpackLesson } from "../../../src/course/format/packaging/pack-course";
+import { readPacked } from "../../../src/course/format/packaging/packed-course";
+import { check } from "../course/checks/fakes";
 import { fixture, releasesWith } from "./releases";
 
 const images = ["busybox:latest", "hello-world:latest", "python:3.13-slim", "debian:trixie-slim"];

@@ -7,8 +7,8 @@ import { afterAll, expect, onTestFinished, test } from "vitest";
 import { codeInputs } from "../../../src/authoring/passes/code-inputs";
 import { repositoryPins, sourceInputs } from "../../../src/authoring/passes/image-inputs";
 import { PassRecords } from "../../../src/authoring/passes/records";
-import { root } from "../../../src/host/project";
-import type { Touched } from "../../../src/host/trace/trace";
+import { root } from "../../../src/shared/node/project";
+import type { Touched } from "../../../src/image/trace/trace";
 import { copyProject } from "../../suites/copy-project";
 import { Evidence, type AllInputs } from "../../suites/evidence/evidence";
 import { statusOf } from "../../suites/evidence/status";
@@ -74,9 +74,9 @@ test("the Python image affects what uses it and no JVM; comments, sentences and 
         inputsWith(
             ["vm-images/hub/python/Dockerfile", /$/, "ENV CHANGED=1\n"],
             ["vm-images/image.lock.json", /"date": "\d{4}/, '"date": "2001'],
-            ["src/agent/yamux.ts", /^/, "// A comment.\n"],
-            ["src/image-builder/stages/kernel.ts", "apt downloaded no kernel source.", "No source."],
-            ["src/checks/kinds/container/state.ts", /`The container /, "`Your container "],
+            ["src/machine/agent/yamux.ts", /^/, "// A comment.\n"],
+            ["src/image/builder/stages/kernel.ts", "apt downloaded no kernel source.", "No source."],
+            ["src/course/checks/kinds/container/state.ts", /`The container /, "`Your container "],
         ),
     );
     const [flask, lifecycle] = [
@@ -104,7 +104,7 @@ test("the Python image affects what uses it and no JVM; comments, sentences and 
 
 test("v86's patch affects every lesson in the VM, and none that runs natively", LONG, () => {
     const { evidence, lessons } = withoutRecords(
-        inputsWith(["src/vm/image/patch-emulator.ts", /$/, "Math.random();\n"]),
+        inputsWith(["src/machine/v86/image/patch-emulator.ts", /$/, "Math.random();\n"]),
     );
     for (const lesson of lessons) {
         expect(evidence.changesOf(lessonJob(lesson, "vm"))).toContain("VM emulator");

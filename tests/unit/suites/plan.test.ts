@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Standing } from "../../../src/authoring/passes/pass";
-import { parseCourse } from "../../../src/lesson/parse";
+import { parseCourse } from "../../../src/course/format/parse/parse";
 import { imageSources } from "../../suites/jobs/image-linters/linters";
 import { buildNeeds, withSetup } from "../../suites/jobs/set-up";
 import { testOptions } from "../../suites/options";
@@ -8,7 +8,7 @@ import { changesOf } from "../../suites/selection/changes";
 import { planRun, SMOKE_LESSONS, type Known, type Plan } from "../../suites/selection/plan";
 import type { LessonEntry } from "../../suites/selection/project";
 import type { TestFile } from "../../suites/selection/test-files";
-import { course, kinds } from "../lesson/fixture";
+import { course, kinds } from "../course/format/fixture";
 
 const file = (project: TestFile["project"], name: string, more: Partial<TestFile> = {}): TestFile => ({
     path: `tests/${project}/${name}.test.ts`,
@@ -141,12 +141,12 @@ describe("--all", () => {
 describe("--due", () => {
     const evidence = known({
         [CORE!]: NONE,
-        [PHP!]: stale("code src/agent", "code src/docker"),
+        [PHP!]: stale("code src/machine/agent", "code src/machine/docker"),
         [GCC!]: stale("image gcc"),
         [LONG!]: stale("page"),
-        [`${SMOKE} in the VM`]: stale("VM emulator", "code src/agent", "VM code", "VM snapshot"),
-        "a/plain": stale("the lesson", "code src/agent"),
-        "a/plain in the VM": stale("the lesson", "code src/agent"),
+        [`${SMOKE} in the VM`]: stale("VM emulator", "code src/machine/agent", "VM code", "VM snapshot"),
+        "a/plain": stale("the lesson", "code src/machine/agent"),
+        "a/plain in the VM": stale("the lesson", "code src/machine/agent"),
     });
 
     test("runs the slow jobs without a valid pass, the most affected first", () => {
@@ -181,7 +181,7 @@ describe("--changed", () => {
     });
 
     test("runs slow jobs too, unless they have passed with the change", () => {
-        expect(withGuest(plan("--changed", known({ [GCC!]: VALID }, NONE, ["code src/agent"])))).toEqual([
+        expect(withGuest(plan("--changed", known({ [GCC!]: VALID }, NONE, ["code src/machine/agent"])))).toEqual([
             ...[CORE, PHP, PAGE, LONG, SWARM],
             ...[`${SMOKE}, once in the VM`, SMOKE, "a/plain", "a/pods in the VM"],
         ]);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
-import { root } from "../../../src/host/project";
+import { root } from "../../../src/shared/node/project";
 import type { Job } from "../../suites/job";
 import { goOutcome } from "../../suites/jobs/go";
 import { solveOutcome } from "../../suites/jobs/lesson";

@@ -1,18 +1,18 @@
 /** Checkpoints as files, for the build and for sites. */
 import { readFile } from "node:fs/promises";
-import { concatBytes, type Bytes } from "../../../base/bytes";
-import { PAGE_BYTES } from "../../../vm/image/saved-state";
-import { DISK_ENTRY } from "../../../vm/kept/draft";
-import { exportFiles, importFiles } from "../../../vm/kept/exported";
-import { STATE } from "../../../vm/kept/open-point";
-import { packPages, ZSTD_PART_PAGES } from "../../../vm/kept/pack";
-import { PACK } from "../../../vm/kept/point-scan";
-import { PointStore } from "../../../vm/kept/point-store";
-import { seal } from "../../../vm/kept/sealed";
-import { KIND, kindOf, numberOf } from "../../../vm/kept/source";
-import { readState } from "../../../vm/kept/state-file";
-import { readPack } from "../../../vm/kept/stored-pages";
-import { FolderFiles } from "../../../vm/node/folder-files";
+import { concatBytes, type Bytes } from "../../../shared/bytes/bytes";
+import { PAGE_BYTES } from "../../v86/image/saved-state";
+import { DISK_ENTRY } from "../../v86/checkpoints/draft";
+import { exportFiles, importFiles } from "../../v86/checkpoints/exported";
+import { STATE } from "../../v86/checkpoints/open-checkpoint";
+import { packPages, ZSTD_PART_PAGES } from "../../v86/checkpoints/page-pack";
+import { PACK } from "../../v86/checkpoints/checkpoint-scan";
+import { PointStore } from "../../v86/checkpoints/checkpoint-store";
+import { seal } from "../../v86/checkpoints/sealed";
+import { KIND, kindOf, numberOf } from "../../v86/checkpoints/source";
+import { readState } from "../../v86/checkpoints/state-file";
+import { readPack } from "../../v86/checkpoints/stored-pages";
+import { FolderFiles } from "../../v86/node/folder-files";
 
 /** `folder`: the machine's `pointsFolder`. */
 export const exportCheckpoint = (folder: string, id: string): Promise<Blob> =>

@@ -1,2 +1,2 @@
 /** For the build: v86 with Drydock's changes. */
-export { writePatchedEmulator } from "../../../vm/node/patch-emulator";
+export { writePatchedEmulator } from "../../v86/node/patch-emulator";

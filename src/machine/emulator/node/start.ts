@@ -1,3 +1,3 @@
 /** The emulator under Node. */
-export { createNodeMachine } from "../../../vm/node/node-machine";
-export type { EmulatedMachine } from "../../../vm/emulated-machine";
+export { createNodeMachine } from "../../v86/node/node-machine";
+export type { EmulatedMachine } from "../../v86/emulated-machine";

@@ -1,9 +1,9 @@
 /** Ruff and Checkstyle, for the Python and Java in the images. pip and Maven install them into the cache, once. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { run } from "../../../../src/image-builder/workshop/program";
-import { silentReporter } from "../../../../src/image-builder/workshop/reporter";
-import { defineStage } from "../../../../src/image-builder/workshop/stage";
+import { run } from "../../../../src/image/builder/stage-runner/program";
+import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
+import { defineStage } from "../../../../src/image/builder/stage-runner/stage";
 import type { JobContext, Outcome } from "../../job";
 import { runCheck } from "../../program";
 import { beginningOf, readExemptList } from "../shell-scripts";

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { importLessons } from "../../../../src/cli/import";
+import { importLessons } from "../../../../src/cli/commands/import";
 import { sourceFolder } from "./imported";
 
 describe("drydock import", () => {

@@ -1,12 +1,12 @@
 /** Imports the sources of these tests, or small ones, and lints what comes of them. */
 import { join } from "node:path";
-import { lintedKinds } from "../../../../src/checks/authors/remarks";
+import { lintedKinds } from "../../../../src/course/checks/authors/remarks";
 import { importCourse, type Format, type Imported } from "../../../../src/authoring/import/import-course";
 import { readSource } from "../../../../src/authoring/import/source";
-import { formatProblems, lintCourse, type BundledImage } from "../../../../src/authoring/lint";
-import type { FileContent } from "../../../../src/lesson/file-tree";
-import { parseCourse } from "../../../../src/lesson/parse";
-import type { Lesson, Problem } from "../../../../src/lesson/lesson";
+import { formatProblems, lintCourse, type BundledImage } from "../../../../src/authoring/lint/lint";
+import type { FileContent } from "../../../../src/course/format/file-tree";
+import { parseCourse } from "../../../../src/course/format/parse/parse";
+import type { Lesson, Problem } from "../../../../src/course/format/lesson";
 
 export const bundled: BundledImage[] = [
     "busybox:latest",

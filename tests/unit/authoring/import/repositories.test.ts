@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { ImportReport } from "../../../../src/authoring/import/report";
 import { readSource } from "../../../../src/authoring/import/source";
-import type { FileContent } from "../../../../src/lesson/file-tree";
+import type { FileContent } from "../../../../src/course/format/file-tree";
 import { importFiles, labspace, scenario } from "./imported";
 
 /** A scenario in `folder`, with the folder as its title. */

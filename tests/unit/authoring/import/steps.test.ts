@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { solveActions } from "../../../../src/lesson/solve-script";
-import { check } from "../../checks/fakes";
+import { solveActions } from "../../../../src/course/format/solve-script";
+import { check } from "../../course/checks/fakes";
 import { importFiles, labspace, scenario } from "./imported";
 
 /** A scenario with these `details`; a step is its text, or its fields. */

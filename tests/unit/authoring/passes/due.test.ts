@@ -2,15 +2,21 @@ import { expect, test } from "vitest";
 import { dueOf, dueTable, runsForAlternatives } from "../../../../src/authoring/passes/due";
 import { narrowed } from "../../../../src/authoring/passes/inputs";
 import { makePass, standingOf } from "../../../../src/authoring/passes/pass";
-import type { Step } from "../../../../src/lesson/lesson";
+import type { Step } from "../../../../src/course/format/lesson";
 
 const origin = { commit: "abc", date: "2026-01-02", platform: "linux x64" };
-const now = { "the lesson": "1", "code src/agent": "2", "image redis": "3", "index pip": "4", "VM emulator": "5" };
+const now = {
+    "the lesson": "1",
+    "code src/machine/agent": "2",
+    "image redis": "3",
+    "index pip": "4",
+    "VM emulator": "5",
+};
 const passWith = (...used: string[]) => makePass("a/b", origin, 7, narrowed(now, used));
 
 test.each<[string[], Record<string, string>, string | undefined]>([
-    [[], { "the lesson": "x", "code src/agent": "x" }, "code src/agent, the lesson"],
-    [[], { "code src/checks/kinds/file": "x" }, "code src/checks/kinds/file"],
+    [[], { "the lesson": "x", "code src/machine/agent": "x" }, "code src/machine/agent, the lesson"],
+    [[], { "code src/course/checks/kinds/file": "x" }, "code src/course/checks/kinds/file"],
     [["image redis"], { "image redis": "x", "index pip": "x" }, "image redis"],
     [["VM"], { "VM emulator": "x" }, "VM emulator"],
     [["VM"], { "VM package v86": "x" }, "VM package v86"],

@@ -6,8 +6,8 @@ import { expect, onTestFinished, test } from "vitest";
 import { codeInputs } from "../../../../src/authoring/passes/code-inputs";
 import { passFile, readPasses } from "../../../../src/authoring/passes/pass-file";
 import { PassRecords } from "../../../../src/authoring/passes/records";
-import { parseCourse } from "../../../../src/lesson/parse";
-import { course, kinds } from "../../lesson/fixture";
+import { parseCourse } from "../../../../src/course/format/parse/parse";
+import { course, kinds } from "../../course/format/fixture";
 
 const lesson = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
 const image = { "image busybox": "1", "image python": "2", "image redis": "3", "VM emulator": "4" };
@@ -55,9 +55,14 @@ test("a native pass is none for the VM, and outlasts a change to the emulator", 
 test("the code that counts is the agent, the internet, the emulator, and the lesson's own kinds of check", () => {
     const names = Object.keys(new PassRecords({}, code).inputsOf(newCourse().chosen));
     expect(names).toEqual(
-        expect.arrayContaining(["code src/agent", "code src/internet", "code src/engine", "VM code"]),
+        expect.arrayContaining([
+            "code src/machine/agent",
+            "code src/sandbox/internet",
+            "code src/course/runner",
+            "VM code",
+        ]),
     );
-    expect(names).toContain("code src/checks/kinds/file");
-    expect(names).not.toContain("code src/checks/kinds/compose");
-    expect(names).not.toContain("code src/ui");
+    expect(names).toContain("code src/course/checks/kinds/file");
+    expect(names).not.toContain("code src/course/checks/kinds/compose");
+    expect(names).not.toContain("code src/web/ui");
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { solvedPart } from "../../../../src/authoring/passes/solved-part";
-import { parseCourse } from "../../../../src/lesson/parse";
-import { checksYaml, course, kinds, lessonMd, solveSh } from "../../lesson/fixture";
+import { parseCourse } from "../../../../src/course/format/parse/parse";
+import { checksYaml, course, kinds, lessonMd, solveSh } from "../../course/format/fixture";
 
 const folder = "lessons/02-images/01-small";
 const small = (change: Record<string, string> = {}) =>

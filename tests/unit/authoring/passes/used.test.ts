@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { usedBy } from "../../../../src/authoring/passes/used";
-import { createFileBundle } from "../../../../src/host/file-bundle";
-import { withTrace, type Touched } from "../../../../src/host/trace/trace";
+import { createFileBundle } from "../../../../src/image/store/file-bundle";
+import { withTrace, type Touched } from "../../../../src/image/trace/trace";
 
 test("a run has used the images whose manifests it read, and the indexes that it opened", async () => {
     const folder = mkdtempSync(join(tmpdir(), "drydock-used-"));

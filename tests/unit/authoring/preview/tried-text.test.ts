@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { triedText } from "../../../../src/authoring/preview/tried-text";
-import type { Tried } from "../../../../src/engine/author";
+import type { Tried } from "../../../../src/course/runner/author";
 
 const log = Array.from({ length: 30 }, (_, index) => `line ${index + 1}`).join("\n");
 const tried: Tried[] = [

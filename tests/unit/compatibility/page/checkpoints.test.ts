@@ -1,8 +1,8 @@
 /** What the page of release 318b8ed stored with its checkpoints. */
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { lastPoint } from "../../../../src/app/last-machine";
-import { readPageMemory } from "../../../../src/app/page-memory";
-import { encodeText } from "../../../../src/base/bytes";
+import { lastPoint } from "../../../../src/web/app/checkpoints/last-checkpoint";
+import { readPageMemory } from "../../../../src/web/app/checkpoints/page-memory";
+import { encodeText } from "../../../../src/shared/bytes/bytes";
 import { saved, stored } from "../checkpoints-fixture";
 
 const { latest } = saved;

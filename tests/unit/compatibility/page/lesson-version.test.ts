@@ -1,16 +1,16 @@
 // @vitest-environment happy-dom
 import { cleanup, render, screen } from "@testing-library/svelte";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { earlierResults } from "../../../../src/engine/earlier-results";
-import type { LiveEngine } from "../../../../src/engine/engine";
-import { NO_HELP } from "../../../../src/engine/scoring/help";
-import type { Lesson } from "../../../../src/lesson/lesson";
-import { createMemoryStorage } from "../../../../src/storage/memory";
-import type { ProgressStore } from "../../../../src/storage/stores";
-import RecordPage from "../../../../src/ui/start/RecordPage.svelte";
-import { transcriptMarkdown, transcriptResults } from "../../../../src/ui/transcript/texts";
-import { expectAccessible } from "../../ui/accessible";
-import { courseOnShow } from "../../ui/course-on-show";
+import { earlierResults } from "../../../../src/course/runner/earlier-results";
+import type { LiveEngine } from "../../../../src/course/runner/runner";
+import { NO_HELP } from "../../../../src/course/runner/scoring/help";
+import type { Lesson } from "../../../../src/course/format/lesson";
+import { createMemoryStorage } from "../../../../src/shared/storage/memory";
+import type { ProgressStore } from "../../../../src/shared/storage/stores";
+import RecordPage from "../../../../src/web/ui/course-pages/RecordPage.svelte";
+import { transcriptMarkdown, transcriptResults } from "../../../../src/web/ui/transcript/texts";
+import { expectAccessible } from "../../web/ui/accessible";
+import { courseOnShow } from "../../web/ui/course-pages/course-on-show";
 import { browserOf } from "../browsers";
 import { lessonOf, openEngine, progressIn, THEN, told, toldCodes } from "./student";
 

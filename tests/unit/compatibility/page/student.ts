@@ -1,13 +1,13 @@
 /** A student's page on today's code, with the browser's storage as a fixture has it. */
 import { vi } from "vitest";
-import { OpenedCourses } from "../../../../src/app/opened-courses";
-import type { DrydockError } from "../../../../src/base/errors";
-import type { CheckStep, LiveEngine } from "../../../../src/engine/engine";
-import { createEngine } from "../../../../src/engine/lesson-engine";
-import type { Lesson, Step } from "../../../../src/lesson/lesson";
-import { playground } from "../../../../src/lesson/playground";
-import { keptCourses } from "../../../../src/storage/kept-courses";
-import type { ProgressStore, StoredProgress } from "../../../../src/storage/stores";
+import { OpenedCourses } from "../../../../src/web/app/courses/opened-courses";
+import type { DrydockError } from "../../../../src/shared/errors";
+import type { CheckStep, LiveEngine } from "../../../../src/course/runner/runner";
+import { createEngine } from "../../../../src/course/runner/lesson-runner";
+import type { Lesson, Step } from "../../../../src/course/format/lesson";
+import { playground } from "../../../../src/course/format/playground";
+import { keptCourses } from "../../../../src/shared/storage/saved-courses";
+import type { ProgressStore, StoredProgress } from "../../../../src/shared/storage/stores";
 import type { BrowserDump } from "../databases";
 import { visit } from "../browsers";
 

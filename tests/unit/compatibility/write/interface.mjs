@@ -59,7 +59,7 @@ async function commands() {
         const actions = (subcommands[name] ?? []).filter(word => new RegExp(`\\b${word}\\b`).test(help));
         facts.push(...actions.map(action => `${name} ${action}`));
         // in the first release, `start` builds before it hands its options to `serve`
-        if (name === "start" && !has("src/cli/serve.ts")) continue;
+        if (name === "start" && !has("src/cli/commands/serve.ts", "src/cli/serve.ts")) continue;
         for (const words of name === "image"
             ? [
                   [name, "build"],
@@ -98,7 +98,9 @@ async function commands() {
 }
 
 async function output() {
-    const { toResultsFile } = await load("src/checks/runner/results.ts").catch(() => load("src/checks/results.ts")); // its place up to 318b8ed
+    const { toResultsFile } = await load("src/course/checks/runner/results.ts", "src/checks/runner/results.ts").catch(
+        () => load("src/checks/results.ts"),
+    ); // its place up to 318b8ed
     const failed = { status: "fail", code: "file.missing", message: "No file.", expected: "a file", found: "none" };
     const results = toResultsFile([
         {
@@ -131,17 +133,17 @@ function allowedBy(schema, path) {
 }
 
 async function schemas() {
-    const { checkKinds } = await load("src/checks/registry.ts");
+    const { checkKinds } = await load("src/course/checks/registry.ts", "src/checks/registry.ts");
     const facts = [...checkKinds.values()].flatMap(({ failures }) => Object.keys(failures).map(code => `why ${code}`));
-    for (const name of has("src/cli/docs.ts") ? ["checks", "lesson", "part", "course"] : [])
+    for (const name of has("src/cli/commands/docs.ts", "src/cli/docs.ts") ? ["checks", "lesson", "part", "course"] : [])
         facts.push(...allowedBy(JSON.parse(await drydock("docs", "--json-schema", name)), name));
     return facts.filter(fact => !fact.startsWith("checks.why."));
 }
 
 async function lessons() {
     const { readLessons } = await load("src/authoring/read-lessons.ts", "src/cli/lesson/read-lessons.ts");
-    const { parseCourse } = await load("src/lesson/parse.ts");
-    const { checkKinds } = await load("src/checks/registry.ts");
+    const { parseCourse } = await load("src/course/format/parse/parse.ts", "src/lesson/parse.ts");
+    const { checkKinds } = await load("src/course/checks/registry.ts", "src/checks/registry.ts");
     const { course } = parseCourse(await readLessons(), checkKinds);
     return course.parts.flatMap(part => part.lessons.map(({ id }) => id));
 }
@@ -160,7 +162,11 @@ async function routes() {
         mkdirSync(dirname(join(temporary, path)), { recursive: true });
         writeFileSync(join(temporary, path), '{"id":"abc123"}');
     }
-    const { startServer } = await load("src/server/server.ts", "src/cli/serve/server.ts");
+    const { startServer } = await load(
+        "src/hosting/server/server.ts",
+        "src/server/server.ts",
+        "src/cli/serve/server.ts",
+    );
     const server = await startServer({
         port: 0,
         host: "127.0.0.1",

@@ -19,14 +19,22 @@ const now = () => Date.UTC(2026, 0, 15, 12);
 const bytes = text => new TextEncoder().encode(text);
 
 const { readLessons } = await load("src/authoring/read-lessons.ts", "src/cli/lesson/read-lessons.ts");
-const { parseCourse } = await load("src/lesson/parse.ts");
-const { checkKinds } = await load("src/checks/registry.ts");
+const { parseCourse } = await load("src/course/format/parse/parse.ts", "src/lesson/parse.ts");
+const { checkKinds } = await load("src/course/checks/registry.ts", "src/checks/registry.ts");
 
 /** Passes the first step of images/flask, opens a hint, and saves two files. */
 async function work() {
-    const { openIndexedDb } = await load("src/storage/indexed-db.ts", "src/engine/storage/indexed-db.ts");
-    const { createEngine } = await load("src/engine/lesson-engine.ts");
-    const { createWorkspace } = await load("src/workspace/create-workspace.ts", "src/engine/create-workspace.ts");
+    const { openIndexedDb } = await load(
+        "src/shared/storage/indexed-db.ts",
+        "src/storage/indexed-db.ts",
+        "src/engine/storage/indexed-db.ts",
+    );
+    const { createEngine } = await load("src/course/runner/lesson-runner.ts", "src/engine/lesson-engine.ts");
+    const { createWorkspace } = await load(
+        "src/course/workspace/create-workspace.ts",
+        "src/workspace/create-workspace.ts",
+        "src/engine/create-workspace.ts",
+    );
     const { course } = parseCourse(await readLessons(), checkKinds);
     const lesson = course.parts.flatMap(part => part.lessons).find(({ id }) => id === "images/flask");
     const storage = await openIndexedDb();
@@ -35,9 +43,12 @@ async function work() {
     const check = async step => step.expect.map(({ kind }) => ({ kind, describes: kind, result }));
     const engine = await createEngine({ lesson, progress: storage.progress, check, now });
     let transcript;
-    if (has("src/engine/transcript.ts")) {
-        const { Transcript } = await load("src/engine/transcript.ts");
-        const { keptTranscripts } = await load("src/storage/kept-transcripts.ts");
+    if (has("src/course/runner/transcript.ts", "src/engine/transcript.ts")) {
+        const { Transcript } = await load("src/course/runner/transcript.ts", "src/engine/transcript.ts");
+        const { keptTranscripts } = await load(
+            "src/shared/storage/saved-transcripts.ts",
+            "src/storage/kept-transcripts.ts",
+        );
         transcript = new Transcript(lesson.id, keptTranscripts(), now);
         transcript.follow(engine);
         transcript.command({ at: now(), terminal: 1, command: "docker ps", code: 0 });
@@ -54,8 +65,11 @@ async function work() {
 }
 
 async function push() {
-    const { browserStorage } = await load("src/internet/hub/storage.ts");
-    const { makeHub, imageOf } = await load("tests/unit/internet/hub/fixtures.ts");
+    const { browserStorage } = await load("src/sandbox/internet/hub/storage/storage.ts", "src/internet/hub/storage.ts");
+    const { makeHub, imageOf } = await load(
+        "tests/unit/sandbox/internet/hub/fixtures.ts",
+        "tests/unit/internet/hub/fixtures.ts",
+    );
     const hub = makeHub({ storage: await browserStorage() });
     const layer = bytes("a layer");
     const { config, manifest } = imageOf([layer]);
@@ -64,39 +78,45 @@ async function push() {
 }
 
 async function settings() {
-    const { Settings } = await load("src/ui/common/settings.svelte.ts");
-    const kept = has("src/storage/kept-values.ts")
-        ? new (await load("src/storage/kept-values.ts")).KeptValues(() => localStorage)
+    const { Settings } = await load("src/web/ui/common/settings.svelte.ts", "src/ui/common/settings.svelte.ts");
+    const kept = has("src/shared/storage/saved-values.ts", "src/storage/kept-values.ts")
+        ? new (await load("src/shared/storage/saved-values.ts", "src/storage/kept-values.ts")).KeptValues(
+              () => localStorage,
+          )
         : undefined;
     const chosen = new Settings(kept ?? localStorage);
     chosen.chooseTheme("dark");
     chosen.toggleScreenReader();
     if (!kept) return;
-    (await load("src/app/student.ts")).studentSeed(kept);
-    new (await load("src/app/stand-ins.ts")).StandInChoice(kept).choose(true);
-    (await load("src/app/last-lesson.ts")).noteLastLesson("images/flask");
+    (await load("src/web/app/lesson/student.ts", "src/app/student.ts")).studentSeed(kept);
+    new (await load("src/web/app/session/stand-ins.ts", "src/app/stand-ins.ts")).StandInChoice(kept).choose(true);
+    (await load("src/web/app/startup/last-lesson.ts", "src/app/last-lesson.ts")).noteLastLesson("images/flask");
 }
 
 /** The release's own lessons if it cannot write a course; otherwise the skeleton of `new`, packed and imported. */
 async function course() {
-    if (!has("src/cli/new.ts")) return cpSync(join(tree, "lessons"), join(folder, "lessons"), { recursive: true });
+    if (!has("src/cli/commands/new.ts", "src/cli/new.ts"))
+        return cpSync(join(tree, "lessons"), join(folder, "lessons"), { recursive: true });
     const lessons = join(folder, "lessons");
     const words = ["new", "course", lessons, "--id", "lab"];
     if (!existsSync(lessons))
         execFileSync(process.execPath, ["--import", "tsx", "src/cli/main.ts", ...words], { cwd: tree });
     rmSync(join(lessons, "checks.schema.json"), { force: true }); // large, and only for editors
-    const { writePackage } = await load("src/lesson/course-package.ts");
+    const { writePackage } = await load(
+        "src/course/format/packaging/course-package.ts",
+        "src/lesson/course-package.ts",
+    );
     const packed = await writePackage(await readLessons(lessons));
     writeFileSync(join(folder, "lab.drydock"), packed);
-    const { OpenedCourses } = await load("src/app/opened-courses.ts");
-    const { keptCourses } = await load("src/storage/kept-courses.ts");
+    const { OpenedCourses } = await load("src/web/app/courses/opened-courses.ts", "src/app/opened-courses.ts");
+    const { keptCourses } = await load("src/shared/storage/saved-courses.ts", "src/storage/kept-courses.ts");
     await new OpenedCourses({ kept: keptCourses(), served: Promise.resolve([]) }).add(new Blob([packed]));
 }
 
 /** lenient/ is not generated, so the release's own linter vouches for it. */
 async function lenient() {
     if (!existsSync(join(folder, "lenient"))) return;
-    const { lintCourse } = await load("src/authoring/lint.ts", "src/cli/lesson/lint.ts");
+    const { lintCourse } = await load("src/authoring/lint/lint.ts", "src/authoring/lint.ts", "src/cli/lesson/lint.ts");
     const files = await readLessons(join(folder, "lenient"));
     const { course, problems } = lintCourse(files, checkKinds, [{ ref: "busybox:latest", architecture: "386" }]);
     if (problems.length > 0 || course.parts[0]?.id !== "old")
@@ -105,9 +125,12 @@ async function lenient() {
 
 /** The image's lock with one entry in each list, and a bundle's lock with one package. */
 async function locks() {
-    if (!has("src/image-builder/pins/lock.ts")) return;
-    const { readLock, saveLock } = await load("src/image-builder/pins/lock.ts");
-    const { writeBundleLock, readBundleLock } = await load("src/image-builder/pins/bundle-lock.ts");
+    if (!has("src/image/builder/pins/lock.ts", "src/image-builder/pins/lock.ts")) return;
+    const { readLock, saveLock } = await load("src/image/builder/pins/lock.ts", "src/image-builder/pins/lock.ts");
+    const { writeBundleLock, readBundleLock } = await load(
+        "src/image/builder/pins/bundle-lock.ts",
+        "src/image-builder/pins/bundle-lock.ts",
+    );
     const shortened = (_key, value) => {
         if (Array.isArray(value)) return value.slice(0, 1);
         const entries = typeof value === "object" && value !== null ? Object.entries(value) : [];

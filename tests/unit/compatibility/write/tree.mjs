@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 
 export const tree = resolve(process.argv[2]);
 
-export const has = path => existsSync(join(tree, path));
+export const has = (...paths) => paths.some(path => existsSync(join(tree, path)));
 
 /** Imports the first of `paths` that the tree has: modules move between releases. */
-export const load = (...paths) => import(pathToFileURL(join(tree, paths.find(has) ?? paths[0])).href);
+export const load = (...paths) => import(pathToFileURL(join(tree, paths.find(path => has(path)) ?? paths[0])).href);

@@ -1,0 +1,64 @@
+/** Writes students' workspaces and commands into folders, for the instructor to read. */
+import { mkdir, rm, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { messageOf } from "../../../shared/errors";
+import type { HandedLesson } from "../../hand-in/hand-in";
+import type { GradedStudent } from "../grades";
+import { tidy, words } from "../roster/names";
+
+const folderName = (text: string): string => words(text).join("-").slice(0, 60) || "unnamed";
+
+/**
+ * A student's Git configuration could run programs when the instructor's editor opens the folder. Windows refuses or
+ * misreads the other names.
+ */
+const safePart = (part: string): string =>
+    part
+        .replace(/[\p{Cc}\p{Cf}<>:"|?*]/gu, "_")
+        .replace(/[. ]$/, "_")
+        .replace(/^(\.git$|git~\d$|head$|(con|prn|aux|nul|com\d|lpt\d)(\.|$))/i, "_$1");
+
+/** Into `<folder>/<student>/<lesson>/`, replacing what is there. Resolves to what could not be written, as sentences. */
+export async function writeWork(folder: string, students: readonly GradedStudent[]): Promise<string[]> {
+    const problems: string[] = [];
+    const taken = new Set<string>();
+    for (const { name, id, marks } of students) {
+        let own = folderName(`${name} ${id}`);
+        for (let number = 2; taken.has(own); number++) own = `${folderName(`${name} ${id}`)}-${number}`;
+        taken.add(own);
+        for (const submission of new Set([...marks.values()].map(mark => mark.submission)))
+            for (const handed of (await submission.open()).lessons) {
+                const mark = [...marks.values()].find(
+                    one => one.submission === submission && one.handedAs === handed.id,
+                );
+                if (!mark) continue;
+                const home = join(folder, safePart(own), folderName(mark.lesson.id));
+                await rm(home, { recursive: true, force: true });
+                const files = [...handed.files].map(([path, bytes]) => [`workspace/${path}`, bytes] as const);
+                for (const [path, content] of [["transcript.txt", transcriptText(handed)] as const, ...files]) {
+                    const place = join(home, ...path.split("/").map(safePart));
+                    try {
+                        await mkdir(dirname(place), { recursive: true });
+                        await writeFile(place, content);
+                    } catch (thrown) {
+                        problems.push(tidy(`${place} could not be written: ${messageOf(thrown)}`));
+                    }
+                }
+            }
+    }
+    return problems;
+}
+
+function transcriptText({ transcript }: HandedLesson): string {
+    const lines = transcript.flatMap(entry => {
+        const at = new Date(entry.at).toJSON() as string | null;
+        if (entry.kind === "command") return `${at} terminal ${entry.terminal}, exit ${entry.code}: ${entry.command}`;
+        if (entry.kind === "answer") return `${at} answer to ${entry.question}: ${entry.text}`;
+        return [
+            `${at} check of ${entry.step}: ${entry.passed ? "passed" : "not passed"}`,
+            ...entry.results.flatMap(({ result }) => (result.status === "pass" ? [] : `    ${result.message}`)),
+        ];
+    });
+    // escape sequences would act on the terminal of whoever prints the file
+    return lines.map(line => `${line.replace(/[^\P{Cc}\n\t]/gu, "?")}\n`).join("");
+}

@@ -1,0 +1,145 @@
+/** The instructor's routes. */
+import { DrydockError } from "../../../shared/errors";
+import { formatCode } from "../../api/codes";
+import { sumPoints } from "../../../course/runner/scoring/score";
+import type { CatalogLesson } from "../catalog";
+import type { Classroom } from "../classroom";
+import { loadFiles } from "../data/files";
+import { lowerHand } from "../data/hands";
+import { setOverride } from "../data/overrides";
+import { lessonsOf } from "../data/progress";
+import { reportById, resolveReport } from "../data/reports";
+import { assign, setJoining, unassign } from "../data/settings";
+import { allStudents, deleteStudent, eraseDeleted, rename, resetCode, studentById } from "../data/students";
+import { sendGradebook } from "../exports/gradebook";
+import { sendHandIns } from "../exports/hand-ins";
+import type { Handlers } from "../handlers";
+import { notFound, refusal } from "../refusal";
+
+function lessonOf({ catalog }: Classroom, id: string): CatalogLesson {
+    const lesson = catalog.lesson(id);
+    if (!lesson) throw notFound("lesson");
+    return lesson;
+}
+
+function requireStudent({ db }: Classroom, id: number): void {
+    if (!studentById(db, id)) throw notFound("student");
+}
+
+function changeStudent<T>(room: Classroom, id: number, change: () => T): Promise<T> {
+    return room.db.write(() => {
+        requireStudent(room, id);
+        return change();
+    });
+}
+
+/** The due date decides whether each pass is late. */
+function publishAssignment(room: Classroom, lesson: string): void {
+    room.publishSettings();
+    for (const { id } of allStudents(room.db))
+        if (lessonsOf(room.db, id).includes(lesson)) room.publishResult({ student: id, lesson });
+}
+
+export const boardHandlers: Handlers<"instructor"> = {
+    async "board/feed"(_, { room, response }) {
+        await room.refreshLessons();
+        await room.feeds.open(response, room.snapshot());
+    },
+
+    "board/predictions": async ({ lesson }, { room }) => ({
+        predictions: await room.catalog.predictions(lessonOf(room, lesson).id),
+    }),
+
+    "board/load"(key, { room }) {
+        requireStudent(room, key.student);
+        return room.work(key);
+    },
+
+    "board/files"({ paths, ...key }, { room }) {
+        requireStudent(room, key.student);
+        return loadFiles(room.db, key, paths);
+    },
+
+    async "board/override"({ step: id, override, ...key }, { room }) {
+        const step = lessonOf(room, key.lesson).steps.find(one => one.id === id);
+        if (!step) throw notFound("step");
+        const points = override && override.points !== null ? sumPoints([override.points]) : null;
+        if (points !== null && points > step.points)
+            throw refusal("class.bad-request", `This step has only ${step.points} points.`, "Give that many or fewer.");
+        await changeStudent(room, key.student, () =>
+            setOverride(room.db, key, id, override && { ...override, points, at: room.now() }),
+        );
+        room.publishResult(key);
+        return {};
+    },
+
+    async "board/assign"({ lesson, due }, { room }) {
+        await room.db.write(() => assign(room.db, { lesson: lessonOf(room, lesson).id, due }));
+        publishAssignment(room, lesson);
+        return {};
+    },
+
+    async "board/unassign"({ lesson }, { room }) {
+        await room.db.write(() => unassign(room.db, lesson));
+        publishAssignment(room, lesson);
+        return {};
+    },
+
+    async "board/lower-hand"({ student }, { room }) {
+        await changeStudent(room, student, () => lowerHand(room.db, student));
+        room.publishStudent(student);
+        return {};
+    },
+
+    async "board/resolve-report"({ report, resolved }, { room }) {
+        if (!reportById(room.db, report)) throw notFound("report");
+        await room.db.write(() => resolveReport(room.db, report, resolved));
+        room.publishReport(report);
+        return {};
+    },
+
+    "board/reset-code": async ({ student }, { room }) => ({
+        personalCode: formatCode(await changeStudent(room, student, () => resetCode(room.db, student))),
+    }),
+
+    async "board/rename"({ student, name }, { room }) {
+        await changeStudent(room, student, () => rename(room.db, student, name));
+        room.publishStudent(student);
+        return {};
+    },
+
+    async "board/delete-student"({ student }, { room }) {
+        await room.db.write(() => deleteStudent(room.db, student));
+        room.presences.forget(student);
+        room.publishStudent(student);
+        try {
+            eraseDeleted(room.db);
+        } catch (thrown) {
+            if (!(thrown instanceof DrydockError)) throw thrown;
+            throw new DrydockError(
+                thrown.code,
+                `The student is deleted, but parts of their data may remain in the database file. ${thrown.message}`,
+                "Erasing them needs space for a copy of the file. It is tried again when the class server next starts.",
+                { cause: thrown },
+            );
+        }
+        return {};
+    },
+
+    async "board/joining"({ open, newCode }, { room }) {
+        await room.db.write(() => setJoining(room.db, open, newCode));
+        room.publishSettings();
+        return {};
+    },
+
+    async "board/gradebook"({ lessons, ...options }, { room, response }) {
+        await room.refreshLessons();
+        await sendGradebook(room, response, { ...options, lessons: lessons?.map(id => lessonOf(room, id)) });
+    },
+
+    async "board/hand-ins"({ student, lessons }, { room, response }) {
+        await room.refreshLessons();
+        if (student !== undefined) requireStudent(room, student);
+        await sendHandIns(room, response, { student, lessons: lessons?.map(id => lessonOf(room, id)) });
+    },
+};

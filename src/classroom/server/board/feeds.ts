@@ -1,0 +1,58 @@
+/** The open feeds of boards. */
+import type { ServerResponse } from "node:http";
+import type { FeedMessage } from "../../api/feed";
+import { LIMITS } from "../../api/limits";
+import { writePieces } from "../http/respond";
+
+/** Bytes that a board may lag behind. It is then disconnected, and gets a new snapshot when it returns. */
+const BACKLOG = 4 << 20;
+
+interface Feed {
+    response: ServerResponse;
+    /** Changes that wait for the snapshot's end; undefined after it. */
+    held: string | undefined;
+}
+
+export class Feeds {
+    readonly #feeds = new Set<Feed>();
+
+    get isWatched(): boolean {
+        return this.#feeds.size > 0;
+    }
+
+    /** `snapshot`: the pieces of the first line, made as they are sent. */
+    async open(response: ServerResponse, snapshot: Iterable<string>): Promise<void> {
+        if (response.destroyed) return;
+        if (this.#feeds.size >= LIMITS.feeds) this.#drop([...this.#feeds][0]!);
+        const feed: Feed = { response, held: "" };
+        this.#feeds.add(feed);
+        response.once("close", () => this.#feeds.delete(feed));
+        // The second header keeps nginx from buffering the feed.
+        response.writeHead(200, { "Content-Type": "application/x-ndjson", "X-Accel-Buffering": "no" });
+        await writePieces(response, snapshot);
+        response.write(`\n${feed.held}`);
+        feed.held = undefined;
+    }
+
+    /** `make` is called only if a board is open. */
+    send(make: () => FeedMessage | undefined): void {
+        const message = this.isWatched ? make() : undefined;
+        if (!message) return;
+        const line = `${JSON.stringify(message)}\n`;
+        for (const feed of this.#feeds) {
+            if ((feed.held?.length ?? feed.response.writableLength) > BACKLOG) this.#drop(feed);
+            else if (feed.held === undefined) feed.response.write(line);
+            else feed.held += line;
+        }
+    }
+
+    /** The boards reconnect, and start from a new snapshot. */
+    dropAll(): void {
+        for (const feed of this.#feeds) this.#drop(feed);
+    }
+
+    #drop(feed: Feed): void {
+        this.#feeds.delete(feed);
+        feed.response.destroy();
+    }
+}

@@ -1,0 +1,85 @@
+/** The instructor's copy of the lessons, read from the same published files that the page gets. */
+import { DrydockError, messageOf } from "../../shared/errors";
+import { checkKinds } from "../../course/checks/registry";
+import type { BoardLesson, Prediction } from "../api/model";
+import type { Scoring } from "../../course/format/schema/course-schema";
+import { inCourse, indexPath, lessonPath } from "../../course/format/lesson-address";
+import { unpackLesson } from "../../course/format/packaging/pack-course";
+import { readIndex, readPacked } from "../../course/format/packaging/packed-course";
+
+export interface PublishedLessons {
+    /** Ids of the courses beside the page's own. */
+    readonly courses: readonly string[];
+    /** `path`: below the site, such as "lessons/index.json". undefined if there is no such file. */
+    read(path: string): Promise<string | undefined>;
+}
+
+export interface CatalogLesson extends BoardLesson {
+    scoring?: Scoring;
+}
+
+/** For a question's wording, in which values differ from one student to the next. */
+const EXAMPLE_SEED = "0".repeat(16);
+
+function lessonsIn(course: string | undefined, text: string): CatalogLesson[] {
+    const { course: about, parts } = readIndex(JSON.parse(text));
+    return parts.flatMap(part =>
+        part.lessons.map(lesson => ({
+            id: inCourse(course, lesson.id),
+            title: lesson.title,
+            course: about?.title ?? course ?? "Lessons",
+            part: part.title,
+            version: lesson.version,
+            challenge: lesson.challenge ?? false,
+            steps: lesson.steps.map(step => ({ ...step, points: about?.practice ? 0 : step.points })),
+            ...(about?.scoring && { scoring: about.scoring }),
+        })),
+    );
+}
+
+export class Catalog {
+    #lessons = new Map<string, CatalogLesson>();
+    #source = "";
+
+    constructor(private readonly published: PublishedLessons) {}
+
+    get lessons(): CatalogLesson[] {
+        return [...this.#lessons.values()];
+    }
+
+    lesson(id: string): CatalogLesson | undefined {
+        return this.#lessons.get(id);
+    }
+
+    /** Resolves to whether anything has changed. Rejects with "class.lessons-unreadable", and stays as it was. */
+    async refresh(): Promise<boolean> {
+        const courses = [undefined, ...this.published.courses];
+        try {
+            const texts = await Promise.all(courses.map(course => this.published.read(indexPath(course))));
+            const source = JSON.stringify(texts);
+            if (source === this.#source) return false;
+            const lessons = texts.flatMap((text, index) => (text === undefined ? [] : lessonsIn(courses[index], text)));
+            if (lessons.length === 0) throw new Error("there are none");
+            this.#lessons = new Map(lessons.map(lesson => [lesson.id, lesson]));
+            this.#source = source;
+            return true;
+        } catch (thrown) {
+            throw new DrydockError(
+                "class.lessons-unreadable",
+                `The class's lessons cannot be read (${messageOf(thrown)}).`,
+                "Check the folders given with --course. For a portable folder, make it again.",
+            );
+        }
+    }
+
+    async predictions(id: string): Promise<Prediction[]> {
+        const text = await this.published.read(lessonPath(id));
+        const lesson =
+            text === undefined ? undefined : unpackLesson(readPacked(JSON.parse(text)), checkKinds, EXAMPLE_SEED);
+        return (lesson?.steps ?? []).flatMap(step =>
+            step.questions
+                .filter(one => one.prediction)
+                .map(({ id, ask, choices }) => ({ step: step.id, id, ask, choices })),
+        );
+    }
+}

@@ -1,0 +1,171 @@
+/** A running class: its data, and what the pages are told of it. */
+import type { Stop } from "../../shared/async/lifetime";
+import { formatCode } from "../api/codes";
+import { ALIVE_SECONDS } from "../api/limits";
+import { PROTOCOL, type About, type BoardStudent, type Settings, type StudentView } from "../api/model";
+import type { LessonWork } from "../api/work";
+import { Feeds } from "./board/feeds";
+import { Presences } from "./board/presence";
+import { begunLessons, resultOf } from "./board/results";
+import type { Catalog } from "./catalog";
+import type { ClassDatabase } from "./data/database";
+import { listFiles } from "./data/files";
+import { handOf, placeInQueue } from "./data/hands";
+import { overridesOf } from "./data/overrides";
+import { loadProgress, type WorkKey } from "./data/progress";
+import { reportById, reportsOf } from "./data/reports";
+import { assignments, classRow } from "./data/settings";
+import { allStudents, studentById, type Student } from "./data/students";
+import { loadTranscript } from "./data/transcripts";
+import type { ClassRoster } from "./roster";
+
+export interface ClassroomParts {
+    db: ClassDatabase;
+    catalog: Catalog;
+    roster: ClassRoster | undefined;
+    /** Where students reach the server now; a laptop's address changes with its network. */
+    addresses(): string[];
+    /** Milliseconds since 1970. */
+    now(): number;
+    /** For the instructor's terminal. */
+    tell(text: string): void;
+}
+
+export class Classroom {
+    readonly db: ClassDatabase;
+    readonly catalog: Catalog;
+    readonly roster: ClassRoster | undefined;
+    readonly presences = new Presences();
+    readonly feeds = new Feeds();
+
+    constructor(private readonly parts: ClassroomParts) {
+        this.db = parts.db;
+        this.catalog = parts.catalog;
+        this.roster = parts.roster;
+    }
+
+    now(): number {
+        return this.parts.now();
+    }
+
+    /** Starts what happens without a request. */
+    start(): Stop {
+        let addresses = "";
+        const timer = setInterval(() => {
+            for (const student of this.presences.expire(this.now())) this.publishStudent(student);
+            if (!this.feeds.isWatched) return;
+            this.feeds.send(() => ({ kind: "alive", now: this.now() }));
+            const latest = this.parts.addresses().join();
+            if (latest !== addresses) this.publishSettings();
+            addresses = latest;
+            void this.refreshLessons();
+        }, ALIVE_SECONDS * 1_000).unref();
+        const unsubscribe = this.db.problem.subscribe(problem => {
+            this.parts.tell(problem ? `${problem.message} ${problem.advice}` : "The class server can save again.");
+            this.publishSettings();
+        });
+        return () => {
+            clearInterval(timer);
+            unsubscribe();
+            this.feeds.dropAll();
+        };
+    }
+
+    /** A course's folder may be edited during the class. While it cannot be read, the last lessons stay. */
+    async refreshLessons(): Promise<void> {
+        if (await this.catalog.refresh().catch(() => false)) this.feeds.dropAll();
+    }
+
+    about(): About {
+        const { id, title, isOpen } = classRow(this.db);
+        return { protocol: PROTOCOL, id, title, joining: !isOpen ? "closed" : this.roster ? "roster" : "name" };
+    }
+
+    view({ id, name, seed }: Student): StudentView {
+        return {
+            about: this.about(),
+            student: id,
+            name,
+            seed,
+            assignments: assignments(this.db),
+            overrides: overridesOf(this.db, id),
+            hand: placeInQueue(this.db, id),
+            now: this.now(),
+        };
+    }
+
+    work(key: WorkKey): LessonWork {
+        const { db } = this;
+        return { progress: loadProgress(db, key), files: listFiles(db, key), transcript: loadTranscript(db, key) };
+    }
+
+    settings(): Settings {
+        const problem = this.db.problem.state;
+        return {
+            about: this.about(),
+            joinCode: formatCode(classRow(this.db).joinCode),
+            addresses: this.parts.addresses(),
+            assignments: assignments(this.db),
+            roster: this.roster?.choices ?? [],
+            problem: problem ? `${problem.message} ${problem.advice}` : null,
+        };
+    }
+
+    /** The feed's first message as JSON, a student at a time: a large class's has megabytes. */
+    *snapshot(): Generator<string> {
+        const students = allStudents(this.db);
+        const head = {
+            settings: this.settings(),
+            lessons: this.catalog.lessons,
+            students: students.map(student => this.#onBoard(student)),
+        };
+        yield `{"kind":"snapshot","board":${JSON.stringify(head).slice(0, -1)},"results":`;
+        yield* jsonArray(students, ({ id }) =>
+            begunLessons(this.db, this.catalog, id).map(lesson => resultOf(this.db, id, lesson)),
+        );
+        yield ',"reports":';
+        yield* jsonArray(students, ({ id }) => reportsOf(this.db, id));
+        yield `},"now":${this.now()}}`;
+    }
+
+    publishSettings(): void {
+        this.feeds.send(() => ({ kind: "settings", settings: this.settings() }));
+    }
+
+    publishStudent(id: number): void {
+        this.feeds.send(() => {
+            const student = studentById(this.db, id);
+            return student ? { kind: "student", student: this.#onBoard(student) } : { kind: "deleted", student: id };
+        });
+    }
+
+    publishResult({ student, lesson: id }: WorkKey): void {
+        this.feeds.send(() => {
+            const lesson = studentById(this.db, student) && this.catalog.lesson(id);
+            return lesson && { kind: "result", result: resultOf(this.db, student, lesson) };
+        });
+    }
+
+    publishReport(id: string): void {
+        this.feeds.send(() => {
+            const report = reportById(this.db, id);
+            return report && { kind: "report", report };
+        });
+    }
+
+    #onBoard({ id, name, entry, joinedAt }: Student): BoardStudent {
+        return { id, name, entry, joinedAt, presence: this.presences.of(id), hand: handOf(this.db, id) };
+    }
+}
+
+function* jsonArray<T>(groups: readonly T[], itemsOf: (group: T) => unknown[]): Generator<string> {
+    let separator = "";
+    yield "[";
+    for (const group of groups) {
+        const items = itemsOf(group);
+        if (items.length === 0) continue;
+        yield separator + JSON.stringify(items).slice(1, -1);
+        separator = ",";
+    }
+    yield "]";
+}

@@ -1,0 +1,144 @@
+/**
+ * Opens class.sqlite, and rewrites it. The caller holds the folder's lock.
+ *
+ * The journal must be a write-ahead log. node-sqlite3-wasm locks by making a directory, and takes its own lock for
+ * another writer's, so SQLite would never roll back the journal of a killed process and would read half a transaction.
+ * Recovery from a write-ahead log does not ask about locks. Without shared memory, that log needs exclusive locking.
+ */
+import { chmodSync, closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import sqlite, { type Database } from "node-sqlite3-wasm";
+import { DrydockError, messageOf } from "../../../shared/errors";
+import { APPLICATION_ID, migrations } from "./schema";
+import { writeError } from "./write-error";
+
+export const DATABASE_NAME = "class.sqlite";
+
+const pragma = (database: Database, text: string): unknown => Object.values(database.get(`PRAGMA ${text}`) ?? {})[0];
+
+function connect(path: string): Database {
+    rmSync(`${path}.lock`, { recursive: true, force: true }); // left by a killed server
+    const database = new sqlite.Database(path);
+    database.exec("PRAGMA locking_mode = EXCLUSIVE");
+    return database;
+}
+
+function sync(path: string, flags: string): void {
+    const descriptor = openSync(path, flags);
+    try {
+        fsyncSync(descriptor);
+    } finally {
+        closeSync(descriptor);
+    }
+}
+
+/** Makes new and renamed files outlast a power cut. */
+function syncFolder(folder: string): void {
+    try {
+        sync(folder, "r");
+    } catch {
+        // Windows and some network file systems cannot sync a directory
+    }
+}
+
+/** Builds a file beside the database, since turning the log on uses the unsafe journal, and then moves it in place. */
+function install(folder: string, fill: (path: string) => void, sql: string, beforeMove?: () => void): void {
+    const draft = join(folder, `${DATABASE_NAME}.new`);
+    try {
+        fill(draft);
+        const database = connect(draft);
+        try {
+            database.exec(sql);
+            if (pragma(database, "journal_mode = WAL") !== "wal") throw new Error("SQLite has no write-ahead log");
+        } finally {
+            database.close();
+        }
+        chmodSync(draft, 0o600);
+        sync(draft, "r+");
+        beforeMove?.();
+        renameSync(draft, join(folder, DATABASE_NAME));
+    } catch (thrown) {
+        throw writeError(thrown, folder); // while the draft still takes up its space
+    } finally {
+        removeDraft(folder);
+    }
+}
+
+function removeDraft(folder: string): void {
+    for (const ending of ["", "-journal", "-wal", ".lock"])
+        rmSync(join(folder, `${DATABASE_NAME}.new${ending}`), { recursive: true, force: true });
+}
+
+const damaged = (path: string, why: string) =>
+    new DrydockError(
+        "class.damaged",
+        `${path} is damaged, or is not a class's database (${why}).`,
+        "It was not changed. Restore the data folder from a backup, or start a new class with another --data.",
+    );
+
+function verify(database: Database, path: string): number {
+    let version: number;
+    try {
+        if (pragma(database, "application_id") !== APPLICATION_ID) throw new Error("Drydock did not write it");
+        version = Number(pragma(database, "user_version"));
+        const finding = pragma(database, "quick_check(1)");
+        if (finding !== "ok") throw new Error(String(finding));
+    } catch (thrown) {
+        throw damaged(path, messageOf(thrown));
+    }
+    if (version > migrations.length)
+        throw new DrydockError(
+            "class.newer",
+            `A newer version of Drydock wrote ${path}.`,
+            "It was not changed. Update Drydock to open this class.",
+        );
+    return version;
+}
+
+/** Creates the file if there is none. Throws "class.damaged", "class.newer" or a `writeError`. */
+export function openDatabaseFile(folder: string): Database {
+    const path = join(folder, DATABASE_NAME);
+    removeDraft(folder);
+    if (!existsSync(path)) {
+        if (existsSync(`${path}-wal`)) throw damaged(path, "only its write-ahead log is there");
+        install(folder, () => undefined, `PRAGMA application_id = ${APPLICATION_ID}`);
+    }
+    const database = connect(path);
+    try {
+        const version = verify(database, path);
+        // The mode is set again in case another tool has changed it.
+        database.exec(`
+            PRAGMA journal_mode = WAL;
+            PRAGMA synchronous = FULL;
+            PRAGMA secure_delete = ON;
+            PRAGMA temp_store = MEMORY;
+            PRAGMA foreign_keys = ON;
+            PRAGMA cache_size = -16000;
+        `);
+        for (const [index, sql] of migrations.entries())
+            if (index >= version) database.exec(`BEGIN; ${sql}; PRAGMA user_version = ${index + 1}; COMMIT`);
+        syncFolder(folder);
+        return database;
+    } catch (thrown) {
+        const error = writeError(thrown, folder);
+        database.close();
+        throw error;
+    }
+}
+
+/**
+ * Replaces the file by a copy of its live rows, and closes `database` unless it throws before that. `secure_delete`
+ * alone is not enough: SQLite leaves copies of rows in the unused parts of pages that it has rebalanced.
+ */
+export function rewriteDatabaseFile(folder: string, database: Database, sql: string): void {
+    install(
+        folder,
+        draft => {
+            // An old log must not be there to be replayed over the new file.
+            database.exec("PRAGMA wal_checkpoint(TRUNCATE)");
+            database.run("VACUUM INTO ?", draft);
+        },
+        sql,
+        () => database.close(),
+    );
+}

@@ -1,0 +1,160 @@
+/** The class's database. Reads are synchronous and see only what is committed; writes are committed in batches. */
+import { mkdirSync } from "node:fs";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import type { Database, JSValue, Statement } from "node-sqlite3-wasm";
+import { DrydockError, messageOf } from "../../../shared/errors";
+import { Store } from "../../../shared/state/store";
+import { refusal } from "../refusal";
+import { openDatabaseFile, rewriteDatabaseFile } from "./database-file";
+import { lockFolder } from "./folder-lock";
+import { writeError } from "./write-error";
+
+interface Write {
+    /** Makes the change, and returns what tells the caller once it is on disk. */
+    run(): () => void;
+    reject(error: unknown): void;
+}
+
+/** The library writes an unpaired surrogate as invalid UTF-8, which reads back as a longer text than was allowed. */
+const storable = (value: JSValue): JSValue => (typeof value === "string" ? value.toWellFormed() : value);
+
+export class ClassDatabase {
+    /** Why the last write failed; undefined once one has succeeded. */
+    readonly problem = new Store<DrydockError | undefined>(undefined);
+    readonly #statements = new Map<string, Statement>();
+    #database: Database;
+    #waiting: Write[] = [];
+    #isClosed = false;
+
+    private constructor(
+        private readonly folder: string,
+        private readonly unlock: () => void,
+    ) {
+        this.#database = openDatabaseFile(folder);
+    }
+
+    /** Rejects with "class.in-use", "class.damaged", "class.newer", "class.disk-full" or "class.data-folder". */
+    static async open(folder: string): Promise<ClassDatabase> {
+        let unlock: (() => void) | undefined;
+        try {
+            mkdirSync(folder, { recursive: true, mode: 0o700 });
+            unlock = await lockFolder(folder);
+            return new ClassDatabase(folder, unlock);
+        } catch (thrown) {
+            unlock?.();
+            if (thrown instanceof DrydockError) throw thrown;
+            throw new DrydockError(
+                "class.data-folder",
+                `The class cannot be saved in ${folder} (${messageOf(thrown)}).`,
+                "Name a folder that you may write to with --data.",
+            );
+        }
+    }
+
+    all<Row>(sql: string, ...values: JSValue[]): Row[] {
+        return this.#with(sql, statement => statement.all(values.map(storable)) as Row[]);
+    }
+
+    /** Reads to the end: a statement that stops at its first row keeps the log from being checkpointed. */
+    get<Row>(sql: string, ...values: JSValue[]): Row | undefined {
+        return this.all<Row>(sql, ...values)[0];
+    }
+
+    /** Only inside `write`. Returns the number of rows changed. */
+    run(sql: string, ...values: JSValue[]): number {
+        return this.#with(sql, statement => statement.run(values.map(storable)).changes);
+    }
+
+    /**
+     * Runs `change` atomically, and resolves when it is on disk. If it throws, nothing of it is kept. The writes of one
+     * turn of the event loop share a commit, so a slow disk makes batches larger instead of a queue longer.
+     */
+    write<T>(change: () => T): Promise<T> {
+        if (this.#isClosed)
+            return Promise.reject(refusal("class.busy", "The class server is stopping.", "Try again later."));
+        return new Promise((resolve, reject) => {
+            const run = () => {
+                const result = change();
+                return () => resolve(result);
+            };
+            if (this.#waiting.push({ run, reject }) === 1) setImmediate(() => this.#commit());
+        });
+    }
+
+    /**
+     * Removes every trace of deleted rows from the folder. It blocks for as long as a copy of the file takes. `sql`
+     * runs in the copy, so it takes effect exactly if the rewrite does.
+     */
+    rewrite(sql: string): void {
+        this.#finalize();
+        try {
+            rewriteDatabaseFile(this.folder, this.#database, sql);
+        } finally {
+            if (!this.#database.isOpen) this.#database = openDatabaseFile(this.folder);
+        }
+    }
+
+    /** Moves the log into class.sqlite, which is then the only file. */
+    async close(): Promise<void> {
+        if (this.#isClosed) return;
+        this.#isClosed = true;
+        this.#commit();
+        await nextTurn(); // the callers of those writes still read
+        this.#finalize();
+        this.#database.close();
+        this.unlock();
+    }
+
+    #commit(): void {
+        const batch = this.#waiting.splice(0);
+        if (batch.length === 0) return;
+        const changes = () => this.get<{ count: number }>("SELECT total_changes() AS count")!.count;
+        try {
+            const before = changes();
+            this.run("BEGIN");
+            const outcomes = batch.map(write => this.#attempt(write));
+            this.run("COMMIT");
+            if (this.problem.state && changes() > before) this.problem.set(undefined);
+            for (const tell of outcomes) tell();
+        } catch (thrown) {
+            const error = writeError(thrown, this.folder);
+            for (const write of batch) write.reject(error);
+            if (this.#database.isOpen && this.#database.inTransaction) this.#database.exec("ROLLBACK");
+            if (this.problem.state?.code !== error.code) this.problem.set(error);
+        }
+    }
+
+    #attempt(write: Write): () => void {
+        this.run("SAVEPOINT one");
+        let tell: () => void;
+        try {
+            tell = write.run();
+        } catch (thrown) {
+            // After an I/O error SQLite may have rolled back the whole batch. A refusal can quote a name with "disk" in it.
+            const isAboutDisk = !(thrown instanceof DrydockError) && /disk/.test(messageOf(thrown));
+            if (!this.#database.inTransaction || isAboutDisk) throw thrown;
+            this.run("ROLLBACK TO one");
+            tell = () => write.reject(thrown);
+        }
+        this.run("RELEASE one");
+        return tell;
+    }
+
+    #with<T>(sql: string, use: (statement: Statement) => T): T {
+        const statement = this.#statements.get(sql) ?? this.#database.prepare(sql);
+        this.#statements.set(sql, statement);
+        try {
+            return use(statement);
+        } catch (thrown) {
+            // The library cannot reuse a statement that has failed, and finalizing it throws the same error again.
+            this.#statements.delete(sql);
+            statement.finalize();
+            throw thrown;
+        }
+    }
+
+    #finalize(): void {
+        for (const statement of this.#statements.values()) statement.finalize();
+        this.#statements.clear();
+    }
+}

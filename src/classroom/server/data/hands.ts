@@ -1,0 +1,29 @@
+/** The queue of raised hands. */
+import type { Hand } from "../../api/model";
+import type { ClassDatabase } from "./database";
+
+export const handOf = (db: ClassDatabase, student: number): Hand | null =>
+    db.get<Hand>("SELECT at, lesson, step, message FROM hands WHERE student = ?", student) ?? null;
+
+/** From 1; null if the hand is down. */
+export const placeInQueue = (db: ClassDatabase, student: number): number | null =>
+    db.get<{ place: number }>(
+        "SELECT count(*) AS place FROM hands WHERE at <= (SELECT at FROM hands WHERE student = ?)",
+        student,
+    )!.place || null;
+
+/** No two hands have the same time, so that the board and the students agree on the order. */
+export function raiseHand(db: ClassDatabase, student: number, { at, lesson, step, message }: Hand): void {
+    db.run(
+        `INSERT INTO hands VALUES (?1, max(?2, (SELECT ifnull(max(at), 0) + 1 FROM hands)), ?3, ?4, ?5)
+         ON CONFLICT DO UPDATE SET lesson = ?3, step = ?4, message = ?5`,
+        student,
+        at,
+        lesson,
+        step,
+        message,
+    );
+}
+
+export const lowerHand = (db: ClassDatabase, student: number): void =>
+    void db.run("DELETE FROM hands WHERE student = ?", student);

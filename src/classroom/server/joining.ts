@@ -1,0 +1,79 @@
+/** The routes that take a code in place of a token. */
+import { formatCode, normalizeCode } from "../api/codes";
+import type { Classroom } from "./classroom";
+import { classRow } from "./data/settings";
+import { addStudent, claimedEntries, signIn, studentByCode, studentByToken } from "./data/students";
+import type { Handlers } from "./handlers";
+import { refusal } from "./refusal";
+import { firstPersonalCode, hashOf } from "./secrets";
+
+function verifyJoinCode({ db }: Classroom, typed: string): void {
+    const { joinCode, isOpen } = classRow(db);
+    if (!isOpen)
+        throw refusal(
+            "class.joining-closed",
+            "This class is closed to new students.",
+            "If you have joined before, enter your personal code. Otherwise, ask your instructor.",
+        );
+    // by hashes, so that the time taken says nothing about the code
+    if (hashOf(normalizeCode(typed)) !== hashOf(joinCode))
+        throw refusal("class.wrong-code", "That is not this class's join code.", "Check it, or ask your instructor.");
+}
+
+function identify(
+    { roster }: Classroom,
+    as: { entry: string } | { name: string },
+): { name: string; entry: string | null } {
+    if (!roster && "name" in as) return { name: as.name, entry: null };
+    const choice = "entry" in as ? roster?.choices.find(({ entry }) => entry === as.entry) : undefined;
+    if (choice) return choice;
+    throw refusal(
+        "class.bad-request",
+        roster ? "Only students on the roster can join this class." : "This class has no roster.",
+        roster
+            ? "Choose your name from the list, or ask your instructor to add it."
+            : "Reload the page, and enter your name.",
+    );
+}
+
+export const joiningHandlers: Handlers<"anyone"> = {
+    roster({ joinCode }, { room }) {
+        verifyJoinCode(room, joinCode);
+        const claimed = claimedEntries(room.db);
+        return { entries: room.roster?.choices.filter(({ entry }) => !claimed.has(entry)) ?? [] };
+    },
+
+    async join({ joinCode, token, seed, as }, { room }) {
+        const { db } = room;
+        const code = firstPersonalCode(token);
+        const student = await db.write(() => {
+            const repeated = studentByCode(db, code);
+            if (repeated && studentByToken(db, token)?.id === repeated.id) return repeated;
+            // a token that was signed out must not lead to the personal code
+            if (repeated)
+                throw refusal("class.signed-out", "This browser has joined before.", "Enter your personal code.");
+            verifyJoinCode(room, joinCode);
+            const student = addStudent(db, { ...identify(room, as), seed, code }, room.now());
+            signIn(db, student.id, token);
+            return student;
+        });
+        room.publishStudent(student.id);
+        return { view: room.view(student), personalCode: formatCode(code) };
+    },
+
+    async resume({ personalCode, token }, { room }) {
+        const { db } = room;
+        const student = await db.write(() => {
+            const student = studentByCode(db, normalizeCode(personalCode));
+            if (!student)
+                throw refusal(
+                    "class.wrong-code",
+                    "No student of this class has that personal code.",
+                    "Check it, or ask your instructor to reset it.",
+                );
+            signIn(db, student.id, token);
+            return student;
+        });
+        return { view: room.view(student) };
+    },
+};

@@ -1,0 +1,91 @@
+/** The roster of a class, with a key for each entry that stays the same when the file is exported again. */
+import { DrydockError } from "../../shared/errors";
+import { LIMITS } from "../api/limits";
+import type { RosterChoice } from "../api/model";
+import { matcher } from "../grades/roster/match";
+import { idKey, nameKey } from "../grades/roster/names";
+import { readRoster, type Roster, type RosterStudent } from "../grades/roster/roster";
+import type { ClassDatabase } from "./data/database";
+import { rosterFile, rosterSalt, setRosterFile, type RosterFile } from "./data/settings";
+import { allStudents, setEntries } from "./data/students";
+import { hashOf } from "./secrets";
+
+/** Classmates see it, so it is the shortest end of the id that is not a namesake's too. */
+function detailOf(student: RosterStudent, namesakes: readonly RosterStudent[]): string {
+    const idOf = ({ ids }: RosterStudent) => (ids.find(id => !id.includes("@")) ?? ids[0] ?? "").replace(/@.*/, "");
+    const id = idOf(student);
+    for (let length = 2; length < id.length + 2; length++)
+        if (id && namesakes.every(one => one === student || !idOf(one).endsWith(id.slice(-length))))
+            return `ID ends in ${id.slice(-length)}`;
+    return `row ${student.rows[0]! + 1} of the roster`;
+}
+
+export class ClassRoster {
+    readonly list: Roster;
+    /** By entry. */
+    readonly students = new Map<string, RosterStudent>();
+    readonly choices: RosterChoice[];
+
+    /** `salt` keeps classmates from finding a student's id by hashing guesses. Throws as `readRoster` does. */
+    constructor(
+        readonly file: RosterFile,
+        salt: string,
+    ) {
+        this.list = readRoster(file.content);
+        if (this.list.students.length > LIMITS.students)
+            throw new DrydockError(
+                "class.roster-too-long",
+                `The roster lists ${this.list.students.length} students; a class has at most ${LIMITS.students}.`,
+                "Split it, and run each part as a class with its own --data.",
+            );
+        const byName = new Map<string, RosterStudent[]>();
+        for (const student of this.list.students) {
+            const name = nameKey(student.name);
+            byName.set(name, [...(byName.get(name) ?? []), student]);
+            const identity = student.ids[0] === undefined ? name : idKey(student.ids[0]);
+            const keyOf = (repeat: number) => hashOf(`${salt}\0${identity}\0${repeat}`).slice(0, 16);
+            let repeat = 0;
+            while (this.students.has(keyOf(repeat))) repeat++;
+            this.students.set(keyOf(repeat), student);
+        }
+        this.choices = [...this.students].map(([entry, student]) => {
+            const namesakes = byName.get(nameKey(student.name))!;
+            const name = student.name.slice(0, LIMITS.name);
+            return { entry, name, ...(namesakes.length > 1 && { detail: detailOf(student, namesakes) }) };
+        });
+    }
+}
+
+/**
+ * Stores `file` as the roster, and gives those who have joined their entries in it. Inside a `write`. Returns the names
+ * of those who have none; they keep their work and stay in the class.
+ */
+export function replaceRoster(db: ClassDatabase, file: RosterFile | null): string[] {
+    const before = storedRoster(db);
+    const roster = file && new ClassRoster(file, rosterSalt(db));
+    setRosterFile(db, file);
+    const students = allStudents(db);
+    const entries = new Map<number, string>();
+    if (roster) {
+        for (const { id, entry } of students) if (entry !== null && roster.students.has(entry)) entries.set(id, entry);
+        const match = matcher(roster.list);
+        const entryOf = new Map([...roster.students].map(([entry, student]) => [student, entry]));
+        const wanted = students
+            .filter(({ id }) => !entries.has(id))
+            .map(({ id, name, entry }) => {
+                const { student } = match({ name, id: before?.students.get(entry ?? "")?.ids[0] });
+                return { id, entry: student && entryOf.get(student) };
+            });
+        const taken = new Set(entries.values());
+        for (const { id, entry } of wanted)
+            if (entry && !taken.has(entry) && wanted.filter(one => one.entry === entry).length === 1)
+                entries.set(id, entry);
+    }
+    setEntries(db, entries);
+    return roster ? students.filter(({ id }) => !entries.has(id)).map(({ name }) => name) : [];
+}
+
+export function storedRoster(db: ClassDatabase): ClassRoster | undefined {
+    const file = rosterFile(db);
+    return file && new ClassRoster(file, rosterSalt(db));
+}

@@ -1,0 +1,42 @@
+/** What `class` prints when it has started. */
+import { renderUnicodeCompact } from "uqr";
+import type { RunningClass } from "../../../classroom/server/start";
+import { boardLink, joinLink } from "../../../classroom/api/codes";
+
+type Announced = Omit<RunningClass, "close">;
+
+/** Over plain http the secret must not cross the network. With a certificate, the link needs a name that it covers. */
+export const instructorLink = ({ url, addresses, secret }: Announced): string =>
+    boardLink(url.startsWith("https:") ? addresses[0]! : url, secret);
+
+/** `colours`: draw white on black whatever the terminal's theme; an inverted code defeats some scanners. */
+function qrCode(text: string, colours: boolean): string[] {
+    const lines = renderUnicodeCompact(text, { border: 2 }).split("\n");
+    return colours ? lines.map(line => `\x1b[97;40m${line}\x1b[0m`) : lines;
+}
+
+const isLocal = (address: string): boolean => /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(address).hostname);
+
+export function announcement(running: Announced, data: string, colours: boolean): string {
+    const { title, joinCode, students, roster } = running;
+    const [address = running.url, ...others] = running.addresses;
+    const joined = roster > 0 ? `${students} joined, ${roster} on the roster` : `${students} joined`;
+    const lines = [
+        `${title} (${joined})`,
+        "",
+        ...qrCode(joinLink(address, joinCode), colours),
+        "",
+        `Students open   ${address}`,
+        ...others.map(other => `           or   ${other}`),
+        `Join code       ${joinCode}${running.isOpen ? "" : "   (joining is closed; open it on the board)"}`,
+        "",
+        `Your board      ${instructorLink(running)}`,
+        "                Keep this link secret, and this window off the projector.",
+        "",
+        `The class is saved in ${data}`,
+        ...(isLocal(address) ? ["Other computers cannot reach this address. Check the network, and --host."] : []),
+        ...(address.startsWith("http:") ? ["Plain http is not encrypted; --help says what that means."] : []),
+        "Press Ctrl-C to stop.",
+    ];
+    return `\n${lines.map(line => line && `  ${line}`).join("\n")}\n`;
+}

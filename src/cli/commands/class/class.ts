@@ -1,0 +1,33 @@
+/** `npm run drydock -- class` */
+import { parseArgs } from "node:util";
+import { classFlags, classFlagsHelp, classSettings } from "./options";
+import { saveMemory } from "./save-memory";
+import type { Command } from "../../command";
+import { mirrorFlags, mirrorHelp, mirrorSettings } from "../../mirror";
+
+export const classCommand: Command = {
+    name: "class",
+    summary: "run a class on this network: saved work, a live board and a gradebook",
+    help: `npm run drydock -- class [--course FOLDER]… [--data FOLDER] [--roster FILE] [--cert FILE --key FILE] [options]
+
+Serves Drydock to a room, and saves the progress and files of the students who join. It prints their address with a QR code and
+a join code, and a secret link to your board. It needs no internet; run \`image build --all\` beforehand if the room has none.
+
+  --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated
+${classFlagsHelp}
+
+${mirrorHelp}`,
+
+    async run(argv) {
+        const { values } = parseArgs({
+            args: argv,
+            options: { ...classFlags, ...mirrorFlags, course: { type: "string", multiple: true } },
+        });
+        const settings = classSettings(values);
+        const mirror = mirrorSettings("class", values);
+        saveMemory();
+        const { runInPackage } = await import("./in-package");
+        await runInPackage(settings, values.course, mirror);
+        return 0;
+    },
+};

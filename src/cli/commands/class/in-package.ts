@@ -1,0 +1,42 @@
+/** `class` in a checkout or an installed package. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ownCourse, readCourses } from "../../../authoring/course-folder";
+import { lessonsOf } from "../../../authoring/lesson-packs";
+import { ServedCourses } from "../../../authoring/served-courses";
+import { root } from "../../../shared/node/project";
+import { servedMirror } from "../../../hosting/mirror/route";
+import { ensurePage } from "../../../hosting/server/page";
+import { Builder } from "../../build/builder";
+import { warnOfMissingPacks } from "../../build/fixed-image";
+import { openServedImage } from "../../build/served-image";
+import { openMirror, type MirrorSettings } from "../../mirror";
+import type { ClassSettings } from "./options";
+import { runClass } from "./run";
+
+/** `folders`: of the courses beside Drydock's own. */
+export async function runInPackage(
+    settings: ClassSettings,
+    folders: string[] | undefined,
+    mirroring: MirrorSettings | undefined,
+): Promise<void> {
+    const courses = await ServedCourses.open(folders ?? [], text => console.error(text));
+    const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
+    const mirror = await openMirror(mirroring);
+    const image = await openServedImage(new Builder());
+    try {
+        await warnOfMissingPacks(async () =>
+            [...(folders ? await readCourses(folders) : []), await ownCourse()].flatMap(lessonsOf),
+        );
+        await runClass(settings, {
+            ...image.options,
+            ...servedMirror(mirror),
+            dist: await ensurePage(),
+            courses,
+            version,
+        });
+    } finally {
+        mirror?.close();
+        await image.close();
+    }
+}

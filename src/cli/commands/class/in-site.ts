@@ -1,0 +1,25 @@
+/** `class` in a portable folder. */
+import { parseArgs } from "node:util";
+import { siteServerOptions } from "../../../hosting/site/serve-folder";
+import type { Command } from "../../command";
+import { classFlags, classFlagsHelp, classSettings } from "./options";
+import { saveMemory } from "./save-memory";
+
+export const classInSite = (folder: string): Command => ({
+    name: "class",
+    summary: "run a class from this folder: saved work, a live board and a gradebook",
+    help: `npm run drydock -- class [--data FOLDER] [--roster FILE] [--cert FILE --key FILE] [options]
+
+Serves the site in this folder to a room, and saves the progress and files of the students who join. It prints their address with
+a QR code and a join code, and a secret link to your board. The class's start files run this command, and pass their options on.
+
+${classFlagsHelp}`,
+
+    async run(argv) {
+        const { values } = parseArgs({ args: argv, options: classFlags });
+        saveMemory();
+        const { runClass } = await import("./run");
+        await runClass(classSettings(values), await siteServerOptions(folder));
+        return 0;
+    },
+});

@@ -1,0 +1,119 @@
+/** The options of `class` that a checkout and a portable folder share. */
+import { readFileSync, statSync } from "node:fs";
+import { homedir } from "node:os";
+import { basename, join } from "node:path";
+import { createSecureContext } from "node:tls";
+import type { parseArgs } from "node:util";
+import * as v from "valibot";
+import { DrydockError, messageOf } from "../../../shared/errors";
+import type { ClassOptions } from "../../../classroom/server/start";
+import { personName } from "../../../classroom/api/fields";
+import { LIMITS } from "../../../classroom/api/limits";
+import { readRoster } from "../../../classroom/grades/roster/roster";
+import { callerPath } from "../../../shared/node/caller-path";
+import { usage } from "../../../shared/node/usage";
+import type { Certificate } from "../../../hosting/server/listen";
+import { port } from "../../port";
+
+export const classFlags = {
+    data: { type: "string" },
+    title: { type: "string" },
+    roster: { type: "string" },
+    "no-roster": { type: "boolean" },
+    port: { type: "string" },
+    host: { type: "string" },
+    address: { type: "string", multiple: true },
+    cert: { type: "string" },
+    key: { type: "string" },
+    "revoke-links": { type: "boolean" },
+    json: { type: "boolean" },
+} as const;
+
+export const classFlagsHelp = `  --data FOLDER     where the class is saved (default: drydock-class in your home folder). Use one folder for each class
+  --title TEXT      the name that students see (default: as before, or the course's title)
+  --roster FILE     students choose their name from this list: a Moodle or Canvas gradebook export, or any CSV file with
+                    names. The class remembers it; give it again when it has changed
+  --no-roster       forget the roster, so that students type their names
+  --port N          default 5173, or the next free pair of ports
+  --host ADDRESS    where to listen (default 0.0.0.0: every network of this computer)
+  --address URL     the address to print for students, if they use a DNS name or a proxy; may be repeated
+  --cert FILE       serve https with this certificate chain, in PEM format
+  --key FILE        the certificate's private key, in PEM format
+  --revoke-links    invalidate the instructor's links of earlier starts
+  --json            print {"url", "addresses", "joinCode", "board", "id", "data"} on one line
+
+To back up a class, stop the server and copy its data folder. Plain http is not encrypted: someone who can intercept the room's
+network can read students' work and take over their sign-ins. Open the board on this computer, or use --cert and --key.`;
+
+export type ClassValues = ReturnType<typeof parseArgs<{ options: typeof classFlags }>>["values"];
+
+export interface ClassSettings extends Omit<ClassOptions, "server" | "tell"> {
+    listen: { port: number | undefined; host: string | undefined; tls: Certificate | undefined };
+    json: boolean;
+}
+
+/** Larger than any roster or certificate. */
+const FILE_BYTES = 20 << 20;
+
+function readNamed(option: string, typed: string): Buffer {
+    try {
+        const path = callerPath(typed);
+        if (statSync(path).size > FILE_BYTES) throw new Error(`it is larger than ${FILE_BYTES >> 20} MB`);
+        return readFileSync(path);
+    } catch (thrown) {
+        throw new DrydockError(
+            "class.file-unreadable",
+            `${typed} cannot be read (${messageOf(thrown)}).`,
+            `Check the file given with ${option}.`,
+        );
+    }
+}
+
+function certificate({ cert, key }: ClassValues): Certificate | undefined {
+    if (cert === undefined && key === undefined) return undefined;
+    if (cert === undefined || key === undefined) throw usage("class", "--cert and --key go together");
+    const tls = { cert: readNamed("--cert", cert), key: readNamed("--key", key) };
+    try {
+        if (tls.cert.length === 0 || tls.key.length === 0) throw new Error("a file is empty");
+        createSecureContext(tls);
+        return tls;
+    } catch (thrown) {
+        throw new DrydockError(
+            "class.certificate",
+            `${cert} and ${key} are not a certificate and its key.`,
+            "Both must be in PEM format, and the key must have no passphrase.",
+            { cause: thrown },
+        );
+    }
+}
+
+function address(typed: string): string {
+    const url = URL.canParse(typed) ? new URL(typed) : undefined;
+    if (!url || !["http:", "https:"].includes(url.protocol))
+        throw usage("class", `--address takes a URL such as http://lab.example.edu:5173/, not "${typed}"`);
+    return url.origin + url.pathname.replace(/\/?$/, "/");
+}
+
+function roster(values: ClassValues): ClassOptions["roster"] {
+    if (values.roster === undefined) return values["no-roster"] ? null : undefined;
+    if (values["no-roster"]) throw usage("class", "give either --roster or --no-roster");
+    const content = readNamed("--roster", values.roster);
+    readRoster(content); // refuses a bad one before the page is built
+    return { name: basename(values.roster), content };
+}
+
+/** Throws "cli.usage", "class.file-unreadable", "class.certificate", and as `readRoster` does. */
+export function classSettings(values: ClassValues): ClassSettings {
+    const title = v.safeParse(v.optional(personName), values.title);
+    if (!title.success) throw usage("class", `--title takes a text of at most ${LIMITS.name} characters`);
+    return {
+        // Not beside the program: a portable folder may be read-only, and gets copied to students.
+        data: values.data === undefined ? join(homedir(), "drydock-class") : callerPath(values.data),
+        title: title.output,
+        roster: roster(values),
+        addresses: values.address?.map(address) ?? [],
+        revokeLinks: values["revoke-links"] ?? false,
+        listen: { port: port("class", values.port, "--port"), host: values.host, tls: certificate(values) },
+        json: values.json ?? false,
+    };
+}

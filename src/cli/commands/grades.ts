@@ -1,0 +1,221 @@
+/** `grades FOLDER|ZIP`: marks from students' hand-ins. */
+import { mkdir, readFile, realpath } from "node:fs/promises";
+import { join } from "node:path";
+import { parseArgs } from "node:util";
+import { packsOfFrozen } from "../../authoring/frozen/needs";
+import { packsOfLesson } from "../../authoring/lesson-packs";
+import { suggestion } from "../../shared/text/closest";
+import { asDrydockError, DrydockError } from "../../shared/errors";
+import { gradeClass, type GradedStudent, type Grades } from "../../classroom/grades/grades";
+import { reportHtml } from "../../classroom/grades/report/html";
+import { summaryOf } from "../../classroom/grades/report/summary";
+import { gradebookOf, gradesCsv, gradesJson } from "../../classroom/grades/report/tables";
+import { writeWork } from "../../classroom/grades/report/work";
+import { idKey, nameKey } from "../../classroom/grades/roster/names";
+import { readRoster, type Roster } from "../../classroom/grades/roster/roster";
+import { readSubmissions } from "../../classroom/grades/submissions/submissions";
+import { HAND_IN_ENDING } from "../../classroom/hand-in/hand-in";
+import { callerPath, writeOutput } from "../../shared/node/caller-path";
+import { currentImage } from "../../image/store/current-image";
+import { roomForMachines } from "../../shared/node/vm-capacity";
+import { readFrozen } from "../../image/headless/frozen/folder";
+import { usage } from "../../shared/node/usage";
+import { readCatalog, type SourceCatalog, type SourceLesson } from "../../classroom/verify/catalog";
+import type { Command } from "../command";
+
+const FILES = { grades: "grades.csv", report: "report.html", gradebook: "gradebook.csv", verdicts: "verdicts.json" };
+
+export const grades: Command = {
+    name: "grades",
+    summary: "turn students' hand-ins into marks, a report and a filled-in gradebook",
+    help: `npm run drydock -- grades FOLDER|ZIP [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE]] [--output FOLDER]
+                          [--work] [--json] [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES]]
+
+Reads the ${HAND_IN_ENDING} files in a folder or a zip, as Moodle or Canvas delivers it, and writes ${FILES.grades} and ${FILES.report}.
+Points come from your copy of the lessons. If a student handed in a lesson twice, the latest counts. A damaged file is named, and the
+others still count. Possible copies are flagged. Without --verify every mark is self-reported: a student can edit their file.
+
+Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a step failed --verify or could not be verified.
+
+  --course FOLDER       the course that the students took, unless it is Drydock's own; may be repeated
+  --lesson ID           grade only this lesson; may be repeated. Default: every lesson in any hand-in
+  --roster FILE         a gradebook export of Moodle or Canvas, or a list of students, as CSV or text. It is returned filled in as
+                        ${FILES.gradebook}, with a column for each lesson. To assign a hand-in that does not match, move it into a folder
+                        named after the student's email address or ID
+  --column TITLE        put the total into this existing column instead, scaled to its points if the roster gives them
+  --output FOLDER       where the results go (default: grades)
+  --work                also write each student's workspace and transcript into work/ there
+  --json                print the marks as JSON in place of the summary
+  --verify              replay each challenge in a fresh emulated VM without internet, and run your checks, including those in
+                        hidden.yaml. A step that fails gets no points. One that cannot be verified keeps its points, and says why.
+                        Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is new, changed or not verified
+  --student NAME        replay only this student, by name or ID, even if they were verified before; may be repeated
+  --jobs N              how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as there is room for
+  --time-limit MINUTES  for one student's challenge (default 30)`,
+
+    async run(argv) {
+        const options = gradesOptions(argv);
+        const output = callerPath(options.output);
+        const roster = options.roster === undefined ? undefined : await openRoster(options.roster, output);
+        const catalog = await readCatalog(options.course);
+        const only =
+            options.lesson.length === 0 ? undefined : [...new Set(options.lesson.map(id => lessonIn(catalog, id)))];
+        const submissions = await readSubmissions(callerPath(options.source), output);
+        const graded = gradeClass(submissions, catalog, { roster, only });
+        if (submissions.read.length === 0) {
+            console.error(summaryOf({ ...graded, missing: [] }, []).join("\n"));
+            throw new DrydockError(
+                "grades.no-hand-ins",
+                `${options.source} holds no hand-in that can be read.`,
+                `Students save a ${HAND_IN_ENDING} file with "Hand in", in a lesson's menu of steps.`,
+            );
+        }
+        const column = options.column ?? (roster?.kind === "moodle-worksheet" ? "Grade" : undefined);
+        if (column !== undefined && !only && graded.lessons.length > 1)
+            throw usage(
+                "grades",
+                `name the lessons that count in "${column}" with --lesson; the hand-ins have ${graded.lessons.map(({ id }) => id).join(", ")}`,
+            );
+        const fillIn = () => roster && gradebookOf(graded, roster, column);
+        fillIn(); // a wrong column is reported now, not after hours of replays
+        await mkdir(output, { recursive: true }).catch((thrown: unknown) => {
+            throw asDrydockError(
+                thrown,
+                "output.cannot-write",
+                `The folder ${output} could not be created.`,
+                "Choose another --output.",
+            );
+        });
+        if (options.verify) await verifyAll(graded, catalog, output, options);
+
+        const gradebook = fillIn();
+        const notes = gradebook?.notes ?? [];
+        const written = [
+            await writeOutput(join(output, FILES.grades), gradesCsv(graded)),
+            await writeOutput(join(output, FILES.report), reportHtml(graded, notes, Date.now())),
+            ...(gradebook ? [await writeOutput(join(output, FILES.gradebook), gradebook.bytes)] : []),
+            ...(options.work ? [join(output, "work")] : []),
+        ];
+        if (options.work)
+            for (const problem of await writeWork(join(output, "work"), graded.students)) console.error(problem);
+        if (options.json) console.log(JSON.stringify(gradesJson(graded), undefined, 2));
+        else console.log([...summaryOf(graded, notes), "", ...written.map(path => `Wrote ${path}`)].join("\n"));
+        const verdicts = graded.students.flatMap(({ marks }) =>
+            [...marks.values()].flatMap(mark => Object.values(mark.verdicts ?? {})),
+        );
+        return verdicts.every(({ status }) => status === "verified") ? 0 : 1;
+    },
+};
+
+/** Throws "cli.usage". */
+function gradesOptions(argv: string[]) {
+    const { values, positionals } = parseArgs({
+        args: argv,
+        allowPositionals: true,
+        options: {
+            course: { type: "string", multiple: true, default: [] },
+            lesson: { type: "string", multiple: true, default: [] },
+            roster: { type: "string" },
+            column: { type: "string" },
+            output: { type: "string", default: "grades" },
+            work: { type: "boolean", default: false },
+            json: { type: "boolean", default: false },
+            verify: { type: "boolean", default: false },
+            student: { type: "string", multiple: true },
+            jobs: { type: "string" },
+            "time-limit": { type: "string" },
+        },
+    });
+    const [source] = positionals;
+    if (source === undefined || positionals.length > 1)
+        throw usage("grades", "name one folder or zip file of hand-ins");
+    if (values.column !== undefined && values.roster === undefined) throw usage("grades", "--column needs --roster");
+    const stray = (["student", "jobs", "time-limit"] as const).find(name => values[name] !== undefined);
+    if (stray && !values.verify) throw usage("grades", `--${stray} needs --verify`);
+    const whole = (name: "jobs" | "time-limit", otherwise: number, most: number): number => {
+        const number = Number(values[name] ?? otherwise);
+        if (Number.isInteger(number) && number >= 1 && number <= most) return number;
+        throw usage("grades", `--${name} takes a whole number from 1 to ${most}`);
+    };
+    const jobs = values.jobs === "auto" ? roomForMachines() : whole("jobs", 1, 16);
+    return { ...values, source, jobs, minutes: whole("time-limit", 30, 600) };
+}
+
+async function openRoster(named: string, output: string): Promise<Roster> {
+    const real = (path: string) => realpath(path).catch(() => path);
+    const path = await real(callerPath(named));
+    for (const name of Object.values(FILES))
+        if (path === (await real(join(output, name))))
+            throw usage("grades", `the results would overwrite the roster ${named}; choose another --output`);
+    const bytes = await readFile(path).catch((thrown: unknown) => {
+        throw asDrydockError(
+            thrown,
+            "roster.missing",
+            `The roster ${named} cannot be opened.`,
+            "Name a CSV file after --roster.",
+        );
+    });
+    return readRoster(bytes);
+}
+
+function lessonIn(catalog: SourceCatalog, id: string): SourceLesson {
+    const found = catalog.find(id);
+    if (found) return found;
+    const advice = suggestion(
+        id,
+        catalog.lessons.map(({ localId }) => localId),
+    );
+    throw new DrydockError("grades.no-lesson", `There is no lesson "${id}".`, advice);
+}
+
+function studentsNamed({ students }: Grades, word: string): GradedStudent[] {
+    const found = students.filter(
+        ({ name, id, onRoster }) =>
+            nameKey(name) === nameKey(word) || [id, ...(onRoster?.ids ?? [])].map(idKey).includes(idKey(word)),
+    );
+    if (found.length > 0) return found;
+    throw new DrydockError(
+        "grades.no-student",
+        `No hand-in is from "${word}".`,
+        suggestion(
+            word,
+            students.map(({ name }) => name),
+        ),
+    );
+}
+
+/** The emulator is loaded only here. */
+async function verifyAll(
+    graded: Grades,
+    catalog: SourceCatalog,
+    output: string,
+    options: ReturnType<typeof gradesOptions>,
+): Promise<void> {
+    const only = options.student?.flatMap(word => studentsNamed(graded, word));
+    if (!graded.lessons.some(({ challenge }) => challenge))
+        return console.error("None of these lessons is a challenge, so there is nothing to verify.");
+    const [{ verifyClass }, { VerdictFile }, { openVm }] = await Promise.all([
+        import("../../classroom/verify/verify-class"),
+        import("../../classroom/verify/verdict-file"),
+        import("../../classroom/verify/vm"),
+    ]);
+    await verifyClass(graded.students, {
+        catalog,
+        only,
+        openVm,
+        earlier: new VerdictFile(join(output, FILES.verdicts)),
+        jobs: options.jobs,
+        milliseconds: options.minutes * 60_000,
+        say: line => console.error(line),
+        async prepare(lessons) {
+            const frozen = await Promise.all(lessons.map(({ course }) => readFrozen(course)));
+            const ofFrozen = frozen.flatMap(({ projects }) => packsOfFrozen(projects));
+            const packs = [
+                ...new Set([...lessons.flatMap(({ withSeed }) => packsOfLesson(withSeed(""))), ...ofFrozen]),
+            ];
+            const built = (await currentImage()).manifest.packs;
+            if (built !== undefined && packs.some(name => !built.some(pack => pack.name === name)))
+                await (await import("../set-up")).setUp({ image: true, packs });
+        },
+    });
+}

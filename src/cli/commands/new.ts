@@ -1,0 +1,87 @@
+/** `new course|part|lesson|step`: skeletons that lint and solve as they are. */
+import { parseArgs } from "node:util";
+import { courseOption, newCourse, newLesson, newPart, type Created } from "../../authoring/new/create";
+import { newStep } from "../../authoring/new/step";
+import { suggestion } from "../../shared/text/closest";
+import { usage } from "../../shared/node/usage";
+import type { Command } from "../command";
+
+interface Options {
+    course?: string;
+    id?: string;
+    title?: string;
+}
+
+interface Kind {
+    /** As the help text writes them. */
+    words: string[];
+    options: (keyof Options)[];
+    make(words: string[], options: Options): Promise<Created>;
+}
+
+const kinds: Record<string, Kind> = {
+    course: { words: ["FOLDER"], options: ["id", "title"], make: ([folder], options) => newCourse(folder!, options) },
+    part: { words: ["ID"], options: ["course", "title"], make: ([id], options) => newPart(id!, options) },
+    lesson: { words: ["PART/NAME"], options: ["course", "title"], make: ([id], options) => newLesson(id!, options) },
+    step: {
+        words: ["LESSON", "ID"],
+        options: ["course", "title"],
+        make: ([lesson, id], options) => newStep(lesson!, id!, options),
+    },
+};
+
+export const create: Command = {
+    name: "new",
+    summary: "begin a course, a part, a lesson or a step from a skeleton that works",
+    help: `npm run drydock -- new course FOLDER [--id ID] [--title TITLE]
+npm run drydock -- new part ID [--course FOLDER] [--title TITLE]
+npm run drydock -- new lesson PART/NAME [--course FOLDER] [--title TITLE]
+npm run drydock -- new step LESSON ID [--course FOLDER] [--title TITLE]
+
+Writes a skeleton that has no mistakes and can be solved as it is; replace it line by line. A course begins with a part
+"basics" and a lesson "basics/first". A lesson has a step with a container and a step with a question. A step is appended to
+lesson.md, checks.yaml and solve.sh. Nothing is ever overwritten. Ids are lower-case letters, digits and single hyphens.
+
+  --course FOLDER  the course to add to, instead of Drydock's own lessons
+  --id ID          the course's id (default: the folder's name)
+  --title TITLE    what the student reads (default: made from the id)
+
+Exits with status 0, or with 1 if nothing was written.`,
+
+    async run(argv) {
+        const { values, positionals } = parseArgs({
+            args: argv,
+            allowPositionals: true,
+            options: { course: { type: "string" }, id: { type: "string" }, title: { type: "string" } },
+        });
+        const [word, ...rest] = positionals;
+        if (word === undefined) throw usage("new", `say what: ${Object.keys(kinds).join(", ")}`);
+        const kind = Object.hasOwn(kinds, word) ? kinds[word]! : undefined;
+        if (!kind)
+            throw usage("new", `there is no "${word}" to make. ${suggestion(word, Object.keys(kinds)).slice(0, -1)}`);
+        if (rest.length !== kind.words.length || rest.includes(""))
+            throw usage("new", `new ${word} takes ${kind.words.join(" and ")}, not ${rest.join(" ") || "nothing"}`);
+        for (const option of Object.keys(values) as (keyof Options)[])
+            if (!kind.options.includes(option)) throw usage("new", `new ${word} has no option --${option}`);
+        const title = values.title?.trim();
+        if (title !== undefined && !/^[^\r\n]+$/.test(title)) throw usage("new", "--title takes one line of text");
+
+        const created = await kind.make(rest, { ...values, title });
+        console.log(report(word, rest[0]!, created, word === "course" ? created.folder : values.course));
+        return 0;
+    },
+};
+
+function report(word: string, id: string, { folder, files, lesson }: Created, course: string | undefined): string {
+    const option = courseOption(course);
+    const done = `${word === "step" ? "Appended" : "Wrote"} in ${folder}:\n${files.map(file => `  ${file}`).join("\n")}`;
+    const next =
+        lesson === undefined
+            ? [["Next", `npm run drydock -- new lesson ${id}/first${option}`]]
+            : [
+                  ["Check it", `npm run drydock -- lint${option}`],
+                  ["Verify it in the VM", `npm run drydock -- solve${option} ${lesson}`],
+                  ["See it, and write on while it follows you", `npm run drydock -- preview${option} ${lesson}`],
+              ];
+    return [done, "", ...next.map(([what, command]) => `${what}: ${command}`)].join("\n");
+}

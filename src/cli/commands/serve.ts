@@ -1,0 +1,147 @@
+/** `npm run drydock -- serve` */
+import { parseArgs } from "node:util";
+import { DrydockError, messageOf } from "../../shared/errors";
+import { ownCourse, readCourses } from "../../authoring/course-folder";
+import { lessonsOf } from "../../authoring/lesson-packs";
+import { ServedCourses } from "../../authoring/served-courses";
+import type { Command } from "../command";
+import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
+import { port } from "../port";
+import { Builder } from "../build/builder";
+import { warnOfMissingPacks } from "../build/fixed-image";
+import { openServedImage, type ServedImage } from "../build/served-image";
+import { servedMirror } from "../../hosting/mirror/route";
+import type { Origins } from "../../hosting/server/headers";
+import { ensurePage } from "../../hosting/server/page";
+import { projectVersion, requireCheckout } from "../../shared/node/project";
+import { interrupted } from "../../shared/node/interrupted";
+import { usage } from "../../shared/node/usage";
+import { secondOriginFlags, secondOriginOf } from "../../hosting/server/second-origin";
+import { type RunningServer, startServer } from "../../hosting/server/server";
+
+const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
+    [--page-origin URL --preview-origin URL… [--allow-same-site]]
+
+Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
+pack that it lacks is built when a lesson or a pull needs it.
+
+What the guest serves must neither run with the page's rights nor see anybody's cookies. On localhost the preview therefore has a
+port and a host name of its own, preview.localhost. At any other address it runs in a sandboxed frame, with scripts, forms,
+cookies and WebSockets, but without workers, IndexedDB or a tab of its own. A second origin lifts those limits.
+
+  --course FOLDER   serve the course in this folder (anywhere, laid out like lessons/) beside Drydock's own; may be repeated.
+                    What its author changes is there when the page is loaded again
+  --port N          the page's port (default 5173, or the next free pair)
+  --preview-port N  the preview's port (default: the page's plus one)
+  --host ADDRESS    where to listen (default localhost; 0.0.0.0 for a classroom)
+  --dev             Vite's development server instead of the built page
+  --json            print {"url", "previewUrl"} on one line
+
+${mirrorHelp}
+
+A second origin, behind an https proxy that passes the Host header on:
+
+  --page-origin URL     where students open the page; the proxy forwards it to --port
+  --preview-origin URL  where their pages run; the proxy forwards it to --preview-port. It must be on another domain than the
+                        page. Up to four: the preview moves to the next one when a page loops for ever
+  --allow-same-site     accept a preview origin under the page's domain. Safe only if nothing under that domain uses cookies
+
+On plain http from another computer, work is saved in the browser's smaller storage.`;
+
+/** Throws "cli.usage". */
+export function serveOptions(argv: string[]) {
+    try {
+        const { values } = parseArgs({
+            args: argv,
+            options: {
+                course: { type: "string", multiple: true },
+                port: { type: "string" },
+                "preview-port": { type: "string" },
+                host: { type: "string" },
+                dev: { type: "boolean" },
+                json: { type: "boolean" },
+                ...secondOriginFlags,
+                ...mirrorFlags,
+            },
+        });
+        return {
+            courses: values.course ?? [],
+            port: port("serve", values.port, "--port"),
+            previewPort: port("serve", values["preview-port"], "--preview-port"),
+            secondOrigin: secondOriginOf(values),
+            mirror: mirrorSettings("serve", values),
+            host: values.host,
+            dev: values.dev ?? false,
+            json: values.json ?? false,
+        };
+    } catch (thrown) {
+        throw thrown instanceof DrydockError ? thrown : usage("serve", messageOf(thrown).replace(/\.$/, ""));
+    }
+}
+
+export const serve: Command = {
+    name: "serve",
+    summary: "serve the page, the VM image and the preview",
+    help,
+    run: async argv => serveUntilInterrupted(serveOptions(argv), () => openServedImage(new Builder())),
+};
+
+/** `background`: packs to build once the address is printed. */
+export async function serveUntilInterrupted(
+    options: ReturnType<typeof serveOptions>,
+    openImage: () => Promise<ServedImage>,
+    background?: readonly string[],
+): Promise<number> {
+    if (options.dev) requireCheckout("--dev");
+    const courses = await ServedCourses.open(options.courses, text => console.error(text));
+    const ended = new AbortController();
+    const page = options.dev ? undefined : ensurePage({ signal: ended.signal });
+    page?.catch(() => undefined); // it is awaited below, unless something else fails first
+    let image: ServedImage | undefined;
+    try {
+        image = await openImage();
+        await warnOfMissingPacks(async () =>
+            [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()].flatMap(
+                lessonsOf,
+            ),
+        );
+        const development = options.dev ? await (await import("../../hosting/server/develop")).develop() : undefined;
+        const dist = development?.dist ?? (await page!);
+        const mirror = await openMirror(options.mirror);
+        const server = await startServer({
+            ...image.options,
+            ...servedMirror(mirror),
+            port: options.port,
+            previewPort: options.previewPort,
+            secondOrigin: options.secondOrigin,
+            host: options.host,
+            dist,
+            courses,
+            version: projectVersion(),
+            middleware: development?.middleware,
+        });
+        announce(server, options.json, options.secondOrigin);
+        if (image.options.isImagePending?.() && !image.hasFailed())
+            console.error("  You can read the lessons now. The page starts the VM when its image is built.\n");
+        if (background) void image.buildInBackground(background);
+        await interrupted();
+        mirror?.close();
+        const status = image.hasFailed() ? 1 : 0;
+        // at once: Ctrl-C ends the builds too, and that is no failure
+        await Promise.all([image.close(), server.close()]);
+        await development?.close();
+        return status;
+    } catch (thrown) {
+        ended.abort();
+        await image?.close();
+        throw thrown;
+    }
+}
+
+function announce({ url, previewUrl }: RunningServer, json: boolean, second: Origins | undefined): void {
+    if (json) return console.log(JSON.stringify({ url, previewUrl }));
+    console.log(`\n  Drydock is at  ${url}\n  Press Ctrl-C to stop it. (The preview is at ${previewUrl}.)\n`);
+    if (!second) return;
+    console.log(`  Have the proxy forward ${second.page} to port ${new URL(url).port || 80},`);
+    console.log(`  and ${second.previews.join(", ")} to port ${new URL(previewUrl).port || 80}.\n`);
+}

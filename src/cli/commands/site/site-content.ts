@@ -1,0 +1,86 @@
+/** Which courses and packs go into a site. */
+import { join } from "node:path";
+import { readCourses } from "../../../authoring/course-folder";
+import { packsOfFrozen } from "../../../authoring/frozen/needs";
+import { lessonsOf, packsOfLesson } from "../../../authoring/lesson-packs";
+import { ServedCourses } from "../../../authoring/served-courses";
+import { readFrozen, verifyFrozen } from "../../../image/headless/frozen/folder";
+import { CORE, packs as allPacks, PIP, withNeeds } from "../../../image/builder/packs/list";
+import { kindOf, LARGE_KINDS, packWithCheckpoint } from "../../../course/format/cluster/registry";
+import { isPlayground } from "../../../course/format/lesson-address";
+import { debsNamedBy } from "../../../course/format/requirements/uses-packages";
+import { packOfImage } from "../../../hosting/site/image/hub-part";
+import type { Content, SiteOptions } from "../../../hosting/site/site-options";
+import { ownLessons } from "../../build/own-lessons";
+
+const APT = "apt";
+
+/** What students install unasked, to look around in a container: 11 MB with their dependencies. */
+const EVERYDAY_DEBS = ["curl", "nano", "procps", "iputils-ping", "tree", "jq"];
+
+/** Two thirds of the Python index, which no lesson of ours installs: the largest packages, and those that need them. */
+export const LARGE_WHEELS: readonly string[] = [
+    "django",
+    "fastapi",
+    "flask-sqlalchemy",
+    "psycopg2-binary",
+    "pydantic",
+    "pydantic-core",
+    "pygments",
+    "pytest",
+    "sqlalchemy",
+];
+
+export interface SiteContent extends Pick<
+    SiteOptions,
+    "packs" | "debs" | "withoutWheels" | "withoutLessons" | "courses"
+> {
+    /** Ids of the lessons of Drydock's own course and of the playgrounds, for which checkpoints are prebuilt. */
+    ownLessons: string[];
+}
+
+/** `asked`: further packs, or "all". `tell` gets mistakes, and what is published. Rejects as `ServedCourses.open` and `verifyFrozen` do. */
+export async function siteContent(
+    folders: readonly string[],
+    asked: readonly string[],
+    tell: (text: string) => void,
+): Promise<SiteContent> {
+    const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
+    const served = await ServedCourses.open(folders, tell);
+    const read = folders.length > 0 ? await readCourses(folders) : [];
+    const others = read.flatMap(lessonsOf);
+    const courses = new Map<string, Map<string, Content>>();
+    const ofFrozen: string[] = [];
+    for (const course of read) {
+        const frozen = await readFrozen(course);
+        await verifyFrozen(frozen);
+        const images = frozen.projects.flatMap(({ catalogue }) => catalogue.images);
+        ofFrozen.push(...packsOfFrozen(frozen.projects), ...images.map(packOfImage));
+        const files = new Map<string, Content>(await served.files(course.about.id));
+        for (const path of (await served.frozenParts(course.about.id)).keys())
+            files.set(path, { file: join(course.folder, path) });
+        courses.set(course.about.id, files);
+    }
+    const beyondOwn = withNeeds([...further, ...others.flatMap(packsOfLesson), ...ofFrozen]);
+    let own = await ownLessons();
+    const withoutLessons: string[] = [];
+    for (const kind of LARGE_KINDS.filter(one => !beyondOwn.includes(one))) {
+        const ids = own.filter(({ id, cluster }) => cluster?.[kind] && !isPlayground(id)).map(({ id }) => id);
+        if (ids.length > 0) tell(`These lessons are left out; --pack ${kind} adds them: ${ids.join(", ")}.`);
+        withoutLessons.push(...ids);
+        own = own.filter(({ cluster }) => !cluster?.[kind]);
+    }
+    const ofImages = [...own, ...others].flatMap(({ requires }) => requires.images.map(packOfImage));
+    const wholeCore = others.length > 0 || asked.includes(CORE) || beyondOwn.includes(PIP);
+    return {
+        packs: withNeeds([...own.flatMap(packsOfLesson), ...ofImages, ...beyondOwn]),
+        // apt is a quarter of a site, for the two packages of one lesson; what another course's students install is unknown
+        debs: beyondOwn.includes(APT) ? undefined : [...own.flatMap(debsNamedBy), ...EVERYDAY_DEBS],
+        withoutWheels: wholeCore ? undefined : LARGE_WHEELS,
+        courses,
+        withoutLessons,
+        ownLessons: own
+            .filter(({ cluster }) => !cluster || beyondOwn.includes(packWithCheckpoint(kindOf(cluster))))
+            .map(({ id }) => id),
+    };
+}

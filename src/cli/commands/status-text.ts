@@ -1,0 +1,90 @@
+/** What `status` prints for people. */
+import { aboutTime, timeLeft } from "../../shared/text/estimate";
+import { whyNoBuild } from "../../shared/node/build-host.mjs";
+import { seconds } from "../../image/builder/stage-runner/reporter";
+import { CLUSTERS, isLargeKind, type LargeKind } from "../../course/format/cluster/registry";
+import type { BuildStatus, Part } from "../build/build-status";
+import { packsSeconds } from "../build/costs";
+
+/** false: no such row. */
+type Row = readonly [what: string, detail: string] | false;
+
+/** Columns before a row's detail. */
+const INDENT = 23;
+
+/** As many words as fit into the rest of 100 columns. */
+const LINE = /\S.{0,76}(?= |$)|\S+/g;
+
+/** Nothing if it has no rows. */
+function section(title: string, rows: readonly Row[]): string[] {
+    const lines = rows
+        .filter(row => row !== false)
+        .map(([what, detail]) => `  ${what}`.padEnd(INDENT) + detail.match(LINE)?.join(`\n${" ".repeat(INDENT)}`));
+    return lines.length > 0 ? [[title, ...lines].join("\n")] : [];
+}
+
+const namesOf = (parts: readonly Part[]): string[] => parts.map(({ name }) => name);
+const titleOf = ({ name }: Part<LargeKind>): string => `${CLUSTERS[name].title} cluster`;
+
+export function describeStatus(status: BuildStatus): string {
+    const { image, building, packs, lessonCheckpoints: checkpoints, clusters } = status;
+    const built = namesOf(packs.filter(pack => pack.built));
+    return [
+        ...section("Ready", [
+            image.state === "ready" && ["VM image", `${image.id}${image.origin ? `, from ${image.origin}` : ""}`],
+            built.length > 0 && ["Packs", built.join(", ")],
+            checkpoints.built > 0 && ["Lesson checkpoints", `${checkpoints.built} of ${checkpoints.total}`],
+            ...clusters.map((one): Row => one.built && [titleOf(one), "with its checkpoint"]),
+        ]),
+        ...section(
+            "Being built",
+            building.map(({ description, elapsedSeconds, secondsLeft }): Row => [
+                `for ${seconds(elapsedSeconds * 1000)}`,
+                secondsLeft === undefined ? description : `${description}, ${timeLeft(secondsLeft)}`,
+            ]),
+        ),
+        ...(status.canBuild ? describeRest(status, built) : describeMissing(status)),
+    ].join("\n\n");
+}
+
+function describeRest({ image, packs, lessonCheckpoints, clusters }: BuildStatus, built: readonly string[]): string[] {
+    function packsRow(background: boolean, words: string): Row {
+        // a large cluster's pack counts with its checkpoint
+        const names = namesOf(
+            packs.filter(one => !one.built && one.background === background && !isLargeKind(one.name)),
+        );
+        return names.length > 0 && ["Packs", `${aboutTime(packsSeconds(names, built))}${words}: ${names.join(", ")}`];
+    }
+    const unbuilt = clusters.filter(one => !one.built);
+    return [
+        ...section("Not built yet. `npm run drydock -- start` builds these, in this order", [
+            image.state !== "ready" && [
+                "VM image",
+                aboutTime(image.seconds) + (image.state === "outdated" ? " at most; its sources have changed" : ""),
+            ],
+            packsRow(true, ""),
+            lessonCheckpoints.seconds > 0 && [
+                "Lesson checkpoints",
+                `${aboutTime(lessonCheckpoints.seconds)}, with Swarm and faster pulls`,
+            ],
+            ...unbuilt.map((one): Row => one.background && [titleOf(one), aboutTime(one.seconds)]),
+        ]),
+        ...section("Built only when asked, in the page or with `npm run drydock -- …`", [
+            ...unbuilt.map(
+                (one): Row =>
+                    !one.background && [titleOf(one), `${aboutTime(one.seconds)} (image prepare ${one.name})`],
+            ),
+            packsRow(false, " for all (image build NAME, or a pull)"),
+        ]),
+    ];
+}
+
+function describeMissing({ image, packs, clusters }: BuildStatus): string[] {
+    const why = whyNoBuild();
+    if (why && image.state !== "ready") return [`There is no VM image. ${why.message}\n${why.advice}`];
+    const lacking = namesOf(packs.filter(pack => !pack.built));
+    return section("Not in this image. The site that it comes from can add these with `--pack NAME`", [
+        lacking.length > 0 && ["Packs", lacking.join(", ")],
+        ...clusters.map((one): Row => !one.built && [titleOf(one), `--pack ${one.name}`]),
+    ]);
+}

@@ -1,0 +1,96 @@
+/** Questions to the engine that several kinds share; each is asked once in an attempt. */
+import type {
+    ContainerDetails,
+    ContainerSummary,
+    ImageDetails,
+    ImageSummary,
+    NetworkDetails,
+    VolumeDetails,
+} from "../../../machine/docker/docker";
+import { delay } from "../../../shared/async/abort";
+import type { CheckContext, CommandRecord } from "../check";
+import { lastLines } from "../outcome";
+
+export const allContainers = (context: CheckContext): Promise<ContainerSummary[]> =>
+    context.memo("containers", () => context.docker.containers.list({ all: true, signal: context.signal }));
+
+/**
+ * Milliseconds. `docker run -d` has ended before a program that fails at once has, and the engine calls the container
+ * "running" until then: for up to 0.7 s in the emulator.
+ */
+const YOUNG = 1_000;
+
+/** Milliseconds. On a busy computer the engine learns of the end later still, so up to this age the kernel is asked. */
+const DOUBTFUL = 5_000;
+
+/** Milliseconds between two questions to an engine that is behind. */
+const AGAIN = 250;
+
+/** If the container has only just started, it is looked at again a moment later. */
+export const containerDetails = (context: CheckContext, id: string): Promise<ContainerDetails | undefined> =>
+    context.memo(`container ${id}`, async () => {
+        const look = () => context.docker.containers.inspect(id, context.signal);
+        let details = await look();
+        // both clocks are the computer's: the guest's is set from it
+        const started = Date.parse(details?.startedAt ?? "") || 0;
+        while (details?.state === "running") {
+            const age = Date.now() - started;
+            if (age < 0 || age >= DOUBTFUL) break;
+            if (age >= YOUNG && (await isAlive(context, details.pid))) break;
+            await delay(Math.max(YOUNG - age, AGAIN), context.signal);
+            details = await look();
+        }
+        return details;
+    });
+
+/** A process that has ended has no `exe`, even before its parent has noticed. */
+const isAlive = async (context: CheckContext, pid: number): Promise<boolean> =>
+    (await context.exec(["test", "-e", `/proc/${pid}/exe`], { signal: context.signal })).code === 0;
+
+export const allImages = (context: CheckContext): Promise<ImageSummary[]> =>
+    context.memo("images", () => context.docker.images.list(context.signal));
+
+export const imageDetails = (context: CheckContext, ref: string): Promise<ImageDetails | undefined> =>
+    context.memo(`image ${ref}`, () => context.docker.images.inspect(ref, context.signal));
+
+/** The instructions that an image was made by, the newest first. */
+export const historyOf = async (context: CheckContext, ref: string): Promise<string[]> =>
+    (await context.docker.images.history(ref, context.signal)).map(entry => entry.createdBy);
+
+export const allNetworks = (context: CheckContext): Promise<NetworkDetails[]> =>
+    context.memo("networks", () => context.docker.networks.list(context.signal));
+
+export const allVolumes = (context: CheckContext): Promise<VolumeDetails[]> =>
+    context.memo("volumes", () => context.docker.volumes.list(context.signal));
+
+/** The last lines that a container printed; "" if there are none or the log cannot be read. */
+export async function logOf(context: CheckContext, id: string): Promise<string> {
+    try {
+        return lastLines(await context.docker.containers.logs(id, { tail: 20, signal: context.signal }));
+    } catch {
+        context.signal.throwIfAborted();
+        return "";
+    }
+}
+
+/** The container that publishes this port of the machine now. */
+export async function holderOf(context: CheckContext, port: number): Promise<ContainerSummary | undefined> {
+    return (await allContainers(context)).find(one =>
+        one.ports.some(binding => binding.hostPort === port && binding.protocol === "tcp"),
+    );
+}
+
+/** The student's last command that matches, with its status. */
+export const lastCommand = (context: CheckContext, pattern: RegExp): CommandRecord | undefined =>
+    context.commands.findLast(record => pattern.test(record.command));
+
+/** Why the student's last command that matches failed, if it was for an image that is not in the sandbox: the hub's own words. */
+export function missedBy(context: CheckContext, { at, code, terminal }: CommandRecord): string | undefined {
+    if (code === 0) return undefined;
+    const before = context.commands.findLast(record => record.terminal === terminal && record.at < at);
+    return context.missedImages.findLast(image => image.at <= at && image.at > (before?.at ?? -Infinity))?.words;
+}
+
+/** "web", or a short id if the container has no name. */
+export const callOf = (container: { names: string[]; id: string }): string =>
+    container.names[0] ?? container.id.slice(0, 12);

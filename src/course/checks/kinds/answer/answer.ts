@@ -1,0 +1,138 @@
+/** The check kind `answer`: a question of the lesson, answered in the student's own words or by a choice. */
+import * as v from "valibot";
+import type { CheckKind, CheckResult } from "../../check";
+import { splitChoices } from "../../../../shared/domain/several-choices";
+import { pattern, text, texts } from "../../fields";
+import { failer, pass, spoken } from "../../outcome";
+import { toPattern } from "../../patterns/patterns";
+import { typedNumber } from "./typed-number";
+
+const schema = v.pipe(
+    v.strictObject({
+        question: text("The id of a question that the step asks."),
+        accept: v.optional(
+            texts("The right answer, or a list of right answers. Case and surrounding spaces do not matter."),
+        ),
+        matches: v.optional(pattern("A regular expression that a right answer matches.")),
+        all: v.optional(
+            v.pipe(
+                v.array(v.string()),
+                v.minLength(1, "needs at least one choice"),
+                v.description(
+                    "For a question with `several: true`: the right choices. The student must mark all of them and no other.",
+                ),
+            ),
+        ),
+        number: v.optional(
+            v.pipe(
+                v.number(),
+                v.description(
+                    "The right number. The student may write a unit after it, a decimal point or a decimal comma.",
+                ),
+            ),
+        ),
+        tolerance: v.optional(
+            v.pipe(
+                v.number(),
+                v.minValue(0, "must not be negative"),
+                v.description("How far from `number` an answer may be and still be right. Default: 0."),
+            ),
+        ),
+        units: v.optional(texts("Units that may follow the number, such as MB; then no other may. Default: any.")),
+        explain: v.optional(text("The sentence for a wrong answer: say what to look at, not the answer.")),
+    }),
+    v.check(
+        ({ accept, matches, all, number }) => [accept, matches, all, number].some(one => one !== undefined),
+        "needs `accept`, `matches`, `all` or `number`",
+    ),
+    v.check(
+        ({ all, accept, matches, number }) =>
+            all === undefined || [accept, matches, number].every(one => one === undefined),
+        "has `all`, which goes with none of `accept`, `matches` and `number`",
+    ),
+    v.check(
+        ({ number, tolerance, units }) => number !== undefined || (tolerance === undefined && units === undefined),
+        "needs `number` for `tolerance` or `units`",
+    ),
+);
+
+export type AnswerSpec = v.InferOutput<typeof schema>;
+
+const failures = {
+    "answer.none": "The question has not been answered.",
+    "answer.wrong": "The answer is wrong.",
+    "answer.incomplete": "What was chosen is right, but it is not all.",
+    "answer.no-number": "The answer is not one number.",
+    "answer.other-unit": "The number is in another unit.",
+};
+const fail = failer(failures);
+
+export const answer: CheckKind<AnswerSpec> = {
+    name: "answer",
+    summary: "The answer to a question of the step.",
+    schema,
+    failures,
+    describe: spec => `the question ${spec.question}`,
+    about: ({ question }) => `question ${question}`,
+    run: (spec, { answers }) => judgeAnswer(spec, answers.get(spec.question) ?? ""),
+};
+
+export async function judgeAnswer(spec: AnswerSpec, answered: string): Promise<CheckResult> {
+    const given = answered.trim();
+    // The result is shown to the student, so it must not contain the expected answer.
+    const expected = "the right answer";
+    if (given === "")
+        return fail("answer.none", {
+            message: "Answer the question in this step.",
+            expected,
+            found: "no answer",
+        });
+    const wrong = () =>
+        fail("answer.wrong", {
+            message: spec.explain ?? `"${given}" is not right. Try it out in the terminal, then answer again.`,
+            expected,
+            found: given,
+        });
+    if (spec.all) {
+        const chosen = splitChoices(given);
+        if (chosen.some(one => !spec.all!.some(right => same(right, one)))) return wrong();
+        if (spec.all.every(right => chosen.some(one => same(right, one)))) return pass("The answer is right.");
+        return fail("answer.incomplete", {
+            message: "That is right, but there is more. Mark everything that is true.",
+            expected: "all that is true",
+            found: spoken(chosen),
+        });
+    }
+    if (
+        spec.accept?.some(one => same(one, given)) ||
+        (spec.matches !== undefined && (await toPattern(spec.matches)).test(given))
+    )
+        return pass("The answer is right.");
+    if (spec.number === undefined) return wrong();
+    const typed = typedNumber(given);
+    if (!typed)
+        return fail("answer.no-number", {
+            message: "Answer with one number; a unit may follow it.",
+            expected: "a number",
+            found: given,
+        });
+    const { units } = spec;
+    if (units && typed.unit !== "" && !units.some(unit => same(unit, typed.unit)))
+        return fail("answer.other-unit", {
+            message: `Give the number in ${spoken(units, "or")}.`,
+            expected: `a number in ${spoken(units, "or")}`,
+            found: given,
+        });
+    return typed.values.some(value => near(value, spec.number!, spec.tolerance ?? 0))
+        ? pass("The answer is right.")
+        : wrong();
+}
+
+/** Forgives what binary fractions add: 0.3 is within 0.1 of 0.2. */
+const near = (value: number, wanted: number, tolerance: number) =>
+    Math.abs(value - wanted) <= tolerance + 1e-9 * Math.max(1, Math.abs(wanted));
+
+/** An answer without what does not matter in it: case and spacing. */
+export const normalised = (answered: string): string => answered.trim().replace(/\s+/g, " ").toLowerCase();
+
+const same = (a: string, b: string) => normalised(a) === normalised(b);

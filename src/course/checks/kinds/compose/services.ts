@@ -1,0 +1,118 @@
+/** Whether the services of a project run as a lesson asks. */
+import type { ContainerDetails } from "../../../../machine/docker/docker";
+import type { CheckContext } from "../../check";
+import { fail } from "./failures";
+import { serviceOf, type Project } from "./project";
+import { noService, saysOfService } from "./says";
+import { settingsProblem } from "./settings";
+import { isMap } from "./shapes";
+import type { ServiceSpec } from "./spec";
+import { serviceStateProblem } from "./state";
+import { containerDetails, logOf } from "../../inspect/look";
+import { spoken, type Fail } from "../../outcome";
+
+export async function serviceProblem(
+    service: string,
+    wanted: ServiceSpec,
+    project: Project,
+    context: CheckContext,
+): Promise<Fail | undefined> {
+    const found = (
+        await Promise.all(
+            project.containers.filter(one => serviceOf(one) === service).map(one => containerDetails(context, one.id)),
+        )
+    ).filter(details => details !== undefined);
+    found.sort((a, b) => numberOf(a) - numberOf(b));
+    if (wanted.replicas === 0) return replicasProblem(service, 0, found);
+    if (found.length === 0) return notCreated(service, wanted, project);
+    const state = wanted.state ?? (wanted.exitCode === undefined ? "running" : "exited");
+    for (const details of found) {
+        const problem = await serviceStateProblem(
+            service,
+            { state, exitCode: wanted.exitCode },
+            details,
+            project.containers,
+            context,
+        );
+        if (problem) return problem;
+    }
+    if (wanted.replicas !== undefined) {
+        const problem = replicasProblem(service, wanted.replicas, found);
+        if (problem) return problem;
+    }
+    for (const details of found) {
+        const problem =
+            (await healthProblem(service, wanted, details, project, context)) ??
+            (await settingsProblem(service, wanted, details, project, context));
+        if (problem) return problem;
+    }
+    return undefined;
+}
+
+const numberOf = (details: ContainerDetails) => Number(details.labels["com.docker.compose.container-number"] ?? 0);
+
+function notCreated(service: string, wanted: ServiceSpec, { file, containers }: Project): Fail {
+    const services = isMap(file?.value["services"]) ? file.value["services"] : {};
+    if (file && !Object.hasOwn(services, service)) return noService(service, Object.keys(services), file);
+    const entry = services[service];
+    const profiles = isMap(entry) && Array.isArray(entry["profiles"]) ? entry["profiles"].map(String) : [];
+    const there = [...new Set(containers.map(serviceOf))].filter(name => name !== undefined);
+    return fail("compose.not-created", {
+        message: `The project runs, but the service ${service} has no container. ${
+            profiles.length > 0
+                ? `It belongs to the profile ${profiles[0]}: run \`docker compose --profile ${profiles[0]} up -d\`.`
+                : wanted.replicas !== undefined && wanted.replicas > 1
+                  ? `Run \`docker compose up -d --scale ${service}=${wanted.replicas}\`.`
+                  : `Run \`docker compose up -d\`, which creates what is missing.`
+        }`,
+        expected: service,
+        found: spoken(there),
+    });
+}
+
+function replicasProblem(service: string, wanted: number, found: readonly ContainerDetails[]): Fail | undefined {
+    const running = found.filter(one => one.state === "running").length;
+    if (running === wanted) return undefined;
+    const containers = (count: number) =>
+        count === 1 ? "one running container" : `${count || "no"} running containers`;
+    return fail("compose.wrong-replicas", {
+        message: `The service ${service} has ${containers(running)}, but this step asks for ${wanted}. Run \`docker compose up -d --scale ${service}=${wanted}\`.`,
+        expected: containers(wanted),
+        found: containers(running),
+    });
+}
+
+async function healthProblem(
+    service: string,
+    { health: wanted }: ServiceSpec,
+    details: ContainerDetails,
+    { file }: Project,
+    context: CheckContext,
+): Promise<Fail | undefined> {
+    const { health } = details;
+    if (wanted === undefined || wanted === health) return undefined;
+    const excerpt = details.healthOutput.trim() || (await logOf(context, details.id));
+    const common = { expected: wanted, found: health === "none" ? "no health check" : health, excerpt };
+    if (health === "none")
+        return fail("compose.no-health-check", {
+            ...common,
+            excerpt: undefined,
+            message: saysOfService(file, service, { healthcheck: true })
+                ? `The service ${service} runs without the health check that the compose file has now. Run \`docker compose up -d\` again, which replaces the container.`
+                : `The service ${service} has no health check. Write a \`healthcheck\` for it in the compose file, then run \`docker compose up -d\` again.`,
+        });
+    if (wanted === "healthy" && health === "starting")
+        return fail("compose.starting", {
+            ...common,
+            message: `The service ${service} runs, but its health check has not passed yet. Wait a little; \`docker compose ps\` shows when it is healthy.`,
+        });
+    if (wanted === "healthy")
+        return fail("compose.unhealthy", {
+            ...common,
+            message: `The health check of the service ${service} fails. What it printed last is below. Try its command with \`docker compose exec ${service} …\`, and look at \`docker compose logs ${service}\`.`,
+        });
+    return fail("compose.wrong-health", {
+        ...common,
+        message: `The health of the service ${service} is "${health}", but this step asks for "${wanted}". Do what the text of the step says, and give the health check some seconds.`,
+    });
+}

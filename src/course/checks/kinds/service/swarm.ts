@@ -1,0 +1,36 @@
+/** Asks a manager for the services and nodes of its swarm. */
+import type { SwarmNode, SwarmService } from "../../../../machine/docker/docker";
+import type { CheckContext } from "../../check";
+import { noQuorum, swarmNodes } from "../../inspect/swarm-nodes";
+import { transient, type Problem } from "../../within";
+import { fail } from "./failures";
+
+export interface Swarm {
+    services: readonly SwarmService[];
+    nodes: readonly SwarmNode[];
+}
+
+/** `needed`: false if the check is for something that must be gone, which it is where there is no swarm. */
+export async function swarmOf(context: CheckContext, needed: boolean): Promise<Swarm | Problem> {
+    const { swarm } = context.docker;
+    const role = await context.memo("swarm", () => swarm.role(context.signal));
+    if (role === "worker")
+        return fail("service.not-a-manager", {
+            message:
+                "This machine is a worker of a swarm, and only a manager knows the services. Type the commands on a manager.",
+            expected: "a manager",
+            found: "a worker",
+        });
+    if (role === "none")
+        return needed
+            ? fail("service.no-swarm", {
+                  message:
+                      "This machine is not part of a swarm, so it has no services. Make it the manager of a new swarm with `docker swarm init`.",
+                  expected: "a manager of a swarm",
+                  found: "no swarm",
+              })
+            : { services: [], nodes: [] };
+    const answer = await swarmNodes(context);
+    if ("refusal" in answer) return transient(fail("service.no-quorum", noQuorum(answer.refusal)));
+    return { services: await swarm.services(context.signal), nodes: answer.nodes };
+}

@@ -1,0 +1,59 @@
+/** How a kind reports pass and fail: short to write, and only with failure codes that the kind documents. */
+import { shellWord } from "../../shared/text/shell-word";
+import type { CheckResult, Place } from "./check";
+
+export type Fail = Extract<CheckResult, { status: "fail" }>;
+
+export const pass = (message: string): CheckResult => ({ status: "pass", message });
+
+export interface Failure {
+    message: string;
+    expected: string;
+    found: string;
+    excerpt?: string | undefined;
+    at?: Place;
+}
+
+/** Makes a function that accepts only the failure codes in a kind's table. */
+export function failer<Table extends Record<string, string>>(
+    _table: Table,
+): (code: keyof Table & string, failure: Failure) => Fail {
+    return (code, { excerpt, ...failure }) => ({ status: "fail", code, ...failure, ...(excerpt ? { excerpt } : {}) });
+}
+
+/** Maximum lines and characters of an excerpt: what fits under a sentence without scrolling. */
+const excerptLines = 12;
+const excerptCharacters = 2_000;
+
+/** The end of a log. */
+export function lastLines(text: string, count = excerptLines): string {
+    return text.trimEnd().split("\n").slice(-count).join("\n").slice(-excerptCharacters);
+}
+
+/** The beginning of a page or file. */
+export function firstLines(text: string, count = excerptLines): string {
+    const lines = text.trim().split("\n");
+    const cut = lines.slice(0, count).join("\n").slice(0, excerptCharacters);
+    return cut.length < text.trim().length ? `${cut}\n…` : cut;
+}
+
+/** ["a", "b", "c"] -> "a, b and c" */
+export function spoken(words: readonly (string | number)[], last = "and"): string {
+    return words.length < 2 ? words.join("") : `${words.slice(0, -1).join(", ")} ${last} ${words.at(-1)}`;
+}
+
+/** "once", "twice", "3 times" */
+export const times = (count: number): string => (count === 1 ? "once" : count === 2 ? "twice" : `${count} times`);
+
+/** As one would type it in a shell. */
+export const shellWords = (words: readonly string[]): string => words.map(shellWord).join(" ");
+
+/** The line with its neighbours, numbered. */
+export function around(content: string, line: number): string {
+    const lines = content.split("\n");
+    const first = Math.max(0, line - 2);
+    return lines
+        .slice(first, line + 1)
+        .map((words, index) => `${first + index + 1 === line ? ">" : " "} ${first + index + 1}  ${words}`)
+        .join("\n");
+}

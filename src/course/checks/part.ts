@@ -1,0 +1,19 @@
+import { adviceFor } from "../../shared/advice";
+import { DrydockError } from "../../shared/errors";
+
+/** Resolves with a package that only some checks need, so that the page starts without it. Rejects with "checks.unreachable". */
+export async function loadPart<Part>(loading: Promise<Part>): Promise<Part> {
+    try {
+        return await loading;
+    } catch (thrown) {
+        throw new DrydockError(
+            "checks.unreachable",
+            "A part of Drydock that this check needs could not be loaded.",
+            adviceFor({
+                page: "Check the connection and reload the page.",
+                commandLine: "Install Drydock's packages again with `npm ci`.",
+            }),
+            { cause: thrown },
+        );
+    }
+}

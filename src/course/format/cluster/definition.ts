@@ -1,0 +1,46 @@
+/** What a folder of kinds/ provides. */
+import type { Program } from "../../../shared/domain/program-probe";
+import type { Scene } from "../setup";
+
+export interface ClusterSetup {
+    /** Starts the cluster, and ends at once in a VM that has it. */
+    scene: Scene;
+    /** Quick commands that run after the scene, and so can change without a new checkpoint. */
+    settings?: string[];
+    /** That the scene pulls. */
+    images: string[];
+    /** MB, at least. */
+    memory: number;
+}
+
+/** The numbers in a lesson's field `cluster`. */
+export interface HostCounts {
+    hosts?: number;
+    managers?: number;
+}
+
+export interface ClusterDefinition {
+    /** As the start of a sentence. */
+    title: string;
+    /**
+     * Describes `cluster: { KIND: true }` in the reference. A kind with this flag has a pack of its name; the others are
+     * declared by their `HostCounts`.
+     */
+    flag?: string;
+    /** `cluster`: for a kind without a flag. */
+    playground?: { title: string; summary: string; cluster?: HostCounts };
+    /** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
+    setup(counts: HostCounts, images: readonly string[]): ClusterSetup;
+    /** Typed in the first terminal to precompile their code: the kinds of commands that its lessons are made of. */
+    rehearsal: readonly string[];
+    /** How the Cluster panel asks its servers for their roles, in any lesson. */
+    roles?: Program<unknown>;
+    /** Roughly what the first start downloads: `bench --clusters` prints it. */
+    downloadMegabytes: number;
+    /** The longest measured setup on two cores: see "Clusters" in docs/performance.md. */
+    setupSeconds: number;
+    /** `start` does not build it in the background. */
+    builtOnRequest?: true;
+    /** The VM's clock is never set back. */
+    clockOnlyAdvances?: true;
+}

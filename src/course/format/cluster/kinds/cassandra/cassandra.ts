@@ -1,0 +1,44 @@
+/** A ring of three, as containers of the VM's engine. */
+import { embeddedText } from "../../../../../shared/text/embedded-text";
+import type { ClusterDefinition } from "../../definition";
+import { commandsOf, filesIn } from "../../scripts";
+import { JDK_IMAGE } from "../jdk";
+import { cassandra } from "./roles";
+
+const IMAGE = "cassandra:5.0";
+const SCRIPTS = "/usr/local/lib/cassandra";
+
+/** Uses nsenter, which costs a hundredth of `docker exec`. */
+const client = embeddedText(new URL("./client.sh", import.meta.url));
+const start = embeddedText(new URL("./start.sh", import.meta.url));
+const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
+
+/** Separate commands, because each has a time limit of its own. */
+const PHASES = [
+    ...["jdk", "image", "nodes"],
+    ...Array.from({ length: 8 }, (_, index) => `wait-${index + 1}`),
+    ...["cassandra1", "cassandra2", "cassandra3", "schema", "queries"],
+];
+
+export const cassandraCluster = {
+    title: "Cassandra",
+    flag: "true: a ring of three Cassandra nodes runs in the VM, which gets 1024 MB.",
+    playground: {
+        title: "Cassandra playground",
+        summary: "A ring of cassandra1, cassandra2 and cassandra3, with cqlsh and nodetool.",
+    },
+    setup: () => ({
+        scene: {
+            files: filesIn(SCRIPTS, { client, start }, { IMAGE, JDK_IMAGE }),
+            run: PHASES.map(phase => `bash ${SCRIPTS}/start ${phase}`),
+            hidden: false,
+        },
+        images: [IMAGE, JDK_IMAGE],
+        memory: 1024,
+    }),
+    rehearsal: commandsOf(rehearsal),
+    roles: cassandra,
+    downloadMegabytes: 270,
+    setupSeconds: 2_700,
+    builtOnRequest: true,
+} satisfies ClusterDefinition;

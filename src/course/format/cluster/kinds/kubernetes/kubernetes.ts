@@ -1,0 +1,43 @@
+/** Kubernetes with one node, as processes of the VM. Its install.sh comes with its image. */
+import { embeddedText } from "../../../../../shared/text/embedded-text";
+import type { ClusterDefinition } from "../../definition";
+import { commandsOf, filesIn } from "../../scripts";
+
+const IMAGE = "kubernetes:1.34";
+const ETCD_IMAGE = "etcd:3.5";
+
+/** Pods start from these without a pull. The checkpoint is rebuilt when one of them changes. */
+const POD_IMAGES = ["busybox:latest", "nginx:latest"];
+
+/**
+ * The pulls' temporary files go to memory: on the disk they would stay in every checkpoint. The programs stay below
+ * /var/lib/docker, which is a mount that hard links cannot leave.
+ */
+const unpack = embeddedText(new URL("./unpack.sh", import.meta.url));
+const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
+
+/** Separate commands, because each has a time limit of its own. */
+const installKubernetes = [
+    `configure ${POD_IMAGES.join(" ")}`,
+    "control-plane",
+    "node",
+    `first-pods ${POD_IMAGES.join(" ")}`,
+].map(phase => `/opt/kubernetes/install.sh ${phase}`);
+
+export const kubernetesCluster = {
+    title: "Kubernetes",
+    flag: "true: a Kubernetes cluster of one node runs in the VM, which gets 1024 MB.",
+    playground: { title: "Kubernetes playground", summary: "A Kubernetes cluster of one node, with kubectl." },
+    setup: () => ({
+        scene: {
+            files: filesIn("/usr/local/lib", { "unpack-kubernetes": unpack }, { IMAGE, ETCD_IMAGE }),
+            run: ["sh /usr/local/lib/unpack-kubernetes", ...installKubernetes],
+            hidden: false,
+        },
+        images: [IMAGE, ETCD_IMAGE, ...POD_IMAGES],
+        memory: 1024,
+    }),
+    rehearsal: commandsOf(rehearsal),
+    downloadMegabytes: 220,
+    setupSeconds: 540,
+} satisfies ClusterDefinition;

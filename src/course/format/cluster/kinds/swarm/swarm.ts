@@ -1,0 +1,48 @@
+/** Docker hosts, which form a swarm if some are managers. */
+import { embeddedText } from "../../../../../shared/text/embedded-text";
+import { HOST_LABEL, HOST_NETWORK, runFolderOf } from "../../../../../shared/domain/hosts";
+import { shellWord } from "../../../../../shared/text/shell-word";
+import type { ClusterDefinition } from "../../definition";
+import { commandsOf, filesIn } from "../../scripts";
+
+const SCRIPTS = "/usr/local/lib/hosts";
+
+/** Even the bare base has these, so naming them must not make another checkpoint. */
+const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$/;
+
+/** Uses nsenter, which costs a hundredth of `docker exec`. */
+const on = embeddedText(new URL("./on.sh", import.meta.url));
+const init = embeddedText(new URL("./init.sh", import.meta.url));
+const start = embeddedText(new URL("./start.sh", import.meta.url));
+const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
+
+const VALUES = {
+    NETWORK: HOST_NETWORK.name,
+    PREFIX: HOST_NETWORK.prefix,
+    HOST_LABEL,
+    RUN_FOLDER: runFolderOf("$host"),
+};
+
+export const swarmCluster = {
+    title: "A swarm",
+    playground: {
+        title: "Swarm playground",
+        summary: "Three Docker hosts in a swarm, with node1 as its manager.",
+        cluster: { hosts: 3, managers: 1 },
+    },
+    setup: ({ hosts, managers = 0 }, images) => {
+        const pulled = images.filter(image => !PRESENT.test(image)).sort();
+        return {
+            scene: {
+                files: filesIn(SCRIPTS, { on, init, start }, VALUES),
+                run: [["bash", `${SCRIPTS}/start`, hosts, managers, ...pulled.map(shellWord)].join(" ")],
+                hidden: false,
+            },
+            images: pulled,
+            memory: 0,
+        };
+    },
+    rehearsal: commandsOf(rehearsal),
+    downloadMegabytes: 100,
+    setupSeconds: 150,
+} satisfies ClusterDefinition;

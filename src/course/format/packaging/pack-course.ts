@@ -1,0 +1,151 @@
+/** Packs a course for the page (see packed-course.ts), and unpacks a lesson there. Both use the linter's parser. */
+import { kindOf } from "../cluster/registry";
+import type { CourseAbout } from "../schema/course-schema";
+import { underRules, type CourseRules } from "../course-rules";
+import type { FileContent } from "../file-tree";
+import type { ExpectationParser } from "../parse/kinds";
+import type { Lesson, Problem } from "../lesson";
+import { publishedName } from "../markdown/links";
+import { isPublishedBeside } from "../markdown/markdown";
+import { parseCourse } from "../parse/parse";
+import { parseLesson } from "../parse/parse-lesson";
+import {
+    INDEX_PATH,
+    lessonPath,
+    picturePath,
+    SEARCH_PATH,
+    type CourseStart,
+    type MachineNeeds,
+} from "../lesson-address";
+import type { CourseIndex, IndexedLesson, PackedLesson } from "./packed-course";
+import { clusterPlaygrounds } from "../playground";
+import { publishCourse, type Publication } from "../publish/course-files";
+import { CourseFiles } from "../read/course-files";
+import { USUAL_MEMORY } from "../schema/schema";
+import { searchTexts } from "../search-texts";
+import { shuffleChoices } from "../shuffle-choices";
+import { readBack, written } from "./written-content";
+
+export interface PackedCourse {
+    start: CourseStart;
+    /** Address below the page → content. */
+    files: Map<string, string | Uint8Array>;
+    /** Problems of the whole course. What cannot be read is left out; the rest is packed. */
+    problems: Problem[];
+    /** What `files` was made from, and what was left out. */
+    publication: Publication;
+}
+
+/**
+ * Packs only what students should get; see publish/.
+ *
+ * `saved`: as `parseCourse` takes them, each path beginning with "lessons/". `prepared` names the state of a lesson whose
+ * scene is set ahead of time; without it, none is.
+ */
+export function packCourse(
+    saved: ReadonlyMap<string, FileContent>,
+    kinds: ExpectationParser,
+    prepared: (lesson: Lesson) => string | undefined = () => undefined,
+): PackedCourse {
+    const files = CourseFiles.from(saved);
+    const parsed = parseCourse(files, kinds);
+    const { course, folders } = parsed;
+    const publication = publishCourse(files, parsed);
+    const { published, withheld } = publication.solutions;
+    const { about } = course;
+    const parts = course.parts.map(part => ({
+        ...part,
+        lessons: part.lessons.filter(({ id }) => published.includes(id) || withheld.includes(id)),
+    }));
+    const lessons = parts.flatMap(part => part.lessons.map(lesson => ({ part, lesson })));
+    const packed = new Map<string, string | Uint8Array>();
+    const machines: Record<string, MachineNeeds> = {};
+    for (const [index, { part, lesson }] of lessons.entries()) {
+        const folder = `${folders.get(lesson.id)!}/`;
+        const own = new Map<string, FileContent>();
+        for (const [whole, content] of publication.files) {
+            if (!whole.startsWith(folder)) continue;
+            const path = whole.slice(folder.length);
+            if (isPublishedBeside(path)) packed.set(picturePath(lesson.id, publishedName(path)), content);
+            else own.set(path, content);
+        }
+        const neighbour = (at: number) => {
+            const found = lessons[at]?.lesson;
+            return found && { id: found.id, title: found.title };
+        };
+        const content: PackedLesson = {
+            format: 1,
+            id: lesson.id,
+            part: { id: part.id, title: part.title },
+            standIns: lesson.requires.standIns,
+            rules: about && rulesOf(about),
+            previous: neighbour(index - 1),
+            next: neighbour(index + 1),
+            files: Object.fromEntries([...own].map(([path, content]) => [path, written(content)])),
+        };
+        packed.set(lessonPath(lesson.id), JSON.stringify(content));
+        const needs = machineOf(lesson, prepared(lesson));
+        if (Object.keys(needs).length > 0) machines[lesson.id] = needs;
+    }
+    // only the page's own course has prebuilt checkpoints, and the playgrounds go with that one
+    for (const playground of clusterPlaygrounds) {
+        const name = prepared(playground);
+        if (name !== undefined) machines[playground.id] = machineOf(playground, name);
+    }
+    const index: CourseIndex = {
+        format: 2,
+        course: about && {
+            title: about.title,
+            summary: about.summary,
+            language: about.language,
+            practice: about.practice,
+            ...(about.scoring && { scoring: about.scoring }),
+        },
+        parts: parts.map(part => ({ ...part, lessons: part.lessons.map(indexed) })),
+    };
+    packed.set(INDEX_PATH, JSON.stringify(index));
+    const texts = lessons.flatMap(({ lesson }) => searchTexts(lesson, withheld.includes(lesson.id)));
+    packed.set(SEARCH_PATH, JSON.stringify(texts));
+    const problems = [...parsed.problems, ...publication.problems.map(problem => files.located(problem))];
+    return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems, publication };
+}
+
+const machineOf = ({ requires: { memory } }: Lesson, prepared: string | undefined): MachineNeeds => ({
+    ...(memory !== USUAL_MEMORY && { memory }),
+    ...(prepared !== undefined && { prepared }),
+});
+
+const rulesOf = ({ language, gate, practice, scoring }: CourseAbout): CourseRules => ({
+    language,
+    gate,
+    practice,
+    ...(scoring && { scoring }),
+});
+
+const indexed = ({ requires, steps, ...lesson }: Lesson): IndexedLesson => ({
+    id: lesson.id,
+    title: lesson.title,
+    summary: lesson.summary,
+    version: lesson.version,
+    minutes: lesson.minutes,
+    ...(lesson.challenge && { challenge: true }),
+    objectives: lesson.objectives,
+    needs: requires.lessons,
+    images: requires.images,
+    memory: requires.memory,
+    ...(lesson.cluster && { cluster: kindOf(lesson.cluster) }),
+    steps: steps.map(({ id, title, points }) => ({ id, title, points })),
+});
+
+/**
+ * `seed`: identifies the student, for the values and the order of choices that differ from one to the next. undefined if the lesson cannot be read.
+ */
+export function unpackLesson(
+    { id, files, standIns, rules }: PackedLesson,
+    kinds: ExpectationParser,
+    seed: string,
+): Lesson | undefined {
+    const contents = new Map(Object.entries(files).map(([path, content]) => [path, readBack(content)]));
+    const { lesson } = parseLesson(`lessons/${id}`, contents, kinds, seed, standIns);
+    return lesson && shuffleChoices(rules ? underRules(lesson, rules) : lesson, seed);
+}

@@ -1,0 +1,27 @@
+import type { Lesson } from "../lesson";
+
+/** Commands that ask one of the sandbox's package indexes, by the index's folder in the VM image. */
+const clients = {
+    debian: /\b(apt|apt-get|apk) (-\S+ )*(update|install|add)\b/,
+    node: /\b(npm (install|i|ci|add)|npx|yarn)\b/,
+    go: /\bgo (get|install|mod)\b/,
+};
+
+/** The indexes that a command anywhere in the lesson asks. pip's is left out: every image has it. */
+export function indexesUsedBy(lesson: Lesson): string[] {
+    // in JSON the line break before a command is "\n", whose letter would join the command's name
+    const text = JSON.stringify(lesson, (_, value: unknown) => (ArrayBuffer.isView(value) ? undefined : value));
+    const words = text.replace(/\\[nt]/g, " ");
+    return Object.entries(clients).flatMap(([index, client]) =>
+        client.test(words) || lesson.withheld?.indexes.includes(index) ? [index] : [],
+    );
+}
+
+/** The Debian packages that an `apt-get install` anywhere in the lesson names, and some words of its prose. */
+export function debsNamedBy(lesson: Lesson): string[] {
+    const commands = JSON.stringify(lesson, (_, value: unknown) => (ArrayBuffer.isView(value) ? undefined : value));
+    const installs = commands.matchAll(/\bapt(?:-get)? (?:-\S+ )*install((?: +[a-z0-9.+-]+)+)/g);
+    return [...new Set([...installs].flatMap(([, names]) => names!.trim().split(/ +/)))].filter(
+        name => name[0] !== "-",
+    );
+}

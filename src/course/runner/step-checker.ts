@@ -1,0 +1,128 @@
+/** Runs a step's checks on whichever guest is there at the moment: before the machine is up, and after it restarts. */
+import type { Agent, GuestFiles } from "../../machine/agent/agent";
+import { DrydockError } from "../../shared/errors";
+import type { Stop } from "../../shared/async/lifetime";
+import type { MissedImage } from "../../shared/domain/missing-image";
+import type { Feed } from "../../shared/state/store";
+import type { ExpectationResult, RunningCommand } from "../checks/check";
+import { runChecks, type CheckSources } from "../checks/runner/run";
+import { createDocker } from "../../machine/docker/client";
+import type { Docker, DockerEvent } from "../../machine/docker/docker";
+import { onHost } from "../../machine/guest/cluster/on-host";
+import type { Expectation } from "../format/lesson";
+import type { Tried } from "./author";
+import type { CheckStep, Observed } from "./runner";
+import { noted, type Seen } from "./seen";
+import { WORKSPACE } from "../workspace/workspace";
+
+/** The parts of a guest that the checks look at. */
+export interface CheckedGuest {
+    agent: Agent;
+    docker: Docker;
+    events: Feed<DockerEvent>;
+}
+
+export interface StepChecker {
+    readonly check: CheckStep;
+    /**
+     * The guest to look at from now on; its engine must answer. Earlier events do not count. The returned stop detaches
+     * it.
+     */
+    attach(guest: CheckedGuest): Stop;
+    /** Runs checks for their author: each with everything that it saw. Rejects as `check` does. */
+    tryOut(expect: readonly Expectation[], observed: Observed, signal: AbortSignal): Promise<Tried[]>;
+}
+
+/** What happens outside the guest, or in no lesson's own part of it. */
+export interface Surroundings {
+    /** What the guest asked for and the sandbox does not have, oldest first. */
+    missedImages?: () => readonly MissedImage[];
+    /** What goes on in the student's terminals. */
+    running?: () => readonly RunningCommand[];
+}
+
+export function createStepChecker({ missedImages = () => [], running = () => [] }: Surroundings = {}): StepChecker {
+    let guest: CheckedGuest | undefined;
+    /** When an event arrived, by the page's clock: the guest's may be behind, and commands are timed by the page. */
+    const arrived = new WeakMap<DockerEvent, number>();
+    /** The position in the guest's events at which this lesson joined. */
+    let mark = 0;
+    const sourcesNow = ({ commands, answers, began }: Observed): CheckSources => {
+        if (!guest)
+            throw new DrydockError(
+                "check.no-machine",
+                "The machine is not ready yet.",
+                "Check again when the terminal shows a prompt.",
+            );
+        const { agent, docker, events } = guest;
+        return {
+            docker,
+            workspace: below(agent.files),
+            exec: agent.exec.bind(agent),
+            http: agent.http.bind(agent),
+            onHost: host => {
+                const there = onHost(agent, host);
+                return { ...there, docker: createDocker(there) };
+            },
+            commands,
+            answers,
+            running: running(),
+            events: events.since(mark).map(event => ({ ...event, time: arrived.get(event) ?? event.time })),
+            began,
+            missedImages: missedImages(),
+        };
+    };
+    return {
+        attach(attached) {
+            guest = attached;
+            mark = attached.events.count;
+            const stopEvents = attached.events.listen(event => void arrived.set(event, Date.now()));
+            return () => {
+                stopEvents();
+                if (guest === attached) guest = undefined;
+            };
+        },
+        async check(step, observed, { signal, stopAtFailure, readsOnly, onStart }) {
+            const sources = sourcesNow(observed);
+            const enough = new AbortController();
+            const results: ExpectationResult[] = [];
+            const onResult = (result: ExpectationResult) => {
+                results.push(result);
+                const { status } = result.result;
+                if (stopAtFailure && (status === "fail" || status === "error")) enough.abort();
+            };
+            try {
+                return await runChecks(step.expect, sources, {
+                    signal: AbortSignal.any([signal, enough.signal]),
+                    why: step.why,
+                    ...(readsOnly && { readsOnly }),
+                    onStart,
+                    onResult,
+                });
+            } catch (thrown) {
+                signal.throwIfAborted();
+                if (enough.signal.aborted) return results;
+                throw thrown;
+            }
+        },
+        async tryOut(expect, observed, signal) {
+            const tried: Tried[] = [];
+            for (const expectation of expect) {
+                const seen: Seen[] = [];
+                const [result] = await runChecks([expectation], noted(sourcesNow(observed), seen), { signal });
+                tried.push({ result: result!, seen });
+            }
+            return tried;
+        },
+    };
+}
+
+/** Access to the workspace's files by relative path. */
+function below(files: GuestFiles): Pick<GuestFiles, "read" | "stat" | "list"> {
+    const at = (path: string) => (path === "" || path === "." ? WORKSPACE : `${WORKSPACE}/${path}`);
+    return {
+        read: (path, options) => files.read(at(path), options),
+        stat: path => files.stat(at(path)),
+        list: (path, options) => files.list(at(path), options),
+    };
+}

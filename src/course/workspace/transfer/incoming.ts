@@ -1,0 +1,134 @@
+/** What a zip or a folder of the student's computer holds, and which of it may come into the workspace. */
+import { encodeText } from "../../../shared/bytes/bytes";
+import { DrydockError } from "../../../shared/errors";
+import { foldersAbove, isPath } from "../saved-files";
+import { COUNT_LIMIT, TOTAL_LIMIT } from "../workspace";
+
+export type Incoming =
+    | { kind: "folder"; path: string }
+    | { kind: "link"; path: string }
+    | {
+          kind: "file";
+          path: string;
+          /** Bytes. */
+          size: number;
+          /** undefined: the source does not say. */
+          executable?: boolean;
+          read(): Promise<Uint8Array>;
+      };
+
+export type IncomingFile = Extract<Incoming, { kind: "file" }>;
+
+export interface Selection {
+    files: IncomingFile[];
+    /** All folders, also those that the source names only as part of a path. */
+    folders: string[];
+    /** The folder that everything is in, if there is one. */
+    top: string | undefined;
+    /** Names of the folders that were left out: "node_modules". */
+    leftOut: string[];
+    /** Paths of the links, which are left out. */
+    links: string[];
+}
+
+/** Tools create these for one kind of computer, and they have thousands of files. */
+export const GENERATED: readonly string[] = ["node_modules", ".venv", "venv", "__pycache__"];
+
+const LEFT_OUT = [...GENERATED, ".git"];
+
+/** What macOS and Windows add to a folder or a zip. */
+const LITTER = /^(__MACOSX|\.DS_Store|\._.*|Icon\r|Thumbs\.db|desktop\.ini)$/i;
+
+/** The part of `path` that is one of these folders. A file of that name is not one. */
+export const folderAmong = (names: readonly string[], { path, kind }: { path: string; kind: string }) =>
+    path
+        .split("/")
+        .slice(0, kind === "file" ? -1 : undefined)
+        .find(part => names.includes(part));
+
+/** Whether the content of a folder of this name is wanted. */
+export const isWanted = (folder: string): boolean => !LEFT_OUT.includes(folder) && !LITTER.test(folder);
+
+/**
+ * Reads no file's content. `source`: its name for the student. Rejects with "transfer.outside", "transfer.bad-name",
+ * "transfer.twice", "transfer.too-many" and "transfer.too-large".
+ */
+export async function select(
+    entries: Iterable<Incoming> | AsyncIterable<Incoming>,
+    source: string,
+): Promise<Selection> {
+    const files = new Map<string, IncomingFile>();
+    const [folders, leftOut, tops] = [new Set<string>(), new Set<string>(), new Set<string>()];
+    const links: string[] = [];
+    for await (const found of entries) {
+        const entry = { ...found, path: cleanPath(found.path, source) };
+        const parts = entry.path.split("/");
+        if (entry.path === "" || parts.some(part => LITTER.test(part))) continue;
+        tops.add(parts[0]!);
+        const unwanted = folderAmong(LEFT_OUT, entry);
+        if (unwanted) {
+            leftOut.add(unwanted);
+            continue;
+        }
+        if (!isPath(entry.path) || parts.some(part => /\p{Cc}/u.test(part) || encodeText(part).byteLength > 255))
+            throw badName(entry.path, source);
+        for (const folder of foldersAbove(entry.path)) folders.add(folder);
+        if (entry.kind === "folder") folders.add(entry.path);
+        else if (entry.kind === "link") links.push(entry.path);
+        else if (files.has(entry.path)) throw twice(entry.path, source);
+        else files.set(entry.path, entry);
+        if (files.size > COUNT_LIMIT) throw tooMany("files", source);
+        if (folders.size > COUNT_LIMIT) throw tooMany("folders", source);
+    }
+    const both = [...folders].find(folder => files.has(folder));
+    if (both !== undefined) throw twice(both, source);
+    const all = [...files.values()];
+    if (totalSize(all) > TOTAL_LIMIT) throw tooLarge(all, source);
+    const top = tops.size === 1 ? [...tops].find(name => folders.has(name)) : undefined;
+    return { files: all, folders: [...folders], top, leftOut: [...leftOut].sort(), links };
+}
+
+export const totalSize = (files: readonly { size: number }[]): number => files.reduce((sum, { size }) => sum + size, 0);
+
+/** The largest of some files, in words. */
+export function largest(files: readonly { path: string; size: number }[]): string {
+    const { path, size } = files.reduce((most, file) => (file.size > most.size ? file : most));
+    return `The largest file is "${path}" (${(size / (1 << 20)).toFixed(1)} MB).`;
+}
+
+/** macOS stores "é" as two characters, and a Dockerfile that names the file has it as one. */
+function cleanPath(path: string, source: string): string {
+    const parts = path.split("/").filter(part => part !== "" && part !== ".");
+    // some services give their zips an entry "/"
+    if (parts.includes("..") || (parts.length > 0 && /^(\/|[a-z]:\/)/i.test(path)))
+        throw new DrydockError(
+            "transfer.outside",
+            `${source} has a path that leads out of the workspace: "${path.slice(0, 200)}".`,
+            'Nothing was added. Zip the project\'s folder again, so that no path starts with "/" or has "..".',
+        );
+    return parts.join("/").normalize("NFC");
+}
+
+const badName = (path: string, source: string) =>
+    new DrydockError(
+        "transfer.bad-name",
+        `${source} has a name that the workspace cannot take: ${JSON.stringify(path.slice(0, 200))}.`,
+        "Nothing was added. Rename it: a path can have 400 characters, a name 255 bytes, and neither has backslashes or control characters.",
+    );
+
+const twice = (path: string, source: string) =>
+    new DrydockError("transfer.twice", `${source} has "${path}" twice.`, "Nothing was added. Rename or remove one.");
+
+const tooMany = (what: string, source: string) =>
+    new DrydockError(
+        "transfer.too-many",
+        `${source} has more than ${COUNT_LIMIT.toLocaleString("en")} ${what}, which is the limit.`,
+        "Nothing was added. Leave out build output and data, and try again.",
+    );
+
+const tooLarge = (files: readonly IncomingFile[], source: string) =>
+    new DrydockError(
+        "transfer.too-large",
+        `${source} has more than ${TOTAL_LIMIT >> 20} MB of files, which is the limit.`,
+        `Nothing was added. Leave out build output and data, and try again. ${largest(files)}`,
+    );

@@ -1,0 +1,36 @@
+/** The server's side of a guest's Network panel: the page's settings, and the list of requests. */
+import * as v from "valibot";
+import type { Stop } from "../../shared/async/lifetime";
+import { Store } from "../../shared/state/store";
+import { networkCommandSchema, type NetworkUpdate } from "../../sandbox/internet/remote-network";
+import { Traffic, type Exchange } from "../../sandbox/internet/traffic";
+
+export class GuestNetwork {
+    readonly traffic = new Traffic();
+    readonly standIns = new Store(false);
+    /** The id of the lesson that the page shows. */
+    lesson = "";
+
+    /** Throws if it is no `NetworkCommand`. */
+    receive(body: unknown): void {
+        const command = v.parse(networkCommandSchema, body);
+        if (command.kind === "clear") return this.traffic.clear();
+        this.standIns.set(command.standIns);
+        this.lesson = command.lesson;
+    }
+
+    /** Sends everything now, and then what changes. */
+    follow(send: (update: NetworkUpdate) => void): Stop {
+        const { traffic } = this;
+        let sent = new Set<Exchange>();
+        const sendExchanges = (): void => {
+            send({ kind: "exchanges", exchanges: traffic.state.map(one => (sent.has(one) ? one.id : one)) });
+            sent = new Set(traffic.state);
+        };
+        const sendMissed = (): void => send({ kind: "missed", images: traffic.missed.state });
+        sendExchanges();
+        sendMissed();
+        const stops = [traffic.subscribe(sendExchanges), traffic.missed.subscribe(sendMissed)];
+        return () => stops.forEach(stop => stop());
+    }
+}

@@ -1,0 +1,88 @@
+/** A pull-through cache for packages and images (docs/mirror.md). */
+import { setMaxListeners } from "node:events";
+import { open } from "node:fs/promises";
+import { Readable } from "node:stream";
+import type { Bytes } from "../../shared/bytes/bytes";
+import { asDrydockError, messageOf } from "../../shared/errors";
+import { isMissing, notMirrored, type Mirror } from "../../sandbox/internet/mirror/mirror";
+import { debian } from "./kinds/debian";
+import { go } from "./kinds/go";
+import { images } from "./kinds/images";
+import { maven } from "./kinds/maven";
+import { npm } from "./kinds/npm";
+import { pypi } from "./kinds/pypi";
+import { noSuchFile, Source, type Resolver } from "./source";
+import { FileStore } from "./store";
+import { KINDS, UpstreamClient, type Kind, type Upstream } from "./upstream";
+
+export interface PullThroughOptions {
+    upstreams: Partial<Record<Kind, Upstream>>;
+    /** The cache's folder, and its limit in bytes. */
+    folder: string;
+    limit: number;
+    /** For the terminal of whoever runs the server. Unlike the errors, it may name addresses. */
+    tell(text: string): void;
+    now?: () => number;
+}
+
+export interface PullThrough extends Mirror {
+    /** The same as `open`, as a file on disk. */
+    file(path: string): Promise<string>;
+    /** Cancels the downloads. */
+    close(): void;
+}
+
+const kinds: Record<Kind, (source: Source) => Resolver> = { npm, pypi, go, maven, debian, images };
+
+/** No real path comes near it. */
+const LONGEST_PATH = 1000;
+
+export async function openPullThrough(options: PullThroughOptions): Promise<PullThrough> {
+    const store = await FileStore.open(options.folder, options.limit, options.now);
+    const closed = new AbortController();
+    setMaxListeners(0, closed.signal); // one for each download
+    const resolvers = new Map<string, Resolver>();
+    for (const kind of KINDS) {
+        const upstream = options.upstreams[kind];
+        resolvers.set(
+            kind,
+            upstream
+                ? kinds[kind](new Source(new UpstreamClient(kind, upstream, closed.signal), store))
+                : () => Promise.reject(notMirrored(`This server's mirror has no ${kind} upstream.`)),
+        );
+    }
+
+    const file = async (path: string): Promise<string> => {
+        const [kind = "", ...parts] = path.split("/");
+        const resolve = resolvers.get(kind);
+        // no path may leave the upstream's folder, whatever its kind accepts
+        const isPlain = parts.every(part => /^[\w@:!.+~-]+$/.test(part) && !/^\.+$/.test(part));
+        if (!resolve || !isPlain || path.length > LONGEST_PATH) throw noSuchFile();
+        try {
+            return await resolve(parts.join("/"));
+        } catch (thrown) {
+            const error = asDrydockError(
+                thrown,
+                "mirror.failed",
+                "The mirror failed.",
+                "Its server's terminal says why.",
+            );
+            if (!isMissing(error) && !closed.signal.aborted)
+                options.tell(`Mirror: ${path}: ${error.message}${causesOf(error)}`);
+            throw error;
+        }
+    };
+
+    return {
+        file,
+        async open(path) {
+            const handle = await open(await file(path));
+            const { size } = await handle.stat();
+            return { bytes: size, body: Readable.toWeb(handle.createReadStream()) as unknown as ReadableStream<Bytes> };
+        },
+        close: () => closed.abort(),
+    };
+}
+
+const causesOf = ({ cause }: Error): string =>
+    cause === undefined ? "" : ` (${messageOf(cause)})${cause instanceof Error ? causesOf(cause) : ""}`;

@@ -1,0 +1,139 @@
+/** The mirror's files on disk: a file appears only when it is whole and checked, and the least recently used go first. */
+import { createHash, randomUUID } from "node:crypto";
+import { mkdir, open, readdir, rename, rm, stat, utimes } from "node:fs/promises";
+import { join } from "node:path";
+import { DrydockError } from "../../shared/errors";
+import { oneAtATime } from "../../shared/async/exclusively";
+
+export interface Content {
+    body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+    /** Rejects if the file is not what it should be. */
+    check?: ((file: string) => Promise<void>) | undefined;
+}
+
+/** Milliseconds. An unfinished file that has not grown for so long was left by a process that was killed. */
+const ABANDONED = 60 * 60_000;
+
+/** Eviction reads the whole folder, so it frees this share of the limit beyond what is needed. */
+const SPARE = 0.1;
+
+export class FileStore {
+    /** Bytes, including those of `#writing`. What other processes add is counted at the next eviction. */
+    #used = 0;
+    #writing = 0;
+    readonly #filling = new Map<string, Promise<string>>();
+    readonly #exclusively = oneAtATime();
+
+    private constructor(
+        private readonly folder: string,
+        private readonly limit: number,
+        private readonly now: () => number,
+    ) {}
+
+    /** `limit`: bytes. */
+    static async open(folder: string, limit: number, now = Date.now): Promise<FileStore> {
+        await mkdir(folder, { recursive: true });
+        const store = new FileStore(folder, limit, now);
+        await store.#evictTo(limit);
+        return store;
+    }
+
+    /**
+     * The path of the file for `key`, made from `content` unless it is there and younger than `fresh` milliseconds. An
+     * older one still serves while the upstream is unreachable. Callers at the same time share one download.
+     */
+    keep(key: string, fresh: number, content: () => Promise<Content>): Promise<string> {
+        let filling = this.#filling.get(key);
+        if (!filling) {
+            const path = join(this.folder, createHash("sha256").update(key).digest("hex"));
+            filling = this.#keep(path, fresh, content).finally(() => this.#filling.delete(key));
+            this.#filling.set(key, filling);
+        }
+        return filling;
+    }
+
+    async #keep(path: string, fresh: number, content: () => Promise<Content>): Promise<string> {
+        const old = await statIfThere(path);
+        if (old) {
+            await utimes(path, new Date(this.now()), old.mtime);
+            if (this.now() - old.mtimeMs < fresh) return path;
+        }
+        try {
+            await this.#write(path, await content());
+        } catch (thrown) {
+            if (!(old && thrown instanceof DrydockError && thrown.code === "mirror.unreachable")) throw thrown;
+        }
+        return path;
+    }
+
+    async #write(path: string, { body, check }: Content): Promise<void> {
+        const part = `${path}.${randomUUID()}.part`;
+        let written = 0;
+        try {
+            const file = await open(part, "wx");
+            try {
+                for await (const chunk of body) {
+                    // one file must not push out everything else
+                    if (written + chunk.byteLength > this.limit / 2) throw tooLarge();
+                    await this.#reserve(chunk.byteLength);
+                    written += chunk.byteLength;
+                    await file.appendFile(chunk);
+                }
+            } finally {
+                await file.close();
+            }
+            await check?.(part);
+            await utimes(part, new Date(this.now()), new Date(this.now()));
+        } catch (thrown) {
+            await rm(part, { force: true });
+            await this.#exclusively(async () => {
+                this.#writing -= written;
+                this.#used -= written;
+            });
+            throw thrown;
+        }
+        await this.#exclusively(async () => {
+            this.#writing -= written;
+            await rename(part, path);
+        });
+    }
+
+    #reserve(bytes: number): Promise<void> {
+        return this.#exclusively(async () => {
+            if (this.#used + bytes > this.limit) await this.#evictTo(this.limit * (1 - SPARE) - bytes);
+            if (this.#used + bytes > this.limit) throw tooLarge();
+            this.#used += bytes;
+            this.#writing += bytes;
+        });
+    }
+
+    async #evictTo(bytes: number): Promise<void> {
+        const files: { path: string; size: number; used: number }[] = [];
+        for (const name of await readdir(this.folder)) {
+            const path = join(this.folder, name);
+            const found = await statIfThere(path);
+            if (!found) continue;
+            if (/^[0-9a-f]{64}$/.test(name)) files.push({ path, size: found.size, used: found.atimeMs });
+            else if (name.endsWith(".part") && Date.now() - found.ctimeMs > ABANDONED) await rm(path, { force: true });
+        }
+        this.#used = files.reduce((sum, { size }) => sum + size, this.#writing);
+        for (const { path, size } of files.sort((one, other) => one.used - other.used)) {
+            if (this.#used <= bytes) break;
+            await rm(path, { force: true });
+            this.#used -= size;
+        }
+    }
+}
+
+const statIfThere = (path: string) =>
+    stat(path).catch((thrown: unknown) => {
+        if ((thrown as NodeJS.ErrnoException).code === "ENOENT") return undefined;
+        throw thrown;
+    });
+
+const tooLarge = (): DrydockError =>
+    new DrydockError(
+        "mirror.too-large",
+        "The file is too large for the mirror's cache.",
+        "Whoever runs the server can raise --mirror-size.",
+    );

@@ -1,0 +1,176 @@
+/**
+ * The mirror's only way to the network: anonymous GET requests to one upstream. Students read its errors, so they name
+ * no address; the cause does, for the server's terminal.
+ */
+import pLimit from "p-limit";
+import { DrydockError } from "../../shared/errors";
+import { notMirrored } from "../../sandbox/internet/mirror/mirror";
+
+export const KINDS = ["npm", "pypi", "go", "maven", "debian", "images"] as const;
+export type Kind = (typeof KINDS)[number];
+
+export interface Upstream {
+    /** Ends in a slash, and has no credentials. */
+    url: string;
+    /** Further origins, to which its redirects and its lists may lead. */
+    origins?: readonly string[];
+    /** Names that the host treats as private: npm scopes, or Go's patterns. */
+    private?: readonly string[];
+    /** Go only: the checksum database. Its `url` ends in a slash. */
+    checksums?: { name: string; url: string } | undefined;
+}
+
+export interface Fetched {
+    /** Where the redirects led. */
+    url: URL;
+    body: AsyncIterable<Uint8Array>;
+}
+
+const MOST_REDIRECTS = 5;
+
+/** Milliseconds without a byte, after which a request is given up. */
+const SILENCE = 30_000;
+
+/** Bytes of a list that is read into memory. npm's longest have tens of megabytes. */
+const LONGEST_TEXT = 100 << 20;
+
+/** So many are read at a time, which bounds the memory whatever a room asks for. */
+const MOST_TEXTS = 8;
+
+export class UpstreamClient {
+    readonly #reading = pLimit(MOST_TEXTS);
+    readonly #origins: ReadonlySet<string>;
+
+    /** `closed` cancels all requests. */
+    constructor(
+        private readonly kind: Kind,
+        readonly upstream: Upstream,
+        private readonly closed: AbortSignal,
+    ) {
+        const { url, origins = [], checksums } = upstream;
+        this.#origins = new Set([url, ...origins, ...(checksums ? [checksums.url] : [])].map(originOf));
+    }
+
+    allows(url: URL): boolean {
+        return /^https?:$/.test(url.protocol) && this.#origins.has(url.origin) && !url.username && !url.password;
+    }
+
+    /**
+     * `address` is relative to the upstream, or absolute. The caller reads the body to its end or leaves the loop.
+     * Rejects with "internet.missing", "mirror.other-host" or "mirror.unreachable".
+     */
+    async get(address: string, accept = "*/*"): Promise<Fetched> {
+        let url = new URL(address, this.upstream.url);
+        let token: { origin: string; value: string } | undefined;
+        for (let redirects = 0; redirects <= MOST_REDIRECTS;) {
+            const { response, body } = await this.#request(url, {
+                Accept: accept,
+                ...(token?.origin === url.origin && { Authorization: `Bearer ${token.value}` }),
+            });
+            if (response.ok) return { url, body };
+            await response.body?.cancel();
+            const { status, headers } = response;
+            const location = headers.get("Location");
+            const challenge = status === 401 ? headers.get("WWW-Authenticate") : null;
+            if (status >= 300 && status < 400 && location !== null && URL.canParse(location, url.href)) {
+                url = new URL(location, url);
+                redirects++;
+            } else if (this.kind === "images" && !token && challenge?.startsWith("Bearer "))
+                token = { origin: url.origin, value: await this.#anonymousToken(challenge) };
+            // what needs a login is as good as absent, and students need not learn that it exists
+            else if ([400, 401, 403, 404, 410].includes(status))
+                throw notMirrored(`The mirror's ${this.kind} upstream has no such public file.`);
+            else throw this.#unreachable(new Error(`${url.origin} responded with status ${status}`));
+        }
+        throw this.#unreachable(new Error(`${url.origin} redirects without end`));
+    }
+
+    async text(address: string, accept?: string): Promise<{ url: URL; text: string }> {
+        return this.#reading(async () => {
+            const { url, body } = await this.get(address, accept);
+            return { url, text: await this.#textOf(body) };
+        });
+    }
+
+    /** For content that is not in the form that its protocol has. */
+    unreadable(cause?: unknown): DrydockError {
+        return new DrydockError(
+            "mirror.unreadable",
+            `The mirror cannot read what its ${this.kind} upstream sent.`,
+            "Whoever runs the server can choose another upstream with --mirror-from.",
+            { cause },
+        );
+    }
+
+    async #textOf(body: Fetched["body"]): Promise<string> {
+        const chunks: Uint8Array[] = [];
+        let bytes = 0;
+        for await (const chunk of body) {
+            if ((bytes += chunk.byteLength) > LONGEST_TEXT) throw this.unreadable(new Error("the list is too long"));
+            chunks.push(chunk);
+        }
+        return Buffer.concat(chunks).toString();
+    }
+
+    /** Registries want a token even for public images. */
+    async #anonymousToken(challenge: string): Promise<string> {
+        const field = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(challenge)?.[1] ?? "";
+        if (!URL.canParse(field("realm"))) throw this.unreadable(new Error("its challenge has no realm"));
+        const url = new URL(field("realm"));
+        for (const name of ["service", "scope"]) if (field(name)) url.searchParams.set(name, field(name));
+        const { response, body } = await this.#request(url, {});
+        const text = await this.#textOf(body);
+        if (response.status >= 429) throw this.#unreachable(new Error(`${url.origin} gave no token`));
+        const token = response.ok ? /"(?:access_)?token"\s*:\s*"([\w.~+/=-]+)"/.exec(text)?.[1] : undefined;
+        if (!token) throw notMirrored("The mirror's images upstream has no such public file.");
+        return token;
+    }
+
+    async #request(url: URL, headers: Record<string, string>): Promise<{ response: Response; body: Fetched["body"] }> {
+        if (!this.allows(url))
+            throw new DrydockError(
+                "mirror.other-host",
+                `The mirror's ${this.kind} upstream has this file on another host, which the mirror may not contact.`,
+                "Whoever runs the server can permit it with --mirror-allow.",
+                { cause: new Error(`the host is ${url.protocol}//${url.host}`) },
+            );
+        const silent = new AbortController();
+        const within = async <T>(work: Promise<T>): Promise<T> => {
+            const stop = () => silent.abort();
+            const timer = setTimeout(stop, SILENCE);
+            if (this.closed.aborted) stop();
+            this.closed.addEventListener("abort", stop);
+            try {
+                return await work;
+            } catch (thrown) {
+                throw this.#unreachable(thrown);
+            } finally {
+                clearTimeout(timer);
+                this.closed.removeEventListener("abort", stop);
+            }
+        };
+        const response = await within(fetch(url, { headers, redirect: "manual", signal: silent.signal }));
+        async function* body(): AsyncGenerator<Uint8Array> {
+            const reader = (response.body as ReadableStream<Uint8Array> | null)?.getReader();
+            if (!reader) return;
+            try {
+                for (let part = await within(reader.read()); !part.done; part = await within(reader.read()))
+                    yield part.value;
+            } finally {
+                await reader.cancel().catch(() => undefined); // a read has already thrown the stream's error
+            }
+        }
+        return { response, body: body() };
+    }
+
+    #unreachable(cause: unknown): DrydockError {
+        return new DrydockError(
+            "mirror.unreachable",
+            `The mirror cannot reach its ${this.kind} upstream.`,
+            "Try again later.",
+            { cause },
+        );
+    }
+}
+
+const originOf = (address: string): string => new URL(address).origin;

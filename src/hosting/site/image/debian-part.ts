@@ -1,0 +1,109 @@
+/** A part of the pack apt, as a repository of its own: its lists name exactly what it has, and are signed again. */
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stagesFolder } from "../../../shared/node/cache";
+import { findProgram } from "../../../shared/node/debian-packages";
+import { fieldsOf, releaseFile, sha256 } from "../../../image/builder/formats/deb-repository";
+import { SIGNED_AT, withKeyring } from "../../../image/builder/formats/openpgp";
+import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
+import type { Content } from "../site-options";
+
+const PLACE = `dists/${SUITE}`;
+const PACKAGES = `${PLACE}/main/binary-${ARCHITECTURE}/Packages`;
+
+/** As src/sandbox/internet/package-indexes/debian-lab.ts reads it. */
+interface Index {
+    files: Record<string, { bytes: number; sha256: string }>;
+    packages: { name: string }[];
+    leftOut?: string[];
+}
+
+/**
+ * Files by path below `folder`, the repository's root. undefined if the pack has to stay whole: this computer did not build
+ * it, and so does not have the key that the guest trusts.
+ */
+export async function debianPart(folder: string, wanted: readonly string[]): Promise<Map<string, Content> | undefined> {
+    const paragraphs = (await readFile(join(folder, PACKAGES), "utf8")).split("\n\n").filter(text => text.trim());
+    const all = paragraphs.map(fieldsOf);
+    const names = withDependencies(all, wanted);
+    const isKept = (fields: Map<string, string>): boolean => names.has(fields.get("Package")!);
+    const index = JSON.parse(await readFile(join(folder, "index.json"), "utf8")) as Index;
+    const leftOut = index.packages.map(({ name }) => name).filter(name => !names.has(name));
+    index.leftOut = [...(index.leftOut ?? []), ...leftOut];
+    const kept = paragraphs.filter((_text, at) => isKept(all[at]!));
+    const packages = packageList(kept, index.leftOut);
+    const release = releaseFile({ codename: SUITE, suite: "stable", architecture: ARCHITECTURE, packages }, SIGNED_AT);
+    const signed = await sign(folder, release);
+    if (!signed) return undefined;
+
+    const lists = new Map([[PACKAGES, packages], [`${PLACE}/Release`, release], ...signed]);
+    for (const fields of all) if (!isKept(fields)) delete index.files[fields.get("Filename")!];
+    for (const [path, text] of lists) index.files[path] = { bytes: Buffer.byteLength(text), sha256: sha256(text) };
+    index.packages = index.packages.filter(({ name }) => names.has(name));
+    return new Map<string, Content>([
+        ...Object.keys(index.files).map(path => [path, lists.get(path) ?? { file: join(folder, path) }] as const),
+        ["index.json", `${JSON.stringify(index)}\n`],
+    ]);
+}
+
+/**
+ * apt-get takes a name that it has never seen for a regular expression, and a final + for "install", so `g++` would install
+ * every package with a g in its name. A name that a package refers to is refused instead. `Enhances` is the one relation that
+ * apt neither acts on nor prints.
+ */
+export function packageList(paragraphs: readonly string[], leftOut: readonly string[]): string {
+    const ambiguous = leftOut.filter(name => /[+.]/.test(name)).map(name => name.replace(/\+$/, ""));
+    const carrier = ambiguous.length > 0 ? paragraphs.findIndex(text => !fieldsOf(text).has("Enhances")) : -1;
+    return paragraphs
+        .map((text, at) => `${text.trimEnd()}\n${at === carrier ? `Enhances: ${ambiguous.join(", ")}\n` : ""}`)
+        .join("\n");
+}
+
+/** A dependency that the repository does not have is part of every Debian system. Of alternatives, apt takes the first. */
+export function withDependencies(all: readonly ReadonlyMap<string, string>[], wanted: readonly string[]): Set<string> {
+    const listed = (fields: ReadonlyMap<string, string>, field: string): string[][] =>
+        (fields.get(field)?.split(",") ?? []).map(one => one.split("|").map(name => /[a-z0-9.+-]+/.exec(name)![0]));
+    const find = (name: string) =>
+        all.find(fields => fields.get("Package") === name) ??
+        all.find(fields => listed(fields, "Provides").flat().includes(name));
+    const found = new Set(wanted.flatMap(name => find(name) ?? []));
+    // the loop also visits what it adds
+    for (const fields of found)
+        for (const alternatives of [...listed(fields, "Pre-Depends"), ...listed(fields, "Depends")]) {
+            const first = alternatives.map(find).find(Boolean);
+            if (first) found.add(first);
+        }
+    return new Set([...found].map(fields => fields.get("Package")!));
+}
+
+/** The signatures of `release` by path, made with the key that signed the repository in `folder`, if the cache has it. */
+async function sign(folder: string, release: string): Promise<[string, string][] | undefined> {
+    const stages = await readdir(stagesFolder()).catch(() => []); // nothing was built here
+    const keys = stages.filter(name => /^trust-[0-9a-f]+$/.test(name));
+    if (keys.length === 0 || !findProgram("gpg")) return undefined;
+    const work = await mkdtemp(join(tmpdir(), "drydock-site-"));
+    const file = join(work, "Release");
+    try {
+        await writeFile(file, release);
+        for (const key of keys) {
+            const signed = await withKeyring({ log: join(work, "gpg.log") }, async gpg => {
+                await gpg("--import", join(stagesFolder(), key, "archive-secret.asc"));
+                const original = join(folder, PLACE, "Release");
+                const fits = await gpg("--verify", `${original}.gpg`, original).then(
+                    () => true,
+                    () => false,
+                );
+                if (!fits) return undefined;
+                return [
+                    [`${PLACE}/Release.gpg`, await gpg("--armor", "--detach-sign", "--output", "-", file)],
+                    [`${PLACE}/InRelease`, await gpg("--clearsign", "--output", "-", file)],
+                ] satisfies [string, string][];
+            });
+            if (signed) return signed;
+        }
+        return undefined;
+    } finally {
+        await rm(work, { recursive: true, force: true });
+    }
+}

@@ -1,0 +1,36 @@
+/** Takes lessons out of the page's own course, for a site that lacks their pack. */
+import { decodeText } from "../../shared/bytes/bytes";
+import { INDEX_PATH, lessonPath, picturePath, SEARCH_PATH } from "../../course/format/lesson-address";
+import { readIndex, readPacked } from "../../course/format/packaging/packed-course";
+import { readSearchTexts } from "../../course/format/search-texts";
+import { bytesOf } from "./content";
+import type { Content } from "./site-options";
+
+/** `files`: those of the built page, which are changed in place. */
+export async function removeLessons(files: Map<string, Content>, ids: readonly string[]): Promise<void> {
+    if (ids.length === 0) return;
+    const read = async (path: string): Promise<unknown> => JSON.parse(decodeText(await bytesOf(files.get(path)!)));
+    const write = (path: string, value: unknown): void => void files.set(path, JSON.stringify(value));
+    const stays = (id: string): boolean => !ids.includes(id);
+
+    for (const path of [...files.keys()])
+        if (ids.some(id => path === lessonPath(id) || path.startsWith(picturePath(id, "")))) files.delete(path);
+
+    const index = readIndex(await read(INDEX_PATH));
+    const parts = index.parts
+        .map(part => ({ ...part, lessons: part.lessons.filter(({ id }) => stays(id)) }))
+        .filter(({ lessons }) => lessons.length > 0);
+    write(INDEX_PATH, { ...index, parts });
+    write(
+        SEARCH_PATH,
+        readSearchTexts(await read(SEARCH_PATH)).filter(({ lesson }) => stays(lesson)),
+    );
+
+    const names = parts.flatMap(({ lessons }) => lessons.map(({ id, title }) => ({ id, title })));
+    for (const [at, { id }] of names.entries()) {
+        const packed = readPacked(await read(lessonPath(id)));
+        const [previous, next] = [names[at - 1], names[at + 1]];
+        if (packed.previous?.id !== previous?.id || packed.next?.id !== next?.id)
+            write(lessonPath(id), { ...packed, previous, next });
+    }
+}

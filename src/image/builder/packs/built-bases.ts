@@ -1,0 +1,53 @@
+/** Chooses among the bases that the cache has for this source. */
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { DrydockError } from "../../../shared/errors";
+import { stagesFolder } from "../../../shared/node/cache";
+import type { BuiltImage } from "../../store/current-image";
+import { baseIdOf } from "../../../machine/image/base";
+import type { BaseManifest } from "../../../machine/image/image";
+import type { BaseStages, Plan, PlannedBase } from "../plan";
+import { readBase } from "../stages/base";
+import { readPack } from "./pack-stage";
+
+/** Those with the most layers first. */
+async function* builtBases(plan: Plan): AsyncGenerator<PlannedBase> {
+    const names = await readdir(stagesFolder()).catch(() => []); // nothing built yet
+    const folders = names.filter(name => /^base-[0-9a-f]+$/.test(name)).map(name => join(stagesFolder(), name));
+    const sets = await Promise.all(folders.map(async folder => (await readBase(folder)).layered));
+    for (const layered of sets.sort((one, other) => other.length - one.length)) {
+        const base = await plan.base(layered);
+        if (base.stage.isBuilt()) yield base;
+    }
+}
+
+/** The one with the most layers; without any, the core's. */
+export async function bestBase(plan: Plan): Promise<PlannedBase> {
+    for await (const base of builtBases(plan)) return base;
+    return plan.base([]);
+}
+
+/** The base of `image`. Rejects with "image.outdated" unless the plan's built stages give all that the image has. */
+export async function baseOfImage(plan: Plan, { manifest }: BuiltImage): Promise<PlannedBase> {
+    for (const { name, id } of manifest.packs ?? []) {
+        const stage = plan.packs.get(name)?.stage;
+        if (!stage?.isBuilt() || (await readPack(stage.folder)).id !== id) throw outdated(`the pack ${name}`);
+    }
+    if (manifest.bareBase && !(await gives(await plan.bareBase(), manifest.bareBase))) throw outdated("the bare base");
+    for await (const base of builtBases(plan)) {
+        if (!(await gives(base, manifest))) continue;
+        if (manifest.precompiled && !base.rehearsal.isBuilt()) throw outdated("the precompiled code");
+        return base;
+    }
+    throw outdated("the base");
+}
+
+const gives = async ({ stage }: BaseStages, base: BaseManifest): Promise<boolean> =>
+    stage.isBuilt() && baseIdOf((await readBase(stage.folder)).manifest) === baseIdOf(base);
+
+const outdated = (part: string): DrydockError =>
+    new DrydockError(
+        "image.outdated",
+        `Nothing can be added to the VM image in use: the sources or pins of ${part} have changed since it was built.`,
+        "On the server, run `npm start` again or `npm run drydock -- image build`. The packs that are built keep working until then.",
+    );

@@ -1,0 +1,51 @@
+import { createHash } from "node:crypto";
+import { createReadStream } from "node:fs";
+import { readdir, readFile, writeFile } from "node:fs/promises";
+import { join, relative } from "node:path";
+import { shareFolder } from "../formats/chunks";
+import { defineStage, type Stage, type Workshop } from "../stage-runner/stage";
+
+/** pack.json */
+export interface PackRecord {
+    name: string;
+    /** A hash of its files. */
+    id: string;
+    bytes: number;
+}
+
+export const readPack = async (folder: string): Promise<PackRecord> =>
+    JSON.parse(await readFile(join(folder, "pack.json"), "utf8")) as PackRecord;
+
+/**
+ * `parts`: stages whose outputs are folders below an image's internet/ (hub/, debian/ and so on). Output: pack.json, and
+ * internet/ with these folders.
+ */
+export function packStage(workshop: Workshop, name: string, parts: readonly Stage[]): Stage {
+    return defineStage(workshop, {
+        name: `pack-${name}`,
+        code: [import.meta.filename],
+        inputs: [],
+        needs: parts,
+        async run({ out }) {
+            const internet = join(out, "internet");
+            for (const part of parts) await shareFolder(part.folder, internet);
+            const record: PackRecord = { name, ...(await contentOf(internet)) };
+            await writeFile(join(out, "pack.json"), JSON.stringify(record));
+        },
+    });
+}
+
+async function contentOf(folder: string): Promise<Omit<PackRecord, "name">> {
+    const entries = await readdir(folder, { recursive: true, withFileTypes: true });
+    const paths = entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name));
+    const hash = createHash("sha256");
+    let bytes = 0;
+    for (const path of paths.sort()) {
+        hash.update(`${relative(folder, path)}\0${bytes}\0`);
+        for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
+            hash.update(chunk);
+            bytes += chunk.length;
+        }
+    }
+    return { id: hash.digest("hex").slice(0, 20), bytes };
+}

@@ -1,0 +1,227 @@
+/**
+ * vm-images/packages.json says what is wanted; vm-images/image.lock.json pins its versions and those of its
+ * dependencies.
+ */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import * as v from "valibot";
+import { DrydockError } from "../../../shared/errors";
+import { refuseNewerLock } from "./lock-format";
+import { root } from "../../../shared/node/project";
+import type { Debian, Versions } from "./debian";
+import { jarPins, jarWishes, npmPackage, pipPins, pipWishes, wheel, type PinnedNpmPackage } from "./pinned";
+
+const versions = v.record(v.string(), v.string());
+
+const wishesSchema = v.object({
+    /** Packages in the guest's root, and those in the base of container images. */
+    guest: v.array(v.string()),
+    base: v.array(v.string()),
+    /** Packages of each container image that adds some to the base, by its folder in vm-images/hub. */
+    images: v.record(v.string(), v.array(v.string())),
+    /** Images that take only the files of their packages, not what those need. */
+    filesOnly: v.array(v.string()),
+    /** Java libraries of container images, by the same folders. */
+    jars: v.record(v.string(), jarWishes),
+    /** Wheels of container images, without their dependencies, which come from Debian. */
+    imageWheels: v.record(v.string(), v.array(v.string())),
+    /** The same for source distributions: "name==version". */
+    imageSources: v.record(v.string(), v.array(v.string())),
+    /** The npm in the node image, as npm's registry names it: Debian's consists of 380 packages. */
+    npmProgram: v.pipe(v.string(), v.regex(/^npm@\d+\.\d+\.\d+$/)),
+    yarnProgram: v.pipe(v.string(), v.regex(/^yarn@1\.\d+\.\d+$/)),
+    /** The source package that the busybox image is built from. */
+    busybox: v.string(),
+    kernelSource: v.string(),
+    /** What debian.lab offers. */
+    archive: v.array(v.string()),
+    /** All that some of these need here, in place of Debian's list, which would bring along tens of megabytes to unpack. */
+    archiveNeeds: v.record(v.string(), v.array(v.string())),
+    /** Large files that nobody misses, as patterns of paths, by package: an emulated processor takes a second for each megabyte. */
+    archiveWithout: v.record(v.string(), v.array(v.string())),
+    wheels: v.object({ python: v.string(), requirements: v.array(v.string()) }),
+    /** What python.lab offers beyond the core's `wheels`. */
+    pip: pipWishes,
+    /** What node.lab offers, as `npm install` takes it: "express", "express@4". */
+    npm: v.array(v.string()),
+    /** What go.lab offers, each with its version: the newest may need a newer Go than the golang image's. */
+    goModules: v.array(v.pipe(v.string(), v.regex(/^\S+@v\d\S+$/))),
+});
+
+/** The optional fields are absent in the locks of earlier releases. */
+const lockSchema = v.object({
+    format: v.literal(1),
+    /** The day of the pinning: the date given to files and images made from it. */
+    date: v.pipe(v.string(), v.isoDate()),
+    debian: v.object({
+        guest: versions,
+        base: versions,
+        /** What each image adds to the base. */
+        images: v.record(v.string(), versions),
+        busybox: versions,
+        kernelSource: versions,
+        /** What the packages wanted for debian.lab need beyond the base. */
+        archive: versions,
+    }),
+    wheels: v.array(wheel),
+    pip: v.optional(pipPins),
+    npm: v.array(npmPackage),
+    /** Lines of go.sum. */
+    goModules: v.array(v.string()),
+    npmProgram: npmPackage,
+    yarnProgram: v.optional(npmPackage),
+    jars: v.optional(v.record(v.string(), jarPins)),
+    imageWheels: v.optional(v.record(v.string(), v.array(wheel))),
+    imageSources: v.optional(v.record(v.string(), v.array(wheel))),
+});
+
+export type Wishes = v.InferOutput<typeof wishesSchema>;
+export type ImageLock = v.InferOutput<typeof lockSchema>;
+
+const wishesPath = join(root, "vm-images/packages.json");
+export const lockPath = join(root, "vm-images/image.lock.json");
+
+async function read<S extends v.GenericSchema>(path: string, schema: S): Promise<v.InferOutput<S>> {
+    let content: unknown;
+    try {
+        content = JSON.parse(await readFile(path, "utf8"));
+    } catch (thrown) {
+        throw new DrydockError(
+            "image.lock-unreadable",
+            `${path} cannot be read as JSON.`,
+            "Write it again: npm run drydock -- image lock",
+            { cause: thrown },
+        );
+    }
+    refuseNewerLock(path, content);
+    const parsed = v.safeParse(schema, content);
+    if (parsed.success) return parsed.output;
+    const problems = parsed.issues.map(issue => `${v.getDotPath(issue) ?? "top"}: ${issue.message}`).join("; ");
+    throw new DrydockError(
+        "image.lock-unreadable",
+        `${path} does not have the expected shape: ${problems}.`,
+        "Write it again: npm run drydock -- image lock",
+    );
+}
+
+export const readWishes = (): Promise<Wishes> => read(wishesPath, wishesSchema);
+export const readLock = (path = lockPath): Promise<ImageLock> => read(path, lockSchema);
+
+/** The mirror's current versions of everything wanted, and of all dependencies. */
+export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
+    const available = await debian.available();
+    const smallest = [...available].filter(([, found]) => found.required).map(([name]) => name);
+    const exact = (name: string) => {
+        const found = available.get(name);
+        if (!found)
+            throw new DrydockError(
+                "image.no-package",
+                `The Debian mirror has no package ${name}.`,
+                "Correct vm-images/packages.json.",
+            );
+        return { [name]: found.version };
+    };
+    const exactSource = async (name: string) => {
+        const [version] = await debian.sourceVersions(name);
+        if (version === undefined)
+            throw new DrydockError(
+                "image.no-package",
+                `The Debian mirror has no source package ${name}.`,
+                "Correct vm-images/packages.json.",
+            );
+        return { [name]: version };
+    };
+    const base = await debian.resolve([...smallest, "apt", ...wishes.base]);
+    const beyondBase = async (names: readonly string[]) =>
+        Object.fromEntries(
+            Object.entries(await debian.resolve([...smallest, "apt", ...wishes.base, ...names])).filter(
+                ([name]) => !(name in base),
+            ),
+        );
+    const images: Record<string, Versions> = {};
+    for (const [image, names] of Object.entries(wishes.images))
+        images[image] = wishes.filesOnly.includes(image)
+            ? Object.assign({}, ...names.toSorted().map(exact))
+            : await beyondBase(names);
+    const ownNeeds = Object.keys(wishes.archiveNeeds);
+    const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
+    return {
+        guest: await debian.resolve([...smallest, "apt", ...wishes.guest]),
+        base,
+        images,
+        busybox: await exactSource(wishes.busybox),
+        kernelSource: exact(wishes.kernelSource),
+        archive: {
+            ...(await beyondBase([...plain, ...Object.values(wishes.archiveNeeds).flat()])),
+            ...Object.assign({}, ...ownNeeds.map(exact)),
+        },
+    };
+}
+
+/** The date for a new lock. */
+export const today = (): string => new Date().toISOString().slice(0, 10);
+
+export const saveLock = (lock: ImageLock, path: string): Promise<void> =>
+    writeFile(path, `${JSON.stringify(lock, undefined, 4)}\n`);
+
+/** The list under `images` with the Debian packages from which the node image takes compiled addons. */
+export const NODE_ADDONS = "node-addons";
+
+export const nodePrograms = ({ npmProgram, yarnProgram }: ImageLock): PinnedNpmPackage[] =>
+    yarnProgram ? [npmProgram, yarnProgram] : [npmProgram];
+
+/** The lock's day, in seconds since 1970. */
+export const epochOf = (lock: ImageLock): string => String(Date.parse(lock.date) / 1000);
+
+/** The lists of packages, each with its name. */
+const sectionsOf = ({ images, ...others }: ImageLock["debian"]): [string, Versions][] => [
+    ...Object.entries(others),
+    ...Object.entries(images),
+];
+
+/**
+ * All packages that the lock names, except source packages. A package has the same version in every list, because they are
+ * resolved together.
+ */
+export const pinnedPackages = (lock: ImageLock): Versions =>
+    Object.assign(
+        {},
+        ...sectionsOf(lock.debian)
+            .filter(([section]) => section !== "busybox")
+            .map(([, pinned]) => pinned),
+    );
+
+export function differences(before: ImageLock | undefined, after: ImageLock): string[] {
+    const flat = (lock: ImageLock) =>
+        new Map<string, string>([
+            ...sectionsOf(lock.debian).flatMap(([section, pinned]) =>
+                Object.entries(pinned).map(([name, version]) => [`${section}: ${name}`, version] as [string, string]),
+            ),
+            ...nodePrograms(lock).map(({ name, version }) => [`${name} of the node image`, version] as const),
+            ...lock.wheels.map(
+                pinned => [`wheel: ${pinned.filename.split("-")[0]!}`, pinned.filename] as [string, string],
+            ),
+            // several versions of one package may exist side by side
+            ...Object.values(lock.pip ?? {})
+                .flat()
+                .map(({ filename }) => [`pip: ${filename}`, "pinned"] as [string, string]),
+            ...lock.npm.map(({ name, version }) => [`npm: ${name}@${version}`, version] as [string, string]),
+            ...Object.entries(lock.jars ?? {}).flatMap(([folder, pins]) =>
+                Object.entries(pins).map(([name, hash]) => [`${folder}: ${name}`, hash] as const),
+            ),
+            ...[...Object.entries(lock.imageWheels ?? {}), ...Object.entries(lock.imageSources ?? {})].flatMap(
+                ([folder, pins]) => pins.map(({ filename, sha256 }) => [`${folder}: ${filename}`, sha256] as const),
+            ),
+            ...lock.goModules.map(line => {
+                const [path, version] = line.split(" ");
+                return [`go: ${path}@${version}`, version] as [string, string];
+            }),
+        ]);
+    const old = before ? flat(before) : new Map<string, string>();
+    const now = flat(after);
+    const lines: string[] = [];
+    for (const [name, version] of now)
+        if (old.get(name) !== version) lines.push(`${name} ${old.get(name) ?? "(new)"} -> ${version}`);
+    for (const name of old.keys()) if (!now.has(name)) lines.push(`${name} ${old.get(name)} -> (gone)`);
+    return lines;
+}

@@ -1,0 +1,99 @@
+/** The pins of the pack `pip`: Python packages beyond the core's. */
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { strToU8, zipSync } from "fflate";
+import { DrydockError } from "../../../shared/errors";
+import { root } from "../../../shared/node/project";
+import { versionOf } from "../../../sandbox/internet/package-indexes/python-index";
+import { sha256 } from "../formats/deb-repository";
+import { pipPython } from "../stage-runner/host-packages";
+import { run, type RunOptions } from "../stage-runner/program";
+import type { PinnedWheel, PipPins, PipWishes } from "./pinned";
+import { normalize, resolveWheels } from "./wheels";
+
+export const projectOf = ({ filename }: PinnedWheel): string => normalize(filename.split("-")[0]!);
+
+const releaseOf = (file: PinnedWheel): string => `${projectOf(file)}==${versionOf(file.filename)}`;
+
+const nameAndVersion = (release: string): [string, string] => release.split("==") as [string, string];
+
+/** Pins the source distribution of each "name==version". */
+export async function resolveSources(releases: readonly string[], context: RunOptions): Promise<PinnedWheel[]> {
+    const folder = await mkdtemp(join(tmpdir(), "drydock-sources-"));
+    try {
+        for (const release of releases) await downloadSource(...nameAndVersion(release), folder, context);
+        const sources: PinnedWheel[] = [];
+        for (const filename of (await readdir(folder)).sort())
+            sources.push({ filename, sha256: sha256(await readFile(join(folder, filename))) });
+        return sources;
+    } finally {
+        await rm(folder, { recursive: true, force: true });
+    }
+}
+
+export async function resolvePip(
+    { groups, compiled, buildTools }: PipWishes,
+    { python, wheels: core }: { python: string; wheels: readonly PinnedWheel[] },
+    context: RunOptions,
+): Promise<PipPins> {
+    const work = await mkdtemp(join(tmpdir(), "drydock-pip-"));
+    try {
+        const sources = await resolveSources(compiled, context);
+        for (const release of compiled) await writePlaceholder(...nameAndVersion(release), work);
+
+        // Nothing newer than the core has: a lesson must install the same versions with and without this pack.
+        const constraints = join(work, "constraints.txt");
+        await writeFile(constraints, core.map(one => `${projectOf(one)}<=${versionOf(one.filename)}\n`).join(""));
+        const wheels = new Map<string, PinnedWheel>();
+        for (const group of groups) {
+            const requirements = ["--constraint", constraints, "--find-links", work, ...group];
+            for (const one of await resolveWheels({ python, requirements }, context)) wheels.set(releaseOf(one), one);
+        }
+        for (const release of [...core.map(releaseOf), ...compiled]) wheels.delete(release);
+        return {
+            wheels: [...wheels.keys()].sort().map(release => wheels.get(release)!),
+            sources,
+            buildTools: await resolveWheels({ python, requirements: buildTools }, context),
+        };
+    } finally {
+        await rm(work, { recursive: true, force: true });
+    }
+}
+
+/** A wheel of metadata alone, so that pip can resolve a dependency on a package that is not compiled yet. */
+async function writePlaceholder(name: string, version: string, folder: string): Promise<void> {
+    const stem = `${name.replaceAll("-", "_")}-${version}`;
+    const files = {
+        [`${stem}.dist-info/METADATA`]: strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n`),
+        [`${stem}.dist-info/WHEEL`]: strToU8("Wheel-Version: 1.0\n"),
+    };
+    await writeFile(join(folder, `${stem}-py3-none-any.whl`), zipSync(files));
+}
+
+/** Downloads a source distribution without running any of it. */
+export async function downloadSource(
+    name: string,
+    version: string,
+    folder: string,
+    context: RunOptions,
+): Promise<void> {
+    const python = pipPython();
+    if (!python)
+        throw new DrydockError("image.no-pip", "No Python with pip was found.", "Install Debian's python3-pip.");
+    await run(python, [join(root, "src/image/builder/pins/sdist.py"), name, version], { ...context, cwd: folder });
+}
+
+/** Rejects with "image.wheel-damaged". */
+export async function fetchSources(pinned: readonly PinnedWheel[], folder: string, context: RunOptions): Promise<void> {
+    await mkdir(folder, { recursive: true });
+    for (const source of pinned) {
+        await downloadSource(projectOf(source), versionOf(source.filename), folder, context);
+        if (sha256(await readFile(join(folder, source.filename))) !== source.sha256)
+            throw new DrydockError(
+                "image.wheel-damaged",
+                `${source.filename} does not have its pinned hash.`,
+                "Build again. If that fails too, check what pip's index serves.",
+            );
+    }
+}

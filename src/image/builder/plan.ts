@@ -1,0 +1,178 @@
+/** Which stage needs which. Planning only hashes inputs: it builds nothing and needs no network. */
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
+import { cacheFolder } from "../../shared/node/cache";
+import type { UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
+import { bundleImagesStage, parseImageName } from "./bundle/images";
+import { BARE_BASE_IMAGES } from "./packs/bare-images";
+import { ADDED_IMAGES, CORE, packs, type Pack, type PackageIndex } from "./packs/list";
+import { packStage } from "./packs/pack-stage";
+import { checkingDownloads } from "./pins/check-downloads";
+import { openDebian, type Debian } from "./pins/debian";
+import { checkPins, readPins, type Pins } from "./pins/pins";
+import { rehearsalStage } from "./rehearsal/stage";
+import { baseStage, chunksStage } from "./stages/base";
+import { biosStage } from "./stages/bios";
+import { pinnedRefsOf } from "./stages/container-image";
+import { repositoryOf, type ContainerImage } from "./stages/container-images";
+import { hubStage } from "./stages/containers";
+import { debianRootStage } from "./stages/debian-root";
+import { debsStage } from "./stages/debs";
+import { diskStage } from "./stages/disk";
+import { emulatorStage } from "./stages/emulator";
+import { goModulesStage } from "./stages/go-modules";
+import { guestGitStage } from "./stages/guest-git";
+import { imageDebsStage } from "./stages/image-debs";
+import { containerImageStages } from "./stages/image-stages";
+import type { Inputs } from "./stages/inputs";
+import { kernelStage } from "./stages/kernel";
+import { npmPackagesStage } from "./stages/npm-packages";
+import { pipProjects, pipStage } from "./stages/pip";
+import { agentStage, runtimeStage } from "./stages/programs";
+import { snapshotStage } from "./stages/snapshot";
+import { trustStage } from "./stages/trust";
+import { wheelsStage } from "./stages/wheels";
+import type { Stage, Workshop } from "./stage-runner/stage";
+
+export interface PlannedPack {
+    stage: Stage;
+    /** What an image says of the pack while it lacks it. */
+    unbuilt: UnbuiltPack;
+}
+
+export interface BaseStages {
+    stage: Stage;
+    /** Only `stage` reads these. The snapshot fits the very disk that it booted, not another from the same inputs. */
+    disk: Stage;
+    snapshot: Stage;
+}
+
+export interface PlannedBase extends BaseStages {
+    rehearsal: Stage;
+}
+
+export interface Plan {
+    packs: ReadonlyMap<string, PlannedPack>;
+    images: ReadonlyMap<ContainerImage, Stage>;
+    indexes: Readonly<Record<PackageIndex, Stage>>;
+    /** The base whose disk has the layers of those of these packs that ask for it. */
+    base(withPacks: readonly string[]): Promise<PlannedBase>;
+    /** For clusters: see machine/image/bare-base.ts. */
+    bareBase(): Promise<BaseStages>;
+}
+
+export interface Planning extends Workshop {
+    /** The mirror need only have the pins that a stage downloads, not all. */
+    onlyAdd?: boolean;
+}
+
+export async function openAptIn(log: string, signal?: AbortSignal): Promise<Debian> {
+    await mkdir(join(cacheFolder(), "logs"), { recursive: true });
+    return openDebian({ log: join(cacheFolder(), "logs", log), signal });
+}
+
+/** `pins`: this computer's when left out. */
+export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> {
+    const { lock, wishes, bundle } = pins ?? (await readPins());
+    let opened: Promise<Debian> | undefined;
+    const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openAndCheck()) };
+    async function openAndCheck(): Promise<Debian> {
+        const debian = await openAptIn("apt.log", workshop.signal);
+        if (workshop.onlyAdd) return checkingDownloads(debian);
+        await checkPins(lock, debian);
+        return debian;
+    }
+
+    const trust = trustStage(inputs);
+    const baseRoot = await debianRootStage(inputs, trust, "base-root", lock.debian.base);
+    const images = await containerImageStages(inputs, { base: baseRoot, trust });
+    const indexes = {
+        python: await wheelsStage(inputs, baseRoot),
+        pip: await pipStage(inputs, baseRoot),
+        debian: debsStage(inputs, trust, imageDebsStage(inputs, images)),
+        node: npmPackagesStage(inputs),
+        go: goModulesStage(inputs),
+    };
+    const added = bundle.items.filter(item => item.kind === "image");
+
+    function planPack({ name, summary, index, images: own }: Pack): PlannedPack {
+        const parts = [
+            ...(own.length > 0
+                ? [
+                      hubStage(
+                          inputs,
+                          `images-${name}`,
+                          [...images].filter(([one]) => own.includes(one)),
+                      ),
+                  ]
+                : []),
+            ...(index ? [indexes[index]] : []),
+            ...(name === ADDED_IMAGES ? [bundleImagesStage(workshop, added, offeredRefs())] : []),
+        ];
+        const repositories =
+            name === ADDED_IMAGES
+                ? added
+                      .map(item => parseImageName(item.name))
+                      .map(({ repository, tag }) => ({ name: repository, description: "", tags: [tag] }))
+                : own.map(image => ({
+                      name: repositoryOf(image),
+                      description: image.contents,
+                      tags: pinnedRefsOf(image, inputs).map(ref => ref.slice(ref.indexOf(":") + 1)),
+                  }));
+        const packages = index === "pip" ? pipProjects(lock) : undefined;
+        return { stage: packStage(workshop, name, parts), unbuilt: { name, summary, index, packages, repositories } };
+    }
+    const offeredRefs = (): string[] => [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
+    const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
+
+    async function base(withPacks: readonly string[]): Promise<PlannedBase> {
+        const layered = packs.filter(
+            ({ name, images }) => withPacks.includes(name) && images.some(image => image.preloaded === "layers"),
+        );
+        const stages = await baseWith(
+            "base",
+            image =>
+                image.preloaded === "image" ||
+                (image.preloaded === "layers" && layered.some(pack => pack.images.includes(image))),
+            layered.map(pack => pack.name),
+        );
+        return { ...stages, rehearsal: rehearsalStage(inputs, stages.stage, planned.get(CORE)!.stage) };
+    }
+
+    // a name of its own: a build keeps few outputs of each stage, and new main bases must not displace this one
+    const bareBase = (): Promise<BaseStages> => baseWith("bare-base", ({ ref }) => BARE_BASE_IMAGES.includes(ref), []);
+
+    async function baseWith(
+        name: string,
+        has: (image: ContainerImage) => boolean,
+        layered: string[],
+    ): Promise<BaseStages> {
+        const preloaded = [...images].filter(([image]) => has(image));
+        const disk = await diskStage(
+            inputs,
+            {
+                guestRoot: await debianRootStage(inputs, trust, "guest-root", lock.debian.guest),
+                git: guestGitStage(inputs),
+                runtime: await runtimeStage(inputs),
+                agent: await agentStage(inputs),
+                preloaded: hubStage(inputs, "preloaded", preloaded),
+                trust,
+            },
+            preloaded.map(([image]) => image),
+        );
+        const parts = {
+            emulator: emulatorStage(inputs),
+            bios: await biosStage(inputs),
+            kernel: await kernelStage(inputs),
+            disk,
+        };
+        const snapshot = snapshotStage(inputs, parts);
+        const chunks = chunksStage(inputs, disk);
+        // the kernel keeps every core busy, and the snapshot that follows it only one
+        const afterKernel: Stage = { ...chunks, make: () => parts.kernel.make().then(() => chunks.make()) };
+        const stage = baseStage(inputs, { parts, snapshot, chunks: afterKernel }, name, layered);
+        return { stage, disk, snapshot };
+    }
+
+    return { packs: planned, images, indexes, base, bareBase };
+}

@@ -1,0 +1,32 @@
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { root } from "../../../shared/node/project";
+import { assemble, describeImage } from "../packs/assemble";
+import type { Inputs } from "../stages/inputs";
+import { run } from "../stage-runner/program";
+import { defineStage, type Stage } from "../stage-runner/stage";
+
+const MAIN = "src/image/builder/rehearsal/main.ts";
+
+/** Rehearses on a base. Output: as in record.ts. */
+export function rehearsalStage({ workshop }: Inputs, base: Stage, core: Stage): Stage {
+    return defineStage(workshop, {
+        name: "rehearsal",
+        code: [MAIN],
+        inputs: [],
+        needs: [base, core],
+        async run(context) {
+            const draft = join(context.out, "draft");
+            const parts = { base: base.folder, packs: [core.folder], unbuilt: [], rehearsal: undefined };
+            await assemble(draft, parts);
+            const { disk } = await describeImage(parts);
+            const main = join(root, MAIN);
+            await run(process.execPath, ["--import", "tsx", main, draft, disk.table.path, context.out], {
+                ...context,
+                cwd: root,
+                onLine: line => context.progress(line),
+            });
+            await rm(draft, { recursive: true });
+        },
+    });
+}

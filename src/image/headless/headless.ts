@@ -1,0 +1,86 @@
+/** The guest without a browser: for exec, solve, the benchmark and the machine tests. */
+import { pathToFileURL } from "node:url";
+import { Store } from "../../shared/state/store";
+import type { SetClock } from "../../machine/guest/clock";
+import { openGuest, type Guest } from "../../machine/guest/guest";
+import { memoryStorage, type HubStorage } from "../../sandbox/internet/hub/storage/storage";
+import type { Internet } from "../../sandbox/internet/internet";
+import type { Mirror } from "../../sandbox/internet/mirror/mirror";
+import { withMirror } from "../../sandbox/internet/mirror/with-mirror";
+import { createNodeMachine } from "../../machine/emulator/node/start";
+import type { MachineOptions } from "../../machine/machine";
+import { currentImage, type BuiltImage } from "../store/current-image";
+import { createNodeInternet, type NodeInternetOptions } from "./headless-internet";
+import { frozenCoursesInScope } from "./frozen/scope";
+import { NativeMachine } from "../../machine/native/native-machine";
+import { tracedGuest } from "../trace/traced-guest";
+import { stagesFolder } from "../../shared/node/cache";
+
+export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<NodeInternetOptions, "buildPack"> {
+    /** Whether other images may answer for those that are missing. Off when left out. */
+    standIns?: boolean;
+    /** Where pushed images are; give it to the next machine too, and they are there. */
+    hub?: HubStorage;
+    /** Without the emulator: see native-machine.ts. The options of the machine do not apply then. */
+    native?: boolean;
+    /** The current image when left out. */
+    image?: BuiltImage;
+    /** Answers for packages and images beyond the image's own. */
+    mirror?: Mirror | undefined;
+    /** Wraps the handler of the guest's requests. */
+    watch?: (internet: Internet) => Internet;
+    /** As in `GuestOptions`. */
+    page?: string | undefined;
+    setClock?: SetClock;
+    signal?: AbortSignal;
+}
+
+/** By folder of checkpoints: the prebuilt one that they began with. A resumed VM uses its code too, as in the page. */
+const preparedOf = new Map<string, string>();
+
+/**
+ * Boots the current image. Rejects with "image.missing" if none has been built. The caller closes the guest and stops
+ * its machine.
+ */
+export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest> {
+    const {
+        standIns = false,
+        hub = memoryStorage(),
+        native = false,
+        page,
+        signal,
+        buildPack,
+        mirror,
+        watch = internet => internet,
+        setClock,
+        ...machineOptions
+    } = options;
+    const image = options.image ?? (await currentImage());
+    const { folder } = image;
+    const { pointsFolder, prepared, boot } = machineOptions;
+    if (pointsFolder !== undefined && prepared !== undefined) preparedOf.set(pointsFolder, prepared);
+    else if (pointsFolder !== undefined && typeof boot === "object")
+        machineOptions.prepared = preparedOf.get(pointsFolder);
+    const courses = frozenCoursesInScope();
+    const internet = createNodeInternet(image, {
+        standIns: new Store(standIns),
+        hub,
+        buildPack,
+        courses: async () => courses,
+    });
+    const machine = native
+        ? new NativeMachine({ image, disks: stagesFolder() })
+        : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
+    try {
+        const guest = await openGuest(machine, {
+            internet: watch(withMirror(internet, mirror)),
+            signal,
+            page,
+            setClock,
+        });
+        return tracedGuest(guest, { manifest: image.manifest, native, prepared: machineOptions.prepared });
+    } catch (thrown) {
+        await machine.stop();
+        throw thrown;
+    }
+}

@@ -1,0 +1,29 @@
+/** The bundle's files from disk, for the headless guest. */
+import { createReadStream } from "node:fs";
+import { stat } from "node:fs/promises";
+import { Readable } from "node:stream";
+import type { Bytes } from "../../shared/bytes/bytes";
+import { DrydockError } from "../../shared/errors";
+import type { Bundle } from "../../sandbox/internet/internet";
+import { locate } from "../../shared/node/file-serving/files";
+import { currentTrace } from "../trace/trace";
+
+/** `folder` holds image.json. */
+export function createFileBundle(folder: string): Bundle {
+    const trace = currentTrace();
+    return {
+        async open(path, signal) {
+            signal?.throwIfAborted();
+            const file = await locate(folder, path);
+            if (!file)
+                throw new DrydockError(
+                    "internet.missing",
+                    `The bundle has no file ${path}.`,
+                    "Build the VM image again.",
+                );
+            trace?.({ kind: "file", folder, path });
+            const { size } = await stat(file);
+            return { bytes: size, body: Readable.toWeb(createReadStream(file, { signal })) as ReadableStream<Bytes> };
+        },
+    };
+}

@@ -1,0 +1,37 @@
+/** The machine's worker in the browser. */
+import { secureContext } from "../../../shared/browser/secure-context";
+import type { FromWorker, ToWorker } from "../protocol";
+import { showLife } from "../thread-life";
+import { browserKeeping } from "./checkpoint-storage";
+import { hideFreezes } from "./freezes";
+import { forgetStates, openState, type KeptStates } from "./snapshot-cache";
+import type { StateToWrite } from "./state-writer";
+import { WorkerMachine } from "./worker-machine";
+import { askWriter } from "./writer-link";
+
+declare const self: DedicatedWorkerGlobalScope;
+
+hideFreezes(performance, () => self.postMessage({ kind: "thawed" } satisfies FromWorker));
+
+const states: KeptStates = {
+    open: openState,
+    keep(content, packed) {
+        askWriter("state", { content, packed } satisfies StateToWrite, [packed.buffer]).catch((thrown: unknown) =>
+            console.warn("The machine's state is not kept for the next visit.", thrown),
+        );
+    },
+    forget: forgetStates,
+};
+
+const machine = new WorkerMachine({
+    post: (message: FromWorker, moved: Transferable[] = []) => self.postMessage(message, moved),
+    fetchFile: (url, options) => fetch(url, options),
+    keepsOptimised: true,
+    points: () => browserKeeping,
+    ...(secureContext.privateFiles && { states }),
+});
+
+showLife(alive => self.postMessage(alive));
+self.addEventListener("message", (event: MessageEvent<ToWorker>) => machine.receive(event.data));
+self.addEventListener("error", event => machine.crashed(event.error ?? new Error(event.message)));
+self.addEventListener("unhandledrejection", event => machine.crashed(event.reason));

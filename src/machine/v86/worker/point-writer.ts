@@ -1,0 +1,28 @@
+/** A thread that compresses and writes one point: work of a second or two, which the guest's own thread must not do. */
+import { asDrydockError } from "../../../shared/errors";
+import { noPointStorage } from "../../errors";
+import { openPoints } from "../checkpoints/browser-checkpoints";
+import type { DiskPages } from "../checkpoints/disk-pages";
+import type { PointDraft } from "../checkpoints/draft";
+import type { Written } from "../checkpoints/checkpoint-store";
+import { toWireError, type WireError } from "../../wire-error";
+import { serveWriter } from "./writer-link";
+
+export type ToWrite = { draft: PointDraft } | { image: string; pages: DiskPages };
+export type WriteResult = { written: Written | undefined } | { error: WireError };
+
+async function write(work: ToWrite): Promise<Written | undefined> {
+    const points = await openPoints();
+    if ("draft" in work) return points.write(work.draft);
+    await points.writeDiskPages(work.image, work.pages);
+    return undefined;
+}
+
+serveWriter(async (work: ToWrite): Promise<WriteResult> => {
+    try {
+        return { written: await write(work) };
+    } catch (thrown) {
+        const { code, message, advice } = noPointStorage();
+        return { error: toWireError(asDrydockError(thrown, code, message, advice)) };
+    }
+});

@@ -1,5 +1,0 @@
-/** sandboxed/main.ts as one script, built by src/server/preview-build.ts. */
-declare module "virtual:drydock-preview-runner" {
-    const script: string;
-    export default script;
-}

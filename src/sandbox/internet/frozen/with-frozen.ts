@@ -1,0 +1,98 @@
+/** The sandbox's internet with frozen projects behind it. They answer as the mirror did when they were frozen. */
+import { encodeText } from "../../../shared/bytes/bytes";
+import { DrydockError } from "../../../shared/errors";
+import type { Readable } from "../../../shared/state/store";
+import type { Bundle, Internet } from "../internet";
+import { attempt } from "../mirror/answers";
+import { isPull } from "../mirror/images";
+import { notMirrored, type Mirror, type MirroredPythonFile, type MirrorFile } from "../mirror/mirror";
+import { wantedOfAnyHost, wantedOfIndex } from "../mirror/paths";
+import { withMirror } from "../mirror/with-mirror";
+import { INSTALL_TYPE, nodeLab } from "../package-indexes/node-lab";
+import { cannotBuild, waitingForIndexes } from "../packs/unbuilt";
+import { untold } from "../request-events";
+import { openParts, type FrozenCourse } from "./files";
+import { isNpmList, isPythonList, joinNpmLists, joinPythonLists, type NpmList } from "./lists";
+
+export interface FrozenOptions {
+    /** Those that may answer now. Called for each request that a mirror could answer. */
+    courses(): Promise<readonly FrozenCourse[]>;
+    /** The catalogue's files. */
+    bundle: Bundle;
+    standIns?: Readable<boolean>;
+    /** Gets what some clients would not show: a damaged or missing file. */
+    report(error: DrydockError): void;
+}
+
+/** A request for which nothing is frozen goes to `internet` untouched. */
+export function withFrozen(internet: Internet, { courses, bundle, standIns, report }: FrozenOptions): Internet {
+    // Not through `internet`: a frozen project must not wait for the pack npm, nor miss it on a site.
+    const catalogue = nodeLab(waitingForIndexes(bundle, cannotBuild), { standIns });
+    catalogue.onError((_thrown, c) => c.body(null, 404));
+
+    const copiesOf = async (path: string) =>
+        (await courses()).flatMap(({ projects, files }) =>
+            projects.flatMap(project =>
+                Object.hasOwn(project.files, path) ? [{ files, parts: project.files[path]! }] : [],
+            ),
+        );
+
+    const open = async (path: string, signal?: AbortSignal): Promise<MirrorFile> => {
+        const copies = await copiesOf(path);
+        const [first] = copies;
+        if (!first) throw notMirrored("This course has no such frozen file.");
+        const lists = <List>() =>
+            Promise.all(
+                copies.map(
+                    async ({ files, parts }) =>
+                        (await new Response((await openParts(files, parts, signal)).body).json()) as List,
+                ),
+            );
+        if (isPythonList(path)) return jsonFile(joinPythonLists(await lists<MirroredPythonFile[]>()));
+        if (!isNpmList(path)) return openParts(first.files, first.parts, signal);
+        const name = path.slice("npm/".length, -"/index.json".length);
+        const own = await catalogue.fetch(
+            new Request(`http://node.lab/${name}`, { headers: { Accept: INSTALL_TYPE } }),
+        );
+        return jsonFile(
+            joinNpmLists([...(await lists<NpmList>()), ...(own.ok ? [(await own.json()) as NpmList] : [])]),
+        );
+    };
+
+    const mirror: Mirror = {
+        open: (path, signal) =>
+            open(path, signal).catch((thrown: unknown) => {
+                if (thrown instanceof DrydockError && thrown.code.startsWith("frozen.")) report(thrown);
+                throw thrown;
+            }),
+    };
+    const frozen = withMirror(internet, mirror);
+
+    return async (request, tell = untold) => {
+        const path = mirrorPathOf(request);
+        const copies = path === undefined ? [] : await attempt(copiesOf(path));
+        if (copies instanceof DrydockError) report(copies);
+        if (copies instanceof DrydockError || copies.length === 0) return internet(request, tell);
+        return frozen(request, told => tell(told.kind === "mirrored" ? { kind: "frozen" } : told));
+    };
+}
+
+/** The path for which `withMirror` may ask. */
+function mirrorPathOf({ url }: Request): string | undefined {
+    const { hostname, pathname } = new URL(url);
+    let path: string;
+    try {
+        path = decodeURIComponent(pathname);
+    } catch {
+        return undefined; // no package's name contains a bare percent sign
+    }
+    if (isPull(hostname, path)) return `images/${path.slice("/v2/".length)}`;
+    const project = hostname === "python.lab" ? /^\/simple\/([^/]+)\/$/.exec(path)?.[1] : undefined;
+    if (project) return `pypi/${project}/index.json`;
+    return (wantedOfIndex(hostname, path) ?? wantedOfAnyHost(hostname, path))?.path;
+}
+
+function jsonFile(value: unknown): MirrorFile {
+    const blob = new Blob([encodeText(JSON.stringify(value))]);
+    return { bytes: blob.size, body: blob.stream() as MirrorFile["body"] };
+}

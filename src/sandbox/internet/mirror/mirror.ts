@@ -1,0 +1,37 @@
+/** What the sandbox's internet needs of a mirror (docs/mirror.md). */
+import type { Bytes } from "../../../shared/bytes/bytes";
+import { DrydockError } from "../../../shared/errors";
+
+/** Below the page's address. */
+export const MIRROR_PATH = "mirror/";
+
+/**
+ * Files by path, such as "npm/express/4.21.2.tgz". The path alone decides the content: there is no query, header or
+ * second method. So a `Bundle` with the files that a mirror once gave is a mirror too.
+ */
+export interface Mirror {
+    /** Rejects with "internet.missing" if there is no such file, and with another DrydockError if it cannot be had. */
+    open(path: string, signal?: AbortSignal): Promise<MirrorFile>;
+}
+
+export interface MirrorFile {
+    /** undefined if a proxy on the way has compressed it. */
+    bytes: number | undefined;
+    body: ReadableStream<Bytes>;
+}
+
+/** An entry of "pypi/<name>/index.json", which is a list of them. */
+export interface MirroredPythonFile {
+    filename: string;
+    sha256: string;
+    requiresPython?: string | undefined;
+    metadataSha256?: string | undefined;
+    /** The reason, which may be empty. */
+    yanked?: string | undefined;
+}
+
+export const notMirrored = (message: string): DrydockError =>
+    new DrydockError("internet.missing", message, "Check the name and the version.");
+
+export const isMissing = (thrown: unknown): boolean =>
+    thrown instanceof DrydockError && thrown.code === "internet.missing";

@@ -1,0 +1,85 @@
+/** python.lab's list of a package's files, when there is a mirror: the bundle's files and the upstream's together. */
+import { DrydockError } from "../../../shared/errors";
+import { escapeHtml } from "../../../shared/text/escape-html";
+import type { Internet } from "../internet";
+import { versionOf } from "../package-indexes/python-index";
+import type { Tell } from "../request-events";
+import { attempt, errorResponse } from "./answers";
+import { isMissing, type Mirror, type MirroredPythonFile } from "./mirror";
+
+const JSON_TYPE = "application/vnd.pypi.simple.v1+json";
+
+/** PEP 691. */
+interface Listed {
+    filename: string;
+    url: string;
+    hashes: { sha256: string };
+    "requires-python"?: string | undefined;
+    "core-metadata": false | { sha256: string };
+    yanked?: string | true | undefined;
+}
+
+/** `name` is normalised. */
+export async function pythonList(
+    request: Request,
+    name: string,
+    { internet, mirror, tell }: { internet: Internet; mirror: Mirror; tell: Tell },
+): Promise<Response> {
+    const found = await attempt(mirror.open(`pypi/${name}/index.json`, request.signal));
+    if (found instanceof DrydockError) {
+        const own = await internet(request, tell);
+        return own.status !== 404 || isMissing(found) ? own : errorResponse(request, found);
+    }
+    const upstream = (await new Response(found.body).json()) as MirroredPythonFile[];
+    const own = await internet(new Request(request.url, { headers: { Accept: JSON_TYPE }, signal: request.signal }));
+    const files = merged(name, own.ok ? ((await own.json()) as { files: Listed[] }).files : [], upstream);
+    tell({ kind: "mirrored" });
+    const asJson = request.headers.get("Accept")?.includes(JSON_TYPE) ?? false;
+    const body = asJson
+        ? JSON.stringify({ meta: { "api-version": "1.0" }, name, files })
+        : `<!DOCTYPE html>\n<html><body>\n${files.map(link).join("\n")}\n</body></html>\n`;
+    return new Response(request.method === "HEAD" ? null : body, {
+        headers: { "Content-Type": asJson ? JSON_TYPE : "text/html; charset=utf-8", Vary: "Accept" },
+    });
+}
+
+/**
+ * The bundle has wheels that were compiled for it, since few projects publish any for 32-bit x86. pip would pass them
+ * over for a newer source archive, and fail for lack of a compiler. It takes a yanked version only if that is pinned.
+ */
+function merged(name: string, bundled: readonly Listed[], upstream: readonly MirroredPythonFile[]): Listed[] {
+    const wheels = [...bundled, ...upstream].filter(({ filename }) => filename.endsWith(".whl"));
+    const withWheel = new Set(wheels.map(({ filename }) => versionOf(filename)));
+    const known = new Set(bundled.map(({ hashes }) => hashes.sha256));
+    const needsCompiler = (filename: string) =>
+        bundled.length > 0 &&
+        !filename.endsWith(".whl") &&
+        !withWheel.has(/-([^-]+)\.(?:tar\.gz|zip)$/.exec(filename)?.[1] ?? "");
+    return [
+        ...bundled,
+        ...upstream
+            .filter(({ sha256 }) => !known.has(sha256))
+            .map(({ filename, sha256, requiresPython, metadataSha256, yanked }): Listed => ({
+                filename,
+                url: `/mirror/${name}/${encodeURIComponent(filename)}`,
+                hashes: { sha256 },
+                "requires-python": requiresPython,
+                "core-metadata": metadataSha256 === undefined ? false : { sha256: metadataSha256 },
+                yanked:
+                    yanked !== undefined
+                        ? yanked || true
+                        : needsCompiler(filename)
+                          ? "This version has no wheel for 32-bit x86, so pip builds it from source."
+                          : undefined,
+            })),
+    ];
+}
+
+function link({ filename, url, hashes, yanked, "requires-python": python }: Listed): string {
+    const attributes = [
+        `href="${escapeHtml(url)}#sha256=${hashes.sha256}"`,
+        ...(python ? [`data-requires-python="${escapeHtml(python)}"`] : []),
+        ...(yanked ? [`data-yanked="${yanked === true ? "" : escapeHtml(yanked)}"`] : []),
+    ];
+    return `<a ${attributes.join(" ")}>${escapeHtml(filename)}</a><br>`;
+}

@@ -1,0 +1,64 @@
+/** The sandbox's internet with a mirror behind it. Where the mirror has no answer, the bundle still has its own. */
+import { DrydockError } from "../../../shared/errors";
+import type { Internet } from "../internet";
+import { normalizedName } from "../package-indexes/python-index";
+import { untold, type Tell } from "../request-events";
+import { attempt, errorResponse, fileResponse } from "./answers";
+import { isPull, mirroredImages } from "./images";
+import { isMissing, type Mirror } from "./mirror";
+import { wantedOfAnyHost, wantedOfIndex, type Wanted } from "./paths";
+import { pythonList } from "./python-list";
+
+/** Without a mirror, `internet` itself. */
+export function withMirror(internet: Internet, mirror: Mirror | undefined): Internet {
+    if (!mirror) return internet;
+    const images = mirroredImages(internet, mirror);
+
+    const fetched = async (request: Request, { path, type }: Wanted, tell: Tell): Promise<Response | DrydockError> => {
+        const found = await attempt(mirror.open(path, request.signal));
+        if (found instanceof DrydockError) return found;
+        tell({ kind: "mirrored" });
+        return fileResponse(request, found, { "Content-Type": type });
+    };
+
+    return async (request, tell = untold) => {
+        const { hostname, pathname } = new URL(request.url);
+        const path = decoded(pathname);
+        if (path === undefined || (request.method !== "GET" && request.method !== "HEAD"))
+            return internet(request, tell);
+        if (isPull(hostname, path)) return images(request, tell);
+
+        const project = hostname === "python.lab" ? /^\/simple\/([^/]+)\/$/.exec(path)?.[1] : undefined;
+        if (project && project === normalizedName(project))
+            return pythonList(request, project, { internet, mirror, tell });
+
+        const ofIndex = wantedOfIndex(hostname, path);
+        if (ofIndex) {
+            const answer = await fetched(request, ofIndex, tell);
+            if (answer instanceof Response) return answer;
+            const own = await internet(request, tell);
+            // the index's own 404 says what was probably meant
+            const stands = own.ok || (isMissing(answer) && own.status === 404);
+            return stands ? own : errorResponse(request, answer, ofIndex.client);
+        }
+
+        const elsewhere = wantedOfAnyHost(hostname, path);
+        if (!elsewhere) return internet(request, tell);
+        let unknownHost = false as boolean;
+        const own = await internet(request, told => {
+            if (told.kind === "unknown-host") unknownHost = true;
+            else tell(told);
+        });
+        if (!unknownHost) return own;
+        const answer = await fetched(request, elsewhere, tell);
+        return answer instanceof Response ? answer : errorResponse(request, answer, elsewhere.client);
+    };
+}
+
+function decoded(path: string): string | undefined {
+    try {
+        return decodeURIComponent(path);
+    } catch {
+        return undefined; // no package's name contains a bare percent sign
+    }
+}

@@ -1,0 +1,77 @@
+/**
+ * Which kept machine a lesson goes on in. Small, because the first script asks. What is noted does not depend on the
+ * clock, nor on being written in time: a point that is kept after the note counts more than what the note says.
+ */
+import { profileStorage } from "../../../shared/browser/profile";
+import type { Lesson } from "../../../course/format/lesson";
+import type { KeptPoint, KeptPoints } from "../../../machine/checkpoints";
+
+const KEY = "drydock.machine:";
+
+/** Notes of release 318b8ed have this form without the field. */
+const VERSION = 1;
+
+export interface MachineNote {
+    /** The point that the machine started from; undefined: it was a fresh one. */
+    from?: string | undefined;
+    /** Points of earlier machines. */
+    before: readonly string[];
+    /** The student wants files and progress of that moment, too. */
+    back?: boolean;
+}
+
+/** A note that is damaged or newer is copied aside, and the lesson resumes from its newest checkpoint. */
+export function readNote(lesson: string): MachineNote | undefined {
+    try {
+        const text = profileStorage().getItem(KEY + lesson);
+        if (text === null) return undefined;
+        const note = parseNote(text);
+        if (!note) profileStorage().setItem(`${KEY}${lesson}.set-aside`, text);
+        return note ?? { before: [] };
+    } catch (thrown) {
+        console.warn("The browser does not tell which machine the lesson was in.", thrown);
+        return undefined;
+    }
+}
+
+function parseNote(text: string): MachineNote | undefined {
+    try {
+        const { version = VERSION, ...note } = JSON.parse(text) as MachineNote & { version?: number };
+        return version === VERSION && Array.isArray(note.before) ? note : undefined;
+    } catch {
+        return undefined; // not a JSON object
+    }
+}
+
+/** undefined removes it. Throws where the browser keeps nothing. */
+export function writeNote(lesson: string, note: MachineNote | undefined): void {
+    if (note) profileStorage().setItem(KEY + lesson, JSON.stringify({ version: VERSION, ...note }));
+    else profileStorage().removeItem(KEY + lesson);
+}
+
+/** The point from which the lesson's machine goes on; `open` is called only if something was kept. Never rejects. */
+export async function lastPoint(lesson: string, open: () => Promise<KeptPoints>): Promise<KeptPoint | undefined> {
+    const note = readNote(lesson);
+    if (!note) return undefined;
+    try {
+        return choosePoint(lesson, note, await (await open()).list());
+    } catch (thrown) {
+        console.warn("The browser does not give the kept machines.", thrown);
+        return undefined;
+    }
+}
+
+/** A note of an earlier release may name the checkpoint of another lesson, whose VM this one took over. */
+export const resumesIn = ({ id, cluster }: Pick<Lesson, "id" | "cluster">, point: Pick<KeptPoint, "lesson">): boolean =>
+    !cluster || point.lesson === id;
+
+/** `points`: newest first. */
+export function choosePoint(
+    lesson: string,
+    { from, before, back }: MachineNote,
+    points: readonly KeptPoint[],
+): KeptPoint | undefined {
+    const noted = points.find(({ id }) => id === from);
+    if (back) return noted;
+    return points.find(point => point.lesson === lesson && !before.includes(point.id)) ?? noted;
+}

@@ -1,0 +1,73 @@
+/** A signed-in student's connection to the class. */
+import { Store } from "../../../shared/state/store";
+import { mergeProgress } from "../../../course/runner/merge-progress";
+import type { StudentView } from "../../../classroom/api/model";
+import type { StoredProgress } from "../../../shared/storage/stores";
+import type { SyncStatus } from "../../ui/class/classroom";
+import { Presence, type PresenceState } from "./presence";
+import { storedWork } from "../../../classroom/api/sync/local-work";
+import { Sync, type SyncParts, type SyncState } from "../../../classroom/api/sync/sync";
+
+/** Milliseconds that the list of lessons waits for the progress made on other computers. */
+const OVERVIEW_WAIT = 4_000;
+
+export function statusOf({ unsent, blocked, refusal }: SyncState, { error }: Pick<PresenceState, "error">): SyncStatus {
+    const ended = [blocked, error].find(one => one?.code === "class.signed-out" || one?.code === "class.other-class");
+    if (ended) return { kind: "ended", error: ended };
+    const away = blocked ?? error;
+    if (away) return { kind: "away", error: away, unsent };
+    if (refusal) return { kind: "refused", error: refusal };
+    return { kind: unsent ? "sending" : "saved" };
+}
+
+export class Member extends Store<{ view: StudentView | undefined; status: SyncStatus }> {
+    readonly sync: Sync;
+    readonly presence: Presence;
+    #overview: Promise<Map<string, StoredProgress>>;
+
+    constructor(private readonly parts: SyncParts) {
+        super({ view: undefined, status: { kind: "sending" } });
+        this.sync = new Sync(parts);
+        this.presence = new Presence(parts.client);
+        this.sync.subscribe(() => this.#publish());
+        this.presence.subscribe(() => this.#publish());
+        this.presence.returned.listen(() => {
+            this.sync.refresh();
+            this.#overview = this.#loadOverview();
+        });
+        this.#overview = this.#loadOverview();
+        void this.sync.sendAll();
+    }
+
+    /**
+     * The stored progress with that of the student's other computers; undefined if there is none from them. It is only
+     * shown: a lesson's record is written by the tab that opens the lesson.
+     */
+    async progressWithRemote(lesson: string): Promise<StoredProgress | undefined> {
+        const remote = (await this.#overview).get(lesson);
+        const own = remote && (await storedWork(lesson, this.parts.stores).progress());
+        return remote && own ? mergeProgress(remote, own, "incoming") : remote;
+    }
+
+    stop(): void {
+        this.sync.stop();
+        this.presence.stop();
+    }
+
+    async #loadOverview(): Promise<Map<string, StoredProgress>> {
+        try {
+            const { progress } = await this.parts.client.call("overview", {}, AbortSignal.timeout(OVERVIEW_WAIT));
+            return new Map(progress.map(saved => [saved.progress.lesson, saved.progress]));
+        } catch (thrown) {
+            console.warn("The list of lessons shows only the progress in this browser.", thrown);
+            return new Map();
+        }
+    }
+
+    #publish(): void {
+        const status = statusOf(this.sync.state, this.presence.state);
+        // a revoked token never works again, whereas this class may return to its address
+        if (status.kind === "ended" && status.error.code === "class.signed-out") this.stop();
+        this.set({ view: this.presence.state.view, status });
+    }
+}

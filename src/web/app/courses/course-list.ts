@@ -1,0 +1,133 @@
+/** The courses of the start page: the page's own, those that the server has beside it, and those opened from files. */
+import { asDrydockError } from "../../../shared/errors";
+import { Store } from "../../../shared/state/store";
+import { earlierResults } from "../../../course/runner/earlier-results";
+import { scoreOf } from "../../../course/runner/scoring/score";
+import type { CourseIndex } from "../../../course/format/packaging/packed-course";
+import type { SearchText } from "../../../course/format/search-texts";
+import type { ProgressStore, StoredProgress } from "../../../shared/storage/stores";
+import type { HandIns } from "../../ui/hand-in/hand-ins";
+import type { CourseList, CourseListState, CourseOnShow, Trouble } from "../../ui/course-pages/course-list";
+import { progressIn } from "./finished";
+import { lastLesson } from "../startup/last-lesson";
+import type { Lessons } from "./lessons";
+import type { OpenedCourses } from "./opened-courses";
+
+export interface CourseListOptions {
+    lessons: Pick<Lessons, "loadIndex" | "loadTexts" | "forget">;
+    opened: Pick<OpenedCourses, "ids" | "add" | "remove">;
+    progress: ProgressStore;
+    /** Ids of the courses that the server has beside the page's own. */
+    served: readonly string[];
+    /** Whether the page's own course has a lesson. */
+    own: boolean;
+    handIns?: HandIns;
+}
+
+export class Courses extends Store<CourseListState> implements CourseList {
+    constructor(private readonly options: CourseListOptions) {
+        super({ loading: true, courses: [], last: undefined, troubles: [], told: "" });
+    }
+
+    get handIns(): HandIns | undefined {
+        return this.options.handIns;
+    }
+
+    load(): Promise<void> {
+        return this.#load([], "");
+    }
+
+    async open(file: Blob): Promise<void> {
+        const { opened, lessons } = this.options;
+        try {
+            const id = await opened.add(file);
+            lessons.forget(id);
+            await this.#load([], "The course is here now.");
+        } catch (thrown) {
+            await this.#load([troubleOf(thrown, "This file could not be opened.", "Choose a packed course.")], "");
+        }
+    }
+
+    async remove(id: string): Promise<void> {
+        const { opened, lessons } = this.options;
+        try {
+            await opened.remove(id);
+            lessons.forget(id);
+            await this.#load([], "The course is removed. Your progress in it stays saved.");
+        } catch (thrown) {
+            await this.#load([troubleOf(thrown, "The course could not be removed.", "Reload the page.")], "");
+        }
+    }
+
+    async texts(): Promise<SearchText[]> {
+        const found = await Promise.all((await this.#ids()).map(id => this.options.lessons.loadTexts(id)));
+        return found.flat();
+    }
+
+    /** undefined: the page's own course. */
+    async #ids(): Promise<(string | undefined)[]> {
+        const { own, served, opened } = this.options;
+        return [...(own ? [undefined] : []), ...served, ...(await opened.ids())];
+    }
+
+    async #load(before: readonly Trouble[], told: string): Promise<void> {
+        const troubles = [...before];
+        const ids = await this.#ids();
+        const kept = await this.options.opened.ids();
+        const found = await Promise.all(
+            ids.map(async id => {
+                try {
+                    return { ...(await this.#read(id)), kept: id !== undefined && kept.includes(id) };
+                } catch (thrown) {
+                    const what = id === undefined ? "The course of this page" : `The course "${id}"`;
+                    troubles.push(troubleOf(thrown, `${what} could not be read.`, "Reload the page."));
+                    return undefined;
+                }
+            }),
+        );
+        const courses = found.filter(course => course !== undefined);
+        this.set({ loading: false, courses, last: lastLesson(), troubles, told });
+    }
+
+    async #read(id: string | undefined): Promise<CourseOnShow> {
+        const index = await this.options.lessons.loadIndex(id);
+        return onShow(id, index, await progressIn(index, this.options.progress));
+    }
+}
+
+function troubleOf(thrown: unknown, otherwise: string, advice: string): Trouble {
+    const error = asDrydockError(thrown, "course.failed", otherwise, advice);
+    return { message: error.message, advice: error.advice };
+}
+
+function onShow(
+    id: string | undefined,
+    index: CourseIndex,
+    progress: ReadonlyMap<string, StoredProgress>,
+): CourseOnShow {
+    const lessons = index.parts.flatMap(part => part.lessons);
+    return {
+        id,
+        title: index.course?.title ?? id ?? "Lessons",
+        summary: index.course?.summary ?? "",
+        language: index.course?.language ?? "en",
+        practice: index.course?.practice ?? false,
+        parts: index.parts.map(part => ({
+            ...part,
+            lessons: part.lessons.map(lesson => {
+                const here = progress.get(lesson.id)!;
+                const score = scoreOf({ steps: lesson.steps, scoring: index.course?.scoring }, here);
+                const steps = lesson.steps.map(step => ({
+                    ...step,
+                    ...score.steps[step.id]!,
+                    passedAt: here.passed[step.id]?.at,
+                }));
+                const finished = steps.every(step => step.passedAt !== undefined);
+                return { ...lesson, steps, finished, earlier: earlierResults(here) };
+            }),
+        })),
+        images: [...new Set(lessons.flatMap(lesson => lesson.images.map(image => image.replace(/:latest$/, ""))))],
+        memory: Math.max(0, ...lessons.map(lesson => lesson.memory)),
+        kept: false,
+    };
+}

@@ -1,0 +1,132 @@
+/** Courses as this page loads them: a lesson when it is opened, the index of a course when somebody asks for it. */
+import { DrydockError, messageOf } from "../../../shared/errors";
+import { checkKinds } from "../../../course/checks/registry";
+import type { Lesson } from "../../../course/format/lesson";
+import { unpackLesson } from "../../../course/format/packaging/pack-course";
+import { courseOf, inCourse, indexPath, lessonPath, searchPath } from "../../../course/format/lesson-address";
+import { playgroundOf } from "../../../course/format/playground";
+import {
+    readIndex,
+    readPacked,
+    type CourseIndex,
+    type LessonName,
+} from "../../../course/format/packaging/packed-course";
+import { readSearchTexts, type SearchText } from "../../../course/format/search-texts";
+
+export interface LoadedLesson {
+    lesson: Lesson;
+    /** undefined: the playground. */
+    part: LessonName | undefined;
+    previous: LessonName | undefined;
+    next: LessonName | undefined;
+}
+
+/** Requests a file below the page. */
+export type FetchFile = (path: string) => Promise<Response>;
+
+export class Lessons {
+    readonly #indexes = new Map<string | undefined, Promise<CourseIndex>>();
+
+    constructor(
+        /** Identifies the student, for values that differ from one to the next. */
+        private readonly seed: string,
+        private readonly fetchFile: FetchFile,
+    ) {}
+
+    /**
+     * Loads a course's index unless it is already there; undefined: the page's own course. Lessons have their ids
+     * within the page. Rejects with "lesson.missing", "lesson.unreachable" or "lesson.outdated"; the next call tries
+     * again.
+     */
+    loadIndex(course: string | undefined): Promise<CourseIndex> {
+        const known = this.#indexes.get(course);
+        if (known) return known;
+        const path = indexPath(course);
+        const what = course === undefined ? "The list of lessons" : `The course "${course}"`;
+        const loading = this.#read(path, this.fetchFile(path), what, value => withIds(course, readIndex(value)));
+        this.#indexes.set(course, loading);
+        loading.catch(() => this.#indexes.delete(course));
+        return loading;
+    }
+
+    /** What the search looks through. Rejects as `loadIndex` does. */
+    loadTexts(course: string | undefined): Promise<SearchText[]> {
+        const path = searchPath(course);
+        return this.#read(path, this.fetchFile(path), "The text of the lessons", value =>
+            readSearchTexts(value).map(one => ({ ...one, lesson: inCourse(course, one.lesson) })),
+        );
+    }
+
+    /** The course has changed, or is gone. */
+    forget(course: string): void {
+        this.#indexes.delete(course);
+    }
+
+    /**
+     * `id`: within the page. `response`: an answer already requested. Rejects with "lesson.missing" if there is no such lesson,
+     * "lesson.unreachable" if the server does not deliver it, "lesson.outdated" if this page cannot read it.
+     */
+    async load(id: string, response?: Promise<Response>): Promise<LoadedLesson> {
+        const playground = playgroundOf(id);
+        if (playground) return { lesson: playground, part: undefined, previous: undefined, next: undefined };
+        const path = lessonPath(id);
+        return this.#read(path, response ?? this.fetchFile(path), `The lesson "${id}"`, value => {
+            const packed = readPacked(value);
+            const lesson = unpackLesson(packed, checkKinds, this.seed);
+            if (!lesson) throw new TypeError("its fields are not those that this page knows");
+            const course = courseOf(id);
+            const named = (name: string) => inCourse(course, name);
+            const neighbour = (found: LessonName | undefined) => found && { ...found, id: named(found.id) };
+            const requires = { ...lesson.requires, lessons: lesson.requires.lessons.map(named) };
+            return {
+                lesson: { ...lesson, id: named(lesson.id), requires },
+                part: packed.part,
+                previous: neighbour(packed.previous),
+                next: neighbour(packed.next),
+            };
+        });
+    }
+
+    async #read<T>(path: string, asked: Promise<Response>, what: string, parse: (value: unknown) => T): Promise<T> {
+        let text: string;
+        try {
+            const response = await asked;
+            if (response.status === 404) throw missing(what);
+            if (!response.ok) throw new Error(`status ${response.status} for ${path}`);
+            text = await response.text();
+        } catch (thrown) {
+            if (thrown instanceof DrydockError) throw thrown;
+            throw new DrydockError(
+                "lesson.unreachable",
+                `${what} could not be loaded: ${messageOf(thrown)}`,
+                "Check the connection to the server, then try again.",
+                { cause: thrown },
+            );
+        }
+        try {
+            return parse(JSON.parse(text));
+        } catch (thrown) {
+            throw new DrydockError(
+                "lesson.outdated",
+                `${what} does not fit this page.`,
+                "Drydock was probably updated. Reload the page; files and progress are kept.",
+                { cause: thrown },
+            );
+        }
+    }
+}
+
+const withIds = (course: string | undefined, index: CourseIndex): CourseIndex => ({
+    ...index,
+    parts: index.parts.map(part => ({
+        ...part,
+        lessons: part.lessons.map(lesson => ({
+            ...lesson,
+            id: inCourse(course, lesson.id),
+            needs: lesson.needs.map(id => inCourse(course, id)),
+        })),
+    })),
+});
+
+const missing = (what: string) =>
+    new DrydockError("lesson.missing", `${what} does not exist here.`, "Choose one from the menu of lessons.");

@@ -1,0 +1,83 @@
+/**
+ * The page's first script, kept small: the machine takes longest, so its thread and download start before the interface
+ * is even loaded. The address says which lesson is opened, and so which machine it needs, without a look at the course.
+ */
+import start from "virtual:drydock-course";
+import { siteUrl } from "../../shared/browser/site";
+import { courseOf, isPlayground, lessonPath, type MachineNeeds } from "../../course/format/lesson-address";
+import { createBrowserMachine } from "../../machine/emulator/browser";
+import { parseAddress } from "../ui/address";
+import { preparedPath, type StartFrom } from "../../machine/machine";
+import { isFramed, offerOwnTab } from "./startup/framed";
+import { lastPoint } from "./checkpoints/last-checkpoint";
+import { keptCourseIds, wantsStartPage } from "./startup/first-page";
+import { startMachine } from "./startup/starting";
+import { lessonMayBeFree } from "./tabs/tab";
+import { missingFeatures } from "./startup/browser-features";
+import { secretIn } from "../../machine/remote/address";
+
+/** The site's image. */
+const base = siteUrl("vm/").href;
+const createMachine = ({ memory, prepared }: MachineNeeds, boot?: StartFrom) =>
+    createBrowserMachine({
+        image: { base },
+        leastMemory: memory,
+        boot,
+        prepared: prepared && preparedPath(prepared),
+    });
+/** Not part of the first script: most visits need it later. */
+const openPoints = async () => (await import("../../machine/emulator/browser-checkpoints")).openPoints();
+/** Revalidated: a static host may not say how long a lesson can be cached, and browsers then guess. */
+const fetchFile = (path: string) => fetch(siteUrl(path), { cache: "no-cache" });
+
+const config = fetch(siteUrl("config.json"), { cache: "no-store" });
+config.catch(() => undefined); // whoever reads it reports the error
+const nativeSecret = secretIn(location.search);
+const asked = parseAddress(location.hash);
+
+/** undefined: the student chooses on the start page, or there is none. */
+async function lessonToOpen(): Promise<string | undefined> {
+    if (asked) return asked.lesson;
+    return (await wantsStartPage(location.hash, config)) ? undefined : start.first;
+}
+
+/** undefined: another tab may hold the lesson, and the machine waits until this tab has it. */
+async function begin(lesson: string | undefined, needs: MachineNeeds) {
+    if (lesson === undefined || !(await lessonMayBeFree(lesson))) return undefined;
+    const point = await lastPoint(lesson, openPoints);
+    return startMachine(createMachine(needs, point && { point: point.id }), point);
+}
+
+function request(lesson: string | undefined): Promise<Response> | undefined {
+    if (lesson === undefined || isPlayground(lesson) || keptCourseIds().includes(courseOf(lesson) ?? ""))
+        return undefined;
+    const content = fetchFile(lessonPath(lesson));
+    content.catch(() => undefined); // whoever reads it reports the error
+    return content;
+}
+
+const missing = missingFeatures();
+const main = missing.length === 0 ? import("./main") : undefined;
+void lessonToOpen().then(async lesson => {
+    if (isFramed()) return offerOwnTab();
+    // what a lesson of another course needs is in its own file; most need the usual machine
+    const needs = (lesson !== undefined && start.machines[lesson]) || {};
+    if (!main)
+        return (await import("./startup/reader")).read({ missing, own: start.first !== undefined, config, fetchFile });
+    const first = nativeSecret === undefined ? begin(lesson, needs) : Promise.resolve(undefined);
+    const content = request(lesson);
+    (await main).open({
+        base,
+        nativeSecret,
+        createMachine,
+        openPoints,
+        first,
+        needs,
+        start,
+        lesson,
+        content,
+        step: asked?.step,
+        config,
+        fetchFile,
+    });
+});

@@ -1,0 +1,165 @@
+/**
+ * Follows the page's address from lesson to lesson. The machine, its terminals and everything that runs in it stay; the
+ * lesson's text, progress and files are swapped. Only a lesson that does not fit the machine gets a fresh one, once the
+ * student has agreed. A cluster that has a checkpoint resumes from it instead, through a reload.
+ */
+import type { Lesson } from "../../../course/format/lesson";
+import { usesFiles } from "../../../course/format/requirements/uses-files";
+import type { Workbench } from "../../ui/workbench.svelte";
+import { explain } from "../../ui/common/explain";
+import { addressOf, parseAddress, type LessonAddress } from "../../ui/address";
+import type { LessonTabs } from "../tabs/lesson-tabs";
+import type { Lessons, LoadedLesson } from "../courses/lessons";
+import { canTakeOver, freshQuestion, needsOf, resumeQuestion } from "../session/machine-needs";
+import type { LessonInHand } from "./open-lesson";
+import type { Session } from "../session/session";
+
+/** The page's address bar. */
+export interface AddressBar {
+    readonly hash: string;
+    /** Replaces the current address without adding an entry to the history. */
+    replace(hash: string): void;
+}
+
+export interface LessonChangesOptions {
+    lessons: Pick<Lessons, "load">;
+    /** undefined: nothing is kept that another tab could overwrite. */
+    tabs: Pick<LessonTabs, "claim" | "show"> | undefined;
+    /** Opens a lesson for the first time. */
+    open(loaded: LoadedLesson): Promise<LessonInHand>;
+    workbench: Pick<
+        Workbench,
+        "showStartPage" | "change" | "openStep" | "notices" | "question" | "editor" | "terminals"
+    >;
+    session: Pick<Session, "change" | "restart" | "needs">;
+    checkpoints: {
+        /** Whether a reload in this lesson would resume from a checkpoint. */
+        has(lesson: Lesson): Promise<boolean>;
+        /** Saves what no checkpoint has yet. Never rejects. */
+        save(): Promise<void>;
+        /** Saves everything and reloads the page in this lesson. Rejects if work would be lost. */
+        resume(lesson: string, step: string | undefined): Promise<void>;
+    };
+    address: AddressBar;
+    /** The lesson that is open. */
+    present: LessonInHand;
+    /** The lesson for an address that names none. */
+    first: string;
+    /** Whether an address means the start page, which is shown over the lesson; none does if left out. */
+    isStart?: (hash: string) => boolean;
+}
+
+export class LessonChanges {
+    readonly #options: LessonChangesOptions;
+    /** Lessons opened since the page was loaded: each continues where it was left. */
+    readonly #opened = new Map<string, LessonInHand>();
+    #present: LessonInHand;
+    #turn: Promise<void> = Promise.resolve();
+
+    constructor(options: LessonChangesOptions) {
+        this.#options = options;
+        this.#present = options.present;
+        this.#opened.set(idOf(options.present), options.present);
+    }
+
+    get present(): LessonInHand {
+        return this.#present;
+    }
+
+    /** All lessons that have been opened since the page was loaded. */
+    get all(): readonly LessonInHand[] {
+        return [...this.#opened.values()];
+    }
+
+    /** The lesson, if it has been opened since the page was loaded. */
+    opened(id: string): LessonInHand | undefined {
+        return this.#opened.get(id);
+    }
+
+    /** Another tab holds the lesson, so the next visit reads it again. False if it is the lesson on show. */
+    forget(id: string): boolean {
+        if (id === idOf(this.#present)) return false;
+        this.#opened.delete(id);
+        return true;
+    }
+
+    /** Call this when the address has changed. Resolves when the page shows what it names, or says why it does not. */
+    follow(): Promise<void> {
+        this.#turn = this.#turn.then(() => this.#follow());
+        return this.#turn;
+    }
+
+    async #follow(): Promise<void> {
+        const { address, workbench, first } = this.#options;
+        const start = this.#options.isStart?.(address.hash) ?? false;
+        workbench.showStartPage(start);
+        if (start) return;
+        // several changes at once (back, back): only the last counts, and the address now holds it
+        const wanted = parseAddress(address.hash) ?? { lesson: first, step: undefined };
+        if (wanted.lesson === idOf(this.#present)) {
+            const { lesson } = this.#present.engine.state;
+            if (lesson.steps.some(({ id }) => id === wanted.step)) workbench.openStep(wanted.step!);
+            return;
+        }
+        try {
+            if (!(await this.#change(wanted))) this.#stay();
+        } catch (thrown) {
+            this.#stay();
+            explain(workbench.notices, thrown);
+        } finally {
+            this.#options.tabs?.show(idOf(this.#present));
+        }
+    }
+
+    /**
+     * False if the student would rather stay. Rejects if the lesson cannot be loaded; the current one is then still
+     * open.
+     */
+    async #change({ lesson: id, step }: LessonAddress): Promise<boolean> {
+        const { tabs, workbench, session, checkpoints } = this.#options;
+        const known = this.#opened.get(id);
+        const open = known ? async () => known : await this.#load(id);
+        await tabs?.claim(id); // before its files and progress are read
+        const next = await open();
+        const { lesson } = next.engine.state;
+        if (lesson.cluster && (await checkpoints.has(lesson))) {
+            if (!(await workbench.question.ask(resumeQuestion(lesson)))) return false;
+            await checkpoints.resume(id, step);
+            return true;
+        }
+        const fresh = !canTakeOver(session.needs, needsOf(lesson));
+        if (fresh && !(await workbench.question.ask(freshQuestion(lesson, session.needs)))) return false;
+        await workbench.editor.saveAll();
+        if (session.needs.cluster) await checkpoints.save();
+        const before = this.#present.engine.state.lesson;
+        this.#present = next;
+        this.#opened.set(id, next);
+        workbench.change(next, step);
+        if (fresh) {
+            // not awaited: its start may wait for a long build on the server, and the student may leave meanwhile
+            void session.restart(needsOf(lesson));
+            workbench.terminals.restartAll();
+            await session.change(next);
+        } else {
+            if (usesFiles(before) || usesFiles(lesson))
+                workbench.notices.say(
+                    `/workspace has the files of "${lesson.title}" now. Your files of "${before.title}" are kept for when you come back. Containers and images stay.`,
+                );
+            await session.change(next);
+        }
+        return true;
+    }
+
+    async #load(id: string): Promise<() => Promise<LessonInHand>> {
+        const { lessons, open } = this.#options;
+        const loaded = await lessons.load(id);
+        return () => open(loaded);
+    }
+
+    /** Makes the address name what is shown again. */
+    #stay(): void {
+        this.#options.address.replace(addressOf(idOf(this.#present)));
+    }
+}
+
+const idOf = ({ engine }: LessonInHand): string => engine.state.lesson.id;

@@ -1,0 +1,46 @@
+/** Says what is wrong when a page that runs from downloads needs something else and the server does not respond. */
+import { DrydockError, isAbort } from "../../../shared/errors";
+import { secureContext } from "../../../shared/browser/secure-context";
+import { siteUrl } from "../../../shared/browser/site";
+import type { Bundle } from "../../../sandbox/internet/internet";
+import { WORKER_FILE } from "../../offline/paths";
+
+export const NOT_DOWNLOADED = "offline.not-downloaded";
+
+/** The worker of a site above this one on the same origin controls this page too, until it has its own. */
+const hasWorker = (): boolean => secureContext.serviceWorker?.controller?.scriptURL === siteUrl(WORKER_FILE).href;
+
+const notDownloaded = (what: string, advice: string, cause: unknown): DrydockError =>
+    new DrydockError(NOT_DOWNLOADED, `${what} is not downloaded, and the server does not respond.`, advice, { cause });
+
+/** For the response with a lesson's file. */
+export function explainLesson(response: Promise<Response>): Promise<Response> {
+    const explained = response.catch((thrown: unknown) => {
+        if (!hasWorker() || isAbort(thrown) || thrown instanceof DrydockError) throw thrown;
+        throw notDownloaded(
+            "This lesson",
+            "Connect to the network, or choose a lesson that you have downloaded.",
+            thrown,
+        );
+    });
+    explained.catch(() => undefined); // whoever reads it reports the error
+    return explained;
+}
+
+/** `tell` gets what package managers would not show: they print only the status of a failed response. */
+export const explainBundle = (bundle: Bundle, tell: (error: DrydockError) => void): Bundle => ({
+    open: (path, signal) =>
+        bundle.open(path, signal).catch((thrown: unknown) => {
+            if (!hasWorker() || !(thrown instanceof DrydockError && thrown.code === "internet.unreachable"))
+                throw thrown;
+            const isImage = path.startsWith("internet/hub/");
+            const error = notDownloaded(
+                isImage ? "This image" : "This package",
+                "A download has only what its lesson uses. Connect to the network, then run the command again.",
+                thrown,
+            );
+            // python.lab asks for this list at every install, and does without it
+            if (!isImage && path !== "internet/pip/index.json") tell(error);
+            throw error;
+        }),
+});

@@ -1,0 +1,46 @@
+/** Which VM a lesson needs, and what the student is asked when the running one is not it. */
+import { kindOf } from "../../../course/format/cluster/registry";
+import type { Lesson } from "../../../course/format/lesson";
+import type { MachineNeeds } from "../../../course/format/lesson-address";
+import { USUAL_MEMORY } from "../../../course/format/schema/schema";
+import type { Asked } from "../../ui/common/question.svelte";
+import { clusterWords, memoryWarning } from "../../ui/course-pages/cluster-words";
+
+/** As the session takes them: only what differs from the usual machine. */
+export const needsOf = ({ requires: { memory }, cluster }: Lesson): MachineNeeds => ({
+    ...(memory !== USUAL_MEMORY && { memory }),
+    ...(cluster && { cluster }),
+});
+
+/** More memory than a lesson asks for does no harm, and the student's containers are worth more. */
+export const suffices = (has: MachineNeeds, needs: MachineNeeds): boolean =>
+    (has.memory ?? USUAL_MEMORY) >= (needs.memory ?? USUAL_MEMORY);
+
+/** Whether a lesson can continue in another lesson's VM. Not even equal clusters can: a lesson drains and stops nodes. */
+export const canTakeOver = (has: MachineNeeds, needs: MachineNeeds): boolean =>
+    !has.cluster && !needs.cluster && suffices(has, needs);
+
+/** `has`: what the running VM was made for. */
+export const freshQuestion = (lesson: Lesson, has: MachineNeeds): Asked => ({
+    title: "Start a fresh machine?",
+    text: `${whyFresh(lesson, has)} The fresh machine starts without the containers and images that you made; files and progress are kept.`,
+    yes: "Start a fresh machine",
+    no: "Stay here",
+});
+
+export const resumeQuestion = ({ title }: Lesson): Asked => ({
+    title: "Resume your cluster?",
+    text: `The page reloads, and the cluster of "${title}" resumes from your last checkpoint, in place of this machine. Files and progress are kept.`,
+    yes: "Resume the cluster",
+    no: "Stay here",
+});
+
+function whyFresh({ title, cluster, requires: { memory } }: Lesson, has: MachineNeeds): string {
+    if (cluster)
+        return [`"${title}" gets a cluster of its own.`, clusterWords(kindOf(cluster), memory), memoryWarning(memory)]
+            .filter(sentence => sentence !== undefined)
+            .join(" ");
+    return has.cluster
+        ? `This machine runs a cluster, and "${title}" needs one without it.`
+        : `"${title}" needs a machine with ${memory} MB of memory, more than this one has.`;
+}

@@ -1,0 +1,65 @@
+/** The sandbox's internet, answered in the page from the site's files. */
+import { DrydockError } from "../../../shared/errors";
+import type { Readable } from "../../../shared/state/store";
+import { frozenCourses } from "../../../sandbox/internet/frozen/courses";
+import { withFrozen } from "../../../sandbox/internet/frozen/with-frozen";
+import { createHttpBundle } from "../../../sandbox/internet/http-bundle";
+import { browserStorage, memoryStorage, type HubStorage } from "../../../sandbox/internet/hub/storage/storage";
+import { createHttpMirror } from "../../../sandbox/internet/mirror/http-mirror";
+import { withMirror } from "../../../sandbox/internet/mirror/with-mirror";
+import { createInternet } from "../../../sandbox/internet/router";
+import type { Bundle, Internet } from "../../../sandbox/internet/internet";
+import type { BuildPack } from "../../../sandbox/internet/packs/unbuilt";
+import { usesFrozenOf } from "../../../course/format/lesson-address";
+import type { Config } from "../startup/config";
+import { explainBundle } from "../offline/not-downloaded";
+
+interface PageInternetParts {
+    /** Address of the image's folder, ending in "/". */
+    base: string;
+    bundle: Bundle;
+    config: Config;
+    buildPack: BuildPack;
+    standIns: Readable<boolean>;
+    /** Of the lesson that is open. */
+    presentId: () => string;
+    tell: (error: DrydockError) => void;
+}
+
+export function createPageInternet(parts: PageInternetParts): Internet {
+    const { base, bundle, config, buildPack, standIns, presentId, tell } = parts;
+    const internet = createInternet(explainBundle(bundle, tell), {
+        buildPack,
+        hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),
+        standIns,
+        report: tell,
+    });
+    const frozenFor = frozenCourses(config.frozen ?? [], usesFrozenOf, folder =>
+        explainBundle(createHttpBundle(new URL(`../${folder}`, base).href), tell),
+    );
+    return withMirror(
+        withFrozen(internet, { courses: () => frozenFor(presentId()), bundle, standIns, report: tell }),
+        config.mirror ? createHttpMirror(new URL("..", base)) : undefined,
+    );
+}
+
+/**
+ * Storage for the images that students push; it survives a reload if the browser allows. `onRefusal` is called if it
+ * does not, `tell` about damaged data.
+ */
+async function hubStorage(onRefusal: () => void, tell: (error: DrydockError) => void): Promise<HubStorage> {
+    try {
+        return await browserStorage(tell);
+    } catch (thrown) {
+        console.warn("The browser gives no storage for pushed images.", thrown);
+        if (thrown instanceof DrydockError && thrown.code === "hub.storage-newer") tell(thrown);
+        else onRefusal();
+        return memoryStorage();
+    }
+}
+
+const pushesNotKept = new DrydockError(
+    "hub.not-kept",
+    "Images that you push are lost when you close this page, because the browser does not let it store anything.",
+    "Leave private browsing, or allow this site to store data, then reload the page.",
+);

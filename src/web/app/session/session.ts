@@ -1,0 +1,369 @@
+/**
+ * The running sandbox, built from the real parts: a machine, the guest opened on it, files and checks attached. A
+ * restart replaces the machine; files, progress and panes stay.
+ */
+import type { ShellMemory } from "../../../machine/agent/shell";
+import { abortable, delay } from "../../../shared/async/abort";
+import { deferred, type Deferred } from "../../../shared/async/deferred";
+import { asDrydockError, DrydockError, isAbort } from "../../../shared/errors";
+import { Lifetime, type Stop } from "../../../shared/async/lifetime";
+import { Signal, Store } from "../../../shared/state/store";
+import { ClusterWatch } from "../../../sandbox/cluster-state/cluster-watch";
+import { clockSetterFor } from "../../../machine/guest/clock";
+import type { ClusterShape } from "../../../machine/guest/cluster/cluster-ports";
+import { onHost } from "../../../machine/guest/cluster/on-host";
+import { previewAddress } from "../../../machine/guest/cluster/preview-address";
+import { openGuest, type Guest, type GuestOptions } from "../../../machine/guest/guest";
+import { LabWatch } from "../../../sandbox/inspector/inspector-watch";
+import { definitionOf, hostOfTerminal, hostsOf } from "../../../course/format/cluster/cluster";
+import { ROLE_PROBES } from "../../../course/format/cluster/registry";
+import { usesCompose } from "../../../course/format/requirements/uses-compose";
+import type { MachineNeeds } from "../../../course/format/lesson-address";
+import { ownPythonHost } from "../../../sandbox/internet/own-host";
+import type { GuestPorts } from "../../../sandbox/preview/ask";
+import type { PreviewBridge } from "../../../sandbox/preview/bridge";
+import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../../ui/sandbox";
+import type { KeptPoint, PointLabel } from "../../../machine/checkpoints";
+import { capability, isResumed, startedFrom, type Machine, type MachineState } from "../../../machine/machine";
+import { isBusy } from "../../../machine/busy";
+import { takePrepared } from "../../../course/runner/prebuilt-lesson";
+import { GuestWatch } from "../../../machine/guest/guest-watch";
+import { Lull } from "../../../machine/guest/idle";
+import { InputHold } from "../checkpoints/input-hold";
+import { LessonInGuest, type GuestLesson } from "../lesson/lesson-in-guest";
+import { mark } from "../startup/marks";
+import { newLife, type MachineLife } from "./machine-life";
+import { SessionShells, type ShellOpeners, type ShellPlace } from "./session-shells";
+import { startMachine, type Starting } from "../startup/starting";
+import { WarmUpRounds } from "../../../machine/guest/warm-up/rounds";
+
+export interface SessionOptions extends ShellOpeners {
+    /** Creates a fresh machine, not started. */
+    createMachine(needs: MachineNeeds): Machine;
+    /** What the start of a fresh machine waits for. */
+    beforeStart?(): Promise<void>;
+    /** What the machine given to `start` was made for. */
+    needs: MachineNeeds;
+    network: Network & Pick<GuestOptions, "internet">;
+    /** As in `Sandbox`. */
+    native?: boolean;
+    lesson: GuestLesson;
+    openPreview(ports: GuestPorts): PreviewBridge;
+    /** Opens the guest; the real agent's if left out. */
+    openGuest?: typeof openGuest;
+}
+
+/** For at most this long, nothing else competes with the first prompt for the processor. */
+const PROMPT_MILLISECONDS = 5_000;
+
+/**
+ * Ports, checks and warm-up wait until the student has been idle for this long: they make a first command take half as
+ * long again.
+ */
+const LULL_MILLISECONDS = 1_200;
+
+export class Session implements Sandbox {
+    readonly preview: PreviewBridge;
+    readonly network: Network;
+    readonly native: boolean;
+    readonly #options: SessionOptions;
+    readonly #lesson: LessonInGuest;
+    #needs: MachineNeeds;
+    readonly #state = new Store<SandboxState>({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
+    readonly stall = new Store<Stall | undefined>(undefined);
+    readonly cluster = new ClusterWatch(() => !document.hidden, onHost, ROLE_PROBES);
+    readonly lab = new LabWatch(() => !document.hidden);
+    readonly #watch = new GuestWatch(
+        () => !document.hidden,
+        () => this.#clusterShape(),
+    );
+    readonly #warmUp = new WarmUpRounds({
+        pythonHost: ownPythonHost,
+        visible: () => !document.hidden,
+        usesCompose: () => usesCompose(this.#lesson.lesson.engine.state.lesson),
+    });
+    readonly #shells: SessionShells;
+    #lull = new Lull();
+    #guest = promised<Guest>();
+    /** No prompt appears before the student's files are there. */
+    #filesReady = promised<void>();
+    /** The first prompt of this machine. */
+    #prompted = promised<void>();
+    readonly #calm = promised<void>();
+    #life = newLife();
+    /** A command of the student's has begun, or ended. */
+    readonly worked = new Signal<{ command: string; running: boolean }>();
+    /** A terminal has received input: for a running command, or else at the shell's prompt. */
+    readonly typed = new Signal<{ running: boolean }>();
+    readonly inputHold = new InputHold();
+    /** Another machine takes the place of the last one. */
+    readonly renewed = new Signal<void>();
+    #end: Stop = () => undefined;
+
+    constructor(options: SessionOptions) {
+        this.#options = options;
+        this.#lesson = new LessonInGuest(options.lesson);
+        this.#needs = options.needs;
+        this.network = options.network;
+        this.native = options.native ?? false;
+        this.#begin();
+        const agent = async (signal: AbortSignal) => (await abortable(this.#guest.promise, signal)).agent;
+        const address = (port: number) =>
+            previewAddress(port, this.#clusterShape().hosts, this.cluster.previewOn.state);
+        this.preview = options.openPreview({
+            http: async (port, request) => (await agent(request.signal)).http(address(port), request),
+            dial: async (port, signal) => (await agent(signal)).dial(address(port), signal),
+            publisher: () => {
+                const { hosts, kubernetes } = this.#clusterShape();
+                if (kubernetes) return "kubernetes";
+                return hosts.some(host => host === this.cluster.previewOn.state) ? "swarm" : "docker";
+            },
+        });
+        this.#shells = new SessionShells(options, {
+            guest: () => this.#guest.promise,
+            filesReady: () => this.#filesReady.promise,
+            hostOf: terminal => hostOfTerminal(this.#needs.cluster, terminal),
+            prompted: () => this.#seePrompt(),
+            typed: running => this.typed.emit({ running }),
+            started: command => {
+                this.#lull.commandStarted();
+                this.lab.commandStarted();
+                this.#warmUp.commandStarted();
+                this.worked.emit({ command, running: true });
+            },
+            over: () => {
+                this.#lull.commandEnded();
+                this.lab.commandEnded();
+                this.#warmUp.commandEnded();
+            },
+            ended: command => {
+                this.cluster.commandEnded();
+                this.#watch.readCluster();
+                this.#lesson.lesson.engine.commandEnded(command);
+                this.worked.emit({ command: command.command, running: false });
+            },
+        });
+    }
+
+    get state(): SandboxState {
+        return this.#state.state;
+    }
+
+    subscribe(listener: (state: SandboxState) => void): Stop {
+        return this.#state.subscribe(listener);
+    }
+
+    get ports() {
+        return this.#watch.ports;
+    }
+
+    get usage() {
+        return this.#watch.usage;
+    }
+
+    /** Resolves when a machine has started and the student pauses: other work no longer makes a first command slower. */
+    get calm(): Promise<void> {
+        return this.#calm.promise;
+    }
+
+    get warmUp() {
+        return this.#warmUp.state;
+    }
+
+    /** Follows a machine until it is ready. Never rejects; the state says how it ended. */
+    async start({ machine, started, life }: Starting): Promise<void> {
+        const lifetime = new Lifetime();
+        const abort = new AbortController();
+        this.#lull = new Lull();
+        this.#end = lifetime.end;
+        lifetime.add(() => void machine.stop());
+        lifetime.add(machine.subscribe(state => this.#follow(state)));
+        lifetime.add(() => abort.abort());
+        this.#follow(machine.state);
+        try {
+            await abortable(started, abort.signal);
+            mark("machine");
+            this.#life = life && isResumed(machine) ? life : newLife();
+            this.#stage("agent");
+            const open = this.#options.openGuest ?? openGuest;
+            const { internet } = this.#options.network;
+            const setClock = clockSetterFor(definitionOf(this.#lesson.lesson.engine.state.lesson.cluster));
+            const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });
+            lifetime.add(guest.close);
+            void guest.agent.end.then(reason => abort.signal.aborted || this.#fail(reason));
+            this.#stage("files");
+            this.#guest.resolve(guest); // the first shell starts meanwhile
+            lifetime.add(() => this.#lesson.leave());
+            if (startedFrom(machine, "prepared")) takePrepared(this.#lesson.lesson);
+            await abortable(this.#lesson.join(guest, this.#life), abort.signal);
+            mark("files");
+            this.#ready(machine, false);
+            this.#filesReady.resolve();
+            await guest.engineReady(abort.signal);
+            mark("engine");
+            this.#lesson.engineUp();
+            this.#ready(machine, true);
+            lifetime.add(guest.engineLost.listen(() => void this.#awaitEngine(guest, abort.signal)));
+            lifetime.add(this.cluster.start(guest));
+            lifetime.add(this.lab.start(guest));
+            await Promise.race([this.#prompted.promise, delay(PROMPT_MILLISECONDS, abort.signal)]);
+            await this.#lull.reached(LULL_MILLISECONDS, abort.signal);
+            this.#calm.resolve();
+            machine.tuning?.prefetch();
+            lifetime.add(this.#watch.start(guest));
+            await abortable(this.#lesson.lesson.scenes.calm(abort.signal), abort.signal);
+            this.#watch.readCluster(); // the lesson's setup may have published ports
+            // a cluster needs the CPU and the memory itself
+            if (machine.tuning && !this.#needs.cluster) lifetime.add(this.#warmUp.start(guest));
+            this.#lesson.lesson.engine.checkSoon();
+        } catch (thrown) {
+            if (abort.signal.aborted || isAbort(thrown)) return;
+            this.#fail(thrown);
+        }
+    }
+
+    openShell(place: ShellPlace): Promise<TerminalShell> {
+        return this.#shells.open(place);
+    }
+
+    resumeShell(place: ShellPlace, memory: ShellMemory): Promise<TerminalShell | undefined> {
+        return this.#shells.resume(place, memory);
+    }
+
+    giveWay(): Promise<void> {
+        this.#lull.acted();
+        return this.#warmUp.giveWay();
+    }
+
+    /** Changes to another lesson on the same machine. Resolves when its files are in the guest, if there is one. */
+    async change(lesson: GuestLesson): Promise<void> {
+        await this.#lesson.change(lesson);
+        lesson.engine.checkSoon();
+    }
+
+    /**
+     * Keeps the machine as it is now. `page` adds what another page needs to go on from there. Rejects as `Checkpoints.keep`
+     * does, or if there is no machine.
+     */
+    async keep(label: PointLabel, page: (life: MachineLife) => string): Promise<KeptPoint> {
+        const { machine } = await this.#guest.promise;
+        await this.giveWay();
+        return capability(machine, "checkpoints").keep(label, () => page(this.#life));
+    }
+
+    /** Whether the machine computes, as a server that waits does not. Takes a second. */
+    async busy(): Promise<boolean> {
+        const { machine } = await this.#guest.promise;
+        return isBusy(capability(machine, "tuning"));
+    }
+
+    get life(): MachineLife {
+        return this.#life;
+    }
+
+    /** What the machine was made for. */
+    get needs(): MachineNeeds {
+        return this.#needs;
+    }
+
+    async restart(needs = this.#needs): Promise<void> {
+        this.#needs = needs;
+        this.renewed.emit();
+        this.#renew(new DOMException("The machine is being restarted.", "AbortError"));
+        this.#begin();
+        await this.start(startMachine(this.#options.createMachine(needs), undefined, this.#options.beforeStart?.()));
+    }
+
+    #clusterShape(): ClusterShape {
+        const { cluster } = this.#lesson.lesson.engine.state.lesson;
+        return { hosts: hostsOf(cluster), kubernetes: cluster?.kubernetes === true };
+    }
+
+    #follow(state: MachineState): void {
+        this.#tellStall("warning" in state ? state.warning : undefined);
+        if (state.kind === "starting") this.#state.set(state);
+        else if (state.kind === "failed") this.#fail(state.error);
+    }
+
+    #tellStall(error: DrydockError | undefined): void {
+        const since = this.stall.state?.since ?? Date.now();
+        this.stall.set(error && { error, since });
+    }
+
+    #begin(): void {
+        this.#stage(this.native ? "agent" : "emulator");
+    }
+
+    #stage(stage: "emulator" | "agent" | "files"): void {
+        this.#state.set({ kind: "starting", stage, loaded: 0, total: 0 });
+    }
+
+    #ready(machine: Machine, docker: boolean): void {
+        const fallback = machine.state.kind === "running" ? machine.state.fallback : undefined;
+        this.#state.set({ kind: "ready", docker, fallback });
+    }
+
+    /** The engine has ended while the machine runs. */
+    async #awaitEngine(guest: Guest, signal: AbortSignal): Promise<void> {
+        const { state } = this.#state;
+        if (state.kind !== "ready" || !state.docker) return;
+        this.#state.set({ ...state, docker: false, engineEnded: engineEnded() });
+        try {
+            await guest.engineReady(signal);
+            this.#ready(guest.machine, true);
+        } catch (thrown) {
+            if (!signal.aborted) this.#state.set({ ...state, docker: false, engineEnded: engineStaysAway(thrown) });
+        }
+    }
+
+    #fail(thrown: unknown): void {
+        if (this.#state.state.kind === "failed") return; // the first reason counts
+        const error = asDrydockError(
+            thrown,
+            "session.failed",
+            "The machine could not be started.",
+            "Restart it. If that does not help, reload the page.",
+        );
+        this.#renew(error);
+        this.#guest.reject(error);
+        this.#state.set({ kind: "failed", error });
+    }
+
+    #seePrompt(): void {
+        mark("prompt");
+        this.#prompted.resolve();
+    }
+
+    /** Drops the old promises and makes new ones; anything waiting for them gets the reason. */
+    #renew(reason: unknown): void {
+        this.#guest.reject(reason);
+        this.#filesReady.reject(reason);
+        this.#end();
+        this.#tellStall(undefined);
+        this.#guest = promised<Guest>();
+        this.#filesReady = promised<void>();
+        this.#prompted = promised<void>();
+    }
+}
+
+const engineEnded = () =>
+    new DrydockError(
+        "docker.ended",
+        "The Docker engine has exited. It is starting again.",
+        "Wait until the status line says that it is ready. Containers that were running have stopped: `docker ps -a` lists them, and `docker start` with a name starts one again.",
+    );
+
+const engineStaysAway = (cause: unknown) =>
+    new DrydockError(
+        "docker.stays-away",
+        "The Docker engine has exited and does not start again.",
+        "Save what you need from the terminal, then restart the machine. Files in the editor are kept.",
+        { cause },
+    );
+
+/** A deferred promise that may reject without anybody waiting for it. */
+function promised<T>(): Deferred<T> {
+    const made = deferred<T>();
+    made.promise.catch(() => undefined); // callers that wait still get the error
+    return made;
+}

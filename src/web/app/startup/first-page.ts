@@ -1,0 +1,45 @@
+/** Whether the page begins with the list of courses or with a lesson. Small, because the first script asks it. */
+import { profileStorage } from "../../../shared/browser/profile";
+import { localKey } from "../../../shared/storage/local-format";
+import { parsePageAddress } from "../../ui/address";
+import { lastLesson } from "./last-lesson";
+
+const KEPT = "drydock.courses";
+
+/** Ids of the courses that this browser keeps, as far as can be told at once. */
+export function keptCourseIds(): string[] {
+    try {
+        const ids: unknown = JSON.parse(profileStorage().getItem(localKey(profileStorage(), KEPT)) ?? "[]");
+        return Array.isArray(ids) ? ids.filter(id => typeof id === "string") : [];
+    } catch (thrown) {
+        console.warn("The browser does not tell which courses it keeps.", thrown);
+        return [];
+    }
+}
+
+export function noteKeptCourses(ids: readonly string[]): void {
+    try {
+        const key = localKey(profileStorage(), KEPT);
+        if (ids.length === 0) profileStorage().removeItem(key);
+        else profileStorage().setItem(key, JSON.stringify(ids));
+    } catch (thrown) {
+        console.warn("The start page will not open by itself.", thrown);
+    }
+}
+
+/**
+ * Whether an address that names no lesson means a page outside the lessons: always if it names one, and any other if there
+ * are several courses or the student has been here before. A newcomer gets the first lesson at once. `config`: the
+ * server's config.json.
+ */
+export async function wantsStartPage(hash: string, config: Promise<Response>): Promise<boolean> {
+    if (parsePageAddress(hash) || keptCourseIds().length > 0 || lastLesson() !== undefined) return true;
+    try {
+        const response = await config;
+        if (!response.ok) return false;
+        const { courses } = (await response.clone().json()) as { courses?: unknown };
+        return Array.isArray(courses) && courses.length > 0;
+    } catch {
+        return false; // whoever reads the configuration reports it
+    }
+}

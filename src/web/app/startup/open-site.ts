@@ -1,0 +1,89 @@
+/** The parts of the page that need no open lesson and no VM: courses, storage, the LMS or class, and offline use. */
+import type { DrydockError } from "../../../shared/errors";
+import { profileOfLms } from "../../../shared/browser/profile";
+import { courseOf } from "../../../course/format/lesson-address";
+import { keptCourses } from "../../../shared/storage/saved-courses";
+import type { KeptValues } from "../../../shared/storage/saved-values";
+import { openStorage } from "../../../shared/storage/open";
+import type { Notices } from "../../ui/common/notices.svelte";
+import { offlineContext } from "../../ui/offline/context";
+import { LessonSearch } from "../../ui/search/lesson-search.svelte";
+import { readConfig } from "./config";
+import { Courses } from "../courses/course-list";
+import { firstLesson } from "./first-lesson";
+import { PageHandIns } from "../lesson/hand-in";
+import { Lessons } from "../courses/lessons";
+import { explainLesson } from "../offline/not-downloaded";
+import { PageOffline } from "../offline/page-offline";
+import { takeRestoreNote } from "../offline/pending-restore";
+import { OpenedCourses } from "../courses/opened-courses";
+import type { Opening } from "./opening";
+import { keptCourseIds } from "./first-page";
+import { studentSeed } from "../lesson/student";
+import { tabName } from "../tabs/tab";
+
+interface SiteParts {
+    kept: KeptValues;
+    notices: Notices;
+    tell: (error: DrydockError) => void;
+    /** Saves the lessons that are open by then. */
+    save: () => Promise<void>;
+}
+
+/** undefined: the site has no lesson. `read` is the lesson that the address names, loaded while the storage opens. */
+export async function openSite(opening: Opening, { kept, notices, tell, save }: SiteParts) {
+    const { openPoints, start, fetchFile } = opening;
+    const configured = readConfig(opening.config);
+    const opened = new OpenedCourses({ kept: keptCourses(), served: configured.then(one => one.courses), tell });
+    const fetchLesson = opened.fetchFrom(path => explainLesson(fetchFile(path)));
+    const restored = takeRestoreNote()
+        ? await (await import("../offline/restore-backup")).restoreHeld(kept, fetchLesson)
+        : undefined;
+    const lms = profileOfLms() ? await (await import("../scorm/open-lms")).openLms(kept, tell) : undefined;
+    const lessons = new Lessons(studentSeed(kept, lms?.seed), fetchLesson);
+    const tab = tabName(() => sessionStorage);
+    const [config, stores, read] = await Promise.all([
+        configured,
+        openStorage(undefined, tab),
+        opening.lesson === undefined
+            ? undefined
+            : firstLesson(lessons, await requested(opening, opened), start.first, tell),
+    ]);
+    const own = start.first !== undefined;
+    if (!own && config.courses.length === 0 && keptCourseIds().length === 0) return undefined;
+    const storage = (await lms?.follow(stores, lessons, studentSeed(kept))) ?? stores;
+    if (storage.notice) tell(storage.notice);
+    const handIns = new PageHandIns(studentSeed(kept), storage, lessons);
+    const inClass =
+        config.class && !profileOfLms()
+            ? await (await import("../class/open-class")).openClass({ storage, handIns, notices })
+            : undefined;
+    const progress = inClass?.classroom.progress ?? storage.progress;
+    const courses = new Courses({ lessons, opened, progress, served: config.courses, own, handIns });
+    const outside = { list: courses, search: new LessonSearch(courses) };
+    const offline = new PageOffline({
+        development: import.meta.env.DEV || config.author,
+        lessons,
+        courses,
+        storage,
+        seed: studentSeed(kept),
+        notices,
+        isInClass: () => inClass?.classroom.state.member !== undefined,
+        openPoints,
+        save,
+    });
+    const context = new Map([...offlineContext(offline.show), ...(inClass?.mount(courses) ?? [])]);
+    if (opening.lesson === undefined) offline.start();
+    if (restored) offline.show(restored);
+    return { config, opened, lessons, read, tab, storage, progress, handIns, inClass, offline, outside, context };
+}
+
+/** The first script does not know which courses were opened from files, and may have asked the server for one. */
+async function requested(
+    { lesson, content }: Opening,
+    opened: OpenedCourses,
+): Promise<Pick<Opening, "lesson" | "content">> {
+    const course = courseOf(lesson!);
+    const here = course !== undefined && (await opened.ids()).includes(course);
+    return { lesson, content: here ? undefined : content && explainLesson(content) };
+}

@@ -1,0 +1,43 @@
+/** The page of a browser that cannot run the VM: it says why, and shows the lessons' text. */
+import "../buffer";
+import "../../ui/theme.css";
+import { mount } from "svelte";
+import { siteStorage, siteUrl } from "../../../shared/browser/site";
+import { picturePath } from "../../../course/format/lesson-address";
+import { KeptValues } from "../../../shared/storage/saved-values";
+import { Settings } from "../../ui/common/settings.svelte";
+import Reader from "../../ui/reader/Reader.svelte";
+import type { Library } from "../../ui/reader/library";
+import { readConfig } from "./config";
+import { Lessons, type FetchFile } from "../courses/lessons";
+import { studentSeed } from "../lesson/student";
+import { followTheme } from "../theme";
+
+export interface Reading {
+    /** As `missingFeatures` names them. */
+    missing: readonly string[];
+    /** The site has a course of its own. */
+    own: boolean;
+    /** The server's config.json, already requested. */
+    config: Promise<Response>;
+    fetchFile: FetchFile;
+}
+
+export function read({ missing, own, config, fetchFile }: Reading): void {
+    const kept = new KeptValues(
+        () => siteStorage(),
+        error => console.warn(error),
+    );
+    followTheme(new Settings(kept));
+    const lessons = new Lessons(studentSeed(kept), fetchFile);
+    const configured = readConfig(config);
+    const library: Library = {
+        async courses() {
+            const ids = [...(own ? [undefined] : []), ...(await configured).courses];
+            return Promise.all(ids.map(id => lessons.loadIndex(id)));
+        },
+        lesson: id => lessons.load(id),
+        picture: (id, path) => siteUrl(picturePath(id, path)).href,
+    };
+    mount(Reader, { target: document.getElementById("app")!, props: { missing, library } });
+}

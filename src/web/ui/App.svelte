@@ -1,0 +1,116 @@
+<script lang="ts">
+    import { untrack } from "svelte";
+    import type { Readable } from "../../shared/state/store";
+    import AuthorStrip from "./author/AuthorStrip.svelte";
+    import { oneByOne } from "./common/one-by-one.svelte";
+    import QuestionDialog from "./common/QuestionDialog.svelte";
+    import { Watched } from "./common/watched.svelte";
+    import { setWorkbench } from "./context";
+    import DiffDialog from "./editor/DiffDialog.svelte";
+    import DropZone from "./editor/transfer/DropZone.svelte";
+    import Header from "./header/Header.svelte";
+    import HelpDialog from "./header/HelpDialog.svelte";
+    import Keyboard from "./Keyboard.svelte";
+    import Printing from "./lesson/Printing.svelte";
+    import KeptDialog from "./checkpoints/CheckpointsDialog.svelte";
+    import Layout from "./Layout.svelte";
+    import type { AwaitedPack } from "./packs/awaited-pack";
+    import { setVmWait } from "./packs/context";
+    import PackStrip from "./packs/PackStrip.svelte";
+    import SearchDialog from "./search/SearchDialog.svelte";
+    import FailurePanel from "./status/FailurePanel.svelte";
+    import NoticeList from "./status/NoticeList.svelte";
+    import Pages from "./course-pages/Pages.svelte";
+    import StatusLine from "./status/StatusLine.svelte";
+    import TranscriptDialog from "./transcript/TranscriptDialog.svelte";
+    import type { Workbench } from "./workbench.svelte";
+
+    let { workbench, packs }: { workbench: Workbench; packs?: Readable<readonly AwaitedPack[]> } = $props();
+    setWorkbench(untrack(() => workbench));
+    const awaited = untrack(() => packs && new Watched(packs));
+    setVmWait(() => awaited?.state.find(pack => pack.holdsVm));
+    /** After the frame come the panes, then what is not visible at first. */
+    const parts = oneByOne(2);
+    const skips = [
+        ["lesson", "Skip to the lesson"],
+        ["editor", "Skip to the editor"],
+        ["terminal", "Skip to the terminal"],
+        ["preview", "Skip to the preview"],
+        ["network", "Skip to the network"],
+        ["cluster", "Skip to the cluster"],
+        ["lab", "Skip to the Inspector"],
+    ] as const;
+</script>
+
+<svelte:head><title>{workbench.startShown ? "Courses" : workbench.lesson.lesson.title} · Drydock</title></svelte:head>
+
+<nav class="skips" inert={workbench.startShown} aria-label="Skip links">
+    {#each skips.filter(([pane]) => workbench.panes.names.includes(pane)) as [pane, words] (pane)}
+        <button class="button" onclick={() => workbench.focusPane(pane)}>{words}</button>
+    {/each}
+</nav>
+<div class="app" inert={workbench.startShown}>
+    <Header />
+    <FailurePanel />
+    {#if workbench.author}<AuthorStrip news={workbench.author} />{/if}
+    {#if awaited}<PackStrip packs={awaited.state} />{/if}
+    {#if parts.made === 0}<main class="space"></main>{:else}<Layout />{/if}
+    <StatusLine />
+</div>
+{#if workbench.startShown && workbench.startPage}
+    {@const { list, search } = workbench.startPage}
+    <div class="over"><Pages {list} {search} settings={workbench.settings} /></div>
+{/if}
+{#if parts.made === 2}
+    <NoticeList />
+    {#key workbench.editor}<DiffDialog />{/key}
+    <QuestionDialog />
+    <HelpDialog />
+    <TranscriptDialog />
+    {#if workbench.kept}<KeptDialog />{/if}
+    {#if !workbench.startShown}
+        <Keyboard />
+        <DropZone />
+        <Printing />
+        {#if workbench.startPage}<SearchDialog search={workbench.startPage.search} />{/if}
+    {/if}
+{/if}
+
+<style>
+    .app {
+        position: relative;
+        display: flex;
+        flex-direction: column;
+        height: 100dvh;
+        overflow: clip;
+    }
+    .space {
+        flex: 1;
+    }
+    .over {
+        position: fixed;
+        z-index: 50;
+        inset: 0;
+    }
+    @media print {
+        .over {
+            position: static;
+        }
+    }
+    .skips {
+        position: absolute;
+        z-index: 90;
+        top: 6px;
+        left: 6px;
+    }
+    .skips .button:not(:focus) {
+        position: absolute;
+        width: 1px;
+        height: 1px;
+        min-height: 0;
+        padding: 0;
+        border: 0;
+        overflow: hidden;
+        clip-path: inset(50%);
+    }
+</style>

@@ -1,0 +1,43 @@
+/** The page's addresses: a lesson with its step, or one of the pages outside a lesson. Small, because the first script reads them. */
+import { PLAYGROUND } from "../../course/format/lesson-address";
+
+export interface LessonAddress {
+    /** Its id within the page. */
+    lesson: string;
+    step: string | undefined;
+}
+
+/** `course` undefined: the page's own. */
+export type PageAddress =
+    | { page: "start" }
+    | { page: "course"; course: string | undefined }
+    /** What the student has passed in a course. */
+    | { page: "record"; course: string | undefined };
+
+/** The page that lists the courses. */
+export const START_ADDRESS = "#/";
+
+/**
+ * "#/images/flask", or "#/images/flask/build" for one of its steps; "#/@my-course/images/flask" in another course;
+ * "#/playground", "#/playground/swarm".
+ */
+export const addressOf = (lesson: string, step?: string): string =>
+    `#/${lesson}${step === undefined ? "" : `/${step}`}`;
+
+/** "#/course" and "#/record"; "#/@my-course/course" for another course. */
+export const addressOfPage = (page: "course" | "record", course: string | undefined): string =>
+    `#/${course === undefined ? "" : `@${course}/`}${page}`;
+
+/** undefined if the hash names no lesson. */
+export function parseAddress(hash: string): LessonAddress | undefined {
+    if (hash === addressOf(PLAYGROUND)) return { lesson: PLAYGROUND, step: undefined };
+    const [, lesson, step] = /^#\/((?:@[a-z0-9-]+\/)?[a-z0-9-]+\/[a-z0-9-]+)(?:\/([a-z0-9-]+))?\/?$/.exec(hash) ?? [];
+    return lesson === undefined ? undefined : { lesson, step };
+}
+
+/** undefined if the hash names none of these pages. */
+export function parsePageAddress(hash: string): PageAddress | undefined {
+    if (hash === START_ADDRESS) return { page: "start" };
+    const [, course, page] = /^#\/(?:@([a-z0-9-]+)\/)?(course|record)\/?$/.exec(hash) ?? [];
+    return page === undefined ? undefined : { page: page as "course" | "record", course };
+}

@@ -1,0 +1,117 @@
+import { createContext } from "svelte";
+import type { Stop } from "../../../shared/async/lifetime";
+import type { Board } from "../../../classroom/api/feed";
+import type { BoardLesson, BoardStudent } from "../../../classroom/api/model";
+import type { KeptValues } from "../../../shared/storage/saved-values";
+import { anonymous } from "./model/anonymous";
+import { arrange, type Filter, type Order } from "./model/arrange";
+import { gridOf, type Grid, type Row } from "./model/grid";
+import type { BoardClient, Connection, LiveBoard, LiveState } from "./model/live-board";
+
+export type BoardDialog =
+    | { kind: "join" | "assignments" | "export" }
+    | { kind: "student"; student: number; lesson: string | undefined; step?: string | undefined };
+
+export const [getBoardView, setBoardView] = createContext<BoardView>();
+
+/** Milliseconds for which the feed's changes are gathered: a large class sends dozens a second. */
+const REDRAW = 150;
+
+/** Milliseconds between updates of the times, which are shown in minutes. */
+const TICK = 10_000;
+
+const PROJECTOR = "drydock.board.projector";
+const LESSON = "drydock.board.lesson";
+
+/** The state of the whole board. */
+export class BoardView {
+    filter = $state<Filter>("all");
+    search = $state("");
+    order = $state.raw<Order>({ by: "name", reversed: false });
+    dialog = $state.raw<BoardDialog>();
+    /** The lesson in the grid; "" for all of them. */
+    #lessonId = $state("");
+    #projector = $state(false);
+    #latest = $state.raw<LiveState>();
+    #clock = $state(Date.now());
+    readonly #source: Board | undefined = $derived(this.#latest?.board);
+
+    /** In projector mode it has no names. */
+    readonly board: Board | undefined = $derived(
+        this.#source && this.#projector ? anonymous(this.#source) : this.#source,
+    );
+    readonly lesson: BoardLesson | undefined = $derived(this.board?.lessons.find(({ id }) => id === this.#lessonId));
+    /** By the server's clock. */
+    readonly now: number = $derived(this.#clock + (this.#latest?.skew ?? 0));
+    readonly grid: Grid = $derived(this.board ? gridOf(this.board, this.lesson, this.now) : { columns: [], rows: [] });
+    readonly rows: Row[] = $derived(arrange(this.grid.rows, this));
+    readonly students: ReadonlyMap<number, BoardStudent> = $derived(
+        new Map(this.board?.students.map(student => [student.id, student])),
+    );
+
+    /** `kept`: this tab's storage, so that a reload in front of the class does not bring the names back. */
+    constructor(
+        private readonly live: LiveBoard,
+        private readonly kept: KeptValues,
+    ) {
+        this.#projector = kept.read(PROJECTOR, "projector mode", text => text) === "on";
+        this.#lessonId = kept.read(LESSON, "lesson", text => text) ?? "";
+    }
+
+    start(): Stop {
+        const following = new AbortController();
+        let redraw: ReturnType<typeof setTimeout> | undefined;
+        const unsubscribe = this.live.subscribe(() => {
+            redraw ??= setTimeout(() => {
+                redraw = undefined;
+                this.#latest = this.live.state;
+            }, REDRAW);
+        });
+        const ticking = setInterval(() => (this.#clock = Date.now()), TICK);
+        void this.live.follow(following.signal);
+        return () => {
+            following.abort();
+            unsubscribe();
+            clearTimeout(redraw);
+            clearInterval(ticking);
+        };
+    }
+
+    get connection(): Connection {
+        return this.#latest?.connection ?? { kind: "connecting" };
+    }
+
+    /** For the parts that are shown once there is a board. */
+    get client(): BoardClient {
+        return this.live.client!;
+    }
+
+    get projector(): boolean {
+        return this.#projector;
+    }
+
+    toggleProjector(): void {
+        this.#projector = !this.#projector;
+        this.search = "";
+        this.dialog = undefined;
+        this.kept.write(PROJECTOR, this.#projector ? "on" : "off");
+    }
+
+    /** "" shows all lessons. */
+    chooseLesson(id: string): void {
+        this.#lessonId = id;
+        if (typeof this.order.by === "number") this.order = { by: "name", reversed: false };
+        this.kept.write(LESSON, id);
+    }
+
+    /** Choosing the same column again reverses the order. */
+    sortBy(by: Order["by"]): void {
+        this.order = { by, reversed: this.order.by === by && !this.order.reversed };
+    }
+
+    /** Does nothing in projector mode: a student's files and commands are not for the room. */
+    openStudent(student: number, lesson?: string | null, step?: string | null): void {
+        if (this.#projector) return;
+        this.dialog = { kind: "student", student, lesson: lesson ?? this.lesson?.id, step: step ?? undefined };
+    }
+}

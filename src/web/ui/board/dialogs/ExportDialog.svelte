@@ -1,0 +1,99 @@
+<script lang="ts">
+    import { untrack } from "svelte";
+    import type { Board } from "../../../../classroom/api/feed";
+    import type { ParsedRequest } from "../../../../classroom/api/routes";
+    import { plural } from "../../common/format";
+    import { saveBlob } from "../../common/save-file";
+    import Modal from "../../forms/Modal.svelte";
+    import Problem from "../../forms/Problem.svelte";
+    import { Submission } from "../../forms/submission.svelte";
+    import { getBoardView } from "../board-view.svelte";
+    import { activeLessons } from "../model/grid";
+
+    let { board, onclose }: { board: Board; onclose: () => void } = $props();
+    const view = getBoardView();
+    const submission = new Submission();
+    const active = $derived(activeLessons(board));
+    let chosen = $state(
+        untrack(() => {
+            const assigned = board.settings.assignments.map(({ lesson }) => lesson);
+            return active.map(({ id }) => id).filter(id => assigned.length === 0 || assigned.includes(id));
+        }),
+    );
+    let late = $state<ParsedRequest<"board/gradebook">["late"]>("count");
+    let saved = $state.raw<{ name: string; notes: string[] }>();
+    const lessons = $derived(active.map(({ id }) => id).filter(id => chosen.includes(id)));
+
+    const download = (format: "csv" | "roster" | "hand-ins") =>
+        submission.run(async () => {
+            saved = undefined;
+            const { name, content, notes } = await (format === "hand-ins"
+                ? view.client.download("board/hand-ins", { lessons })
+                : view.client.download("board/gradebook", { format, lessons, late }));
+            saveBlob(name, content);
+            saved = { name, notes };
+        });
+</script>
+
+<Modal title="Export" {onclose}>
+    {#if active.length === 0}<p>There is nothing to export until a lesson is assigned or begun.</p>
+    {:else}
+        <div class="form">
+            <fieldset>
+                <legend>Lessons</legend>
+                {#each active as { id, title } (id)}
+                    <label class="form-choice"><input type="checkbox" value={id} bind:group={chosen} />{title}</label>
+                {/each}
+            </fieldset>
+            <label class="form-field">
+                Steps passed after the due date
+                <select class="form-input" bind:value={late}>
+                    <option value="count">Count them</option>
+                    <option value="drop-late">No points, unless on time by the student's clock</option>
+                    <option value="drop-received-late">No points, by the server's clock alone</option>
+                </select>
+            </label>
+            <div class="form-row">
+                <button class="button primary" disabled={lessons.length === 0} onclick={() => download("csv")}
+                    >Gradebook (CSV)</button
+                >
+                {#if board.settings.roster.length > 0}
+                    <button class="button" disabled={lessons.length === 0} onclick={() => download("roster")}
+                        >Roster, filled in</button
+                    >
+                {/if}
+                <button class="button" disabled={lessons.length === 0} onclick={() => download("hand-ins")}
+                    >Hand-ins (zip)</button
+                >
+            </div>
+            <Problem text={submission.problem} />
+            <div role="status">
+                {#if submission.busy}Exporting…
+                {:else if saved}
+                    <p>Downloaded {saved.name}.</p>
+                    {#if view.projector && saved.notes.length > 0}
+                        <p>Projector mode hides {plural(saved.notes.length, "note")} on it.</p>
+                    {:else if saved.notes.length > 0}
+                        <ul>
+                            {#each saved.notes as note, index (index)}<li><bdi>{note}</bdi></li>{/each}
+                        </ul>
+                    {/if}
+                {/if}
+            </div>
+            <p class="form-note">
+                Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges in
+                hand-ins.
+                {#if board.settings.roster.length === 0}
+                    To get your LMS's gradebook export back filled in, start the class with <code>--roster</code>.
+                {/if}
+            </p>
+        </div>
+    {/if}
+</Modal>
+
+<style>
+    ul {
+        padding-left: 1.3em;
+        overflow-wrap: anywhere;
+    }
+</style>

@@ -1,0 +1,55 @@
+/** The board for a projector. The components get only this, so none of them can let a name slip. */
+import type { Board } from "../../../../classroom/api/feed";
+import type { Result, StepResult } from "../../../../classroom/api/model";
+
+export const anonymousName = (student: number): string => `Student ${student}`;
+
+/** Returns a function that replaces each part of any student's name with "…". */
+export function nameRemover({ students, settings }: Board): (text: string) => string {
+    const names = [...students, ...settings.roster].map(({ name }) => name);
+    const parts = new Set(names.flatMap(name => name.match(/[\p{L}\p{M}]{2,}/gu) ?? []));
+    if (parts.size === 0) return text => text;
+    const longestFirst = [...parts].sort((one, other) => other.length - one.length);
+    // other scripts may have no spaces between words
+    const pattern = new RegExp(`(?<!\\p{sc=Latin})(?:${longestFirst.join("|")})(?!\\p{sc=Latin})`, "giu");
+    const known = new Map<string, string>();
+    return text => {
+        if (!known.has(text)) known.set(text, text.normalize("NFC").replace(pattern, "…"));
+        return known.get(text)!;
+    };
+}
+
+/**
+ * Without names and without anything that a student or the instructor wrote, since any of it may hold a name. A failure
+ * says which check failed, not what it found. Typed predictions stay, with names removed; see `spreadOf` for rare ones.
+ */
+export function anonymous(board: Board): Board {
+    const withoutNames = nameRemover(board);
+    const mapValues = <T>(record: Record<string, T>, change: (value: T) => T) =>
+        Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
+    const step = ({ lastFailure, override, ...rest }: StepResult): StepResult => {
+        const describes = withoutNames(lastFailure?.describes ?? "");
+        return {
+            ...rest,
+            ...(lastFailure && { lastFailure: { ...lastFailure, describes, message: `Not met: ${describes}` } }),
+            ...(override && { override: { ...override, note: "" } }),
+        };
+    };
+    const result = (one: Result): Result => ({
+        ...one,
+        steps: mapValues(one.steps, step),
+        predictions: mapValues(one.predictions, withoutNames),
+    });
+    return {
+        settings: { ...board.settings, roster: board.settings.roster.map(() => ({ entry: "", name: "" })) },
+        lessons: board.lessons,
+        students: board.students.map(student => ({
+            ...student,
+            name: anonymousName(student.id),
+            entry: null,
+            hand: student.hand && { ...student.hand, message: "" },
+        })),
+        results: board.results.map(result),
+        reports: board.reports.map(report => ({ ...report, message: "", results: [] })),
+    };
+}

@@ -1,0 +1,24 @@
+import { isPlayground } from "../../../../course/format/lesson-address";
+import type { Board } from "../../../../classroom/api/feed";
+import type { Lateness } from "../../../../classroom/api/model";
+
+/** "<1 min", "12 min", "2 h". Seconds would keep the whole grid moving. */
+export function minutes(milliseconds: number): string {
+    const whole = Math.floor(milliseconds / 60_000);
+    return whole < 1 ? "<1 min" : whole < 120 ? `${whole} min` : `${Math.floor(whole / 60)} h`;
+}
+
+export const latenessWords: Record<Lateness, string> = {
+    "on-time": "",
+    "reported-on-time": "received late, on time by the student's clock",
+    late: "late",
+};
+
+/** "Build an image: Write the app" */
+export function placeWords({ lessons }: Board, lessonId: string | null, stepId: string | null): string {
+    if (lessonId === null) return "In no lesson";
+    const lesson = lessons.find(({ id }) => id === lessonId);
+    if (!lesson) return isPlayground(lessonId) ? "Playground" : "A lesson outside this class";
+    const step = lesson.steps.find(({ id }) => id === stepId);
+    return step ? `${lesson.title}: ${step.title}` : lesson.title;
+}

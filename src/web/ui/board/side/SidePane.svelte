@@ -1,0 +1,27 @@
+<script lang="ts">
+    import type { Board } from "../../../../classroom/api/feed";
+    import { getBoardView } from "../board-view.svelte";
+    import CommonFailures from "./CommonFailures.svelte";
+    import HandQueue from "./HandQueue.svelte";
+    import Predictions from "./Predictions.svelte";
+    import Reports from "./Reports.svelte";
+
+    let { board }: { board: Board } = $props();
+    const view = getBoardView();
+    const lesson = $derived(view.lesson?.id);
+</script>
+
+<div class="side">
+    <HandQueue {board} />
+    <Reports {board} />
+    <CommonFailures {board} />
+    {#if lesson}{#key lesson}<Predictions {board} {lesson} />{/key}{/if}
+</div>
+
+<style>
+    .side {
+        position: relative;
+        overflow-y: auto;
+        border-left: 1px solid var(--line);
+    }
+</style>

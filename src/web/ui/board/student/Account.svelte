@@ -1,0 +1,65 @@
+<script lang="ts">
+    import { untrack } from "svelte";
+    import { LIMITS } from "../../../../classroom/api/limits";
+    import type { BoardStudent } from "../../../../classroom/api/model";
+    import BigCode from "../../class/BigCode.svelte";
+    import { dateWords } from "../../class/words";
+    import { saveBlob } from "../../common/save-file";
+    import Problem from "../../forms/Problem.svelte";
+    import { Submission } from "../../forms/submission.svelte";
+    import { getBoardView } from "../board-view.svelte";
+    import ConfirmButton from "../ConfirmButton.svelte";
+
+    let { student: shown, onclose }: { student: BoardStudent; onclose: () => void } = $props();
+    const { client } = getBoardView();
+    const student = untrack(() => shown.id);
+    const submission = new Submission();
+    let name = $state(untrack(() => shown.name));
+    let code = $state<string>();
+
+    async function resetCode(): Promise<void> {
+        code = (await client.call("board/reset-code", { student })).personalCode;
+    }
+
+    async function download(): Promise<void> {
+        const file = await client.download("board/hand-ins", { student });
+        saveBlob(file.name, file.content);
+    }
+
+    async function remove(): Promise<void> {
+        await client.call("board/delete-student", { student });
+        onclose();
+    }
+</script>
+
+<div class="form account">
+    <p class="form-note">Joined {dateWords(shown.joinedAt)}. Student number in class: {student}.</p>
+    <Problem text={submission.problem} />
+    <form class="form-row" onsubmit={submission.submit(() => client.call("board/rename", { student, name }))}>
+        <input class="form-input" aria-label="Name" required maxlength={LIMITS.name} bind:value={name} />
+        <button class="button">Rename</button>
+    </form>
+    <div><button class="button" onclick={() => submission.run(download)}>Download this student's hand-in</button></div>
+    <ConfirmButton
+        label="Reset the personal code"
+        warning="The old code stops working, and the student is signed out on every computer. Their work stays."
+        confirm="Reset it"
+        onconfirm={() => submission.run(resetCode)}
+    />
+    {#if code}
+        <BigCode {code} label="New personal code" />
+        <p>Give this code to the student now. It cannot be shown again.</p>
+    {/if}
+    <ConfirmButton
+        label="Delete this student"
+        warning="Their results, files, transcripts and reports are erased from the class server. This cannot be undone."
+        confirm="Delete for good"
+        onconfirm={() => submission.run(remove)}
+    />
+</div>
+
+<style>
+    .account {
+        max-width: 520px;
+    }
+</style>

@@ -1,0 +1,80 @@
+<script lang="ts">
+    import { untrack } from "svelte";
+    import type { Board } from "../../../../classroom/api/feed";
+    import type { BoardStudent } from "../../../../classroom/api/model";
+    import { pointsWords } from "../../common/score-words";
+    import Modal from "../../forms/Modal.svelte";
+    import Tabs from "../../forms/Tabs.svelte";
+    import LessonSelect from "../LessonSelect.svelte";
+    import { activeLessons } from "../model/grid";
+    import { placeWords } from "../model/words";
+    import Account from "./Account.svelte";
+    import SavedWork from "./SavedWork.svelte";
+    import StepResultRow from "./StepResultRow.svelte";
+
+    interface Props {
+        board: Board;
+        student: BoardStudent;
+        firstLesson: string | undefined;
+        firstStep: string | undefined;
+        onclose: () => void;
+    }
+    let { board, student, firstLesson, firstStep, onclose }: Props = $props();
+    const { online, place } = $derived(student.presence);
+    const tabs = [
+        ["steps", "Steps"],
+        ["transcript", "Transcript"],
+        ["files", "Files"],
+        ["account", "Account"],
+    ] as const;
+    let tab = $state<(typeof tabs)[number][0]>("steps");
+    let lessonId = $state(
+        untrack(() =>
+            [firstLesson, place?.lesson, activeLessons(board)[0]?.id].find(id =>
+                board.lessons.some(one => one.id === id),
+            ),
+        ),
+    );
+    const lesson = $derived(board.lessons.find(({ id }) => id === lessonId) ?? board.lessons[0]!);
+    const result = $derived(board.results.find(one => one.student === student.id && one.lesson === lesson.id));
+</script>
+
+<Modal title={student.name} wide {onclose}>
+    <div class="form">
+        <div class="form-row">
+            <LessonSelect lessons={board.lessons} value={lesson.id} onchange={id => (lessonId = id)} />
+            {#if result && result.possible > 0}<b>{pointsWords(result.earned, result.possible)}</b>{/if}
+            <span class="form-note"
+                >{online
+                    ? `Online · ${placeWords(board, place?.lesson ?? null, place?.step ?? null)}`
+                    : "Offline"}</span
+            >
+        </div>
+        <div class="parts">
+            <Tabs label="About the student" {tabs} bind:chosen={tab}>
+                {#key lesson.id}
+                    {#if tab === "steps"}
+                        <ol>
+                            {#each lesson.steps as step (step.id)}
+                                <StepResultRow {student} {lesson} {step} {result} isFirst={step.id === firstStep} />
+                            {/each}
+                        </ol>
+                    {:else if tab === "account"}<Account {student} {onclose} />
+                    {:else}<SavedWork student={student.id} {lesson} part={tab} />{/if}
+                {/key}
+            </Tabs>
+        </div>
+    </div>
+</Modal>
+
+<style>
+    .parts {
+        min-height: 60dvh;
+    }
+    ol {
+        display: grid;
+        gap: 6px;
+        padding: 0;
+        list-style: none;
+    }
+</style>

@@ -1,0 +1,179 @@
+import { isAbort, messageOf } from "../../../shared/errors";
+import { spoken } from "../../../course/checks/outcome";
+import type { SetAsidePoint } from "../../../machine/checkpoints";
+import { explain } from "../common/explain";
+import { plural } from "../common/format";
+import type { Notices } from "../common/notices.svelte";
+import type { Question } from "../common/question.svelte";
+import { saveBlob } from "../common/save-file";
+import { Watched } from "../common/watched.svelte";
+import type { Difference, KeepState, KeptMachine, KeptMachines, StorageSpace } from "./checkpoints";
+
+/** The name of a machine that the student has gone back from. */
+const BEFORE = "Before going back";
+
+/** The dialog of kept machines. */
+export class KeptView {
+    #shown = $state(false);
+    #list = $state.raw<readonly KeptMachine[]>();
+    #setAside = $state.raw<readonly SetAsidePoint[]>([]);
+    #space = $state.raw<StorageSpace>();
+    /** What is being done, as the student reads it. */
+    #doing = $state<string>();
+    readonly #state: Watched<KeepState>;
+
+    constructor(
+        private readonly kept: KeptMachines,
+        private readonly notices: Notices,
+        private readonly question: Question,
+    ) {
+        this.#state = new Watched(kept.state);
+    }
+
+    get shown(): boolean {
+        return this.#shown;
+    }
+
+    get state(): KeepState {
+        return this.#state.state;
+    }
+
+    /** undefined: being read. */
+    get list(): readonly KeptMachine[] | undefined {
+        return this.#list;
+    }
+
+    get setAside(): readonly SetAsidePoint[] {
+        return this.#setAside;
+    }
+
+    get space(): StorageSpace | undefined {
+        return this.#space;
+    }
+
+    get doing(): string | undefined {
+        return this.#doing;
+    }
+
+    async open(): Promise<void> {
+        this.#shown = true;
+        await this.#do("Reading");
+    }
+
+    close(): void {
+        this.#shown = false;
+    }
+
+    keep(name: string): Promise<boolean> {
+        return this.#do("Saving a checkpoint", () => this.kept.keep(name));
+    }
+
+    name(id: string, name: string): Promise<boolean> {
+        return this.#do("Renaming", () => this.kept.name(id, name));
+    }
+
+    async remove({ id }: KeptMachine | SetAsidePoint): Promise<void> {
+        await this.#do("Removing", () => this.kept.remove(id));
+    }
+
+    async removeAll(): Promise<void> {
+        const list = [...(this.#list ?? []), ...this.#setAside];
+        this.#shown = false;
+        const sure = await this.question.ask({
+            title: "Remove all checkpoints?",
+            text: `${plural(list.length, "checkpoint")} will be removed. The machine keeps running, and your files and progress stay.`,
+            yes: "Remove them",
+            no: "Keep them",
+            danger: true,
+        });
+        this.#shown = true;
+        if (sure)
+            await this.#do("Removing", async () => {
+                for (const { id } of list) await this.kept.remove(id);
+            });
+    }
+
+    /** `name`: of the file, without its ending. */
+    async export({ id }: KeptMachine, name: string): Promise<void> {
+        await this.#do("Packing", async () => saveBlob(`${name}.drydock-machine`, await this.kept.export(id)));
+    }
+
+    async import(file: Blob): Promise<void> {
+        await this.#do("Reading the file", () => this.kept.import(file));
+    }
+
+    /** Says what would be lost, and asks. The machine that runs is kept first, so there is a way back. */
+    async goBack(machine: KeptMachine, title: string): Promise<void> {
+        this.#shown = false;
+        try {
+            const difference = await this.kept.difference(machine.id);
+            const sure = await this.question.ask({
+                title: `Go back to "${title}"?`,
+                text: backWords(machine, difference),
+                yes: "Go back",
+                no: "Stay here",
+            });
+            if (sure && (await this.#keepBefore())) await this.kept.goBack(machine.id);
+        } catch (thrown) {
+            explain(this.notices, thrown);
+        }
+    }
+
+    /** After a crash. */
+    async goOn(): Promise<void> {
+        try {
+            await this.kept.goOn();
+        } catch (thrown) {
+            explain(this.notices, thrown);
+        }
+    }
+
+    async #keepBefore(): Promise<boolean> {
+        try {
+            await this.kept.keep(BEFORE);
+            return true;
+        } catch (thrown) {
+            if (isAbort(thrown)) return false;
+            return this.question.ask({
+                title: "Go back without saving a checkpoint first?",
+                text: `The current state could not be saved: ${messageOf(thrown)} If you go back now, you cannot return to it.`,
+                yes: "Go back all the same",
+                no: "Stay here",
+            });
+        }
+    }
+
+    /** Does it and reads the list anew. Resolves to whether it worked; if not, the student has been told. */
+    async #do(what: string, work?: () => Promise<unknown>): Promise<boolean> {
+        this.#doing = what;
+        try {
+            await work?.();
+            const { kept } = this;
+            [this.#list, this.#setAside, this.#space] = await Promise.all([kept.list(), kept.setAside(), kept.space()]);
+            return true;
+        } catch (thrown) {
+            explain(this.notices, thrown);
+            return false;
+        } finally {
+            this.#doing = undefined;
+        }
+    }
+}
+
+export function backWords({ older }: Pick<KeptMachine, "older">, difference: Difference | undefined): string {
+    const after = "The current state is saved as a checkpoint first, so you can return to it.";
+    if (older)
+        return `This site does not have the VM image that it was saved on. Its files and progress can be used, its containers and images cannot. ${after}`;
+    if (!difference) return `It belongs to another lesson, which opens with it. ${after}`;
+    const { steps, files } = difference;
+    const lost = [
+        ...(steps.length > 0
+            ? [`the ${steps.length === 1 ? "step" : "steps"} ${spoken(steps.map(title => `"${title}"`))}`]
+            : []),
+        ...(files.length > 0
+            ? [`your changes to ${files.length > 3 ? plural(files.length, "file") : spoken(files)}`]
+            : []),
+        "containers and images made since",
+    ];
+    return `Machine, files and progress will be as they were then, without ${spoken(lost)}. ${after}`;
+}

@@ -1,0 +1,34 @@
+<script lang="ts">
+    import { LIMITS } from "../../../classroom/api/limits";
+    import Problem from "../forms/Problem.svelte";
+    import { Submission } from "../forms/submission.svelte";
+    import { getClassView } from "./class-view.svelte";
+
+    const view = getClassView();
+    const submission = new Submission();
+    const place = $derived(view.member?.view?.hand ?? null);
+    let message = $state("");
+
+    async function send(): Promise<void> {
+        await view.classroom.hand(place === null ? message : null);
+        view.close();
+    }
+</script>
+
+<form class="form" onsubmit={submission.submit(send)}>
+    {#if place === null}
+        <label class="form-field">
+            What do you need help with? (optional)
+            <textarea class="form-input" rows="3" maxlength={LIMITS.note} data-first bind:value={message}></textarea>
+        </label>
+        <p class="form-note">Your instructor sees your name, this message and the step that you are on.</p>
+    {:else}
+        <p>Your hand is raised. You are number {place} in the queue, and can keep working meanwhile.</p>
+    {/if}
+    <Problem text={submission.problem} />
+    <div>
+        <button class="button primary" aria-disabled={submission.busy}
+            >{place === null ? "Raise my hand" : "Lower my hand"}</button
+        >
+    </div>
+</form>

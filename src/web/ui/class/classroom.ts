@@ -1,0 +1,60 @@
+/** What the student's page shows of a class, and what can be done in it. */
+import type { DrydockError } from "../../../shared/errors";
+import type { Readable } from "../../../shared/state/store";
+import type { ExpectationResult } from "../../../course/checks/check";
+import type { About, RosterChoice, StudentView } from "../../../classroom/api/model";
+
+export type SyncStatus =
+    | { kind: "saved" | "sending" }
+    /** The server cannot be reached or cannot save; the page keeps trying. */
+    | { kind: "away"; error: DrydockError; unsent: boolean }
+    /** The server did not take part of the work. */
+    | { kind: "refused"; error: DrydockError }
+    /** The student's code was reset, they were deleted, or another class runs at this address. */
+    | { kind: "ended"; error: DrydockError };
+
+export interface Membership {
+    name: string;
+    personalCode: string;
+    /** The student has said that they wrote the code down. */
+    codeSaved: boolean;
+    /** undefined until the server has responded. */
+    view: StudentView | undefined;
+    status: SyncStatus;
+}
+
+export interface ClassState {
+    /** undefined until the server has responded. */
+    about: About | undefined;
+    /** undefined: nobody is signed in. */
+    member: Membership | undefined;
+}
+
+export type JoinAs = { name: string } | { entry: string };
+
+/** Whose the work is that was done in this browser while nobody was signed in. Only "mine" is sent. */
+export type GuestWork = "mine" | "not-mine";
+
+export interface CheckReport {
+    lesson: string;
+    step: string;
+    message: string;
+    result: ExpectationResult;
+}
+
+/** Methods reject with a DrydockError. Signing in or out may reload the page. */
+export interface Classroom extends Readable<ClassState> {
+    /** Sends nothing about the student. */
+    loadAbout(): Promise<About>;
+    hasGuestWork(): Promise<boolean>;
+    /** The entries that nobody has claimed. */
+    roster(joinCode: string): Promise<RosterChoice[]>;
+    join(joinCode: string, as: JoinAs, work: GuestWork): Promise<void>;
+    resume(personalCode: string, work: GuestWork): Promise<void>;
+    confirmCode(): void;
+    signOut(): Promise<void>;
+    /** Raises the hand with a message, or lowers it with null. */
+    hand(message: string | null): Promise<void>;
+    /** Resolves when the report is stored. It is sent with the rest of the work. */
+    report(report: CheckReport): Promise<void>;
+}

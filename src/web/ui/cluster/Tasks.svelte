@@ -1,0 +1,87 @@
+<script lang="ts">
+    import type { JobStatus } from "../../../sandbox/cluster-state/labmr";
+    import { getWorkbench } from "../context";
+
+    const view = getWorkbench().cluster;
+    const stages = ["map", "reduce"] as const;
+    const outcomes: Record<string, string> = {
+        running: "works on it",
+        won: "did it",
+        late: "was too late",
+        lost: "was lost",
+        failed: "failed",
+        gone: "did it, but its result was lost",
+    };
+    const done = (job: NonNullable<JobStatus["job"]>, stage: string) => {
+        const tasks = job.tasks.filter(task => task.stage === stage);
+        return `${tasks.filter(({ state }) => state === "done").length} of ${tasks.length} done`;
+    };
+</script>
+
+{#each view.masters as { container, silent, answer: { job, workers } } (container)}
+    <h2>{job ? `Job ${job.id}: ${job.state}` : "No job yet"}</h2>
+    {#if silent !== undefined}<p class="bad">
+            {view.label(container)} does not respond. This is its last response.
+        </p>{/if}
+    {#if workers.some(({ lost }) => lost)}
+        <p class="bad">Lost: {workers.flatMap(({ name, lost }) => (lost ? [name] : [])).join(", ")}</p>
+    {/if}
+    {#if job}
+        {#each stages as stage (stage)}
+            <h3>{stage === "map" ? "Map" : "Reduce"} <small>{done(job, stage)}</small></h3>
+            <ol>
+                {#each job.tasks.filter(task => task.stage === stage) as { number, input, state, attempts } (number)}
+                    <li class={state}>
+                        <b>{number}</b>
+                        {input}
+                        <small
+                            >{attempts
+                                .map(({ worker, outcome }) => `${worker} ${outcomes[outcome] ?? outcome}`)
+                                .join("; ") || "waits"}</small
+                        >
+                    </li>
+                {/each}
+            </ol>
+        {/each}
+    {/if}
+{/each}
+
+<style>
+    h3 {
+        font-size: var(--text-s);
+    }
+    small {
+        color: var(--ink-3);
+        font-size: var(--text-xs);
+        font-weight: 400;
+    }
+    ol {
+        display: grid;
+        grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+        gap: 6px;
+        padding: 0;
+        list-style: none;
+        font-size: var(--text-s);
+    }
+    li {
+        padding: 4px 8px;
+        border: 1px solid var(--line);
+        border-left: 3px solid var(--line-strong);
+        border-radius: var(--radius);
+        overflow-wrap: anywhere;
+    }
+    li small {
+        display: block;
+    }
+    li.running {
+        border-left-color: var(--accent);
+        background: var(--accent-soft);
+    }
+    li.done {
+        border-left-color: var(--pass);
+    }
+    .bad {
+        color: var(--fail);
+        font-size: var(--text-s);
+    }
+</style>

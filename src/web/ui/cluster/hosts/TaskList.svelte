@@ -1,0 +1,48 @@
+<script lang="ts">
+    import type { Task } from "../../../../sandbox/cluster-state/swarm/swarm";
+
+    const { tasks, label }: { tasks: readonly Task[]; label: string } = $props();
+</script>
+
+<ul aria-label={label}>
+    {#each tasks as { id, name, state, unwanted, error } (id)}
+        <li>
+            <code>{name}</code>
+            <span class="state" class:running={state === "running" && !unwanted}
+                >{unwanted ? `${state}, marked for shutdown` : state}</span
+            >
+            {#if error}<span class="error">{error}</span>{/if}
+        </li>
+    {/each}
+</ul>
+
+<style>
+    ul {
+        display: grid;
+        gap: 3px;
+        margin: 0;
+        padding: 0;
+        list-style: none;
+    }
+    li {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: baseline;
+        justify-content: space-between;
+        gap: 0 8px;
+        overflow-wrap: anywhere;
+    }
+    code {
+        font-size: var(--text-s);
+    }
+    .state {
+        color: var(--ink-2);
+    }
+    .running {
+        color: var(--pass);
+    }
+    .error {
+        width: 100%;
+        color: var(--fail);
+    }
+</style>

@@ -1,0 +1,149 @@
+<script lang="ts">
+    import Award from "@lucide/svelte/icons/award";
+    import { onMount } from "svelte";
+    import { addressOfPage } from "../address";
+    import { duration, plural } from "../common/format";
+    import OfflineButton from "../offline/OfflineButton.svelte";
+    import type { CourseOnShow } from "./course-list";
+    import GoOn from "./Continue.svelte";
+    import LessonRow from "./LessonRow.svelte";
+    import ProgressBar from "./ProgressBar.svelte";
+    import { finishedIn, lessonsOf, lessonToGoOn, minutesOf } from "./way";
+
+    /** All parts and lessons of a course. `last`: the lesson that was open last. */
+    let { course, last }: { course: CourseOnShow; last: string | undefined } = $props();
+    const lessons = $derived(lessonsOf(course));
+    const finished = $derived(finishedIn(lessons));
+    const next = $derived(lessonToGoOn(course, last));
+    let heading: HTMLElement;
+    onMount(() => heading.focus());
+</script>
+
+<div class="head">
+    <div>
+        <h1 tabindex="-1" bind:this={heading} lang={course.language}>{course.title}</h1>
+        {#if course.summary}<p class="summary" lang={course.language}>{course.summary}</p>{/if}
+        <p class="facts">
+            {plural(course.parts.length, "part")} · {plural(lessons.length, "lesson")} · {duration(minutesOf(lessons))}
+        </p>
+    </div>
+    <div class="progress">
+        <ProgressBar done={finished} of={lessons.length} />
+        <span>{finished} of {lessons.length} finished</span>
+        <a href={addressOfPage("record", course.id)}><Award size={15} aria-hidden="true" />What you have passed</a>
+        <OfflineButton label="Download for offline use" />
+    </div>
+</div>
+
+{#if next && !next.finished}
+    <GoOn {course} lesson={next} heading={next.id === last ? "Continue where you left off" : "Next lesson"} />
+{:else if next}
+    <p class="done">You have finished every lesson of this course.</p>
+{/if}
+
+{#each course.parts as part, index (part.id)}
+    <section aria-labelledby="part-{part.id}">
+        <div class="about">
+            <h2 id="part-{part.id}">
+                <span class="number">{index + 1}</span> <span lang={course.language}>{part.title}</span>
+            </h2>
+            <p lang={course.language}>{part.summary}</p>
+            <p class="facts">
+                {duration(minutesOf(part.lessons))} · {finishedIn(part.lessons)} of {part.lessons.length} finished
+            </p>
+        </div>
+        <ol>
+            {#each part.lessons as lesson (lesson.id)}
+                <LessonRow {course} {lesson} next={lesson === next && !lesson.finished} />
+            {/each}
+        </ol>
+    </section>
+{/each}
+
+<style>
+    .head {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 12px 48px;
+        align-items: flex-end;
+        justify-content: space-between;
+        margin-bottom: 20px;
+    }
+    .head > div:first-child {
+        flex: 1 1 420px;
+        min-width: 0;
+    }
+    h1 {
+        font-size: 26px;
+        overflow-wrap: anywhere;
+    }
+    .summary {
+        max-width: 68ch;
+        margin: 4px 0 6px;
+        color: var(--ink-2);
+        font-size: var(--text-prose);
+        overflow-wrap: anywhere;
+    }
+    .facts,
+    .progress {
+        color: var(--ink-3);
+        font-size: var(--text-s);
+        font-variant-numeric: tabular-nums;
+    }
+    .progress {
+        --bar-width: 200px;
+        display: grid;
+        gap: 5px;
+    }
+    .progress a {
+        display: flex;
+        align-items: center;
+        gap: 6px;
+    }
+    .done {
+        color: var(--pass);
+        font-weight: 500;
+    }
+    section {
+        display: grid;
+        grid-template-columns: 264px minmax(0, 1fr);
+        gap: 8px 40px;
+        margin-top: 28px;
+        padding-top: 22px;
+        border-top: 1px solid var(--line);
+    }
+    .about {
+        position: sticky;
+        top: 62px;
+        align-self: start;
+        display: grid;
+        gap: 6px;
+        min-width: 0;
+        color: var(--ink-2);
+        overflow-wrap: anywhere;
+    }
+    h2 {
+        color: var(--ink);
+        font-size: var(--text-l);
+    }
+    .number {
+        margin-right: 4px;
+        color: var(--ink-3);
+        font-weight: 500;
+        font-variant-numeric: tabular-nums;
+    }
+    ol {
+        min-width: 0;
+        margin: 0;
+        padding: 0;
+        list-style: none;
+    }
+    @media (max-width: 859px) {
+        section {
+            grid-template-columns: minmax(0, 1fr);
+        }
+        .about {
+            position: static;
+        }
+    }
+</style>

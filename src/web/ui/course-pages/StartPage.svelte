@@ -1,0 +1,138 @@
+<script lang="ts">
+    import FolderOpen from "@lucide/svelte/icons/folder-open";
+    import { onMount, untrack } from "svelte";
+    import { getClassSlots } from "../class/slots";
+    import { Watched } from "../common/watched.svelte";
+    import CourseCard from "./CourseCard.svelte";
+    import type { CourseList } from "./course-list";
+    import GoOn from "./Continue.svelte";
+    import PlaygroundRow from "./PlaygroundRow.svelte";
+    import { lessonsOf, lessonToGoOn } from "./way";
+
+    /** Lists the courses, and leads back to where the student was. `onchange`: a course was opened or removed. */
+    let { list, onchange }: { list: CourseList; onchange: () => void } = $props();
+    const inClass = getClassSlots();
+    const watched = untrack(() => new Watched(list));
+    const { courses, troubles, loading, told, last } = $derived(watched.state);
+    const present = $derived(courses.find(course => lessonsOf(course).some(lesson => lesson.id === last)));
+    const next = $derived(present && lessonToGoOn(present, last));
+    const goesOn = $derived(next !== undefined && !next.finished);
+    let heading: HTMLElement;
+    let chooser: HTMLInputElement;
+    let dragging = $state(false);
+
+    function drop(event: DragEvent): void {
+        event.preventDefault();
+        dragging = false;
+        const file = event.dataTransfer?.files[0];
+        if (file) void list.open(file).then(onchange);
+    }
+    onMount(() => heading.focus());
+</script>
+
+<svelte:window
+    ondragover={(event: DragEvent) => {
+        event.preventDefault();
+        dragging = true;
+    }}
+    ondragleave={(event: DragEvent) => {
+        if (event.relatedTarget === null) dragging = false;
+    }}
+    ondrop={drop}
+/>
+
+<div class="start">
+    <h1 tabindex="-1" bind:this={heading}>Courses</h1>
+    {#if inClass}<inClass.Card />{/if}
+    {#each troubles as { message, advice } (message)}
+        <p class="trouble" role="alert">{message} {advice}</p>
+    {/each}
+    {#if present && next && goesOn}
+        <GoOn
+            course={present}
+            lesson={next}
+            heading={next.id === last ? "Continue where you left off" : "Continue with the next lesson"}
+        />
+    {/if}
+    {#each courses as course (course.id ?? "")}
+        {#snippet tools()}
+            {#if course.kept && course.id !== undefined}
+                <button
+                    class="button"
+                    aria-label="Remove {course.title}"
+                    onclick={() => {
+                        void list.remove(course.id!).then(onchange);
+                        heading.focus();
+                    }}>Remove</button
+                >
+            {/if}
+        {/snippet}
+        <CourseCard {course} here={goesOn && course === present} {tools} />
+    {:else}
+        {#if loading}<p class="loading" role="status">Loading the courses…</p>{/if}
+    {/each}
+    <PlaygroundRow />
+    <section class="open" class:dragging aria-label="Open a course">
+        <input
+            bind:this={chooser}
+            type="file"
+            hidden
+            aria-label="A packed course"
+            accept=".drydock"
+            onchange={() => {
+                const [file] = chooser.files ?? [];
+                if (file) void list.open(file).then(onchange);
+                chooser.value = "";
+            }}
+        />
+        <button class="button" onclick={() => chooser.click()}
+            ><FolderOpen size={15} aria-hidden="true" /> Open a course file</button
+        >
+        <p>
+            Somebody gave you a course as a file (<code>.drydock</code>)? Choose it, or drop it on this page. It stays
+            in this browser, and its programs run only in this page's machine.
+        </p>
+    </section>
+    <p class="visually-hidden" role="status">{told}</p>
+</div>
+
+<style>
+    .start {
+        display: grid;
+        gap: 18px;
+        max-width: 820px;
+        margin: 0 auto;
+    }
+    .start > :global(*) {
+        min-width: 0;
+    }
+    h1 {
+        font-size: var(--text-xl);
+    }
+    .trouble {
+        padding: 10px 14px;
+        border-radius: var(--radius);
+        background: var(--fail-soft);
+        color: var(--ink);
+    }
+    .open {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 10px 16px;
+        padding: 14px 0;
+        border-top: 1px solid var(--line);
+        color: var(--ink-3);
+        font-size: var(--text-s);
+    }
+    .open p {
+        flex: 1 1 320px;
+    }
+    .dragging {
+        box-shadow: 0 0 0 3px var(--accent);
+        border-radius: var(--radius);
+    }
+    .loading {
+        color: var(--ink-3);
+    }
+</style>

@@ -1,0 +1,86 @@
+/** What the pages outside a lesson show, and what can be done there. */
+import type { ClusterKind } from "../../../shared/domain/cluster-kinds";
+import type { Readable } from "../../../shared/state/store";
+import type { EarlierResult } from "../../../course/runner/earlier-results";
+import type { StepScore } from "../../../course/runner/scoring/score";
+import type { SearchText } from "../../../course/format/search-texts";
+import type { HandIns } from "../hand-in/hand-ins";
+
+export interface StepOnShow extends StepScore {
+    id: string;
+    title: string;
+    points: number;
+    /** Milliseconds since 1970; undefined until passed. */
+    passedAt: number | undefined;
+}
+
+export interface LessonOnShow {
+    /** Within the page. */
+    id: string;
+    title: string;
+    summary: string;
+    minutes: number;
+    challenge?: boolean | undefined;
+    cluster?: ClusterKind | undefined;
+    /** MB of its VM. */
+    memory?: number;
+    objectives: string[];
+    /** Ids of the lessons that come before it. */
+    needs: string[];
+    steps: StepOnShow[];
+    finished: boolean;
+    /** Results in its other versions. */
+    earlier: readonly EarlierResult[];
+}
+
+export interface PartOnShow {
+    id: string;
+    title: string;
+    summary: string;
+    lessons: LessonOnShow[];
+}
+
+export interface CourseOnShow {
+    /** undefined: the page's own course. */
+    id: string | undefined;
+    title: string;
+    summary: string;
+    language: string;
+    /** No points are shown or counted. */
+    practice: boolean;
+    parts: PartOnShow[];
+    /** Container images that its lessons require. */
+    images: string[];
+    /** MB of the lesson that needs most. */
+    memory: number;
+    /** From a file that the student opened; it can be removed. */
+    kept: boolean;
+}
+
+export interface Trouble {
+    message: string;
+    advice: string;
+}
+
+export interface CourseListState {
+    loading: boolean;
+    courses: readonly CourseOnShow[];
+    /** Id of the lesson that was open last in this browser. */
+    last: string | undefined;
+    /** A course that has just been opened or removed. */
+    told: string;
+    /** Courses that could not be loaded, or a file that could not be opened. */
+    troubles: readonly Trouble[];
+}
+
+export interface CourseList extends Readable<CourseListState> {
+    readonly handIns?: HandIns | undefined;
+    /** Loads all courses and how far the student is; never rejects. Call it when the page is shown. */
+    load(): Promise<void>;
+    /** Opens a packed course and keeps it. Never rejects; `troubles` says what is wrong with the file. */
+    open(file: Blob): Promise<void>;
+    /** Removes a course that was opened from a file; never rejects. */
+    remove(id: string): Promise<void>;
+    /** The words of all lessons of all courses, for the search. Rejects with a DrydockError. */
+    texts(): Promise<SearchText[]>;
+}

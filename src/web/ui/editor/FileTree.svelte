@@ -1,0 +1,349 @@
+<script lang="ts">
+    import { tick } from "svelte";
+    import { SvelteSet } from "svelte/reactivity";
+    import ChevronDown from "@lucide/svelte/icons/chevron-down";
+    import ChevronRight from "@lucide/svelte/icons/chevron-right";
+    import FilePlus from "@lucide/svelte/icons/file-plus";
+    import FolderPlus from "@lucide/svelte/icons/folder-plus";
+    import Pencil from "@lucide/svelte/icons/pencil";
+    import FileUp from "@lucide/svelte/icons/file-up";
+    import Trash from "@lucide/svelte/icons/trash-2";
+    import { WORKSPACE } from "../../../course/workspace/workspace";
+    import { getWorkbench } from "../context";
+    import { nameProblem } from "./text";
+    import { parentOf, treeRows, type TreeRow } from "./tree";
+
+    /** What the tree's name field is used for. */
+    type Naming = { kind: "file" | "folder"; folder: string } | { kind: "rename"; path: string };
+
+    const { editor, transfer } = getWorkbench();
+    const closed = new SvelteSet<string>();
+    const rows = $derived(treeRows(editor.entries, closed));
+    let focused = $state("");
+    let naming = $state.raw<Naming>();
+    let name = $state("");
+    let list: HTMLElement | undefined;
+    let chooser: HTMLInputElement;
+
+    const focusedPath = $derived(rows.some(row => row.path === focused) ? focused : (rows[0]?.path ?? ""));
+    const target = $derived(
+        naming && (naming.kind === "rename" ? joined(parentOf(naming.path), name) : joined(naming.folder, name)),
+    );
+    const unchanged = $derived(naming?.kind === "rename" && target === naming.path);
+    const problem = $derived(
+        naming && name !== "" && !unchanged ? nameProblem(target ?? "", path => editor.has(path)) : undefined,
+    );
+
+    function joined(folder: string, rest: string): string {
+        return folder === "" ? rest.trim() : `${folder}/${rest.trim()}`;
+    }
+
+    function begin(wanted: Naming, text = "") {
+        naming = wanted;
+        name = text;
+        if (wanted.kind !== "rename" && wanted.folder !== "") closed.delete(wanted.folder);
+    }
+
+    async function finish() {
+        const done = naming;
+        const path = target;
+        if (!done || path === undefined) return;
+        if (name.trim() === "" || problem) return;
+        naming = undefined;
+        if (done.kind === "file") await editor.create(path);
+        else if (done.kind === "folder") await editor.makeFolder(path);
+        else if (done.kind === "rename" && path !== done.path) await editor.rename(done.path, path);
+        await focus(path);
+    }
+
+    /** The folder for a new file: that of the row. */
+    const folderAt = (row: TreeRow | undefined) =>
+        row === undefined ? "" : row.kind === "folder" ? row.path : parentOf(row.path);
+    const focusedRow = $derived(rows.find(row => row.path === focusedPath));
+
+    async function focus(path: string) {
+        focused = path;
+        await tick();
+        list?.querySelector<HTMLElement>(`[data-path="${CSS.escape(path)}"]`)?.focus();
+    }
+
+    function activate(row: TreeRow) {
+        focused = row.path;
+        if (row.kind === "file") void editor.show(row.path);
+        else if (!closed.delete(row.path)) closed.add(row.path);
+    }
+
+    function onKey(event: KeyboardEvent, row: TreeRow) {
+        const at = rows.indexOf(row);
+        const to = (index: number) => rows[index] && void focus(rows[index].path);
+        switch (event.key) {
+            case "ArrowDown":
+                to(at + 1);
+                break;
+            case "ArrowUp":
+                to(at - 1);
+                break;
+            case "Home":
+                to(0);
+                break;
+            case "End":
+                to(rows.length - 1);
+                break;
+            case "ArrowRight":
+                if (row.kind === "folder" && closed.has(row.path)) closed.delete(row.path);
+                else to(at + 1);
+                break;
+            case "ArrowLeft":
+                if (row.kind === "folder" && !closed.has(row.path)) closed.add(row.path);
+                else void focus(parentOf(row.path));
+                break;
+            case "Enter":
+            case " ":
+                activate(row);
+                break;
+            case "F2":
+                begin({ kind: "rename", path: row.path }, row.name);
+                break;
+            case "Delete":
+                void editor.remove(row.path);
+                break;
+            default:
+                return;
+        }
+        event.preventDefault();
+    }
+
+    function onNameKey(event: KeyboardEvent) {
+        event.stopPropagation();
+        if (event.key === "Enter") void finish();
+        else if (event.key === "Escape") {
+            naming = undefined;
+            void focus(focusedPath);
+        }
+    }
+
+    const take = (input: HTMLInputElement) => {
+        input.focus();
+        const dot = input.value.lastIndexOf(".");
+        input.setSelectionRange(0, dot > 0 ? dot : input.value.length);
+    };
+</script>
+
+{#snippet field(depth: number)}
+    <div class="naming" style:padding-left="{10 + depth * 12}px">
+        <input
+            bind:value={name}
+            aria-label={naming?.kind === "rename"
+                ? "New name"
+                : naming?.kind === "folder"
+                  ? "Folder name"
+                  : "File name"}
+            aria-invalid={problem !== undefined}
+            aria-describedby="name-problem"
+            spellcheck="false"
+            autocomplete="off"
+            autocapitalize="off"
+            onkeydown={onNameKey}
+            onblur={() => (name.trim() === "" || problem ? (naming = undefined) : void finish())}
+            {@attach take}
+        />
+        <p id="name-problem" role="alert">{problem ?? ""}</p>
+    </div>
+{/snippet}
+
+<nav class="files" aria-label="Files">
+    <input
+        bind:this={chooser}
+        type="file"
+        multiple
+        hidden
+        aria-label="Files of your computer"
+        onchange={() => {
+            void transfer.add([...(chooser.files ?? [])], folderAt(focusedRow));
+            chooser.value = "";
+        }}
+    />
+    <div class="head">
+        <span title="The machine's folder whose files are here. Terminals start in it.">{WORKSPACE}</span>
+        <button
+            class="icon-button"
+            aria-label="New file"
+            title="New file"
+            onclick={() => begin({ kind: "file", folder: folderAt(focusedRow) })}><FilePlus size={15} /></button
+        >
+        <button
+            class="icon-button"
+            aria-label="New folder"
+            title="New folder"
+            onclick={() => begin({ kind: "folder", folder: folderAt(focusedRow) })}><FolderPlus size={15} /></button
+        >
+        <button
+            class="icon-button"
+            aria-label="Add files of your computer"
+            title="Add files of your computer: choose them, or drop them here"
+            onclick={() => chooser.click()}><FileUp size={15} /></button
+        >
+    </div>
+    <div class="rows" role={rows.length > 0 ? "tree" : "group"} aria-label="Files of the workspace" bind:this={list}>
+        {#if naming && naming.kind !== "rename" && naming.folder === ""}{@render field(0)}{/if}
+        {#each rows as row (row.path)}
+            {#if naming?.kind === "rename" && naming.path === row.path}
+                {@render field(row.depth)}
+            {:else}
+                {@const shown = editor.active?.path === row.path}
+                <div class="row" class:shown>
+                    <div
+                        class="name"
+                        role="treeitem"
+                        data-path={row.path}
+                        tabindex={row.path === focusedPath ? 0 : -1}
+                        aria-level={row.depth + 1}
+                        aria-selected={shown}
+                        aria-expanded={row.kind === "folder" ? !closed.has(row.path) : undefined}
+                        style:padding-left="{10 + row.depth * 12}px"
+                        onclick={() => activate(row)}
+                        onkeydown={event => onKey(event, row)}
+                        onfocus={() => (focused = row.path)}
+                    >
+                        {#if row.kind === "folder"}{#if closed.has(row.path)}<ChevronRight
+                                    size={13}
+                                />{:else}<ChevronDown size={13} />{/if}{:else}<span class="gap"></span>{/if}
+                        <span>{row.name}</span>
+                    </div>
+                    <div class="actions">
+                        <button
+                            class="icon-button"
+                            tabindex="-1"
+                            aria-label="Rename {row.name}"
+                            title="Rename (F2)"
+                            onclick={() => begin({ kind: "rename", path: row.path }, row.name)}
+                            ><Pencil size={13} /></button
+                        >
+                        <button
+                            class="icon-button"
+                            tabindex="-1"
+                            aria-label="Delete {row.name}"
+                            title="Delete (Del)"
+                            onclick={() => editor.remove(row.path)}><Trash size={13} /></button
+                        >
+                    </div>
+                </div>
+            {/if}
+            {#if naming && naming.kind !== "rename" && naming.folder === row.path}{@render field(row.depth + 1)}{/if}
+        {:else}
+            {#if !naming}<p class="none">No files yet.</p>{/if}
+        {/each}
+    </div>
+</nav>
+
+<style>
+    .files {
+        display: flex;
+        flex-direction: column;
+        height: 100%;
+        font-size: var(--text-s);
+    }
+    .head {
+        display: flex;
+        align-items: center;
+        height: 32px;
+        flex: none;
+        padding: 0 4px 0 12px;
+        color: var(--ink-3);
+        font-weight: 600;
+        font-size: var(--text-xs);
+    }
+    .head span {
+        flex: 1;
+    }
+    .head .icon-button {
+        width: 26px;
+        height: 26px;
+    }
+    .rows {
+        flex: 1;
+        min-height: 0;
+        overflow: auto;
+        padding-bottom: 12px;
+    }
+    .row {
+        position: relative;
+        display: flex;
+        align-items: center;
+        height: 25px;
+        color: var(--ink-2);
+    }
+    .row:hover {
+        background: var(--hover);
+    }
+    .row.shown {
+        background: var(--accent-soft);
+        color: var(--ink);
+    }
+    .name {
+        display: flex;
+        align-items: center;
+        gap: 3px;
+        flex: 1;
+        min-width: 0;
+        height: 100%;
+        padding-right: 6px;
+        cursor: pointer;
+        user-select: none;
+    }
+    .name span {
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+    }
+    .name .gap {
+        width: 13px;
+        flex: none;
+    }
+    .name:focus-visible {
+        outline-offset: -2px;
+    }
+    .actions {
+        display: none;
+        padding-right: 2px;
+    }
+    .row:hover .actions,
+    .row:focus-within .actions {
+        display: flex;
+    }
+    .actions .icon-button {
+        width: 22px;
+        height: 22px;
+    }
+    .naming {
+        padding: 1px 6px;
+    }
+    .naming input {
+        width: 100%;
+        padding: 2px 5px;
+        border: 1px solid var(--accent);
+        border-radius: 4px;
+        background: var(--paper);
+        outline: none;
+    }
+    .naming p {
+        color: var(--fail);
+        font-size: var(--text-xs);
+        line-height: 1.35;
+    }
+    .naming p:not(:empty) {
+        padding: 3px 2px;
+    }
+    .none {
+        padding: 4px 12px;
+        color: var(--ink-3);
+    }
+    @media (pointer: coarse) {
+        .row {
+            height: 34px;
+        }
+        .actions {
+            display: flex;
+        }
+    }
+</style>

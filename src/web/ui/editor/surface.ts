@@ -1,0 +1,283 @@
+import { Lifetime } from "../../../shared/async/lifetime";
+import type { WorkspaceEntry } from "../../../course/workspace/workspace";
+import { serveFormatting } from "./formatting";
+import type { SchemaSource } from "./kubernetes/cluster-schemas";
+import { languageOf } from "./languages";
+import { colourise, monaco, useTheme } from "./monaco";
+import type { OpenFile } from "./open-file.svelte";
+import type { YamlHelp } from "./yaml-language";
+
+export { colourise, useTheme };
+
+interface Shown {
+    model: monaco.editor.ITextModel;
+    view: monaco.editor.ICodeEditorViewState | null;
+    lifetime: Lifetime;
+}
+
+export interface SurfaceEvents {
+    onEdit(file: OpenFile, text: string): void;
+    onSave(file: OpenFile): void;
+    /** Something that the student asked for did not work. */
+    onFailure(thrown: unknown): void;
+    /** Says something about what the student asked for. */
+    onNote(text: string): void;
+}
+
+/** What the student has set. */
+export interface SurfaceLook {
+    /** Height of the text in CSS pixels. */
+    fontSize: number;
+    screenReader: boolean;
+    /** Id of the element that says how to leave the editor by keyboard. */
+    wayOut: string;
+}
+
+const look = {
+    automaticLayout: true,
+    fontSize: 13,
+    lineHeight: 1.54,
+    fontLigatures: false,
+    minimap: { enabled: false },
+    scrollBeyondLastLine: false,
+    smoothScrolling: false,
+    cursorSmoothCaretAnimation: "off",
+    renderLineHighlight: "line",
+    overviewRulerLanes: 0,
+    hideCursorInOverviewRuler: true,
+    padding: { top: 10, bottom: 10 },
+    lineNumbersMinChars: 3,
+    fixedOverflowWidgets: true,
+    stickyScroll: { enabled: false },
+    guides: { indentation: true },
+    scrollbar: { verticalScrollbarSize: 10, horizontalScrollbarSize: 10, useShadows: false },
+    wordWrap: "on", // beside the lesson and a panel there is room for some fifty columns
+    wrappingIndent: "indent",
+    wordBasedSuggestions: "currentDocument",
+    occurrencesHighlight: "singleFile",
+    unicodeHighlight: { ambiguousCharacters: false },
+} as const satisfies monaco.editor.IStandaloneEditorConstructionOptions;
+
+const plainBrackets = { enabled: false, independentColorPoolPerBracketType: false };
+
+const fontFamily = () => getComputedStyle(document.documentElement).getPropertyValue("--mono");
+
+/** The page's code editor: shows one open file at a time and keeps the undo history and scroll position of each. */
+export class Surface {
+    readonly element = document.createElement("div");
+    readonly #editor: monaco.editor.IStandaloneCodeEditor;
+    readonly #shown = new Map<OpenFile, Shown>();
+    readonly #events: SurfaceEvents;
+    #current: OpenFile | undefined;
+    #entries: readonly WorkspaceEntry[] = [];
+    #cluster: SchemaSource | undefined;
+    #helps = false;
+    #yaml: Promise<YamlHelp> | undefined;
+
+    constructor(events: SurfaceEvents) {
+        this.#events = events;
+        serveFormatting(monaco, thrown => events.onFailure(thrown));
+        this.element.className = "surface";
+        this.element.style.height = "100%";
+        this.#editor = monaco.editor.create(this.element, {
+            ...look,
+            fontFamily: fontFamily(),
+            model: null,
+            ariaLabel: "Editor",
+            // after a word that is typed out, Enter starts a line even if the word is suggested
+            acceptSuggestionOnEnter: "smart",
+        });
+        this.#editor.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, () => {
+            if (this.#current) this.#events.onSave(this.#current);
+        });
+        this.#editor.onDidFocusEditorText(() => this.help());
+        this.#addKeys();
+    }
+
+    /**
+     * The key for formatting everywhere: on Linux, Monaco has one that opens the browser's developer tools. And what the
+     * keys for formatting and renaming do where a language offers neither.
+     */
+    #addKeys(): void {
+        const format = monaco.KeyMod.Shift | monaco.KeyMod.Alt | monaco.KeyCode.KeyF;
+        this.#editor.addCommand(
+            format,
+            () => this.#editor.trigger("keyboard", "editor.action.formatDocument", undefined),
+            "editorHasDocumentFormattingProvider",
+        );
+        this.#editor.addCommand(
+            format,
+            () => {
+                const { label } = languageOf(this.#current?.path ?? "", this.#current?.text);
+                this.#events.onNote(`There is no formatter for files of this kind (${label}).`);
+            },
+            "!editorHasDocumentFormattingProvider",
+        );
+        this.#editor.addCommand(
+            monaco.KeyCode.F2,
+            () => this.#editor.trigger("keyboard", "editor.action.changeAll", undefined),
+            "!editorHasRenameProvider",
+        );
+    }
+
+    mount(parent: HTMLElement): () => void {
+        parent.append(this.element);
+        // in a place that is not shown yet it would shrink to nothing, and stay so: its observer sees no other size than before
+        if (parent.clientHeight > 0) this.#editor.layout();
+        this.#reveal();
+        return () => this.element.remove();
+    }
+
+    show(file: OpenFile | undefined): void {
+        if (file === this.#current) return;
+        if (this.#current) {
+            const left = this.#shown.get(this.#current);
+            if (left) left.view = this.#editor.saveViewState();
+        }
+        this.#current = file;
+        if (!file) return this.#editor.setModel(null);
+        const { model, view } = this.#shown.get(file) ?? this.#open(file);
+        this.#editor.setModel(model);
+        this.#editor.restoreViewState(view);
+        const { id, label, tabSize, spaces } = languageOf(file.path, file.text);
+        this.#editor.updateOptions({
+            ariaLabel: `${file.path}, ${label}`,
+            // Most values in YAML are text to Monaco, and they are what its schemas know.
+            quickSuggestions: { other: true, comments: false, strings: id === "yaml" },
+        });
+        // After the editor's options: when those change, Monaco takes new models back to its own indentation.
+        model.updateOptions({
+            tabSize,
+            indentSize: "tabSize",
+            insertSpaces: spaces,
+            bracketColorizationOptions: plainBrackets,
+        });
+        this.#followYaml();
+        this.#reveal();
+    }
+
+    /** Shows the line that somebody asked for. A surface outside the page has no height to scroll in, so the line waits. */
+    #reveal(): void {
+        const line = this.element.isConnected ? this.#current?.takeLine() : undefined;
+        if (line === undefined) return;
+        this.#editor.setPosition({ lineNumber: line, column: 1 });
+        this.#editor.revealLineInCenter(line);
+        this.#editor.focus();
+    }
+
+    /** Call it after a rename. */
+    relabel(file: OpenFile): void {
+        const shown = this.#shown.get(file);
+        const { id } = languageOf(file.path, file.text);
+        if (shown && shown.model.getLanguageId() !== id) monaco.editor.setModelLanguage(shown.model, id);
+    }
+
+    /**
+     * Call it when the workspace's files have changed, or the name of an open one. `cluster`: where the schemas of
+     * manifests come from, in a lesson with Kubernetes.
+     */
+    follow(entries: readonly WorkspaceEntry[], cluster?: SchemaSource): void {
+        this.#cluster = cluster;
+        this.#entries = entries;
+        this.#followYaml();
+    }
+
+    /**
+     * From now on, languages may load their help: completion, hover texts, problems. Call it when the machine has
+     * started, which needs the processor more. The student's first look into the editor calls it too.
+     */
+    help(): void {
+        if (this.#helps) return;
+        this.#helps = true;
+        this.#followYaml();
+    }
+
+    #followYaml(): void {
+        const files = [...this.#shown]
+            .map(([{ path }, { model }]) => ({ path, model }))
+            .filter(({ model }) => model.getLanguageId() === "yaml");
+        if (!this.#helps || (files.length === 0 && !this.#yaml)) return;
+        this.#yaml ??= import("./yaml-language").then(module => new module.YamlHelp(monaco));
+        this.#yaml.then(
+            help => help.follow(files, this.#entries, this.#cluster),
+            (thrown: unknown) => {
+                this.#yaml = undefined; // the next file tries again
+                console.warn("The help for YAML could not be loaded.", thrown);
+            },
+        );
+    }
+
+    /** Releases files that are no longer open. */
+    keepOnly(files: readonly OpenFile[]): void {
+        for (const [file, shown] of this.#shown) {
+            if (files.includes(file)) continue;
+            if (this.#current === file) this.show(undefined);
+            shown.lifetime.end();
+            this.#shown.delete(file);
+        }
+    }
+
+    focus(): void {
+        this.#editor.focus();
+    }
+
+    set look({ fontSize, screenReader, wayOut }: SurfaceLook) {
+        this.#editor.updateOptions({ fontSize, accessibilitySupport: screenReader ? "on" : "auto" });
+        this.element.querySelector("[role=textbox]")?.setAttribute("aria-describedby", wayOut);
+    }
+
+    #open(file: OpenFile): Shown {
+        const model = monaco.editor.createModel(file.text, languageOf(file.path, file.text).id);
+        const lifetime = new Lifetime();
+        lifetime.add(() => model.dispose());
+        let replacing = false;
+        const listening = model.onDidChangeContent(() => {
+            if (!replacing) this.#events.onEdit(file, model.getValue());
+        });
+        lifetime.add(() => listening.dispose());
+        lifetime.add(
+            file.replaced.listen(text => {
+                replacing = true;
+                // An edit rather than setValue: the cursor stays, and Ctrl+Z brings the old text back.
+                model.pushEditOperations([], [{ range: model.getFullModelRange(), text }], () => null);
+                replacing = false;
+            }),
+        );
+        lifetime.add(
+            file.revealed.listen(() => {
+                if (this.#current !== file) this.show(file);
+                else this.#reveal();
+            }),
+        );
+        const shown: Shown = { model, view: null, lifetime };
+        this.#shown.set(file, shown);
+        return shown;
+    }
+}
+
+/** Shows two texts side by side, or one below the other if there is little room. Read-only. */
+export function showDifference(parent: HTMLElement, path: string, before: string, after: string): () => void {
+    const language = languageOf(path, after).id;
+    const original = monaco.editor.createModel(before, language);
+    const modified = monaco.editor.createModel(after, language);
+    for (const model of [original, modified]) model.updateOptions({ bracketColorizationOptions: plainBrackets });
+    const editor = monaco.editor.createDiffEditor(parent, {
+        ...look,
+        fontFamily: fontFamily(),
+        readOnly: true,
+        originalEditable: false,
+        renderSideBySide: true,
+        useInlineViewWhenSpaceIsLimited: true,
+        renderOverviewRuler: false,
+        hideUnchangedRegions: { enabled: true },
+        ignoreTrimWhitespace: false,
+    });
+    editor.setModel({ original, modified });
+    editor.getOriginalEditor().updateOptions({ ariaLabel: `${path} now` });
+    editor.getModifiedEditor().updateOptions({ ariaLabel: `${path} after` });
+    return () => {
+        editor.dispose();
+        original.dispose();
+        modified.dispose();
+    };
+}

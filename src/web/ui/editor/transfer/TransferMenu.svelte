@@ -1,0 +1,69 @@
+<script lang="ts">
+    import { DropdownMenu } from "bits-ui";
+    import Download from "@lucide/svelte/icons/download";
+    import FileArchive from "@lucide/svelte/icons/file-archive";
+    import FolderArchive from "@lucide/svelte/icons/folder-archive";
+    import FolderUp from "@lucide/svelte/icons/folder-up";
+    import { COUNT_LIMIT, TOTAL_LIMIT } from "../../../../course/workspace/workspace";
+    import { getWorkbench } from "../../context";
+
+    const { transfer } = getWorkbench();
+    let folderField: HTMLInputElement;
+    let zipField: HTMLInputElement;
+
+    export const chooseFolder = (): void => folderField.click();
+    export const chooseZip = (): void => zipField.click();
+
+    const limits = `Up to ${COUNT_LIMIT.toLocaleString("en")} files and ${TOTAL_LIMIT >> 20} MB.`;
+    const entries = [
+        { icon: FolderUp, title: "Add a folder", detail: `Or drop it on the page. ${limits}`, act: chooseFolder },
+        {
+            icon: FileArchive,
+            title: "Add a zip",
+            detail: "It is extracted, and keeps its executable bits.",
+            act: chooseZip,
+        },
+        {
+            icon: Download,
+            title: "Download as zip",
+            detail: "The workspace, to run with Docker on your computer.",
+            act: () => void transfer.download(),
+        },
+    ];
+
+    function chosen(field: HTMLInputElement): void {
+        void transfer.add([...(field.files ?? [])]);
+        field.value = "";
+    }
+</script>
+
+<input
+    bind:this={folderField}
+    type="file"
+    webkitdirectory
+    hidden
+    aria-label="Folder of your computer"
+    onchange={() => chosen(folderField)}
+/>
+<input
+    bind:this={zipField}
+    type="file"
+    accept=".zip"
+    hidden
+    aria-label="Zip of your computer"
+    onchange={() => chosen(zipField)}
+/>
+<DropdownMenu.Root>
+    <DropdownMenu.Trigger class="icon-button" aria-label="Add or download a project" title="Add or download a project"
+        ><FolderArchive size={16} /></DropdownMenu.Trigger
+    >
+    <DropdownMenu.Portal>
+        <DropdownMenu.Content class="menu" preventScroll={false} align="start" sideOffset={6} collisionPadding={12}>
+            {#each entries as { icon: Icon, title, detail, act } (title)}
+                <DropdownMenu.Item class="menu-item" onSelect={act}
+                    ><Icon size={15} /><span>{title}<small>{detail}</small></span></DropdownMenu.Item
+                >
+            {/each}
+        </DropdownMenu.Content>
+    </DropdownMenu.Portal>
+</DropdownMenu.Root>

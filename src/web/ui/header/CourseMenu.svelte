@@ -1,0 +1,164 @@
+<script lang="ts">
+    import { DropdownMenu } from "bits-ui";
+    import ChevronDown from "@lucide/svelte/icons/chevron-down";
+    import Check from "@lucide/svelte/icons/check";
+    import Circle from "@lucide/svelte/icons/circle";
+    import CircleDot from "@lucide/svelte/icons/circle-dot";
+    import LayoutList from "@lucide/svelte/icons/layout-list";
+    import Route from "@lucide/svelte/icons/route";
+    import Search from "@lucide/svelte/icons/search";
+    import SquareTerminal from "@lucide/svelte/icons/square-terminal";
+    import { PLAYGROUND } from "../../../course/format/lesson-address";
+    import { clusterPlaygrounds } from "../../../course/format/playground";
+    import ChallengeTag from "../common/ChallengeTag.svelte";
+    import { getWorkbench } from "../context";
+
+    const workbench = getWorkbench();
+    const current = $derived(workbench.lesson.lesson);
+    const part = $derived(workbench.part?.title);
+
+    /** The list is longer than most windows, and gets its height only after it has been placed. */
+    function showCurrent(list: HTMLElement) {
+        const observer = new ResizeObserver(() =>
+            list.querySelector("[aria-current]")?.scrollIntoView({ block: "center" }),
+        );
+        observer.observe(list);
+        return () => observer.disconnect();
+    }
+</script>
+
+<DropdownMenu.Root
+    onOpenChange={open => {
+        if (open) void workbench.loadCourse();
+    }}
+>
+    <DropdownMenu.Trigger
+        class="course-trigger"
+        aria-label="Lessons: {part === undefined ? '' : `${part} / `}{current.title}"
+    >
+        {#if part !== undefined}<span class="part">{part}</span><span class="slash" aria-hidden="true">/</span>{/if}
+        <span class="title">{current.title}</span>
+        <ChevronDown size={15} />
+    </DropdownMenu.Trigger>
+    <DropdownMenu.Portal>
+        <DropdownMenu.Content
+            class="menu course-menu"
+            preventScroll={false}
+            align="start"
+            sideOffset={6}
+            collisionPadding={12}
+        >
+            <div class="lessons" {@attach showCurrent}>
+                {#each workbench.course?.parts ?? [] as { id, title, lessons } (id)}
+                    {@const isCurrent = lessons.some(lesson => lesson.id === current.id)}
+                    <DropdownMenu.Group>
+                        <DropdownMenu.GroupHeading class="menu-title">{title}</DropdownMenu.GroupHeading>
+                        {#each lessons as lesson (lesson.id)}
+                            {@const here = lesson.id === current.id}
+                            {@const done = workbench.isFinished(lesson.id)}
+                            <DropdownMenu.Item
+                                class="menu-item"
+                                onSelect={() => workbench.openLesson(lesson.id)}
+                                aria-current={here ? "page" : undefined}
+                            >
+                                {#if done}<Check size={15} color="var(--pass)" />{:else if here}<CircleDot
+                                        size={15}
+                                        color="var(--accent)"
+                                    />{:else}<Circle size={15} />{/if}
+                                <span>
+                                    {lesson.title}{#if lesson.challenge}{" "}<ChallengeTag />{/if}{#if done}<span
+                                            class="visually-hidden"
+                                        >
+                                            (done)</span
+                                        >{/if}{#if here}<span class="visually-hidden"> (this lesson)</span>{/if}
+                                    {#if isCurrent}<small>{lesson.minutes} min · {lesson.summary}</small>{/if}
+                                </span>
+                            </DropdownMenu.Item>
+                        {/each}
+                    </DropdownMenu.Group>
+                {:else}
+                    <DropdownMenu.Item class="menu-item" disabled>Loading the lessons…</DropdownMenu.Item>
+                {/each}
+            </div>
+            <DropdownMenu.Separator class="menu-line" />
+            {#if current.id !== PLAYGROUND}
+                <DropdownMenu.Item class="menu-item" onSelect={() => workbench.openLesson(PLAYGROUND)}>
+                    <SquareTerminal size={15} /><span>Playground<small>For exercises of your own</small></span>
+                </DropdownMenu.Item>
+            {/if}
+            <!-- only from a playground: in a lesson, the menu's room belongs to the lessons -->
+            {#each workbench.playground ? clusterPlaygrounds : [] as { id, title, summary } (id)}
+                {#if id !== current.id}
+                    <DropdownMenu.Item class="menu-item" onSelect={() => workbench.openLesson(id)}>
+                        <SquareTerminal size={15} /><span>{title}<small>{summary}</small></span>
+                    </DropdownMenu.Item>
+                {/if}
+            {/each}
+            {#if workbench.startPage}
+                <DropdownMenu.Item
+                    class="menu-item"
+                    onSelect={() => setTimeout(() => workbench.startPage && (workbench.startPage.search.shown = true))}
+                >
+                    <Search size={15} /><span>Search the lessons</span>
+                </DropdownMenu.Item>
+                <DropdownMenu.Item class="menu-item" onSelect={() => workbench.startPage?.open("course")}>
+                    <Route size={15} /><span>This course and your progress</span>
+                </DropdownMenu.Item>
+                <DropdownMenu.Item class="menu-item" onSelect={() => workbench.startPage?.open("start")}>
+                    <LayoutList size={15} /><span>All courses</span>
+                </DropdownMenu.Item>
+            {/if}
+        </DropdownMenu.Content>
+    </DropdownMenu.Portal>
+</DropdownMenu.Root>
+
+<style>
+    :global(.course-trigger) {
+        display: flex;
+        align-items: center;
+        gap: 6px;
+        min-width: 0;
+        max-width: 520px;
+        height: 30px;
+        padding: 0 8px;
+        border: 0;
+        border-radius: var(--radius);
+        background: none;
+        color: var(--ink-2);
+        font-size: var(--text-m);
+        cursor: pointer;
+    }
+    :global(.course-trigger:hover) {
+        background: var(--hover);
+    }
+    /* The lessons scroll, and what is below them stays in sight. */
+    :global(.course-menu) {
+        display: flex;
+        flex-direction: column;
+    }
+    .lessons {
+        min-height: 0;
+        overflow-y: auto;
+    }
+    .part {
+        color: var(--ink-3);
+        white-space: nowrap;
+    }
+    .slash {
+        color: var(--line-strong);
+    }
+    .title {
+        min-width: 0;
+        overflow: hidden;
+        color: var(--ink);
+        font-weight: 500;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+    }
+    @media (max-width: 799px) {
+        .part,
+        .slash {
+            display: none;
+        }
+    }
+</style>

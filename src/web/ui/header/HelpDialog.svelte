@@ -1,0 +1,90 @@
+<script lang="ts">
+    import { Dialog } from "bits-ui";
+    import { siteUrl } from "../../../shared/browser/site";
+    import { NOTICES_FILE } from "../../offline/paths";
+    import { getClassSlots } from "../class/slots";
+    import DialogFrame from "../common/DialogFrame.svelte";
+    import { getWorkbench } from "../context";
+    import { shortcuts } from "./shortcuts";
+
+    const workbench = getWorkbench();
+    const inClass = getClassSlots();
+</script>
+
+<Dialog.Root bind:open={workbench.helpShown}>
+    <DialogFrame title="Help" width={760}>
+        <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
+        <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
+            <Dialog.Description>
+                {#if workbench.machine.native}
+                    The Docker engine runs as root on the server's kernel, without the emulator. Open only courses that
+                    you trust. Your files and progress are saved in this browser. Containers and images last through a
+                    reload, until you close this tab or stop the server.
+                {:else}
+                    A whole computer runs in this page: Linux with a real Docker engine, on your own CPU. {#if inClass?.name === undefined}Nothing
+                        leaves the page unless you switch on the internet.{:else}Your work is sent to the class server.{/if}
+                    Your files and progress are saved in this browser. Containers and images are saved in checkpoints.
+                {/if}
+            </Dialog.Description>
+            <p class="more">
+                Container images and packages come from mirrors {workbench.machine.native
+                    ? "on the server"
+                    : "inside the page"}, so they work without a network. The Network tab beside the preview shows the
+                machine's requests and what served them.
+            </p>
+            <!-- The notices are generated from the built page, so the development server has none. -->
+            {#if !import.meta.env.DEV}
+                <p class="more">
+                    The page and the VM contain other people's software: see the
+                    <a href={siteUrl(NOTICES_FILE).href} target="_blank" rel="noopener">licence notices</a>.
+                </p>
+            {/if}
+            <div class="groups">
+                {#each shortcuts as { title, list } (title)}
+                    <section>
+                        <h3>{title}</h3>
+                        <dl>
+                            {#each list as { keys, does } (does)}
+                                <dt>
+                                    {#each keys as key (key)}<kbd>{key}</kbd>{/each}
+                                </dt>
+                                <dd>{does}</dd>
+                            {/each}
+                        </dl>
+                    </section>
+                {/each}
+            </div>
+        </div>
+    </DialogFrame>
+</Dialog.Root>
+
+<style>
+    .more {
+        margin-top: 8px;
+        color: var(--ink-2);
+    }
+    .groups {
+        columns: 2 300px;
+        column-gap: 36px;
+        margin-top: 16px;
+    }
+    section {
+        break-inside: avoid;
+        margin-bottom: 18px;
+    }
+    h3 {
+        margin-bottom: 6px;
+        color: var(--ink-3);
+        font-size: var(--text-xs);
+    }
+    dl {
+        display: grid;
+        grid-template-columns: minmax(108px, auto) 1fr;
+        gap: 5px 12px;
+        align-items: baseline;
+    }
+    dt {
+        display: flex;
+        gap: 3px;
+    }
+</style>

@@ -1,0 +1,29 @@
+<script lang="ts">
+    import type { RunningCheck } from "../../../course/checks/runner/run";
+    import Sentence from "./Sentence.svelte";
+
+    /** Milliseconds. Most checks are over sooner, and announcing each would only be noise. */
+    const NOTICEABLE = 300;
+
+    /** Which of a step's checks is running. */
+    let { running }: { running: RunningCheck | undefined } = $props();
+    let shown = $state.raw<RunningCheck>();
+    $effect(() => {
+        const now = running;
+        if (!now) return void (shown = undefined);
+        const timer = setTimeout(() => (shown = now), NOTICEABLE);
+        return () => clearTimeout(timer);
+    });
+</script>
+
+<p aria-live="polite" aria-atomic="true" class:visually-hidden={!shown}>
+    {#if shown}Checking {shown.number} of {shown.of}: <Sentence text={shown.describes} />{/if}
+</p>
+
+<style>
+    p {
+        color: var(--ink-2);
+        font-size: var(--text-m);
+        overflow-wrap: anywhere;
+    }
+</style>

@@ -1,0 +1,198 @@
+<script lang="ts">
+    import { onMount, untrack } from "svelte";
+    import { getWorkbench } from "../context";
+    import { LESSON_SCENE } from "../../../course/runner/lesson-setups";
+    import { getClassSlots } from "../class/slots";
+    import ChallengeTag from "../common/ChallengeTag.svelte";
+    import { plural } from "../common/format";
+    import { helpWords, pointsWords } from "../common/score-words";
+    import { lessonSubject } from "../hand-in/hand-in-view.svelte";
+    import HandInButton from "../hand-in/HandInButton.svelte";
+    import { FirstFailure } from "./first-failure";
+    import LessonTurns from "./LessonTurns.svelte";
+    import Prose from "./Prose.svelte";
+    import SceneNote from "./SetupNote.svelte";
+    import StepSection from "./StepSection.svelte";
+
+    const workbench = getWorkbench();
+    const inClass = getClassSlots();
+    let scrolled = false;
+    onMount(() => () => {
+        if (scrolled) workbench.returnToStep();
+    });
+    $effect(() => {
+        const { narrow, shown } = workbench.panes;
+        if (!narrow || shown === "lesson") untrack(() => workbench.lessonShown());
+    });
+    const view = workbench.lesson;
+    const lesson = $derived(view.lesson);
+    const help = $derived(helpWords(view.state.score.help));
+    const points = $derived(pointsWords(view.state.points.earned, view.state.points.possible));
+    const facts = $derived([
+        `${lesson.minutes} minutes`,
+        lesson.difficulty,
+        lesson.practice ? "practice" : view.passed > 0 ? points : plural(view.state.points.possible, "point"),
+        ...(help ? [help] : []),
+    ]);
+    $effect(() => {
+        const { current } = view;
+        if (current && view.step(current.id).kind !== "locked") untrack(() => workbench.reachStep(current));
+    });
+    const next = $derived(workbench.nextLesson);
+    /**
+     * Decided once: a step may pass by itself just after a file was saved, and if this closed then, Check would move away from
+     * under a click that has begun.
+     */
+    const begins = untrack(() => view.passed === 0);
+
+    const firstFailure = new FirstFailure(workbench.commands);
+    let article: HTMLElement;
+    $effect(() => {
+        if (view.current) firstFailure.follow(article, view.current.id, view.step(view.current.id));
+    });
+</script>
+
+<article
+    class="lesson"
+    id="lesson"
+    aria-labelledby="lesson-title"
+    bind:this={article}
+    onscroll={({ currentTarget }) => (scrolled = currentTarget.scrollTop > 0)}
+    {@attach firstFailure.watch}
+>
+    <header>
+        <h1 id="lesson-title" tabindex="-1" lang={lesson.language}>{lesson.title}</h1>
+        <p class="facts">
+            {#if lesson.challenge}<ChallengeTag />{/if}
+            {facts.join(" · ")}
+        </p>
+        {#if inClass}<inClass.Notes lesson={lesson.id} />{/if}
+        {#if lesson.challenge}
+            <p class="rules">
+                {view.passed} of {plural(lesson.steps.length, "goal")} met. Each goal counts by itself, and no solution is
+                shown.
+            </p>
+        {/if}
+        <Prose markdown={lesson.introduction} />
+        {#if lesson.objectives.length > 0}
+            <details open={begins}>
+                <summary>What you will learn</summary>
+                <ul lang={lesson.language}>
+                    {#each lesson.objectives as objective (objective)}<li>{objective}</li>{/each}
+                </ul>
+            </details>
+        {/if}
+        {#if lesson.prepare}<SceneNote {view} place={LESSON_SCENE} scene={lesson.prepare} />{/if}
+    </header>
+    <div class="steps">
+        {#each lesson.steps as step, index (step.id)}
+            <StepSection {step} number={index + 1} />
+        {/each}
+    </div>
+    {#if view.state.finished}
+        <footer>
+            <h2 id="lesson-end" tabindex="-1">Lesson done</h2>
+            <p>
+                {#if lesson.practice}You passed all {lesson.steps.length} steps.{:else}You passed all {lesson.steps
+                        .length} steps and earned {points}.{/if}
+                {#if help}Help used: {help}.{/if}
+            </p>
+            {#if lesson.objectives.length > 0}
+                <div class="learnt">
+                    <h3>What you can do now</h3>
+                    <ul lang={lesson.language}>
+                        {#each lesson.objectives as objective (objective)}<li>{objective}</li>{/each}
+                    </ul>
+                </div>
+            {/if}
+            {#if next}
+                <button class="button primary" onclick={() => workbench.openLesson(next.id)}
+                    >Next lesson: <span lang={lesson.language}>{next.title}</span></button
+                >
+            {:else}
+                <p>This was the last lesson of the course.</p>
+                {#if workbench.startPage}<button class="button" onclick={() => workbench.startPage?.open("course")}
+                        >The whole course</button
+                    >{/if}
+            {/if}
+            {#if workbench.startPage?.list.handIns}
+                <HandInButton handIns={workbench.startPage.list.handIns} subject={lessonSubject(lesson)} />
+            {/if}
+        </footer>
+    {/if}
+    <LessonTurns />
+    <div class="visually-hidden" role="status" aria-live="polite">{view.announcement}</div>
+</article>
+
+<style>
+    .lesson {
+        position: relative;
+        height: 100%;
+        overflow-y: auto;
+        background: var(--chrome);
+        container-type: inline-size;
+    }
+    header {
+        display: grid;
+        gap: 10px;
+        padding: 20px 20px 18px;
+    }
+    header > :global(*) {
+        min-width: 0;
+    }
+    h1 {
+        font-size: var(--text-xl);
+        letter-spacing: -0.012em;
+    }
+    h1:focus-visible {
+        outline: none;
+    }
+    .facts {
+        margin-top: -6px;
+        color: var(--ink-3);
+        font-size: var(--text-s);
+    }
+    .rules,
+    details {
+        color: var(--ink-2);
+        font-size: var(--text-m);
+    }
+    summary {
+        width: fit-content;
+        cursor: pointer;
+        font-weight: 500;
+    }
+    details ul {
+        display: grid;
+        gap: 3px;
+        margin-top: 6px;
+        padding-left: 1.3em;
+    }
+    .steps {
+        border-bottom: 1px solid var(--line);
+    }
+    footer {
+        display: grid;
+        gap: 8px;
+        justify-items: start;
+        padding: 20px 20px 28px;
+        background: var(--pass-soft);
+    }
+    footer h2 {
+        color: var(--pass);
+        font-size: var(--text-l);
+    }
+    footer h2:focus-visible {
+        outline: none;
+    }
+    footer h3 {
+        font-size: var(--text-m);
+    }
+    .learnt ul {
+        display: grid;
+        gap: 3px;
+        margin: 4px 0 6px;
+        padding-left: 1.3em;
+        font-size: var(--text-m);
+    }
+</style>

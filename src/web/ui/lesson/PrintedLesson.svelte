@@ -1,0 +1,108 @@
+<script lang="ts">
+    import type { Lesson } from "../../../course/format/lesson";
+    import { placeQuestions } from "../../../course/format/markdown/placed-questions";
+    import { placeOfTerminal } from "../terminal/places";
+    import { proseHtml } from "./prose";
+
+    /** A lesson on paper: its text and figures, all steps one after the other. In a challenge, the text for a passed step would give the solution away. */
+    let { lesson, picture }: { lesson: Lesson; picture: (path: string) => string | undefined } = $props();
+
+    function html(markdown: string): string {
+        const holder = document.createElement("template");
+        // a picture further down would otherwise be loaded too late
+        holder.innerHTML = proseHtml(markdown, picture).replaceAll(' loading="lazy"', "");
+        for (const figure of holder.content.querySelectorAll<HTMLElement>('figure[data-fence="run"]')) {
+            const place = placeOfTerminal(lesson.cluster, Number(figure.dataset.terminal ?? 1));
+            if (place === undefined) continue;
+            const caption = document.createElement("figcaption");
+            caption.textContent = place;
+            figure.prepend(caption);
+        }
+        return holder.innerHTML;
+    }
+</script>
+
+<article lang={lesson.language}>
+    <h1>{lesson.title}</h1>
+    <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
+    {@html html(lesson.introduction)}
+    {#each lesson.steps as step, index (step.id)}
+        <h2>{index + 1}. {step.title}</h2>
+        {#each placeQuestions(step.prose, step.questions) as part, place (place)}
+            {#if typeof part === "string"}
+                <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
+                {@html html(part)}
+            {:else}
+                <p class="question">{part.ask}</p>
+                {#if part.choices.length > 0}<ul>
+                        {#each part.choices as choice (choice)}<li>{choice}</li>{/each}
+                    </ul>{/if}
+            {/if}
+        {/each}
+        <p class="goal"><span lang="en">Goal:</span> {step.goal}</p>
+        <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
+        {#if step.after && !lesson.challenge && !lesson.withheld}{@html html(step.after)}{/if}
+    {/each}
+</article>
+
+<style>
+    article {
+        font-size: 11pt;
+        line-height: 1.5;
+        overflow-wrap: break-word;
+    }
+    h1 {
+        font-size: 20pt;
+    }
+    h2 {
+        margin-top: 1.6em;
+        font-size: 14pt;
+        break-after: avoid;
+    }
+    article :global(:is(p, ul, ol, figure, table, h3, h4, blockquote)) {
+        margin-top: 0.7em;
+    }
+    article :global(:is(h3, h4)) {
+        break-after: avoid;
+    }
+    article :global(:is(li, figure, img, tr)) {
+        break-inside: avoid;
+    }
+    article :global(figure.fence) {
+        padding: 6pt 9pt;
+        border: 1px solid var(--line-strong);
+        border-radius: 4px;
+    }
+    article :global(figure.fence[data-path]::before) {
+        content: attr(data-path);
+    }
+    article :global(figure.fence[data-path]::before),
+    article :global(figure.fence > figcaption) {
+        color: var(--ink-3);
+        font: 9pt var(--mono);
+    }
+    article :global(:is(pre, code)) {
+        font-size: 9.5pt;
+        white-space: pre-wrap;
+    }
+    article :global(img) {
+        max-width: 100%;
+    }
+    article :global(:is(th, td)) {
+        padding: 3pt 9pt 3pt 0;
+        border-bottom: 1px solid var(--line-strong);
+        text-align: left;
+        vertical-align: top;
+    }
+    article :global(a) {
+        color: inherit;
+    }
+    article :global(a[data-link="web"]::after) {
+        content: " (" attr(href) ")";
+        font-size: 9pt;
+    }
+    .question,
+    .goal {
+        font-weight: 600;
+    }
+</style>

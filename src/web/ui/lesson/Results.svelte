@@ -1,0 +1,183 @@
+<script lang="ts">
+    import Check from "@lucide/svelte/icons/check";
+    import X from "@lucide/svelte/icons/x";
+    import CircleDashed from "@lucide/svelte/icons/circle-dashed";
+    import Info from "@lucide/svelte/icons/info";
+    import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
+    import type { ExpectationResult } from "../../../course/checks/check";
+    import { comparison } from "../../../course/checks/comparison";
+    import { verdicts } from "../../../course/checks/runner/verdicts";
+    import { isMisprediction } from "../../../course/runner/answers/predictions";
+    import type { StepResult } from "../../../course/runner/runner";
+    import { getWorkbench } from "../context";
+    import Sentence from "./Sentence.svelte";
+
+    const { proseActions } = getWorkbench();
+
+    interface Props {
+        results: readonly StepResult[];
+        /** The checks are running again. */
+        outdated?: boolean;
+        /** The student thinks that a failed check is wrong. */
+        ondoubt?: (result: ExpectationResult) => void;
+        /** The student wants to see the explanation of a wrong prediction. */
+        onprediction?: () => void;
+    }
+    let { results, outdated = false, ondoubt, onprediction }: Props = $props();
+
+    const told: StepResult[] = $derived(verdicts(results));
+</script>
+
+<ul class="results" aria-label="What the check found" aria-busy={outdated}>
+    {#each told as one, index (index)}
+        {@const { describes, result } = one}
+        {@const compared = comparison(result)}
+        {@const predicted = isMisprediction(result)}
+        <li class={predicted ? "predicted" : result.status}>
+            <span class="mark">
+                {#if predicted}<Info size={15} aria-hidden="true" />
+                {:else if result.status === "pass"}<Check size={15} aria-hidden="true" /><span class="visually-hidden"
+                        >Passed:</span
+                    >
+                {:else if result.status === "fail"}<X size={15} aria-hidden="true" /><span class="visually-hidden"
+                        >Failed:</span
+                    >
+                {:else if result.status === "waiting"}<CircleDashed size={15} aria-hidden="true" /><span
+                        class="visually-hidden">Not checked yet:</span
+                    >
+                {:else}<TriangleAlert size={15} aria-hidden="true" /><span class="visually-hidden"
+                        >Could not be checked:</span
+                    >{/if}
+            </span>
+            <div class="what">
+                {#if predicted}
+                    <p>Your prediction differs from what happens. Correct it to pass; that costs nothing.</p>
+                    <button class="button place" onclick={onprediction}>Show the explanation</button>
+                {:else if result.status === "pass" || result.status === "waiting"}
+                    <p><Sentence text={result.message} /></p>
+                {:else if result.status === "fail"}
+                    <p><Sentence text={result.message} /></p>
+                    {#if one.stale}<p class="stale">From your last Check. Press Check to test this again.</p>{/if}
+                    {#if compared}
+                        <dl>
+                            <dt>Expected</dt>
+                            <dd><Sentence text={compared.expected} /></dd>
+                            <dt>Found</dt>
+                            <dd><Sentence text={compared.found} /></dd>
+                        </dl>
+                    {/if}
+                    {#if result.excerpt}<!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
+                        <pre tabindex="0" aria-label="Excerpt">{result.excerpt}</pre>{/if}
+                    {#if result.at}
+                        {@const { path, line } = result.at}
+                        <button class="button place" onclick={() => proseActions.openFile(path, line)}
+                            >Open {path}, line {line}</button
+                        >
+                    {/if}
+                    {#if ondoubt}<button class="doubt" onclick={() => ondoubt(one)}>This check is wrong?</button>{/if}
+                {:else}
+                    <p>Could not check <Sentence text={describes} />. <Sentence text={result.message} /></p>
+                {/if}
+            </div>
+        </li>
+    {/each}
+</ul>
+
+<style>
+    .results {
+        display: grid;
+        gap: 7px;
+        padding: 0;
+        list-style: none;
+        font-size: var(--text-m);
+        line-height: 1.5;
+    }
+    li {
+        display: flex;
+        gap: 8px;
+        scroll-margin-block: 12px;
+    }
+    .mark {
+        flex: none;
+        margin-top: 3px;
+    }
+    .pass .mark {
+        color: var(--pass);
+    }
+    .pass p {
+        color: var(--ink-2);
+    }
+    .fail .mark {
+        color: var(--fail);
+    }
+    .predicted .mark {
+        color: var(--accent);
+    }
+    .fail .what > .stale {
+        color: var(--ink-3);
+        font-size: var(--text-s);
+        font-weight: 400;
+    }
+    [aria-busy="true"] {
+        opacity: 0.55;
+        transition: opacity 0s 0.3s; /* a quick check does not flicker */
+    }
+    .error .mark {
+        color: var(--warn);
+    }
+    .what {
+        flex: 1;
+        min-width: 0;
+        overflow-wrap: anywhere;
+    }
+    .fail .what > p {
+        font-weight: 500;
+    }
+    dl {
+        display: grid;
+        grid-template-columns: auto 1fr;
+        gap: 2px 10px;
+        margin-top: 4px;
+        font-size: var(--text-s);
+    }
+    dt {
+        color: var(--ink-3);
+    }
+    dd {
+        color: var(--ink-2);
+    }
+    .what :global(code) {
+        font-size: 0.9em;
+    }
+    .place {
+        margin-top: 7px;
+        white-space: normal;
+    }
+    .doubt {
+        margin-top: 4px;
+        padding: 0;
+        border: 0;
+        background: none;
+        color: var(--ink-3);
+        font-size: var(--text-s);
+        text-decoration: underline;
+        text-underline-offset: 2px;
+        cursor: pointer;
+    }
+    .doubt:hover {
+        color: var(--ink);
+    }
+    pre {
+        max-height: 180px;
+        margin-top: 7px;
+        padding: 8px 10px;
+        border: 1px solid var(--line);
+        border-radius: var(--radius);
+        background: var(--sunken);
+        color: var(--ink-2);
+        font-size: 12px;
+        line-height: 1.5;
+        overflow: auto;
+        white-space: pre-wrap;
+    }
+</style>

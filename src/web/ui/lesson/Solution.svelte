@@ -1,0 +1,121 @@
+<script lang="ts">
+    import type { Lesson, Step } from "../../../course/format/lesson";
+    import { asText, filesOf } from "../../../course/format/file-tree";
+    import { solveActions } from "../../../course/format/solve-script";
+    import { onDestroy } from "svelte";
+    import { explain } from "../common/explain";
+    import { getWorkbench } from "../context";
+    import { runOptionsOf } from "./apply-solution";
+    import type { PlacedLine } from "./placed-lines";
+    import PlaceTag from "./PlaceTag.svelte";
+
+    let { lesson, step }: { lesson: Lesson; step: Step } = $props();
+    const workbench = getWorkbench();
+    const files = $derived(filesOf(lesson.solution));
+    const actions = $derived(solveActions(step.solve));
+
+    function textOf(path: string): string | undefined {
+        const content = files.get(path);
+        return content === undefined || typeof content === "string" ? content : asText(content);
+    }
+    /** Place of the action that is being done for the student. */
+    let doing = $state<number>();
+    let stop = new AbortController();
+    onDestroy(() => stop.abort());
+
+    const noteApplied = () => workbench.lesson.showSolution(step.id, "applied");
+
+    function run(action: PlacedLine): void {
+        noteApplied();
+        void workbench.run(action.line, runOptionsOf(action));
+    }
+
+    function propose(path: string, text: string): void {
+        noteApplied();
+        void workbench.editor.propose(path, text, `The solution's ${path}`);
+    }
+
+    async function apply(): Promise<void> {
+        noteApplied();
+        stop = new AbortController();
+        try {
+            const kept = await workbench.applySolution(step, {
+                signal: stop.signal,
+                onAct: index => (doing = index),
+            });
+            if (kept !== undefined)
+                workbench.notices.say(`Your ${kept} is unchanged, so the rest of the solution was not applied.`);
+        } catch (thrown) {
+            explain(workbench.notices, thrown);
+        } finally {
+            doing = undefined;
+        }
+    }
+    const questionOf = (id: string) => step.questions.find(question => question.id === id)?.ask ?? id;
+</script>
+
+<div class="whole">
+    {#if doing === undefined}
+        <button class="button" onclick={apply}>Apply for me</button>
+        <span>Saves the files and types the commands, in this order. It asks before it changes your text.</span>
+    {:else}
+        <button class="button" onclick={() => stop.abort()}>Stop</button>
+        <span role="status">Doing {doing + 1} of {actions.length}</span>
+    {/if}
+</div>
+<ol class="solution">
+    {#each actions as action, index (index)}
+        <li class:doing={doing === index}>
+            {#if action.kind === "type"}
+                <PlaceTag line={action} />
+                <code>{action.line}</code>
+                <button class="button" onclick={() => run(action)}>Run</button>
+            {:else if action.kind === "save"}
+                {@const text = textOf(action.from)}
+                <span>Write <code>{action.path}</code></span>
+                {#if text !== undefined}<button class="button" onclick={() => propose(action.path, text)}>Apply</button
+                    >{/if}
+            {:else}
+                <span>{questionOf(action.question)} <strong>{action.text}</strong></span>
+            {/if}
+        </li>
+    {/each}
+</ol>
+
+<style>
+    .whole {
+        display: flex;
+        align-items: center;
+        gap: 10px;
+        margin: 4px 0 10px;
+        color: var(--ink-3);
+        font-size: var(--text-s);
+    }
+    .doing {
+        color: var(--accent);
+    }
+    .solution {
+        display: grid;
+        gap: 6px;
+        margin: 0;
+        padding: 0;
+        list-style: none;
+    }
+    li {
+        display: flex;
+        align-items: center;
+        gap: 8px;
+        min-width: 0;
+    }
+    li > code {
+        flex: 1;
+        min-width: 0;
+        overflow-x: auto;
+        white-space: pre;
+        padding: 4px 0;
+    }
+    li > span {
+        flex: 1;
+        min-width: 0;
+    }
+</style>

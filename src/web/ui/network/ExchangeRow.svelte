@@ -1,0 +1,142 @@
+<script lang="ts">
+    import { standInWords } from "../../../shared/domain/missing-image";
+    import type { Exchange } from "../../../sandbox/internet/traffic";
+    import { lasting, size } from "../common/format";
+    import OpenableRow from "../common/OpenableRow.svelte";
+    import { getWorkbench } from "../context";
+    import Answer from "./Answer.svelte";
+    import { whoOf, whoWordsFor } from "./words";
+
+    const whoWords = whoWordsFor(getWorkbench().machine);
+
+    interface Props {
+        title: string;
+        detail: string;
+        exchange: Exchange;
+        /** Total bytes, according to the manifest. */
+        expected?: number | undefined;
+        /** Part of a pull or push. */
+        step?: boolean;
+        /** It asked whether something exists, and the answer was no; nothing was refused. */
+        missing?: boolean;
+    }
+    let { title, detail, exchange, expected, step = false, missing = false }: Props = $props();
+    const view = getWorkbench().network;
+    const who = $derived(whoOf(exchange));
+    const answer = $derived(missing ? { who: "bundle" as const, text: "Not there" } : { who, status: exchange.status });
+    const bytes = $derived(Math.max(exchange.bytesDown, exchange.bytesUp));
+    const share = $derived(expected && exchange.end === "open" ? Math.min(1, bytes / expected) : undefined);
+    const duration = $derived((exchange.ended ?? Math.max(view.now, exchange.began)) - exchange.began);
+</script>
+
+<OpenableRow
+    bind:open={() => view.isDetailed(exchange.id), () => view.detail(exchange.id)}
+    kind={step ? "step" : "plain"}
+    columns={4}
+>
+    {#snippet heading()}
+        <span class="words"
+            ><span class="name" class:mono={!step} title={exchange.url}>{title}</span>{" "}{#if detail}<span
+                    class="detail"
+                    class:step>{detail}</span
+                >{/if}{" "}<Answer {...answer} below /></span
+        >
+    {/snippet}
+    {#snippet cells()}
+        <td class="who"><Answer {...answer} /></td>
+        <td class="size">
+            {#if share !== undefined}<progress
+                    value={share}
+                    max="1"
+                    aria-label="{title}, {size(bytes)} of {size(expected!)}"
+                ></progress>{:else}{bytes > 0 ? size(bytes) : "–"}{/if}
+        </td>
+        <td class="time">{exchange.end === "open" ? "…" : lasting(duration)}</td>
+    {/snippet}
+    {#snippet details()}
+        <dl>
+            <dt>Request</dt>
+            <dd class="mono">{exchange.method} {exchange.url}</dd>
+            {#if exchange.online}<dt>Left the page</dt>
+                <dd class="mono">{exchange.online}</dd>{/if}
+            <dt>Response</dt>
+            <dd>{exchange.status === undefined ? "" : `${exchange.status}. `}{whoWords[who].long}</dd>
+            {#if exchange.problem ?? exchange.missing}<dt>Reason</dt>
+                <dd>{exchange.problem ?? exchange.missing?.words}</dd>{/if}
+            {#if exchange.standIn}<dt>Stand-in</dt>
+                <dd>{standInWords(exchange.standIn)}</dd>{/if}
+            <dt>Bytes</dt>
+            <dd>{size(exchange.bytesUp)} from the machine, {size(exchange.bytesDown)} to it</dd>
+            <dt>Time</dt>
+            <dd>
+                {new Date(exchange.began).toLocaleTimeString()}, {exchange.end === "open"
+                    ? "in progress"
+                    : `took ${lasting(duration)}`}
+            </dd>
+        </dl>
+    {/snippet}
+</OpenableRow>
+
+<style>
+    .words {
+        display: grid;
+        min-width: 0;
+    }
+    .name,
+    .detail {
+        overflow: hidden;
+        text-overflow: ellipsis;
+        white-space: nowrap;
+    }
+    .detail.step {
+        white-space: normal;
+    }
+    .name {
+        font-size: var(--text-s);
+    }
+    .mono {
+        font-family: var(--mono);
+        font-size: 12px;
+        overflow-wrap: anywhere;
+    }
+    .detail {
+        color: var(--ink-3);
+        font-size: var(--text-xs);
+        font-weight: 400;
+    }
+    progress {
+        width: 52px;
+        height: 4px;
+        border: 0;
+        border-radius: 2px;
+        background: var(--line);
+        appearance: none;
+        overflow: hidden;
+    }
+    progress::-webkit-progress-bar {
+        background: var(--line);
+    }
+    progress::-webkit-progress-value {
+        background: var(--accent);
+    }
+    progress::-moz-progress-bar {
+        background: var(--accent);
+    }
+    dl {
+        display: grid;
+        grid-template-columns: auto 1fr;
+        gap: 3px 12px;
+        font-size: var(--text-xs);
+    }
+    dt {
+        color: var(--ink-3);
+    }
+    dd {
+        min-width: 0;
+        color: var(--ink-2);
+        overflow-wrap: anywhere;
+    }
+    dd.mono {
+        font-size: 11.5px;
+    }
+</style>

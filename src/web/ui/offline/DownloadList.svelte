@@ -1,0 +1,114 @@
+<script lang="ts">
+    import { untrack } from "svelte";
+    import { asDrydockError, type DrydockError } from "../../../shared/errors";
+    import { playgrounds } from "../../../course/format/playground";
+    import type { Plan } from "../../offline/plan";
+    import { Watched } from "../common/watched.svelte";
+    import type { CourseOnShow } from "../course-pages/course-list";
+    import { lessonsOf } from "../course-pages/way";
+    import DownloadRow from "./DownloadRow.svelte";
+    import type { DownloadActions } from "./offline-tools";
+
+    interface Props {
+        downloads: DownloadActions;
+        courses: readonly CourseOnShow[];
+        /** The lesson that is open. */
+        here: string | undefined;
+        onadd: () => void;
+    }
+    let { downloads, courses, here, onadd }: Props = $props();
+    const watched = untrack(() => new Watched(downloads));
+    // apart from the progress, which changes far more often
+    const wanted = $derived(watched.state.wanted);
+    const ready = $derived(watched.state.ready);
+    const present = $derived(courses.flatMap(lessonsOf).find(({ id }) => id === here));
+    const everything = $derived(
+        courses
+            .flatMap(lessonsOf)
+            .map(({ id }) => id)
+            .join(" "),
+    );
+    let plan = $state.raw<Plan>();
+    let trouble = $state.raw<DrydockError>();
+    let unfolded = $state<string[]>([]);
+
+    async function measure(lessons: string): Promise<void> {
+        trouble = undefined;
+        try {
+            plan = await downloads.survey([...idsOf(playgrounds), ...lessons.split(" ")]);
+        } catch (thrown) {
+            trouble = asDrydockError(thrown, "offline.failed", "The sizes could not be loaded.", "Try again.");
+        }
+    }
+    $effect(() => {
+        if (everything !== "") void measure(everything);
+    });
+
+    const shared = $derived({
+        plan,
+        wanted,
+        ready,
+        onadd: (ids: string[]) => {
+            onadd();
+            void downloads.add(ids);
+        },
+        onremove: (ids: string[]) => void downloads.remove(ids),
+    });
+    const idsOf = (lessons: readonly { id: string }[]): string[] => lessons.map(({ id }) => id);
+    function toggle(key: string): void {
+        unfolded = unfolded.includes(key) ? unfolded.filter(one => one !== key) : [...unfolded, key];
+    }
+</script>
+
+{#if trouble}
+    <p class="trouble" role="status">
+        <span>{trouble.message} {trouble.advice}</span>
+        <button class="button" onclick={() => measure(everything)}>Reload sizes</button>
+    </p>
+{:else if !plan}
+    <p class="note" role="status">Working out the sizes…</p>
+{/if}
+<div>
+    {#if present}
+        <DownloadRow {...shared} level="course" title="This lesson: {present.title}" lessons={[present.id]} />
+    {/if}
+    {#each courses as course (course.id ?? "")}
+        <DownloadRow {...shared} level="course" title={course.title} lessons={idsOf(lessonsOf(course))} />
+        {#each course.parts as part (part.id)}
+            {@const key = `${course.id ?? ""}/${part.id}`}
+            <DownloadRow
+                {...shared}
+                level="part"
+                title={part.title}
+                lessons={idsOf(part.lessons)}
+                fold={{ open: unfolded.includes(key), toggle: () => toggle(key) }}
+            />
+            {#if unfolded.includes(key)}
+                {#each part.lessons as lesson (lesson.id)}
+                    <DownloadRow {...shared} level="lesson" title={lesson.title} lessons={[lesson.id]} />
+                {/each}
+            {/if}
+        {/each}
+    {/each}
+    {#each playgrounds as { id, title } (id)}
+        <DownloadRow {...shared} level="course" {title} lessons={[id]} />
+    {/each}
+</div>
+
+<style>
+    .note {
+        color: var(--ink-3);
+    }
+    .trouble {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 6px 12px;
+        padding: 8px 12px;
+        border-radius: var(--radius);
+        background: var(--sunken);
+    }
+    .trouble span {
+        flex: 1 1 240px;
+    }
+</style>

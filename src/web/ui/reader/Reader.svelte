@@ -1,0 +1,124 @@
+<script lang="ts">
+    import { DrydockError, messageOf } from "../../../shared/errors";
+    import { courseOf, inCourse, isPlayground } from "../../../course/format/lesson-address";
+    import { addressOf, parseAddress, START_ADDRESS } from "../address";
+    import PrintedLesson from "../lesson/PrintedLesson.svelte";
+    import type { Library } from "./library";
+
+    /** Lessons as text, below the reason why this browser cannot run them. */
+    let { missing, library }: { missing: readonly string[]; library: Library } = $props();
+    const lessonInAddress = () => {
+        const lesson = parseAddress(location.hash)?.lesson;
+        return lesson !== undefined && isPlayground(lesson) ? undefined : lesson;
+    };
+    let id = $state(lessonInAddress());
+    let main: HTMLElement;
+
+    function follow() {
+        id = lessonInAddress();
+        main.scrollTop = 0;
+        main.focus();
+    }
+
+    /** Files, ports and the Inspector need the VM, so their links become text. */
+    const adaptLinks = (lesson: string) => (holder: HTMLElement) => {
+        for (const link of holder.querySelectorAll<HTMLAnchorElement>('a[data-link]:not([data-link="web"])')) {
+            const other = link.dataset.lesson;
+            if (other === undefined) link.removeAttribute("href");
+            else link.href = addressOf(inCourse(courseOf(lesson), other));
+        }
+    };
+</script>
+
+<svelte:window onhashchange={follow} />
+
+{#snippet failed(error: unknown)}
+    <p role="alert">{messageOf(error)} {error instanceof DrydockError ? error.advice : ""}</p>
+{/snippet}
+
+<main bind:this={main} tabindex="-1">
+    <div class="column">
+        <section class="reason" aria-labelledby="reason">
+            <p id="reason"><b>This browser cannot run Drydock</b></p>
+            <p>It lacks {missing.join(", ")}. You can read the lessons here, but not run commands or checks.</p>
+            <p>
+                Use a current Chrome, Edge, Firefox or Safari.
+                {#if missing.includes("WebAssembly")}
+                    If you do, turn off Lockdown Mode or enhanced security for this site: they disable WebAssembly.
+                {/if}
+            </p>
+        </section>
+        {#if id === undefined}
+            <h1>Lessons</h1>
+            {#await library.courses() then courses}
+                {#each courses as { course, parts }, index (index)}
+                    <h2 lang={course?.language}>{course?.title ?? "Course"}</h2>
+                    {#each parts as part (part.id)}
+                        <h3 lang={course?.language}>{part.title}</h3>
+                        <ol lang={course?.language}>
+                            {#each part.lessons as lesson (lesson.id)}
+                                <li><a href={addressOf(lesson.id)}>{lesson.title}</a></li>
+                            {/each}
+                        </ol>
+                    {/each}
+                {/each}
+            {:catch error}{@render failed(error)}{/await}
+        {:else}
+            <p><a href={START_ADDRESS}>All lessons</a></p>
+            {#await library.lesson(id) then { lesson, previous, next }}
+                {#key lesson}
+                    <div {@attach adaptLinks(lesson.id)}>
+                        <PrintedLesson {lesson} picture={path => library.picture(lesson.id, path)} />
+                    </div>
+                {/key}
+                <nav aria-label="Other lessons">
+                    {#if previous}<a href={addressOf(previous.id)}>Previous: {previous.title}</a>{/if}
+                    {#if next}<a href={addressOf(next.id)}>Next: {next.title}</a>{/if}
+                </nav>
+            {:catch error}{@render failed(error)}{/await}
+        {/if}
+    </div>
+</main>
+
+<style>
+    main {
+        height: 100%;
+        overflow: auto;
+        outline: none;
+        background: var(--paper);
+        font-size: var(--text-prose);
+    }
+    main:focus-visible {
+        box-shadow: none;
+    }
+    .column {
+        max-width: 760px;
+        margin: 0 auto;
+        padding: 20px 16px 48px;
+    }
+    .column > :global(* + *) {
+        margin-top: 14px;
+    }
+    .reason {
+        display: grid;
+        gap: 4px;
+        padding: 12px 14px;
+        border-left: 3px solid var(--warn);
+        border-radius: var(--radius);
+        background: var(--warn-soft);
+    }
+    li + li {
+        margin-top: 6px;
+    }
+    nav {
+        display: flex;
+        flex-wrap: wrap;
+        justify-content: space-between;
+        gap: 12px;
+        padding-top: 14px;
+        border-top: 1px solid var(--line);
+    }
+    main :global(a:not([href])) {
+        text-decoration: none;
+    }
+</style>

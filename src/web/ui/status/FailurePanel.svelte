@@ -1,0 +1,75 @@
+<script lang="ts">
+    import { chain } from "../common/explain";
+    import { getWorkbench } from "../context";
+    import { moment } from "../checkpoints/titles";
+
+    const workbench = getWorkbench();
+    const state = $derived(workbench.machine.state);
+    /** When the machine was kept last. */
+    const kept = $derived(workbench.kept?.state.at);
+</script>
+
+{#if state.kind === "failed"}
+    <div class="failure" role="alert">
+        <div class="words">
+            <h2>{state.error.message}</h2>
+            <p>
+                {state.error.advice}
+                {#if kept !== undefined}You can restore the checkpoint saved at {moment(kept)}. A fresh machine has your
+                    files, but not your containers and images.{:else}A restart keeps your files. Containers and images
+                    that you built are lost.{/if}
+            </p>
+            <details>
+                <summary>Details</summary>
+                <ol>
+                    {#each chain(state.error) as line, index (index)}<li>{line}</li>{/each}
+                </ol>
+            </details>
+        </div>
+        {#if kept !== undefined}
+            <button class="button primary" onclick={() => workbench.kept?.goOn()}>Restore last checkpoint</button>
+        {/if}
+        <button class="button" class:primary={kept === undefined} onclick={() => workbench.restartMachine()}
+            >{kept !== undefined ? "Start a fresh machine" : "Restart the machine"}</button
+        >
+    </div>
+{/if}
+
+<style>
+    .failure {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: flex-start;
+        gap: 10px 20px;
+        padding: 12px 16px;
+        border-bottom: 1px solid var(--line);
+        background: var(--fail-soft);
+    }
+    .words {
+        flex: 1 1 300px;
+        min-width: 0;
+    }
+    h2 {
+        color: var(--fail);
+        font-size: var(--text-m);
+    }
+    p {
+        margin-top: 2px;
+        color: var(--ink-2);
+    }
+    details {
+        margin-top: 5px;
+        color: var(--ink-2);
+        font-size: var(--text-s);
+    }
+    summary {
+        width: fit-content;
+        cursor: pointer;
+    }
+    ol {
+        margin-top: 4px;
+        padding-left: 18px;
+        font-family: var(--mono);
+        overflow-wrap: anywhere;
+    }
+</style>

@@ -1,0 +1,210 @@
+<script lang="ts">
+    import Check from "@lucide/svelte/icons/check";
+    import CircleDashed from "@lucide/svelte/icons/circle-dashed";
+    import Replace from "@lucide/svelte/icons/replace";
+    import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
+    import { standInWords } from "../../../shared/domain/missing-image";
+    import { getClassSlots } from "../class/slots";
+    import { ago, elapsed, memory, percent } from "../common/format";
+    import { getWorkbench } from "../context";
+    import { getVmWait } from "../packs/context";
+    import { bootSentence, buildSentence, stallWords } from "./boot-words";
+
+    const workbench = getWorkbench();
+    const inClass = getClassSlots();
+    const machine = $derived(workbench.machine.state);
+    const wait = $derived.by(getVmWait());
+    const sentence = $derived(wait ? buildSentence(wait) : bootSentence(machine));
+    const usage = $derived(workbench.machine.usage);
+    const saved = $derived(workbench.saved);
+    const stall = $derived(workbench.machine.stall);
+    const kept = $derived(workbench.kept?.state);
+    const standIns = $derived(workbench.network.standInsUsed);
+    const fraction = $derived(
+        machine.kind === "starting" && machine.total > 0 ? machine.loaded / machine.total : undefined,
+    );
+    let now = $state(Date.now());
+
+    function showStandIns(): void {
+        workbench.network.who = "stand-in";
+        void workbench.focusPane("network");
+    }
+
+    $effect(() => {
+        const timer = setInterval(() => (now = Date.now()), 1_000);
+        return () => clearInterval(timer);
+    });
+</script>
+
+<footer class="status" aria-label="Status">
+    <div
+        class="machine {machine.kind}"
+        class:waiting={machine.kind === "ready" && !machine.docker}
+        class:stalled={stall}
+        title={stall && `${stall.error.message} ${stall.error.advice}`}
+    >
+        {#if machine.kind === "failed" || stall}<TriangleAlert
+                size={14}
+                aria-hidden="true"
+            />{:else if machine.kind === "ready" && machine.docker}<Check
+                size={14}
+                aria-hidden="true"
+            />{:else}<CircleDashed size={14} aria-hidden="true" />{/if}
+        <span>{stall ? `${stallWords} · ${elapsed(now - stall.since)}` : sentence}</span>
+        {#if fraction !== undefined}<progress value={fraction} max="1" aria-label="Loaded"></progress>{/if}
+        {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}>Restart</button
+            >{/if}
+    </div>
+    {#if workbench.machine.native}
+        <div title="Commands run as root on the server's kernel, without the emulator.">Native guest</div>
+    {:else if usage && machine.kind === "ready"}
+        <div><span class="label memory">Memory</span> {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB</div>
+        <div><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
+    {/if}
+    {#if workbench.machine.warmUp === "running"}
+        <div
+            class="hint"
+            title="The machine runs common commands in the background, so that yours start faster. It stops as soon as you type."
+        >
+            Making commands faster
+        </div>
+    {/if}
+    {#if standIns.length > 0}
+        <button
+            class="link quiet stand-ins"
+            title={[...standIns.map(standInWords), "Opens the network panel."].join("\n")}
+            onclick={showStandIns}
+            ><Replace size={14} aria-hidden="true" />{#if standIns.length > 1}{standIns.length} stand-ins{:else}{standIns[0]!
+                    .answered} for {standIns[0]!.asked}{/if}</button
+        >
+    {/if}
+    <span class="space"></span>
+    {#if inClass}<inClass.Status />{/if}
+    {#if kept && (kept.kind !== "resting" || kept.at !== undefined)}
+        <button
+            class="link quiet kept"
+            class:unsaved={kept.kind === "failed"}
+            title={kept.kind === "failed"
+                ? `${kept.error.message} ${kept.error.advice}`
+                : "After a reload you resume with the same containers, images and terminals. Opens the list of checkpoints."}
+            onclick={() => void workbench.kept?.open()}
+            >{#if kept.kind === "failed"}Containers not saved{:else if kept.kind === "keeping"}Saving containers{:else if kept.at !== undefined}Containers
+                saved {ago(now - kept.at)}{/if}</button
+        >
+    {/if}
+    {#if saved.kind === "failed"}<div class="unsaved" title="{saved.error.message} {saved.error.advice}">
+            <TriangleAlert size={14} aria-hidden="true" />Files not saved
+        </div>
+    {:else if saved.kind === "saving"}<div>Saving files</div>
+    {:else if saved.at !== undefined}<div>Files saved <span class="when">{ago(now - saved.at)}</span></div>{/if}
+    <div class="visually-hidden" role="status">
+        {stall
+            ? `${stall.error.message} ${stall.error.advice}`
+            : machine.kind === "starting" && !wait
+              ? "The machine is starting."
+              : sentence}
+    </div>
+</footer>
+
+<style>
+    .status {
+        display: flex;
+        align-items: center;
+        gap: 18px;
+        height: 26px;
+        flex: none;
+        padding: 0 12px;
+        border-top: 1px solid var(--line);
+        background: var(--chrome);
+        color: var(--ink-2);
+        font-size: var(--text-xs);
+        font-variant-numeric: tabular-nums;
+        white-space: nowrap;
+        overflow: hidden;
+    }
+    .status > div {
+        display: flex;
+        align-items: center;
+        gap: 5px;
+    }
+    .label {
+        color: var(--ink-3);
+    }
+    .figure {
+        min-width: 3.2em;
+    }
+    .machine.ready:not(.waiting) :global(svg) {
+        color: var(--pass);
+    }
+    .machine.failed {
+        color: var(--fail);
+        font-weight: 500;
+    }
+    .machine.stalled {
+        color: var(--warn);
+        font-weight: 500;
+    }
+    .unsaved {
+        color: var(--fail);
+        font-weight: 500;
+    }
+    .hint {
+        color: var(--ink-3);
+        cursor: help;
+    }
+    .space {
+        flex: 1;
+    }
+    progress {
+        width: 110px;
+        height: 4px;
+        margin-left: 4px;
+        border: 0;
+        border-radius: 2px;
+        background: var(--line);
+        appearance: none;
+        overflow: hidden;
+    }
+    progress::-webkit-progress-bar {
+        background: var(--line);
+    }
+    progress::-webkit-progress-value {
+        background: var(--accent);
+    }
+    progress::-moz-progress-bar {
+        background: var(--accent);
+    }
+    .link {
+        padding: 0;
+        border: 0;
+        background: none;
+        color: inherit;
+        text-decoration: underline;
+        text-underline-offset: 2px;
+        cursor: pointer;
+    }
+    .stand-ins {
+        display: flex;
+        align-items: center;
+        gap: 5px;
+    }
+    .quiet:not(:hover) {
+        text-decoration: none;
+    }
+    @media (max-width: 799px) {
+        .kept:not(.unsaved) {
+            display: none;
+        }
+        .status {
+            gap: 12px;
+        }
+        progress {
+            width: 60px;
+        }
+        .memory,
+        .when,
+        .status > .hint {
+            display: none;
+        }
+    }
+</style>

@@ -1,0 +1,53 @@
+/** What the machine and the workspace have to say of themselves, as notices. */
+import type { DrydockError } from "../../../shared/errors";
+import type { Stop } from "../../../shared/async/lifetime";
+import type { Workspace } from "../../../course/workspace/workspace";
+import type { NoticeAction, Notices } from "../common/notices.svelte";
+import type { Sandbox, SandboxState } from "../sandbox";
+
+/**
+ * Says why a machine started without the snapshot, or without what was kept; once for each machine. `repeat`: what can
+ * be offered instead of a kept machine.
+ */
+export function tellFallback(
+    sandbox: Pick<Sandbox, "state" | "subscribe">,
+    notices: Pick<Notices, "say" | "problem">,
+    repeat: () => NoticeAction | undefined = () => undefined,
+): Stop {
+    let told: DrydockError | undefined;
+    const tell = (state: SandboxState) => {
+        if (state.kind !== "ready" || !state.fallback || state.fallback === told) return;
+        told = state.fallback;
+        if (told.code === "vm.memory-differs")
+            notices.say(
+                "This lesson needs more memory than the snapshot has, so the machine booted without it, which takes longer.",
+            );
+        else if (told.code.startsWith("point.")) notices.problem(told.message, told.advice, repeat());
+        else
+            notices.problem(
+                `The machine booted without its snapshot, which takes longer: ${told.message}`,
+                told.advice,
+            );
+    };
+    tell(sandbox.state);
+    return sandbox.subscribe(tell);
+}
+
+/** Says why the Docker engine is starting again. */
+export function tellEngineEnd(sandbox: Pick<Sandbox, "state" | "subscribe">, notices: Pick<Notices, "problem">): Stop {
+    let told: DrydockError | undefined;
+    return sandbox.subscribe(state => {
+        const ended = state.kind === "ready" ? state.engineEnded : undefined;
+        if (ended && ended !== told) notices.problem(ended.message, ended.advice);
+        told = ended;
+    });
+}
+
+/** Shows what the workspace could not store. */
+export function tellNotStored(workspace: Pick<Workspace, "notices">, notices: Pick<Notices, "problem">): Stop {
+    const tell = (errors: readonly DrydockError[]) => {
+        for (const { message, advice } of errors) notices.problem(message, advice);
+    };
+    tell(workspace.notices.state);
+    return workspace.notices.subscribe(tell);
+}

@@ -1,0 +1,43 @@
+/** What a terminal says about the command that has just ended in it. */
+import { meant } from "../../../course/checks/explain/mistyped";
+import { WORKSPACE } from "../../../course/workspace/workspace";
+
+export interface Remark {
+    /** "folder": the student has left the folder that the editor shows. */
+    kind: "slip" | "folder";
+    /** May have code in backticks. */
+    text: string;
+    /** What a click runs, and what the button says. */
+    command: string;
+    action: string;
+}
+
+/** `leaving`: whether to say that the editor does not follow the student to another folder. */
+export function remarkOn(ended: { command: string; code: number }, leaving: boolean): Remark | undefined {
+    const slip = meant(ended);
+    if (slip)
+        return {
+            kind: "slip",
+            text: `${slip.why} Did you mean \`${slip.command}\`?`,
+            command: slip.command,
+            action: "Run that",
+        };
+    const folder = leaving && ended.code === 0 ? leftFor(ended.command) : undefined;
+    return folder === undefined
+        ? undefined
+        : {
+              kind: "folder",
+              text: `The editor shows the files in \`${WORKSPACE}\`. What you make in \`${folder}\` does not appear there.`,
+              command: `cd ${WORKSPACE}`,
+              action: "Go back there",
+          };
+}
+
+/** The folder outside the workspace that the line has led to, if its text alone says so. */
+export function leftFor(line: string): string | undefined {
+    const last = [...line.matchAll(/(?:^|[;&|]\s*)cd(?:\s+([^\s;&|]+))?\s*(?=$|[;&|])/g)].at(-1);
+    if (!last) return undefined;
+    const folder = (last[1] ?? "~").replace(/["']/g, "").replace(/^\$(?:HOME|\{HOME\})(?=\/|$)/, "~");
+    const inside = folder === WORKSPACE || folder.startsWith(`${WORKSPACE}/`);
+    return /^[~/]/.test(folder) && !inside ? folder : undefined;
+}

@@ -1,0 +1,396 @@
+/** A terminal's tab: its screen, its shell, and what waits to be typed there. */
+import type { ShellMemory } from "../../../machine/agent/shell";
+import { DrydockError, isAbort, messageOf } from "../../../shared/errors";
+import { secureContext } from "../../../shared/browser/secure-context";
+import type { Host } from "../../../shared/domain/hosts";
+import { hostOfTerminal, type LessonCluster } from "../../../course/format/cluster/cluster";
+import type { Notices } from "../common/notices.svelte";
+import { explain } from "../common/explain";
+import type { Settings } from "../common/settings.svelte";
+import { Watched } from "../common/watched.svelte";
+import type { Sandbox, TerminalShell } from "../sandbox";
+import type { Found } from "./found";
+import { withControl, type TouchKey } from "./keys";
+import { newShell, TIDY, type NewShell } from "./new-shell";
+import { Outbox } from "./outbox.svelte";
+import { placeOfTerminal } from "./places";
+import { pump } from "./pump";
+import { remarkOn, type Remark } from "./remark";
+import { entered, INTERRUPT, RunQueue, SET_ASIDE } from "./run-queue.svelte";
+import type { Screen, ScreenOptions } from "./screen";
+import { TypedLine } from "./typed-line";
+
+/** "waiting": for the machine, or for the screen's code. "ended": the shell is gone; Enter opens another. */
+export type TerminalPhase = "waiting" | "open" | "ended";
+
+/** What a tab needs from its screen. */
+export type TerminalScreen = Pick<
+    Screen,
+    | "mount"
+    | "size"
+    | "write"
+    | "text"
+    | "focus"
+    | "toEnd"
+    | "reset"
+    | "dispose"
+    | "press"
+    | "paste"
+    | "find"
+    | "endFind"
+    | "dark"
+    | "screenReader"
+    | "fontSize"
+>;
+
+/** Makes a screen; xterm.js is loaded for the first one. */
+export type MakeScreen = (options: ScreenOptions) => Promise<TerminalScreen>;
+
+const makeXtermScreen: MakeScreen = async options => new (await import("./screen")).Screen(options);
+
+/** What all tabs share. */
+export interface TerminalParts {
+    sandbox: Sandbox;
+    settings: Settings;
+    notices: Notices;
+    /** Of the lesson that is open. */
+    cluster(): LessonCluster | undefined;
+    /** A link in a terminal was followed. */
+    onLink(address: string): void;
+    /** Text was copied in a terminal. */
+    onCopy(text: string): void;
+    makeScreen?: MakeScreen;
+}
+
+/** A tab as it is kept with the machine. */
+export interface TerminalMemory {
+    number: number;
+    active: boolean;
+    /** As `Screen.text`. */
+    screen: string;
+    /**
+     * As of the output that the page had read, and so of the commands that it had counted: output after that is read
+     * again on a restore. undefined: the shell had ended, or there was none yet.
+     */
+    shell?: ShellMemory | undefined;
+}
+
+/** A tab of a kept machine that the page continues. */
+export interface RecalledTerminal extends TerminalMemory {
+    /** The student went back to the moment and not to what they were typing then. */
+    emptyPrompt?: boolean;
+}
+
+/** Ctrl+U, Ctrl+D: leaves a shell, or another program with a prompt. */
+const LEAVE = "\u0015\u0004";
+
+/** Id of the element that says how to leave a terminal by keyboard. */
+export const WAY_OUT = "terminal-way-out";
+
+export class TerminalTab {
+    #phase = $state<TerminalPhase>("waiting");
+    #screen = $state.raw<TerminalScreen>();
+    #shell: TerminalShell | undefined;
+    /** What the tab continues, until it knows whether the machine still has that shell. */
+    #recalled: RecalledTerminal | undefined;
+    #wantsFocus = false;
+    #found = $state.raw<Found>();
+    /** The next key is typed with Ctrl, for keyboards that lack it. */
+    control = $state(false);
+    /** The command that runs in the terminal. */
+    #holder = $state<string>();
+    #remark = $state.raw<Remark>();
+    /** It is said once that the editor shows another folder. */
+    #toldFolder = false;
+    readonly #line = new TypedLine();
+    readonly #queue: RunQueue;
+    readonly #outbox: Outbox;
+    readonly #inputHold: Watched<boolean>;
+    #end = new AbortController();
+
+    constructor(
+        readonly number: number,
+        private readonly parts: TerminalParts,
+        recalled?: RecalledTerminal,
+    ) {
+        this.#recalled = recalled;
+        this.#queue = new RunQueue(parts, this.#line, data => this.#type(data));
+        this.#inputHold = new Watched(parts.sandbox.inputHold);
+        this.#outbox = new Outbox(parts.sandbox.inputHold, thrown => {
+            if (!this.#end.signal.aborted) explain(parts.notices, thrown);
+        });
+    }
+
+    /** To be kept with the machine. */
+    memory(active: boolean): TerminalMemory {
+        const { number } = this;
+        if (this.#recalled) return { ...this.#recalled, active };
+        return { number, active, screen: this.#screen?.text ?? "", shell: this.#shell?.memory };
+    }
+
+    get title(): string {
+        return placeOfTerminal(this.parts.cluster(), this.number) ?? `Terminal ${this.number}`;
+    }
+
+    /** undefined: it is on the VM. */
+    get host(): Host | undefined {
+        return hostOfTerminal(this.parts.cluster(), this.number);
+    }
+
+    get phase(): TerminalPhase {
+        return this.#phase;
+    }
+
+    get screen(): TerminalScreen | undefined {
+        return this.#screen;
+    }
+
+    /** The command that is running in the terminal, for which the queue has to wait. */
+    get holder(): string | undefined {
+        return this.#holder;
+    }
+
+    /** What there is to say about the last command. */
+    get remark(): Remark | undefined {
+        return this.#remark;
+    }
+
+    forgetRemark(): void {
+        this.#remark = undefined;
+    }
+
+    get queued(): readonly string[] {
+        return this.#queue.texts;
+    }
+
+    /** Whether keys or commands wait for a step's checkpoint. */
+    get isHeld(): boolean {
+        return this.#inputHold.state && (!this.#outbox.isEmpty || this.queued.length > 0);
+    }
+
+    skipCheckpoint(): void {
+        this.parts.sandbox.inputHold.skip();
+        this.focus();
+    }
+
+    /** What the last search has found. */
+    get found(): Found | undefined {
+        return this.#found;
+    }
+
+    /** Selects the next place with `text`, upwards or downwards, and marks the others. */
+    find(text: string, way: "up" | "down"): void {
+        this.#screen
+            ?.find(text, way)
+            .catch((thrown: unknown) =>
+                explain(
+                    this.parts.notices,
+                    new DrydockError(
+                        "terminal.no-search",
+                        "The search could not be loaded.",
+                        "Check the connection, then try again.",
+                        { cause: thrown },
+                    ),
+                ),
+            );
+    }
+
+    /** Removes the marks of the search. */
+    endFind(): void {
+        this.#found = undefined;
+        void this.#screen?.endFind();
+    }
+
+    /** Types a key that the student's keyboard lacks. */
+    press(key: TouchKey): void {
+        const { control } = this;
+        this.control = false;
+        this.#screen?.press(key, control);
+    }
+
+    /** Types what is on the clipboard. The browser may ask the student first. */
+    async paste(): Promise<void> {
+        try {
+            const text = await secureContext.clipboard?.readText?.();
+            if (text) this.#screen?.paste(text);
+        } catch (thrown) {
+            explain(
+                this.parts.notices,
+                new DrydockError(
+                    "terminal.no-paste",
+                    "The browser did not let the page read the clipboard.",
+                    "Allow it in the settings for this site.",
+                    { cause: thrown },
+                ),
+            );
+        }
+    }
+
+    /** Loads the screen, opens a shell when there is a machine, and shows its output until it ends. */
+    async start(): Promise<void> {
+        const { signal } = this.#end;
+        try {
+            const screen = await this.#makeScreen();
+            if (signal.aborted) return;
+            const resumed = await this.#resume(screen, signal).finally(() => (this.#recalled = undefined));
+            const shell = resumed ?? (await this.#open(screen, signal));
+            this.#shell = shell;
+            this.#outbox.open(shell);
+            if (shell.state.state.kind === "running") this.#holder = shell.state.state.command.trim();
+            shell.state.subscribe(state => {
+                if (!signal.aborted) this.#holder = state.kind === "running" ? state.command.trim() : undefined;
+            });
+            shell.events.listen(event => {
+                if (signal.aborted) return;
+                this.#line.clear();
+                if (event.kind === "commandStarted") this.#remark = undefined;
+                if (event.kind === "commandEnded") this.#remark = remarkOn(event, !this.#toldFolder);
+                this.#toldFolder ||= this.#remark?.kind === "folder";
+            });
+            shell.resize(screen.size.columns, screen.size.rows);
+            this.#phase = "open";
+            void this.#queue.type(shell, signal);
+            await pump(shell.output, screen, signal);
+            const code = await shell.exit;
+            if (signal.aborted) return;
+            screen.write(
+                `${TIDY}\r\n\x1b[2mThe shell has exited${code === 0 ? "" : ` with status ${code}`}. Press Enter for a new one.\x1b[0m\r\n`,
+            );
+        } catch (thrown) {
+            if (signal.aborted || isAbort(thrown)) return;
+            this.#screen?.write(
+                `${TIDY}\r\n\x1b[2m${this.#shell ? "The connection to the shell has broken" : "No shell could be opened"}: ${messageOf(thrown)} Press Enter for a new shell.\x1b[0m\r\n`,
+            );
+        }
+        this.#shell = undefined;
+        this.#outbox.close();
+        this.#phase = "ended";
+    }
+
+    #open(screen: TerminalScreen, signal: AbortSignal): Promise<TerminalShell> {
+        return this.parts.sandbox.openShell({ terminal: this.number, ...screen.size, signal });
+    }
+
+    /** Shows what was kept, and goes on with its shell if the machine has it. */
+    async #resume(screen: TerminalScreen, signal: AbortSignal): Promise<TerminalShell | undefined> {
+        const recalled = this.#recalled;
+        if (!recalled) return undefined;
+        screen.write(recalled.screen);
+        if (!recalled.shell) {
+            if (recalled.screen !== "") screen.write(newShell("ended"));
+            return undefined;
+        }
+        this.#outbox.expect();
+        const options = { terminal: this.number, ...screen.size, signal };
+        const shell = await this.parts.sandbox.resumeShell(options, recalled.shell);
+        if (!shell) screen.write(newShell("lost"));
+        else if (shell.state.state.kind === "prompt") {
+            if (recalled.emptyPrompt) this.#outbox.sendFirst(SET_ASIDE);
+            else this.#line.resume();
+        }
+        return shell;
+    }
+
+    /** Types a command and Enter as soon as there is a prompt. */
+    async run(text: string, options: { interrupt?: boolean } = {}): Promise<void> {
+        this.#queue.add({ text, interrupt: options.interrupt ?? false });
+        if (this.#phase === "ended") this.restart("ended");
+        else if (this.#shell) await this.#queue.type(this.#shell, this.#end.signal);
+    }
+
+    /** Takes the focus now, or as soon as there is a screen. */
+    focus(): void {
+        if (this.#screen) this.#screen.focus();
+        else this.#wantsFocus = true;
+    }
+
+    /** True once, after a call of `focus` that came before the screen. */
+    takeFocusWish(): boolean {
+        const wished = this.#wantsFocus;
+        this.#wantsFocus = false;
+        return wished;
+    }
+
+    forgetQueue(): void {
+        this.#queue.take();
+    }
+
+    /** Types the queue into the running program, which may be a shell in a container. */
+    typeNow(): void {
+        for (const text of this.#queue.take()) this.#type(entered(text));
+    }
+
+    /** Leaves the shell or other program whose prompt holds the terminal. */
+    leave(): void {
+        this.#type(LEAVE);
+    }
+
+    /** The commands that wait here, for another terminal. */
+    takeQueue(): readonly string[] {
+        return this.#queue.take();
+    }
+
+    /** Interrupts the running program, so that the queue can continue. */
+    interrupt(): void {
+        this.#type(INTERRUPT);
+    }
+
+    /** A new shell in the same tab. What the screen shows stays, unless the machine is new too. */
+    restart(why: NewShell): void {
+        this.#end.abort();
+        this.#end = new AbortController();
+        this.#shell?.close();
+        this.#shell = undefined;
+        this.#outbox.close();
+        this.#recalled = undefined;
+        this.#holder = undefined;
+        this.#remark = undefined;
+        this.#line.clear();
+        this.#phase = "waiting";
+        if (why === "machine") this.#screen?.reset();
+        else this.#screen?.write(newShell(why));
+        void this.start();
+    }
+
+    close(): void {
+        this.#end.abort();
+        this.#outbox.close();
+        this.#shell?.close();
+        this.#screen?.dispose();
+    }
+
+    async #makeScreen(): Promise<TerminalScreen> {
+        if (this.#screen) return this.#screen;
+        const { settings, onLink, onCopy, makeScreen = makeXtermScreen } = this.parts;
+        this.#screen = await makeScreen({
+            dark: settings.dark,
+            screenReader: settings.screenReader,
+            fontSize: settings.codeSize,
+            label: `Terminal ${this.number}`, // the screen outlasts the lesson and its hosts
+            wayOut: WAY_OUT,
+            onData: data => this.#typed(data),
+            onResize: (columns, rows) => this.#shell?.resize(columns, rows),
+            onLink,
+            onCopy,
+            onFound: found => (this.#found = found),
+        });
+        return this.#screen;
+    }
+
+    #typed(data: string): void {
+        if (this.control) {
+            this.control = false;
+            data = withControl(data);
+        }
+        if (this.#phase === "ended" && data === "\r") return this.restart("ended");
+        void this.parts.sandbox.giveWay();
+        this.#line.take(data);
+        this.#outbox.send(data);
+    }
+
+    /** Types for the student, who may have scrolled up: xterm.js goes to the end only for keys of theirs. */
+    #type(data: string): void {
+        this.#screen?.toEnd();
+        this.#outbox.send(data);
+    }
+}

@@ -1,0 +1,87 @@
+import { hostsOf } from "../../../course/format/cluster/cluster";
+import { TerminalTab, type RecalledTerminal, type TerminalMemory, type TerminalParts } from "./terminal-tab.svelte";
+
+/** The tabs. There is always at least one. */
+export class Terminals {
+    #tabs = $state.raw<readonly TerminalTab[]>([]);
+    #active = $state.raw<TerminalTab>();
+
+    constructor(private readonly parts: TerminalParts) {}
+
+    get tabs(): readonly TerminalTab[] {
+        return this.#tabs;
+    }
+
+    get active(): TerminalTab | undefined {
+        return this.#active;
+    }
+
+    get #hosts(): number {
+        return hostsOf(this.parts.cluster()).length;
+    }
+
+    /** Opens the first terminal that is not open yet, counting from `from`. */
+    open(from = 1): TerminalTab {
+        let number = from;
+        while (this.#tabs.some(tab => tab.number === number)) number++;
+        const tab = new TerminalTab(number, this.parts);
+        this.#tabs = [...this.#tabs, tab].sort((one, other) => one.number - other.number);
+        this.#active = tab;
+        void tab.start();
+        return tab;
+    }
+
+    /** To be kept with the machine. */
+    get memory(): TerminalMemory[] {
+        return this.#tabs.map(tab => tab.memory(tab === this.#active));
+    }
+
+    /** Puts the tabs of a kept machine in the place of those that are there. */
+    recall(kept: readonly RecalledTerminal[]): void {
+        for (const tab of this.#tabs) tab.close();
+        this.#tabs = kept.map(one => new TerminalTab(one.number, this.parts, one));
+        this.#active = this.#tabs[kept.findIndex(({ active }) => active)] ?? this.#tabs[0];
+        for (const tab of this.#tabs) void tab.start();
+        if (this.#tabs.length === 0) this.open();
+    }
+
+    choose(tab: TerminalTab): void {
+        this.#active = tab;
+    }
+
+    close(tab: TerminalTab): void {
+        const at = this.#tabs.indexOf(tab);
+        this.#tabs = this.#tabs.filter(other => other !== tab);
+        tab.close();
+        if (this.#tabs.length === 0) this.open();
+        else if (this.#active === tab) this.#active = this.#tabs[Math.max(0, at - 1)];
+    }
+
+    /**
+     * Types a command in terminal `number`, and opens it if it does not exist. Default: the active one; with hosts the
+     * first, since the command must not depend on which tab the student has looked at last.
+     */
+    async run(text: string, options: { terminal?: number; interrupt?: boolean } = {}): Promise<void> {
+        const number = options.terminal ?? (this.#hosts > 0 ? 1 : this.#active?.number);
+        const tab = this.#tabs.find(other => other.number === number) ?? this.open(number);
+        this.#active = tab;
+        await tab.run(text, options);
+    }
+
+    /** Runs what waits in a terminal in one that is free, and opens that if there is none. Not for a host's terminal. */
+    async moveQueue(from: TerminalTab): Promise<void> {
+        const queued = from.takeQueue();
+        const free = this.#tabs.find(
+            tab => tab !== from && !tab.host && tab.phase === "open" && tab.holder === undefined,
+        );
+        const to = free ?? this.open(this.#hosts + 1);
+        this.#active = to;
+        to.focus();
+        for (const text of queued) await to.run(text);
+    }
+
+    /** Call it after the machine was restarted. */
+    restartAll(): void {
+        for (const tab of this.#tabs) tab.restart("machine");
+    }
+}

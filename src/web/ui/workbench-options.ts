@@ -1,0 +1,46 @@
+/** What the interface is made of, and the lessons that its menu lists. */
+import type { Readable } from "../../shared/state/store";
+import type { CourseIndex } from "../../course/format/packaging/packed-course";
+import type { AuthorNews } from "./author/news";
+import type { Notices } from "./common/notices.svelte";
+import type { Settings } from "./common/settings.svelte";
+import type { KeptMachines } from "./checkpoints/checkpoints";
+import type { OpenLesson } from "./open-lesson";
+import type { Sandbox } from "./sandbox";
+import type { LessonSearch } from "./search/lesson-search.svelte";
+import type { CourseList } from "./course-pages/course-list";
+import type { MakeScreen, RecalledTerminal } from "./terminal/terminal-tab.svelte";
+
+export interface WorkbenchOptions {
+    /** Shows problems from the very start, before there is a workbench. */
+    notices?: Notices;
+    /** The lesson to begin with. */
+    lesson: OpenLesson;
+    course: CourseMenu;
+    sandbox: Sandbox;
+    settings: Settings;
+    /** Opens another lesson, or a step. */
+    navigate(lesson: string, step?: string): void;
+    /** Address of a picture of a lesson, by the lesson's id and the picture's path as the prose writes it. */
+    picture?: (lesson: string, path: string) => string | undefined;
+    /** The pages outside the lessons, and how to go there: to the list of courses, or to the course of the open lesson. */
+    startPage?: { list: CourseList; search: LessonSearch; open(page: "start" | "course"): void };
+    /** Left out where nothing of a machine can be kept. */
+    kept?: KeptMachines;
+    /** Terminals of the kept machine that the page continues. */
+    terminals?: readonly RecalledTerminal[] | undefined;
+    /** Only in an author's preview. */
+    author?: Readable<AuthorNews> | undefined;
+    /** How a terminal gets its screen; xterm.js when left out. */
+    makeScreen?: MakeScreen;
+}
+
+/** All lessons, for the menu. */
+export interface CourseMenu {
+    /** undefined until it has been loaded. */
+    readonly index: Readable<CourseIndex | undefined>;
+    /** Ids of lessons that the student has finished before. */
+    readonly finished: Readable<ReadonlySet<string>>;
+    /** Call it when the menu is opened. Rejects with a DrydockError. */
+    load(): Promise<unknown>;
+}

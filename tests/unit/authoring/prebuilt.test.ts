@@ -1,0 +1,168 @@
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { packsOfLesson } from "../../../src/authoring/lesson-packs";
+import { preparedName } from "../../../src/authoring/prebuilt/name";
+import { linkPrebuilt, prepareLessons } from "../../../src/authoring/prebuilt/prebuild-lessons";
+import type { BuiltImage } from "../../../src/image/store/current-image";
+import { silentReporter } from "../../../src/image/builder/stage-runner/reporter";
+import type { Lesson } from "../../../src/course/format/lesson";
+import { parseCourse } from "../../../src/course/format/parse/parse";
+import { playgroundOf } from "../../../src/course/format/playground";
+import { course, kinds } from "../course/format/fixture";
+import { writeIn } from "../web/offline/tiny-image";
+import { manifest } from "../machine/v86/fake-manifest";
+
+let folder: string;
+beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), "drydock-prepared-test-"));
+    vi.stubEnv("DRYDOCK_CACHE", folder);
+});
+afterEach(async () => {
+    vi.unstubAllEnvs();
+    await rm(folder, { recursive: true, force: true });
+});
+
+const small = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
+const lesson = (id: string, command: string, more: Partial<Lesson> = {}): Lesson => ({
+    ...small,
+    id,
+    ahead: true,
+    prepare: { run: [command], files: [], hidden: false },
+    requires: { ...small.requires, images: ["labstore:1"] },
+    ...more,
+});
+const shop = lesson("distributed/shop", "docker compose up -d");
+
+/** `packs`: the content id of each. */
+function image(id: string, packs: Record<string, string> = { labstore: "1" }, snapshot = "a"): BuiltImage {
+    const plain = manifest();
+    writeIn(join(folder, "images", id), plain.internet.hub.path, '{"format":1,"repositories":[],"blobs":{}}');
+    return {
+        id,
+        folder: join(folder, "images", id),
+        manifest: {
+            ...plain,
+            snapshot: { ...plain.snapshot, raw: { bytes: 1, sha256: snapshot.repeat(64) } },
+            packs: Object.entries({ core: "1", ...packs }).map(([name, id]) => ({ name, id, bytes: 1 })),
+        },
+    };
+}
+
+/** What was made and said when these lessons' checkpoints were asked for. */
+async function prepare(lessons: readonly Lesson[], built = image("first"), fails?: string) {
+    const made: string[] = [];
+    const said: string[] = [];
+    await prepareLessons(built, lessons, {
+        report: { ...silentReporter, note: text => void said.push(text) },
+        signal: new AbortController().signal,
+        atOnce: 2,
+        make: async ({ id }) => {
+            if (id === fails) throw new Error("no such image");
+            made.push(id);
+            return new Blob([id]);
+        },
+    });
+    return { made, said: said.join("\n") };
+}
+
+const checkpointIn = ({ folder }: BuiltImage) => readFile(join(folder, `prepared/${preparedName(shop)}.point`), "utf8");
+
+test("a state is made once, under a name that the page knows", async () => {
+    const { ahead: _, ...plain } = lesson("images/plain", "true");
+    expect((await prepare([shop, plain])).made).toEqual(["distributed/shop"]);
+    expect(await checkpointIn(image("first"))).toBe("distributed/shop");
+    expect((await prepare([shop, plain])).made).toEqual([]);
+});
+
+test("its name changes with all that goes into it, and with nothing else", () => {
+    const name = preparedName(shop);
+    const others = [
+        lesson(shop.id, "docker compose up -d --wait"),
+        { ...shop, version: 2 },
+        { ...shop, start: { "compose.yaml": { file: { contents: "services: {}" } } } },
+        { ...shop, requires: { ...shop.requires, standIns: true } },
+    ].map(preparedName);
+    expect(new Set([name, ...others]).size).toBe(5);
+    expect(preparedName({ ...shop, title: "Another", steps: [], introduction: "New" })).toBe(name);
+});
+
+test("a lesson whose scene fails goes without, and the others have theirs", async () => {
+    const { made, said } = await prepare([lesson("a/broken", "false"), shop], image("first"), "a/broken");
+    expect(made).toEqual(["distributed/shop"]);
+    expect(said).toContain("no such image");
+    expect(await readdir(join(image("first").folder, "prepared"))).toEqual([`${preparedName(shop)}.point`]);
+});
+
+test("a checkpoint joins an image with a further pack, but none with another base or another version of its own pack", async () => {
+    await prepare([shop]);
+    const larger = image("larger", { labstore: "1", postgres: "1" });
+    expect(await linkPrebuilt(larger, [shop])).toEqual([]);
+    expect(await checkpointIn(larger)).toBe("distributed/shop");
+    expect(await linkPrebuilt(image("rebuilt", { labstore: "1" }, "b"), [shop])).toEqual([shop]);
+    expect(await linkPrebuilt(image("edited", { labstore: "2" }), [shop])).toEqual([shop]);
+});
+
+test("another version of a lesson does not replace the checkpoint of the first", async () => {
+    await prepare([shop]);
+    await prepare([{ ...shop, version: 2 }]);
+    expect(await linkPrebuilt(image("second"), [shop, { ...shop, version: 2 }])).toEqual([]);
+});
+
+test("a lesson whose pack is not built says which", async () => {
+    const { made, said } = await prepare([shop], image("core", {}));
+    expect(made).toEqual([]);
+    expect(said).toContain("image build labstore");
+});
+
+test("a lesson needs the packs of its images, and of the package managers that it runs", () => {
+    const requires = { ...small.requires, images: ["busybox:1.37", "docker.io/library/redis:8", "wordpress"] };
+    expect(packsOfLesson(lesson("a/b", "true\napt-get -y install jq", { requires }))).toEqual([
+        "alpine-like",
+        "redis",
+        "php",
+        "wordpress",
+        "apt",
+    ]);
+});
+
+test("an interrupted set-up ends", async () => {
+    const stop = new AbortController();
+    const make = vi.fn(() => {
+        stop.abort(new Error("interrupted"));
+        return Promise.reject(new Error("the machine was stopped"));
+    });
+    const preparing = prepareLessons(image("first"), [shop, lesson("a/b", "true"), lesson("a/c", "true")], {
+        report: silentReporter,
+        signal: stop.signal,
+        atOnce: 2,
+        make,
+    });
+    await expect(preparing).rejects.toThrow("interrupted");
+});
+
+test("a cluster is rehearsed after its checkpoint is made, and keeps that if the rehearsal fails", async () => {
+    const swarm = playgroundOf("playground/swarm")!;
+    const built = image("first");
+    const name = preparedName(swarm)!;
+    const said: string[] = [];
+    const make = vi.fn(async () => new Blob(["state"]));
+    const report = { ...silentReporter, note: (text: string) => void said.push(text) };
+    const preparing = { report, signal: new AbortController().signal, atOnce: 1, make };
+
+    await prepareLessons(built, [swarm], { ...preparing, rehearse: () => Promise.reject(new Error("too busy")) });
+    expect(await readdir(join(built.folder, "prepared"))).toEqual([`${name}.point`]);
+    expect(said.join()).toMatch(/no precompiled code.*too busy/);
+    expect(await linkPrebuilt(built, [swarm])).toEqual([swarm]);
+
+    await prepareLessons(built, [swarm], {
+        ...preparing,
+        rehearse: async ({ image: from, path }, { out }) =>
+            writeFile(join(out, "index.json"), `code of ${await readFile(join(from, path), "utf8")}`),
+    });
+    expect(make).toHaveBeenCalledOnce();
+    const next = image("next");
+    expect(await linkPrebuilt(next, [swarm])).toEqual([]);
+    expect(await readFile(join(next.folder, `prepared/${name}.code/index.json`), "utf8")).toBe("code of state");
+});

@@ -1,0 +1,10 @@
+import type { Step } from "../../../../src/course/format/lesson";
+
+/** The step as a lesson with a withheld solution has it. */
+export const unsolved = ({ wrong: _wrong, accepts: _accepts, observe, ...step }: Step): Step => ({
+    ...step,
+    solve: [],
+    ...(observe && {
+        observe: observe.map(({ id, proves }) => ({ id, proves, prints: ["..."], first: [], lacks: [], within: 0 })),
+    }),
+});

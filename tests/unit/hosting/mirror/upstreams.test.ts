@@ -1,0 +1,94 @@
+/** From the command line and the host's configuration to the upstreams. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, expect, test, vi } from "vitest";
+import { mirrorSettings } from "../../../../src/cli/mirror";
+import { hostClients, mirrorOfCentral, type HostClients } from "../../../../src/hosting/mirror/host-clients";
+import { KINDS, type Upstream } from "../../../../src/hosting/mirror/upstream";
+import { chooseUpstreams } from "../../../../src/hosting/mirror/upstreams";
+import { npmFiles, scratch, startMirror, startUpstream } from "./upstream";
+
+afterEach(() => void vi.unstubAllEnvs());
+
+const absent = Object.fromEntries(
+    KINDS.map(kind => [kind, (): Promise<Upstream> => Promise.reject(new Error("not installed"))]),
+) as HostClients;
+
+test("npm's registry and scopes are the host's, and its token is never sent", async () => {
+    const upstream = await startUpstream(npmFiles("left", { "1.0.0": "one" }));
+    const file = join(scratch(), "npmrc");
+    const token = `${upstream.url.slice("http:".length)}:_authToken=secret`;
+    writeFileSync(file, `registry=${upstream.url}\n@ours:registry=${upstream.url}ours/\n${token}\n`);
+    for (const name of Object.keys(process.env)) if (/^npm_config_/i.test(name)) vi.stubEnv(name, undefined);
+    vi.stubEnv("npm_config_userconfig", file);
+    const { upstreams } = await chooseUpstreams({ from: {}, allow: [] }, { ...absent, npm: hostClients.npm });
+    expect(upstreams).toEqual({ npm: { url: upstream.url, private: ["@ours"], origins: [] } });
+    expect(await (await startMirror(upstreams)).read("npm/left/1.0.0.tgz")).toBe("one");
+    expect(JSON.stringify(upstream.asked)).not.toMatch(/secret|authorization/);
+});
+
+test("Go's first proxy, its checksum database and its private modules are the host's", async () => {
+    vi.stubEnv("GOPROXY", "https://one.example|https://two.example,direct");
+    vi.stubEnv("GOSUMDB", "sums.example+key https://one.example/sums");
+    for (const name of ["GOPRIVATE", "GONOPROXY", "GONOSUMDB"]) vi.stubEnv(name, `${name}.example,b.example`);
+    expect(await hostClients.go()).toEqual({
+        url: "https://one.example",
+        checksums: { name: "sums.example", url: "https://one.example/sums/" },
+        private: ["GOPRIVATE", "GONOPROXY", "GONOSUMDB"].flatMap(name => [`${name}.example`, "b.example"]),
+    });
+});
+
+test.each([
+    [["*", "central"], "1"],
+    [["other", "a, external:*"], "1"],
+    [["*,!central", "other"], undefined],
+])("of Maven's mirrors for %j, Central's is %s", (mirrors, url) => {
+    const entries = mirrors.map((of, at) => `<mirror><mirrorOf>${of}</mirrorOf><url> ${at} </url></mirror>`);
+    const comment = "<!-- <mirror><mirrorOf>central</mirrorOf><url>sample</url></mirror> -->";
+    expect(mirrorOfCentral(`<settings><mirrors>${comment}${entries.join("")}</mirrors></settings>`)).toBe(url);
+});
+
+test("an upstream that is configured with a login is left out, and the login is not printed", async () => {
+    const { upstreams, lines } = await chooseUpstreams(
+        { from: {}, allow: [] },
+        {
+            ...absent,
+            pypi: async () => ({ url: "https://me:secret@index.example/simple" }),
+            maven: async () => ({ url: "https://repo.example/?key=secret" }),
+            go: async () => ({ url: "direct" }),
+        },
+    );
+    expect(upstreams).toEqual({});
+    expect(lines[1]).toBe(
+        "pypi    off: the configured address has credentials or a query. Name an upstream with --mirror-from pypi=URL",
+    );
+    expect(lines.join()).not.toContain("secret");
+});
+
+test("the command line replaces an address, and private names stay private", async () => {
+    const configured = async () => ({ url: "https://a.example", origins: ["https://b.example"], private: ["@ours"] });
+    const settings = mirrorSettings("serve", {
+        mirror: true,
+        "mirror-from": ["npm=https://c.example/npm", "pypi=off", "maven=https://d.example"],
+        "mirror-allow": ["https://e.example"],
+    })!;
+    const { upstreams } = await chooseUpstreams(settings, { ...absent, npm: configured, pypi: configured });
+    expect(upstreams).toEqual({
+        npm: { url: "https://c.example/npm/", origins: ["https://e.example"], private: ["@ours"] },
+        maven: { url: "https://d.example/", origins: ["https://e.example"] },
+    });
+    expect(mirrorSettings("serve", {})).toBeUndefined();
+});
+
+test.each([
+    [{ mirror: false, "mirror-size": "5" }, "--mirror-size needs --mirror"],
+    [{ "mirror-size": "0" }, "whole number of MB"],
+    [{ "mirror-size": "2GB" }, "whole number of MB"],
+    [{ "mirror-from": ["cargo=https://a.example"] }, "the kinds are npm, pypi"],
+    [{ "mirror-from": ["npm=a.example"] }, "is not an http or https URL"],
+    [{ "mirror-from": ["npm=https://me:pw@a.example"] }, "has credentials"],
+    [{ "mirror-allow": ["*"] }, "a scheme and a host"],
+    [{ "mirror-allow": ["https://a.example/path"] }, "a scheme and a host"],
+])("%j is refused", (values, words) => {
+    expect(() => mirrorSettings("serve", { mirror: true, ...values })).toThrow(words);
+});

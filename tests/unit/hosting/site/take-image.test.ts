@@ -1,0 +1,295 @@
+import {
+    existsSync,
+    mkdirSync,
+    mkdtempSync,
+    readdirSync,
+    readFileSync,
+    rmSync,
+    statSync,
+    symlinkSync,
+    writeFileSync,
+} from "node:fs";
+import { createServer, type RequestListener, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { LARGEST_FILE, partPath, pointerTo } from "../../../../src/shared/bytes/split-file";
+import { canAddPacks } from "../../../../src/cli/build/builder";
+import { fixedImage } from "../../../../src/cli/build/fixed-image";
+import { ensurePacks, setUp } from "../../../../src/cli/set-up";
+import { currentImage } from "../../../../src/image/store/current-image";
+import { fingerprintOf } from "../../../../src/shared/node/file-hash";
+import { storedImages } from "../../../../src/image/store/stored-images";
+import { startServer } from "../../../../src/hosting/server/server";
+import type { SiteFile } from "../../../../src/hosting/site/site-file";
+import { openSource } from "../../../../src/hosting/site/take/source";
+import { takeImage } from "../../../../src/hosting/site/take/take-image";
+import type { ImageFile, ImageManifest } from "../../../../src/machine/image/image";
+import { KNOWN_EMULATOR } from "../../../../src/machine/image/known-emulator";
+import { manifest as anyManifest } from "../../machine/v86/fake-manifest";
+
+const [FIRST, SECOND] = ["a".repeat(20), "b".repeat(20)];
+const PACKAGE = "internet/debian/pool/g++_1~2 #3%.deb";
+const HALVES = ["the first half, ", "the second half"].map(text => Buffer.from(text));
+const SECOND_HALF = partPath("vm/snapshot.zst", fingerprintOf(HALVES[1]!));
+
+Object.assign(KNOWN_EMULATOR, {
+    module: fingerprintOf(Buffer.from("module")).sha256,
+    wasm: fingerprintOf(Buffer.from("wasm")).sha256,
+});
+
+let top: string;
+let server: Server | undefined;
+
+beforeEach(() => {
+    top = mkdtempSync(join(tmpdir(), "drydock-take-"));
+    vi.stubEnv("DRYDOCK_CACHE", join(top, "cache"));
+});
+
+afterEach(() => {
+    server?.closeAllConnections();
+    server?.close();
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+    rmSync(top, { recursive: true });
+});
+
+interface Changes {
+    manifest?: (manifest: ImageManifest) => void;
+    list?: (site: SiteFile) => void;
+}
+
+/** A site whose snapshot is stored in two parts. Returns its folder. */
+function publish(id: string, changes: Changes = {}): string {
+    const folder = mkdtempSync(join(top, "site-"));
+    const files: SiteFile["files"] = {};
+    const put = (path: string, content: Uint8Array): void => {
+        mkdirSync(dirname(join(folder, path)), { recursive: true });
+        writeFileSync(join(folder, path), content);
+        files[path] = fingerprintOf(content);
+    };
+    const file = (path: string, text = path): ImageFile => {
+        put(`vm/${path}`, Buffer.from(text));
+        return { path, ...fingerprintOf(Buffer.from(text)) };
+    };
+    const whole = fingerprintOf(Buffer.concat(HALVES));
+    const parts = HALVES.map(half => partPath("vm/snapshot.zst", fingerprintOf(half)));
+    parts.forEach((path, index) => put(path, HALVES[index]!));
+    put("vm/snapshot.zst", pointerTo({ ...whole, parts: HALVES.map(fingerprintOf) }));
+    files["vm/snapshot.zst"]!.parts = parts;
+    const usual = anyManifest();
+    const index = file("internet/index.json");
+    const manifest: ImageManifest = {
+        ...usual,
+        id,
+        emulator: { version: "1", module: file("module"), wasm: file("wasm") },
+        bios: file("bios"),
+        vgaBios: file("vga"),
+        kernel: file("kernel", `the kernel of ${id}`),
+        disk: { ...usual.disk, table: file("table", "t".repeat(8 * 16)) },
+        snapshot: { ...usual.snapshot, file: { path: "snapshot.zst", ...whole } },
+        internet: { python: index, debian: index, node: index, go: index, hub: index },
+        packs: [{ name: "core", id: "1", bytes: 1 }],
+    };
+    changes.manifest?.(manifest);
+    file(PACKAGE);
+    file("bases/old.json");
+    file("image.json", JSON.stringify(manifest));
+    put("index.html", Buffer.from("the page"));
+    const site = { format: 1, id: "1", version: "1", image: id, packs: [], courses: [], files, earlier: {} };
+    changes.list?.(site as SiteFile);
+    writeFileSync(join(folder, "site.json"), JSON.stringify(site));
+    return folder;
+}
+
+const take = (named: string, silence?: number) =>
+    takeImage(openSource(named, silence), { signal: new AbortController().signal, report: { note: () => undefined } });
+
+/** Serves `folder` below /course/. `first` may answer a request instead, and says so. */
+async function host(folder: string, first?: (...both: Parameters<RequestListener>) => unknown) {
+    const asked: string[] = [];
+    server = createServer((request, response) => {
+        const path = decodeURIComponent(request.url!).replace(/^\/course\//, "");
+        asked.push(path);
+        if (first?.(request, response)) return;
+        if (existsSync(join(folder, path))) response.end(readFileSync(join(folder, path)));
+        else response.writeHead(404).end();
+    });
+    await new Promise<void>(resolve => server!.listen(0, "127.0.0.1", resolve));
+    return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/course`, asked };
+}
+
+test.each(["", "/", "/index.html#/images/flask", "a folder"])("takes the image alone, joined, from %j", async end => {
+    const site = publish(FIRST);
+    const { image } = await take(end === "a folder" ? site : (await host(site)).url + end);
+    expect(await currentImage()).toMatchObject({ id: FIRST, folder: image.folder });
+    expect(readFileSync(join(image.folder, "snapshot.zst"), "utf8")).toBe("the first half, the second half");
+    expect(readFileSync(join(image.folder, PACKAGE), "utf8")).toBe(PACKAGE);
+    for (const path of ["bases", "index.html", "snapshot.zst.parts", SECOND_HALF.slice(3)])
+        expect(existsSync(join(image.folder, path)), path).toBe(false);
+});
+
+test("takes the image of Drydock's own server, whose large files are whole", async () => {
+    const { image } = await take(publish(FIRST));
+    writeFileSync(join(image.folder, "large"), Buffer.alloc(LARGEST_FILE + 1));
+    const dist = mkdtempSync(join(top, "dist-"));
+    const running = await startServer({ port: 0, host: "127.0.0.1", dist, image: image.folder });
+    vi.stubEnv("DRYDOCK_CACHE", join(top, "another cache"));
+    const taken = await take(running.url).finally(() => running.close());
+    expect(statSync(join(taken.image.folder, "large")).size).toBe(LARGEST_FILE + 1);
+});
+
+test("resumes after a failure, within a split file too", async () => {
+    let isBroken = true;
+    const { url, asked } = await host(
+        publish(FIRST),
+        (request, response) => isBroken && request.url!.endsWith(SECOND_HALF) && response.writeHead(503).end(),
+    );
+    await expect(take(url)).rejects.toThrow(`${SECOND_HALF} from ${url}/: status 503`);
+    expect(await storedImages()).toEqual([]);
+    const staged = readdirSync(join(top, `cache/images/${FIRST}.download.part`)).filter(name => name !== "image.json");
+    expect(staged).toContain("module");
+    [isBroken, asked.length] = [false, 0];
+    await take(url);
+    expect(asked.filter(path => staged.includes(path.slice("vm/".length)))).toEqual([]);
+    expect(asked.filter(path => path.startsWith("vm/part-"))).toEqual([SECOND_HALF]);
+});
+
+test("asks again for a file whose response stalls", async () => {
+    let stalls = 1;
+    const { url } = await host(
+        publish(FIRST),
+        (request, response) => request.url!.endsWith("/kernel") && stalls-- > 0 && (response.write("the"), true),
+    );
+    expect((await take(url, 2_000)).image.id).toBe(FIRST);
+});
+
+test.each([
+    ["se@cret", "se%40cret"],
+    ["100%sure", "100%sure"],
+])("sends the address's password %s, and does not store it", async (password, typed) => {
+    const { url } = await host(
+        publish(FIRST),
+        (request, response) =>
+            request.headers.authorization !== `Basic ${btoa(`ada:${password}`)}` && response.writeHead(401).end(),
+    );
+    const { image } = await take(url.replace("//", `//ada:${typed}@`));
+    expect(JSON.parse(readFileSync(join(image.folder, ".origin.json"), "utf8"))).toEqual({
+        format: 1,
+        site: `${url}/`,
+    });
+});
+
+test.each(["se/cret", "se#cret", "se?c@ret"])("does not show the password %s of a malformed address", password => {
+    expect(() => openSource(`https://ada:${password}@site.test/docker/`)).toThrow(
+        /^https:\/\/site\.test\/docker\/ is not an address\.$/,
+    );
+});
+
+test("fetches only what no image in the cache has, and repairs an image that is there", async () => {
+    await take(publish(FIRST));
+    const { url, asked } = await host(publish(SECOND));
+    const { image } = await take(url);
+    expect(new Set(asked)).toEqual(new Set(["site.json", "vm/image.json", "vm/kernel", "vm/snapshot.zst"]));
+    writeFileSync(join(image.folder, "kernel"), "rotten");
+    await take(url);
+    expect(readFileSync(join(image.folder, "kernel"), "utf8")).toBe(`the kernel of ${SECOND}`);
+});
+
+describe("refuses, by name, and leaves the current image alone:", () => {
+    async function refuses(site: string, code: string, named: string): Promise<void> {
+        const failure = (await take(site).catch((thrown: unknown) => thrown)) as Error;
+        expect(failure).toMatchObject({ code });
+        expect(failure.message).toContain(named);
+        expect((await currentImage()).id).toBe(FIRST);
+        expect((await storedImages()).map(({ id }) => id)).toEqual([FIRST]);
+    }
+
+    beforeEach(() => take(publish(FIRST)).then(() => undefined));
+
+    test.each([
+        ["changed", `the kernel of ${"c".repeat(20)}`],
+        ["short", "the"],
+        ["long", "the kernel".repeat(100)],
+    ])("a %s file", async (_kind, content) => {
+        const site = publish(SECOND);
+        writeFileSync(join(site, "vm/kernel"), content);
+        await refuses(site, "image.file-damaged", "vm/kernel");
+    });
+
+    test("a missing file", async () => {
+        const site = publish(SECOND);
+        rmSync(join(site, "vm/kernel"));
+        await refuses(site, "image.file-missing", "vm/kernel");
+    });
+
+    test("a file that the manifest needs and the list lacks", () =>
+        refuses(publish(SECOND, { list: site => delete site.files["vm/bios"] }), "image.site-unusable", "vm/bios"));
+
+    test("a file that only the bare base needs and the list lacks", () => {
+        const addBareBase = (manifest: ImageManifest) =>
+            void (manifest.bareBase = { ...manifest, bios: { ...manifest.bios, path: "bare-bios" } });
+        return refuses(publish(SECOND, { manifest: addBareBase }), "image.site-unusable", "vm/bare-bios");
+    });
+
+    test.each(["vm/../../out", "vm/a\\..\\..\\out", "vm/C:out", "/vm/out"])("the path %s", path =>
+        refuses(
+            publish(SECOND, { list: site => (site.files[path] = site.files["vm/bios"]!) }),
+            "image.site-unusable",
+            JSON.stringify(path).slice(1, -1),
+        ),
+    );
+
+    test("a link out of the folder", async () => {
+        const site = publish(SECOND);
+        writeFileSync(join(top, "outside"), `the kernel of ${SECOND}`);
+        rmSync(join(site, "vm/kernel"));
+        symlinkSync(join(top, "outside"), join(site, "vm/kernel"));
+        await refuses(site, "image.unsafe-path", "vm/kernel");
+    });
+
+    test("an id that is a path", () => refuses(publish("../out"), "image.site-unusable", "../out"));
+
+    test("another image under an id of the cache", () =>
+        refuses(publish(FIRST, { manifest: one => (one.commandLine = "other") }), "image.site-unusable", FIRST));
+
+    test("an unknown emulator", () =>
+        refuses(publish(SECOND, { manifest: one => (one.emulator.module = one.bios) }), "image.other-version", top));
+
+    test("a newer site", () =>
+        refuses(publish(SECOND, { list: site => Object.assign(site, { format: 2 }) }), "site.newer", "format 2"));
+
+    test("a folder that is no site", () => refuses(top, "image.file-missing", "site.json"));
+});
+
+test("a damaged part is named", async () => {
+    const site = publish(FIRST);
+    writeFileSync(join(site, SECOND_HALF), "the SECOND half");
+    await expect(take(site)).rejects.toThrow(SECOND_HALF);
+});
+
+test("nothing is built for a taken image, and a missing pack is named", async () => {
+    const site = publish(FIRST);
+    const { image } = await take(site);
+    expect((await fixedImage())?.id).toBe(FIRST);
+    expect(await canAddPacks(image)).toBe(false);
+    await ensurePacks(["core"]);
+    await expect(ensurePacks(["core", "redis"])).rejects.toMatchObject({
+        code: "pack.missing",
+        message: `The VM image from ${site} lacks the pack redis.`,
+    });
+});
+
+test.each([
+    ["win32", "x64"],
+    ["darwin", "x64"],
+    ["linux", "arm64"],
+] as const)("on %s with %s, the advice is to take an image", async (platform, arch) => {
+    vi.spyOn(process, "arch", "get").mockReturnValue(arch);
+    vi.spyOn(process, "platform", "get").mockReturnValue(platform);
+    await expect(setUp({ image: true })).rejects.toMatchObject({
+        code: "image.needs-linux",
+        advice: expect.stringContaining("image use FOLDER|URL") as string,
+    });
+});

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import { packLessons } from "../../../../src/authoring/pack-lessons";
+import { INDEX_PATH, lessonPath, picturePath, SEARCH_PATH } from "../../../../src/course/format/lesson-address";
+import { readIndex, readPacked } from "../../../../src/course/format/packaging/packed-course";
+import { readSearchTexts } from "../../../../src/course/format/search-texts";
+import { removeLessons } from "../../../../src/hosting/site/without-lessons";
+
+test("lessons that a site leaves out are gone from its files, its index, its search and their neighbours", async () => {
+    const { files } = await packLessons();
+    const read = (path: string): unknown => JSON.parse(files.get(path) as string);
+    const parts = () => readIndex(read(INDEX_PATH)).parts.map(({ lessons }) => lessons.map(({ id }) => id));
+    const before = parts();
+    const [first, second, third] = before[0] as [string, string, string];
+    const gone = [second, ...before.at(-1)!];
+    files.set(picturePath(second, "a.svg"), "<svg/>");
+
+    await removeLessons(files, gone);
+
+    expect(parts()).toEqual([before[0]!.filter(id => id !== second), ...before.slice(1, -1)]);
+    expect([lessonPath(second), picturePath(second, "a.svg")].filter(path => files.has(path))).toEqual([]);
+    expect([...new Set(readSearchTexts(read(SEARCH_PATH)).map(({ lesson }) => lesson))]).toEqual(parts().flat());
+    const packed = (id: string) => readPacked(read(lessonPath(id)));
+    expect([packed(first).next?.id, packed(third).previous?.id]).toEqual([third, first]);
+    expect(packed(parts().flat().at(-1)!).next).toBeUndefined();
+});

@@ -1,0 +1,48 @@
+/** What rebuilds the project's own stages. */
+import { expect, test } from "vitest";
+import { readPins, type Pins } from "../../../../src/image/builder/pins/pins";
+import { planImage } from "../../../../src/image/builder/plan";
+import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
+import { stageFiles } from "../../../../src/image/builder/stage-runner/stage-code";
+
+const pins = await readPins();
+
+async function keysWith(change: (lock: Pins["lock"]) => unknown = () => undefined) {
+    const own = structuredClone(pins);
+    change(own.lock);
+    const plan = await planImage({ report: silentReporter, signal: new AbortController().signal }, own);
+    const stages = new Set([(await plan.base([])).rehearsal, ...[...plan.packs.values()].map(({ stage }) => stage)]);
+    for (const { needs } of stages) for (const need of needs) stages.add(need);
+    return Object.fromEntries([...stages].map(({ name, key }) => [name, key]));
+}
+
+const before = await keysWith();
+
+test("the lock's date rebuilds nothing", async () => {
+    expect(await keysWith(lock => (lock.date = "2031-02-03"))).toEqual(before);
+});
+
+test("a pin of one image rebuilds that image's pack alone", async () => {
+    const after = await keysWith(lock => (lock.debian.images.caddy!.caddy += "+b9"));
+    expect(Object.keys(after).filter(name => after[name] !== before[name])).toEqual([
+        "pack-caddy",
+        "images-caddy",
+        "hub-caddy",
+    ]);
+});
+
+test("the CA is the one that releases made, because their bases trust no other", () => {
+    expect(before.trust).toBe("146372e5c9b5094c5091");
+});
+
+test.each([
+    ["kernel", "src/image/builder/stages/kernel-source.ts", true],
+    ["emulator", "src/machine/v86/image/patch-emulator.ts", true],
+    ["container-image", "src/image/builder/formats/oci-folder.ts", true],
+    ["container-image", "src/image/builder/stages/container-images.ts", false],
+    ["container-image", "src/image/builder/stages/kubernetes.ts", false],
+    ["kernel", "src/image/builder/stage-runner/reporter.ts", false],
+    ["snapshot", "src/machine/agent/connect.ts", false],
+])("the code of the stage %s includes %s: %s", (stage, file, included) => {
+    expect(stageFiles([`src/image/builder/stages/${stage}.ts`]).has(file)).toBe(included);
+});

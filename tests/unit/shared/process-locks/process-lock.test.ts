@@ -1,0 +1,16 @@
+import { randomUUID } from "node:crypto";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { isLocked, tryLock } from "../../../../src/shared/process-locks/process-lock";
+
+test.each([process.platform, "freebsd" as const])("on %s, a lock has one holder until it is closed", async platform => {
+    const spy = vi.spyOn(process, "platform", "get").mockReturnValue(platform);
+    onTestFinished(() => spy.mockRestore());
+    const name = randomUUID();
+    for (const _ of ["first", "again"]) {
+        const held = (await Promise.all([tryLock(name), tryLock(name)])).filter(one => one !== undefined);
+        expect(held).toHaveLength(1);
+        expect([await isLocked(name), await isLocked(`${name}-other`)]).toEqual([true, false]);
+        held[0]!.close();
+        expect(await isLocked(name)).toBe(false);
+    }
+});

@@ -1,0 +1,421 @@
+// @vitest-environment happy-dom
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { lastPoint, readNote, writeNote } from "../../../../../src/web/app/checkpoints/last-checkpoint";
+import { InputHold } from "../../../../../src/web/app/checkpoints/input-hold";
+import { MachineKeeper } from "../../../../../src/web/app/checkpoints/checkpoint-saver";
+import { newLife } from "../../../../../src/web/app/session/machine-life";
+import { recalled, recallLesson } from "../../../../../src/web/app/checkpoints/restore-lesson";
+import { readPageMemory } from "../../../../../src/web/app/checkpoints/page-memory";
+import { deferred } from "../../../../../src/shared/async/deferred";
+import { DrydockError } from "../../../../../src/shared/errors";
+import { Signal, Store } from "../../../../../src/shared/state/store";
+import { createEngine } from "../../../../../src/course/runner/lesson-runner";
+import type { Lesson } from "../../../../../src/course/format/lesson";
+import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
+import type { SandboxState } from "../../../../../src/web/ui/sandbox";
+import type { KeptPoint, PointLabel } from "../../../../../src/machine/checkpoints";
+import type { Machine } from "../../../../../src/machine/machine";
+import { createWorkspace } from "../../../../../src/course/workspace/create-workspace";
+import { makeLesson, makeStep, passes } from "../../ui/fakes";
+import { FakePoints } from "../../../machine/v86/fake-checkpoints";
+
+const lesson = makeLesson([makeStep("write"), makeStep("build"), makeStep("run")], { "app.py": "first" });
+const full = new DrydockError("point.no-room", "There is no room.", "Remove something.");
+
+async function make(points = new FakePoints(), from?: KeptPoint) {
+    const storage = createMemoryStorage();
+    const engine = await createEngine({ lesson, progress: storage.progress, check: passes });
+    const workspace = await createWorkspace({ lesson: lesson.id, start: lesson.start, store: storage.workspace });
+    const life = newLife();
+    const states = new Store<SandboxState>({ kind: "starting", stage: "agent", loaded: 0, total: 0 });
+    const session = {
+        state: { kind: "ready", docker: true, fallback: undefined } as SandboxState,
+        subscribe: (listener: (state: SandboxState) => void) => states.subscribe(listener),
+        worked: new Signal<{ command: string; running: boolean }>(),
+        typed: new Signal<{ running: boolean }>(),
+        renewed: new Signal<void>(),
+        inputHold: new InputHold(),
+        refuses: undefined as DrydockError | undefined,
+        busy: async () => false,
+        async keep(label: PointLabel, page: (of: typeof life) => string) {
+            if (session.refuses) throw session.refuses;
+            return points.add(label, page(life));
+        },
+    };
+    const loaded: (string | undefined)[][] = [];
+    const load = vi.fn(async (...place: (string | undefined)[]) => void loaded.push(place));
+    const problems: string[] = [];
+    let present = { engine, workspace };
+    const keeper = new MachineKeeper({
+        session,
+        points: async () => points,
+        present: () => present,
+        terminals: () => [{ number: 1, active: true, screen: "$ " }],
+        from,
+        goneBases: async () => new Set(["older"]),
+        load,
+        onProblem: ({ code }) => void problems.push(code),
+    });
+    keeper.follow({ engine, workspace });
+    const stop = keeper.start();
+    const labels = async () => (await points.list()).map(({ reason, step, name }) => name ?? `${reason} ${step}`);
+    /** Changes to another lesson, in a fresh machine. */
+    async function enter(more: Partial<Lesson>) {
+        const next = await createEngine({ lesson: { ...lesson, ...more }, progress: storage.progress, check: passes });
+        present = { engine: next, workspace };
+        keeper.follow(present);
+        session.renewed.emit();
+        await keeper.idle();
+    }
+    return { keeper, engine, workspace, points, session, states, load, loaded, problems, labels, life, stop, enter };
+}
+
+let stops: (() => void)[] = [];
+const opened = async (...args: Parameters<typeof make>) => {
+    const made = await make(...args);
+    stops.push(made.stop);
+    return made;
+};
+beforeEach(() => localStorage.clear());
+afterEach(() => {
+    for (const stop of stops) stop();
+    stops = [];
+});
+
+const leaves = () => {
+    const event = new Event("beforeunload", { cancelable: true });
+    dispatchEvent(event);
+    return !event.defaultPrevented;
+};
+
+describe("the keeper of machines", () => {
+    test("keeps the machine at the start of each step, with everything that the page needs", async () => {
+        const { engine, labels, points, life, workspace } = await opened();
+        await engine.check("write");
+        await expect.poll(labels).toEqual(["step build"]);
+        await engine.check("build");
+        await engine.check("run");
+        await expect.poll(labels).toEqual(["latest run", "step run", "step build"]);
+        const [, , first] = await points.list();
+        expect(readPageMemory(await points.page(first!.id))).toMatchObject({
+            key: life.key,
+            engine: { progress: { passed: { write: { attempts: 1 } } } },
+            files: workspace.contents(),
+            terminals: [{ number: 1, screen: "$ " }],
+        });
+    });
+
+    test("asks before the page is left until a passed step's work is written", async () => {
+        const { engine, session, points, labels } = await opened();
+        const written = deferred<void>();
+        const keep = vi.spyOn(session, "keep").mockImplementationOnce(async label => {
+            await written.promise;
+            return points.add(label, "");
+        });
+        session.worked.emit({ command: "docker run -d nginx", running: false });
+        await engine.check("write");
+        await expect.poll(() => keep.mock.calls).toHaveLength(1);
+        expect(leaves()).toBe(false);
+        written.resolve();
+        await expect.poll(labels).toEqual(["step build"]);
+        await expect.poll(leaves).toBe(true);
+    });
+
+    test("input is held until the start of a step is kept", async () => {
+        const { keeper, engine, session, labels } = await opened();
+        const earlier = deferred<void>();
+        const keep = vi.spyOn(session, "keep").mockImplementationOnce(async () => {
+            await earlier.promise;
+            throw full;
+        });
+        const named = keeper.keep("mine").catch(() => undefined);
+        await expect.poll(() => keep.mock.calls).toHaveLength(1);
+        expect(session.inputHold.state).toBe(false);
+        await engine.check("write");
+        expect(session.inputHold.state).toBe(true);
+        earlier.resolve();
+        await named;
+        await expect.poll(labels).toEqual(["step build"]);
+        expect(session.inputHold.state).toBe(false);
+        session.refuses = full;
+        await engine.check("build");
+        await expect.poll(() => session.inputHold.state).toBe(false);
+    });
+
+    test.each([
+        ["is saved as the start of a step, however long input has to be held", false, ["step build"]],
+        ["is not saved as the start of a step once the student has skipped it", true, []],
+    ])("a late checkpoint %s", async (_name, skips, saved) => {
+        const { keeper, engine, session, labels, problems } = await opened();
+        vi.useFakeTimers();
+        try {
+            const earlier = deferred<never>();
+            vi.spyOn(session, "keep").mockReturnValueOnce(earlier.promise);
+            const named = keeper.keep("mine").catch(() => undefined);
+            await engine.check("write");
+            await vi.advanceTimersByTimeAsync(600_000);
+            expect(session.inputHold.state).toBe(true);
+            if (skips) session.inputHold.skip();
+            expect(session.inputHold.state).toBe(!skips);
+            earlier.reject(full);
+            await named;
+            await keeper.idle();
+            expect((await labels()).filter(label => label.startsWith("step"))).toEqual(saved);
+            expect(session.inputHold.state).toBe(false);
+            expect(problems).toEqual([]);
+        } finally {
+            vi.useRealTimers();
+        }
+    });
+
+    test("asks before work is lost that is not kept yet; a command that only looks is none", async () => {
+        const { keeper, session } = await opened();
+        session.typed.emit({ running: false });
+        session.worked.emit({ command: "docker ps", running: true });
+        session.worked.emit({ command: "docker ps", running: false });
+        expect(leaves()).toBe(true);
+        session.worked.emit({ command: "docker run -d web", running: false });
+        expect(leaves()).toBe(false);
+        await keeper.idle();
+        expect(leaves()).toBe(true);
+        expect(keeper.state.state).toMatchObject({ kind: "resting", at: expect.any(Number) });
+    });
+
+    test("typing in nano is saved every few minutes, and once more after the last key", async () => {
+        const { session } = await opened();
+        const keep = vi.spyOn(session, "keep");
+        vi.useFakeTimers();
+        try {
+            session.worked.emit({ command: "nano notes.txt", running: true });
+            await vi.advanceTimersByTimeAsync(60_000);
+            expect(keep).toHaveBeenCalledTimes(1);
+            for (let second = 0; second < 400; second += 2) {
+                session.typed.emit({ running: true });
+                await vi.advanceTimersByTimeAsync(2_000);
+            }
+            expect(keep).toHaveBeenCalledTimes(3);
+            expect(leaves()).toBe(false);
+            await vi.advanceTimersByTimeAsync(60_000);
+            expect(keep).toHaveBeenCalledTimes(4);
+            expect(leaves()).toBe(true);
+        } finally {
+            vi.useRealTimers();
+        }
+    });
+
+    test("a refusal is told once, stays visible, and leaves the earlier points", async () => {
+        const { keeper, session, problems, labels } = await opened();
+        await keeper.keep("mine");
+        session.refuses = full;
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await keeper.idle();
+        await keeper.idle();
+        expect(problems).toEqual(["point.no-room"]);
+        expect(keeper.state.state).toMatchObject({ kind: "failed", error: full, at: expect.any(Number) });
+        expect(leaves()).toBe(false);
+        expect(await labels()).toEqual(["mine"]);
+        await expect(keeper.keep("another")).rejects.toBe(full);
+    });
+
+    test("a machine that ends while it is kept leaves no work to the next one", async () => {
+        const { keeper, session } = await opened();
+        const stopped = deferred<never>();
+        const keep = vi.spyOn(session, "keep").mockReturnValue(stopped.promise);
+        session.worked.emit({ command: "docker run -d web", running: false });
+        const idle = keeper.idle();
+        await expect.poll(() => keep.mock.calls).toHaveLength(1);
+        session.renewed.emit();
+        stopped.reject(new DrydockError("vm.stopped", "", ""));
+        await idle;
+        expect(leaves()).toBe(true);
+    });
+
+    test("a page that could not be loaded anew stays as it was", async () => {
+        const { keeper, session, points, load } = await opened();
+        load.mockRejectedValue(full);
+        session.worked.emit({ command: "docker run -d web", running: false });
+        const other = points.add({ lesson: "a/b", step: "x", reason: "latest" });
+        await expect(keeper.goBack(other.id)).rejects.toBe(full);
+        expect(readNote("a/b")).toBeUndefined();
+        expect(leaves()).toBe(false);
+        await keeper.keep("mine");
+        const note = readNote(lesson.id);
+        await expect(keeper.goBack((await points.list())[0]!.id)).rejects.toBe(full);
+        expect(readNote(lesson.id)).toEqual(note);
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await expect(keeper.goOn()).rejects.toBe(full);
+        expect(leaves()).toBe(false);
+    });
+
+    test("after a crash there is nothing left to ask for", async () => {
+        const { session } = await opened();
+        session.worked.emit({ command: "docker run -d web", running: false });
+        session.state = { kind: "failed", error: full };
+        expect(leaves()).toBe(true);
+    });
+
+    test("says what has changed since", async () => {
+        const { keeper, engine, workspace, points } = await opened();
+        await keeper.keep("mine");
+        const { id } = (await points.list())[0]!;
+        await engine.check("write");
+        await workspace.write("app.py", "second");
+        expect(await keeper.difference(id)).toEqual({ steps: ["Title of write"], files: ["app.py"] });
+        await workspace.remove("app.py");
+        expect(await keeper.difference(id)).toMatchObject({ files: ["app.py"] });
+        const other = points.add({ lesson: "a/b", step: "x", reason: "latest" });
+        expect(await keeper.difference(other.id)).toBeUndefined();
+    });
+
+    test("going back loads the page anew, without a question; a fresh machine is not forgotten either", async () => {
+        const { keeper, session, points, loaded } = await opened();
+        await keeper.keep("mine");
+        const { id } = (await points.list())[0]!;
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await keeper.goBack(id);
+        expect(loaded).toEqual([[lesson.id, "write"]]);
+        expect(leaves()).toBe(true);
+        expect(readNote(lesson.id)).toEqual({ from: id, before: [id], back: true });
+        session.renewed.emit();
+        await keeper.idle();
+        expect(readNote(lesson.id)).toEqual({ before: [id] });
+        expect(keeper.state.state).toEqual({ kind: "resting", at: undefined });
+    });
+
+    test("another lesson's fresh machine leaves a cluster's checkpoint in use; the cluster's own restart does not", async () => {
+        const { keeper, session, points, enter } = await opened();
+        const resumes = async (id: string) => (await lastPoint(id, async () => points))?.name;
+        await keeper.keep("plain");
+        await enter({ id: "a/swarm", cluster: { hosts: 3 } });
+        expect(await resumes(lesson.id)).toBeUndefined();
+        await keeper.keep("first");
+        session.renewed.emit();
+        await keeper.idle();
+        expect(await resumes("a/swarm")).toBeUndefined();
+        await keeper.keep("second");
+        await enter({ id: "a/pods", cluster: { kubernetes: true } });
+        expect(await resumes("a/swarm")).toBe("second");
+    });
+
+    test("going to another lesson's checkpoint saves this machine first", async () => {
+        const { keeper, session, loaded, labels } = await opened();
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await keeper.goTo("a/swarm", "scale");
+        expect([await labels(), loaded]).toEqual([["latest write"], [["a/swarm", "scale"]]]);
+    });
+
+    test("keeps the machine again when the browser has removed all points", async () => {
+        const { keeper, points, labels } = await opened();
+        await keeper.keep("mine");
+        await points.remove((await points.list())[0]!.id);
+        localStorage.clear();
+        keeper.keepAgain();
+        expect(keeper.state.state).toEqual({ kind: "resting", at: undefined });
+        expect(leaves()).toBe(false);
+        await keeper.idle();
+        expect(await labels()).toEqual(["latest write"]);
+        expect(readNote(lesson.id)).toEqual({ before: [] });
+    });
+
+    test.each([
+        ["restored is replaced by", undefined, ["latest write"]],
+        ["not restored outlasts", "point.other-image", ["latest write", "Could not be restored"]],
+    ])("a checkpoint that was %s the next one", async (_, code, expected) => {
+        const points = new FakePoints();
+        const from = points.add({ lesson: lesson.id, step: "write", reason: "latest" });
+        const { keeper, session, states, labels } = await opened(points, from);
+        const fallback = code === undefined ? undefined : new DrydockError(code, "", "");
+        states.set({ kind: "ready", docker: true, fallback });
+        session.worked.emit({ command: "docker run -d web", running: false });
+        await keeper.idle();
+        expect(await labels()).toEqual(expected);
+    });
+
+    test("a checkpoint that is set aside is reported until the lesson has a later one", async () => {
+        const points = new FakePoints();
+        points.unreadable = [{ id: "later", why: "newer", bytes: 1 }];
+        writeNote(lesson.id, { before: [] });
+        const first = await opened(points);
+        await first.keeper.keep("mine");
+        expect(first.problems).toEqual(["point.newer"]);
+        const second = await opened(points);
+        await second.keeper.keep("mine");
+        expect(second.problems).toEqual([]);
+    });
+
+    test("a machine whose base is gone is marked", async () => {
+        const { keeper, points } = await opened();
+        points.add({ lesson: lesson.id, step: "write", reason: "named" }, "", { image: "older" });
+        points.add({ lesson: lesson.id, step: "write", reason: "latest" });
+        expect((await keeper.list()).map(({ older }) => older)).toEqual([false, true]);
+    });
+});
+
+describe("a lesson that comes back with its machine", () => {
+    const kept = async () => {
+        const made = await opened();
+        await made.engine.check("write");
+        made.engine.commandEnded({ command: "make", code: 0, at: 1, terminal: 1 });
+        await made.keeper.keep("mine");
+        const { id } = (await made.points.list())[0]!;
+        const page = await made.points.page(id);
+        await made.engine.check("build");
+        await made.workspace.write("app.py", "later");
+        return {
+            ...made,
+            memory: readPageMemory(page)!,
+            passed: () => Object.keys(made.engine.memory.progress.passed),
+        };
+    };
+    const running = { kind: "running", from: "point" } as const;
+    const other = new DrydockError("point.other-image", "", "");
+
+    test("after a reload: what was done since stays", async () => {
+        const { engine, workspace, memory, passed } = await kept();
+        engine.recall({ commands: [] });
+        await recallLesson({ engine, workspace }, memory, running, false);
+        expect(passed()).toEqual(["write", "build"]);
+        expect(engine.memory.commands).toHaveLength(1);
+    });
+
+    test("going back: progress of that moment, and the present files can be brought back", async () => {
+        const { engine, workspace, memory, passed } = await kept();
+        await recallLesson({ engine, workspace }, memory, running, true);
+        expect(passed()).toEqual(["write"]);
+        expect(workspace.canUndo.state).toBe(true);
+    });
+
+    test("going back to a machine of an earlier image: files and progress", async () => {
+        const { engine, workspace, memory, passed } = await kept();
+        const machine = { kind: "running", from: "snapshot", fallback: other } as const;
+        await recallLesson({ engine, workspace }, memory, machine, true);
+        expect(passed()).toEqual(["write"]);
+        expect(new TextDecoder().decode(await workspace.read("app.py"))).toBe("first");
+    });
+
+    test("what was done while the point was being written is lost with the rest", async () => {
+        const { keeper, engine, workspace, points } = await opened();
+        const clock = vi.spyOn(Date, "now").mockReturnValue(5_000);
+        await keeper.keep("mine");
+        const point = { ...(await points.list())[0]!, at: 9_000 };
+        clock.mockReturnValue(20_000);
+        const machine = { state: running } as Machine;
+        const starting = { machine, started: Promise.resolve(), point };
+        const memory = readPageMemory(await points.page(point.id));
+        const { life } = recalled(starting, { engine, workspace }, memory, () => undefined);
+        clock.mockRestore();
+        expect(life!.gaps).toEqual([{ from: 5_000, to: 20_000 }]);
+    });
+
+    test("a damaged point changes nothing", async () => {
+        const { engine, workspace, memory, passed } = await kept();
+        const machine = {
+            kind: "running",
+            from: "snapshot",
+            fallback: new DrydockError("point.damaged", "", ""),
+        } as const;
+        await recallLesson({ engine, workspace }, memory, machine, true);
+        expect(passed()).toEqual(["write", "build"]);
+        expect(new TextDecoder().decode(await workspace.read("app.py"))).toBe("later");
+    });
+});

@@ -1,0 +1,154 @@
+// @vitest-environment happy-dom
+import { render, screen, waitFor } from "@testing-library/svelte";
+import { describe, expect, test } from "vitest";
+import { DrydockError } from "../../../../../src/shared/errors";
+import { Store } from "../../../../../src/shared/state/store";
+import FailurePanel from "../../../../../src/web/ui/status/FailurePanel.svelte";
+import type {
+    Difference,
+    KeepState,
+    KeptMachine,
+    KeptMachines,
+} from "../../../../../src/web/ui/checkpoints/checkpoints";
+import KeptDialog from "../../../../../src/web/ui/checkpoints/CheckpointsDialog.svelte";
+import { backWords } from "../../../../../src/web/ui/checkpoints/checkpoints-view.svelte";
+import QuestionDialog from "../../../../../src/web/ui/common/QuestionDialog.svelte";
+import type { SetAsidePoint } from "../../../../../src/machine/checkpoints";
+import { expectAccessible } from "../accessible";
+import Bench from "../Bench.svelte";
+import { makeLesson, makeStep, makeWorkbench } from "../fakes";
+
+const machine: KeptMachine = {
+    id: "1",
+    lesson: "images/flask",
+    step: "build",
+    reason: "step",
+    at: Date.now(),
+    image: "image",
+    bytes: 11_300_000,
+    older: false,
+};
+
+class FakeKept implements KeptMachines {
+    readonly state = new Store<KeepState>({ kind: "resting", at: 1 });
+    machines: KeptMachine[] = [machine];
+    unreadable: SetAsidePoint[] = [];
+    refuses: DrydockError | undefined;
+    readonly done: string[] = [];
+
+    list = async () => this.machines;
+    setAside = async () => this.unreadable;
+    async keep(name: string): Promise<void> {
+        if (this.refuses) throw this.refuses;
+        this.done.push(`keep ${name}`);
+        this.machines = [{ ...machine, id: name, name, reason: "named" }, ...this.machines];
+    }
+    difference = async (): Promise<Difference> => ({ steps: ["Run it"], files: ["app.py"] });
+    goBack = async (id: string) => void this.done.push(`go back to ${id}`);
+    async goOn(): Promise<void> {
+        if (this.refuses) throw this.refuses;
+        this.done.push("go on");
+    }
+    name = async (id: string, name: string) => void this.done.push(`name ${id} ${name}`);
+    async remove(id: string): Promise<void> {
+        this.machines = this.machines.filter(one => one.id !== id);
+        this.unreadable = this.unreadable.filter(one => one.id !== id);
+    }
+    export = async () => new Blob();
+    import = async () => machine;
+    space = async () => ({ machines: 25_000_000, site: { used: 310_000_000, free: 4_000_000_000 } });
+}
+
+async function opened() {
+    const kept = new FakeKept();
+    const made = await makeWorkbench(makeLesson([makeStep("write"), makeStep("build")]), { kept });
+    render(Bench, { workbench: made.workbench, show: KeptDialog });
+    render(Bench, { workbench: made.workbench, show: QuestionDialog });
+    await made.workbench.kept!.open();
+    await screen.findByRole("dialog", { name: "Checkpoints" });
+    return { ...made, kept };
+}
+const press = async (name: string | RegExp) => (await screen.findByRole("button", { name })).click();
+
+describe("kept machines", () => {
+    test("are listed with step, time and size, and the storage they take", async () => {
+        await opened();
+        expect(screen.getByRole("listitem").textContent).toContain("Start of step 2: Title of build");
+        expect(screen.getByRole("listitem").textContent).toContain("11.3 MB");
+        expect(screen.getByRole("status").textContent?.replace(/\s+/g, " ").trim()).toBe(
+            "Checkpoints take 25.0 MB of the 310.0 MB that this site stores. 4.0 GB are free.",
+        );
+        await expectAccessible(screen.getByRole("dialog"));
+    });
+
+    test("can be made under a name, and removed", async () => {
+        await opened();
+        const field = screen.getByRole<HTMLInputElement>("textbox", { name: "Name" });
+        field.value = "mine ";
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+        await waitFor(() =>
+            expect(screen.getByRole<HTMLButtonElement>("button", { name: "Save checkpoint" }).disabled).toBe(false),
+        );
+        await press("Save checkpoint");
+        await press("Remove mine");
+        await waitFor(() => expect(screen.getAllByRole("listitem")).toHaveLength(1));
+    });
+
+    test("that are set aside are listed with the reason, and can only be removed", async () => {
+        const { kept, workbench } = await opened();
+        kept.machines = [];
+        kept.unreadable = [{ id: "2", why: "newer", bytes: 2_000_000 }];
+        await workbench.kept!.open();
+        await screen.findByText("Saved by a newer version of Drydock");
+        expect(screen.getByRole("listitem").textContent).toContain("2.0 MB · set aside");
+        expect(screen.queryByRole("button", { name: /^Go back/ })).toBeNull();
+        await press("Remove Saved by a newer version of Drydock");
+        await waitFor(() => expect(screen.queryByRole("listitem")).toBeNull());
+    });
+
+    test("going back says what would be lost, and keeps the present machine first", async () => {
+        const { kept } = await opened();
+        await press("Go back to Start of step 2: Title of build");
+        const question = await screen.findByRole("alertdialog");
+        expect(question.textContent).toContain('without the step "Run it", your changes to app.py and containers');
+        await expectAccessible(question);
+        await press("Go back");
+        await waitFor(() => expect(kept.done).toEqual(["keep Before going back", "go back to 1"]));
+    });
+
+    test("if there is no room to keep the present one, the student decides", async () => {
+        const { kept } = await opened();
+        kept.refuses = new DrydockError("point.no-room", "There is no room.", "Remove something.");
+        await press("Go back to Start of step 2: Title of build");
+        await press("Go back");
+        expect((await screen.findByText(/The current state could not be saved/)).textContent).toContain(
+            "There is no room.",
+        );
+        await press("Stay here");
+        expect(kept.done).toEqual([]);
+    });
+
+    test("after a crash the lesson can go on in the machine that was kept last", async () => {
+        const kept = new FakeKept();
+        const { workbench } = await makeWorkbench(makeLesson([makeStep("write")]), {
+            kept,
+            state: { kind: "failed", error: new DrydockError("vm.worker-died", "It has stopped.", "Restart it.") },
+        });
+        render(Bench, { workbench, show: FailurePanel });
+        await press("Restore last checkpoint");
+        expect(kept.done).toEqual(["go on"]);
+        kept.refuses = new DrydockError("storage.full", "The storage is full.", "Free space.");
+        await press("Restore last checkpoint");
+        await waitFor(() => expect(workbench.notices.list.map(({ text }) => text)).toEqual(["The storage is full."]));
+        expect(screen.getByRole("button", { name: "Start a fresh machine" })).toBeDefined();
+        await expectAccessible(document.body);
+    });
+
+    test("the question fits what is known", () => {
+        expect(backWords({ older: true }, undefined)).toContain("Its files and progress can be used");
+        expect(backWords({ older: false }, undefined)).toContain("another lesson");
+        expect(backWords({ older: false }, { steps: [], files: ["a", "b", "c", "d"] })).toContain(
+            "without your changes to 4 files and containers and images made since.",
+        );
+    });
+});
