@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeEach, expect, test } from "vitest";
 import { openTarget, type OpenTarget } from "../../src/authoring/solve/solve-target";
 import { plainText } from "../../src/shared/text/plain-text";
-import { playgroundOf } from "../../src/course/format/playground";
+import { playgroundOf } from "../../src/course/format/playground/playground";
 import { freezeTab, SHORT_FREEZE, stopProcess } from "./frozen-tab";
 
 export const PATIENCE = { timeout: 500_000, interval: 3_000 };

@@ -7,7 +7,7 @@ import { currentImage } from "../../src/image/store/current-image";
 import { CORE, packNamed, withNeeds } from "../../src/image/builder/packs/list";
 import { builtPacks } from "../../src/image/builder/pipeline";
 import { BUILD_SECONDS, packSeconds, stageSeconds } from "../../src/image/builder/progress/build-times";
-import { CLUSTERS, kindOf } from "../../src/course/format/cluster/registry";
+import { CLUSTERS, kindOf } from "../../src/course/format/cluster-setup/registry";
 import { preparedPath } from "../../src/machine/machine";
 import type { BuildCosts } from "./selection/budget";
 

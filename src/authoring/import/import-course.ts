@@ -1,7 +1,7 @@
 /** Imports a course of another format: converts, chooses images, and says what its author must know. */
 import { basename, posix } from "node:path";
 import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
-import { lintedKinds } from "../../course/checks/authors/remarks";
+import { lintedKinds } from "../../course/checks/reference/remarks";
 import type { FileContent } from "../../course/format/file-tree";
 import { lintCourse, type BundledImage } from "../lint/lint";
 import { draftFiles, type LessonDraft } from "./draft";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { FROZEN_LOCK } from "../../shared/domain/frozen-paths";
 import { shortHash } from "../../image/fingerprint/module";
 import { BARE_BASE_IMAGES } from "../../image/builder/packs/bare-images";
-import { definitionOf } from "../../course/format/cluster/cluster";
+import { definitionOf } from "../../course/format/cluster-setup/cluster";
 import type { Lesson } from "../../course/format/lesson";
 import { indexesUsedBy } from "../../course/format/requirements/uses-packages";
 import type { ChosenLesson } from "../solve/solve-choice";
@@ -17,7 +17,7 @@ import { inputOfRef } from "./used";
 const SOLVER = "src/authoring/solve/solve-lesson.ts";
 
 /** The registry leads to every check kind, and these to every cluster's setup. A lesson holds its own, expanded. */
-const OF_ALL_LESSONS = /^src\/course\/(checks\/registry\.ts|format\/(playground\.ts|cluster\/kinds\/.*))$/;
+const OF_ALL_LESSONS = /^src\/course\/(checks\/registry\.ts|format\/(playground\/.*|cluster-setup\/kinds\/.*))$/;
 
 /** Without the VM image's. */
 export function lessonInputs(

@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
-import { setupOf } from "../../course/format/cluster/cluster";
-import { kindOf } from "../../course/format/cluster/registry";
-import { sharesCheckpoint } from "../../course/format/cluster/on-cluster";
+import { setupOf } from "../../course/format/cluster-setup/cluster";
+import { kindOf } from "../../course/format/cluster-setup/registry";
+import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import type { Lesson } from "../../course/format/lesson";
-import { playground } from "../../course/format/playground";
+import { playground } from "../../course/format/playground/playground";
 import { solvedPart } from "../passes/solved-part";
 
 /** Raise it when the same scene gives another state, or one in another form: page and builder then look for new files. */

@@ -1,5 +1,5 @@
 /** What an author must know about a lesson as it is on disk now. */
-import { lintedKinds } from "../../course/checks/authors/remarks";
+import { lintedKinds } from "../../course/checks/reference/remarks";
 import type { AuthorState } from "../../course/runner/author";
 import { courseOf } from "../../course/format/lesson-address";
 import { inCourse, type CourseFolder } from "../course-folder";

@@ -1,5 +1,5 @@
 /** Reads a progress record without the lesson itself: its course may not be here. */
-import { readProgress } from "../../course/runner/progress";
+import { readProgress } from "../../course/runner/progress/progress";
 import type { VersionProgress } from "../../shared/storage/stores";
 
 /** No lesson has this version, so `readProgress` lists all of a record's versions as earlier ones, with all their steps. */

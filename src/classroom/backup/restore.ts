@@ -1,6 +1,6 @@
 /** Merges a backup into what the browser holds. It only adds, so a restore that was cut off can be repeated. */
 import { asDrydockError, DrydockError } from "../../shared/errors";
-import { lastPassed, mergeProgress, recordOf, versionsOf } from "../../course/runner/merge-progress";
+import { lastPassed, mergeProgress, recordOf, versionsOf } from "../../course/runner/progress/merge-progress";
 import { SavedRecordings } from "../hand-in/recorder/saved-recordings";
 import type { Storage } from "../../shared/storage/memory";
 import { isLessonId, type Backup, type Files, type LessonBackup } from "./backup-file";

@@ -1,5 +1,5 @@
 /** A student's points in a lesson, from their results and the instructor's copy of that lesson. */
-import { readProgress } from "../../course/runner/progress";
+import { readProgress } from "../../course/runner/progress/progress";
 import type { HelpUsed } from "../../course/runner/scoring/help";
 import { scoreOf, sumPoints, type ScoredLesson } from "../../course/runner/scoring/score";
 import type { StoredProgress } from "../../shared/storage/stores";

@@ -1,7 +1,7 @@
 /** Restores what the LMS knows into the browser's progress, and reports each change. */
 import { asDrydockError, type DrydockError } from "../../shared/errors";
 import { oneAtATime } from "../../shared/async/exclusively";
-import { readProgress } from "../../course/runner/progress";
+import { readProgress } from "../../course/runner/progress/progress";
 import type { ProgressStore } from "../../shared/storage/stores";
 import type { Report } from "./protocol";
 import { reportOf, withResults, type CountedLesson } from "./results";

@@ -1,6 +1,6 @@
 /** Between the browser's progress records and what the LMS stores. */
-import { mergeProgress } from "../../course/runner/merge-progress";
-import { noProgress, type ProgressSubject } from "../../course/runner/progress";
+import { mergeProgress } from "../../course/runner/progress/merge-progress";
+import { noProgress, type ProgressSubject } from "../../course/runner/progress/progress";
 import { hadHelp, helpUsed } from "../../course/runner/scoring/help";
 import { scoreOf, sumPoints } from "../../course/runner/scoring/score";
 import type { StepHelp, StoredProgress } from "../../shared/storage/stores";

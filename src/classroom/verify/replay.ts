@@ -5,7 +5,7 @@ import type { CommandRecord, ExpectationResult } from "../../course/checks/check
 import { beganAt, StepRecord } from "../../course/runner/attempt";
 import { LESSON_SCENE } from "../../course/runner/lesson-setups";
 import type { RecordedEvent, Recording } from "../hand-in/recording";
-import { setupOf } from "../../course/format/cluster/cluster";
+import { setupOf } from "../../course/format/cluster-setup/cluster";
 import type { Lesson, Step } from "../../course/format/lesson";
 import type { Scene } from "../../course/format/setup";
 import { readBack } from "../../course/format/packaging/written-content";

@@ -9,7 +9,7 @@ import { CORE, packs } from "../../image/builder/packs/list";
 import { coreProgress } from "../../image/builder/progress/core-steps";
 import { runningStages, stageSecondsLeft } from "../../image/builder/progress/running-stages";
 import { stageWords } from "../../image/builder/stage-runner/stage-words";
-import { LARGE_KINDS, type LargeKind } from "../../course/format/cluster/registry";
+import { LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import { preparedPath } from "../../machine/machine";
 import { canAddPacks } from "./builder";
 import {

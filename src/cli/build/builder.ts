@@ -8,7 +8,7 @@ import { root } from "../../shared/node/project";
 import { isBuilt, type BuildRequest } from "../../image/builder/pipeline";
 import { imageHostPackages } from "../../image/builder/stage-runner/host-packages";
 import { createReporter, type Reporter } from "../../image/builder/stage-runner/reporter";
-import { sharesCheckpoint } from "../../course/format/cluster/on-cluster";
+import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";

@@ -3,9 +3,9 @@ import { packsOfLesson } from "../../authoring/lesson-packs";
 import type { BuiltImage } from "../../image/store/current-image";
 import { CORE, GENERAL_PACKS, withNeeds } from "../../image/builder/packs/list";
 import { BUILD_SECONDS, packSeconds } from "../../image/builder/progress/build-times";
-import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster/registry";
+import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
-import { clusterPlaygrounds } from "../../course/format/playground";
+import { clusterPlaygrounds } from "../../course/format/playground/playground";
 import { packsIn } from "./fixed-image";
 
 /** These are built only on request: together their checkpoints take hours. */

@@ -5,9 +5,9 @@ import { packsOfLesson } from "../../authoring/lesson-packs";
 import { preparedName } from "../../authoring/prebuilt/name";
 import { DrydockError } from "../../shared/errors";
 import type { BuiltImage } from "../../image/store/current-image";
-import { kindOf, LARGE_KINDS, type LargeKind } from "../../course/format/cluster/registry";
+import { kindOf, LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
-import { clusterPlaygrounds } from "../../course/format/playground";
+import { clusterPlaygrounds } from "../../course/format/playground/playground";
 import { preparedPath } from "../../machine/machine";
 import type { Builder, Building } from "./builder";
 

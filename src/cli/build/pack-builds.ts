@@ -3,7 +3,7 @@ import { aboutTime } from "../../shared/text/estimate";
 import { checkpointPack, type PackStatus } from "../../shared/domain/pack-status";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { packs } from "../../image/builder/packs/list";
-import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../course/format/cluster/registry";
+import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { ServedPacks } from "../../hosting/server/pack-routes";
 import type { BuildView } from "./build-view";
 import type { Builder } from "./builder";

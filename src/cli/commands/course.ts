@@ -5,7 +5,7 @@ import { formatProblems, lintCourse } from "../../authoring/lint/lint";
 import { PLACEHOLDER } from "../../authoring/lint/lint-placeholders";
 import { bundledImages } from "../../authoring/bundled-images";
 import { describePublication } from "../../authoring/publication";
-import { lintedKinds } from "../../course/checks/authors/remarks";
+import { lintedKinds } from "../../course/checks/reference/remarks";
 import { checkKinds } from "../../course/checks/registry";
 import { COURSE_FILE } from "../../course/format/parse/course-file";
 import { PACKAGE_ENDING, writePackage } from "../../course/format/packaging/course-package";

@@ -2,7 +2,7 @@
 import { parseArgs } from "node:util";
 import { catalogue } from "../../authoring/catalogue";
 import { isSchemaName, jsonSchemaOf, schemaNames } from "../../authoring/json-schema";
-import { checkReference } from "../../course/checks/authors/reference";
+import { checkReference } from "../../course/checks/reference/reference";
 import { suggestion } from "../../shared/text/closest";
 import { writeOutput } from "../../shared/node/caller-path";
 import { usage } from "../../shared/node/usage";

@@ -9,7 +9,7 @@ import { ImportReport } from "../../authoring/import/report";
 import { readSource } from "../../authoring/import/source";
 import { formatProblems, lintCourse } from "../../authoring/lint/lint";
 import { readLessons } from "../../authoring/read-lessons";
-import { lintedKinds } from "../../course/checks/authors/remarks";
+import { lintedKinds } from "../../course/checks/reference/remarks";
 import { callerPath } from "../../shared/node/caller-path";
 import { usage } from "../../shared/node/usage";
 import type { Command } from "../command";

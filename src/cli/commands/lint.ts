@@ -1,7 +1,7 @@
 /** `lint [lesson…]`: finds mistakes in lessons and prints file, line and what to do. */
 import { parseArgs } from "node:util";
-import { checkReference } from "../../course/checks/authors/reference";
-import { lintedKinds } from "../../course/checks/authors/remarks";
+import { checkReference } from "../../course/checks/reference/reference";
+import { lintedKinds } from "../../course/checks/reference/remarks";
 import { lessonReference } from "../../course/format/schema/field-reference";
 import type { Command } from "../command";
 import { bundledImages } from "../../authoring/bundled-images";

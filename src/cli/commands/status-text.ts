@@ -2,7 +2,7 @@
 import { aboutTime, timeLeft } from "../../shared/text/estimate";
 import { whyNoBuild } from "../../shared/node/build-host.mjs";
 import { seconds } from "../../image/builder/stage-runner/reporter";
-import { CLUSTERS, isLargeKind, type LargeKind } from "../../course/format/cluster/registry";
+import { CLUSTERS, isLargeKind, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { BuildStatus, Part } from "../build/build-status";
 import { packsSeconds } from "../build/costs";
 

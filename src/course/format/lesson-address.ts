@@ -3,7 +3,7 @@
  * everything else.
  */
 import { CLUSTER_KINDS, type ClusterKind } from "../../shared/domain/cluster-kinds";
-import type { LessonCluster } from "./cluster/cluster";
+import type { LessonCluster } from "./cluster-setup/cluster";
 
 /** What a lesson needs from its machine, if that differs from the usual machine; {} for most. */
 export interface MachineNeeds {

@@ -1,7 +1,7 @@
 /** A lesson as the parser returns it: everything is checked, and defaults are filled in. The schema is in schema.ts. */
 import type { FileSystemTree } from "@webcontainer/api";
 import type { Place } from "../../shared/domain/hosts";
-import type { LessonCluster } from "./cluster/cluster";
+import type { LessonCluster } from "./cluster-setup/cluster";
 import type { Scene } from "./setup";
 import type { CourseAbout, Scoring } from "./schema/course-schema";
 

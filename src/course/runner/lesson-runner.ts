@@ -14,7 +14,7 @@ import { checkInTime } from "./check-in-time";
 import type { ProgressStore, StoredProgress } from "../../shared/storage/stores";
 import type { CheckStep, EngineMemory, Gap, LessonState, LiveEngine, Observed, StepState } from "./runner";
 import { lessonState, waitsFor } from "./lesson-state";
-import { loadProgress, noProgress, ProgressSaver, readProgress, type LoadedProgress } from "./progress";
+import { loadProgress, noProgress, ProgressSaver, readProgress, type LoadedProgress } from "./progress/progress";
 import { lastChange, RestoredWork, stateChecks } from "./restored-work";
 import { carriedOver, helpCounts, withHelp } from "./scoring/help";
 

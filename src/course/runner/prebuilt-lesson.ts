@@ -1,5 +1,5 @@
 import { encodeText } from "../../shared/bytes/bytes";
-import { sharesCheckpoint } from "../format/cluster/on-cluster";
+import { sharesCheckpoint } from "../format/cluster-setup/on-cluster";
 import { filesOf, type FileContent } from "../format/file-tree";
 import type { Lesson } from "../format/lesson";
 import type { Workspace } from "../workspace/workspace";

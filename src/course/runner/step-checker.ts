@@ -8,7 +8,7 @@ import type { ExpectationResult, RunningCommand } from "../checks/check";
 import { runChecks, type CheckSources } from "../checks/runner/run";
 import { createDocker } from "../../machine/docker/client";
 import type { Docker, DockerEvent } from "../../machine/docker/docker";
-import { onHost } from "../../machine/guest/cluster/on-host";
+import { onHost } from "../../machine/guest/cluster-access/on-host";
 import type { Expectation } from "../format/lesson";
 import type { Tried } from "./author";
 import type { CheckStep, Observed } from "./runner";

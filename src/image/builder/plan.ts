@@ -25,12 +25,12 @@ import { guestGitStage } from "./stages/guest-git";
 import { imageDebsStage } from "./stages/image-debs";
 import { containerImageStages } from "./stages/image-stages";
 import type { Inputs } from "./stages/inputs";
-import { kernelStage } from "./stages/kernel";
+import { kernelStage } from "./stages/kernel/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
 import { pipProjects, pipStage } from "./stages/pip";
 import { agentStage, runtimeStage } from "./stages/programs";
 import { snapshotStage } from "./stages/snapshot";
-import { trustStage } from "./stages/trust";
+import { trustStage } from "./stages/certificates/trust";
 import { wheelsStage } from "./stages/wheels";
 import type { Stage, Workshop } from "./stage-runner/stage";
 

@@ -6,8 +6,8 @@ import { Rereading } from "../../shared/state/rereading";
 import { Store, type Feed } from "../../shared/state/store";
 import type { Docker, DockerEvent } from "../docker/docker";
 import type { Agent } from "../agent/agent";
-import { ClusterPorts, type ClusterShape } from "./cluster/cluster-ports";
-import type { PublishedPort } from "./cluster/published-port";
+import { ClusterPorts, type ClusterShape } from "./cluster-access/cluster-ports";
+import type { PublishedPort } from "./cluster-access/published-port";
 
 /** How often the status line updates. Each question costs the guest about a million instructions. */
 const USAGE_MILLISECONDS = 2_000;

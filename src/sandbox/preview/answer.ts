@@ -7,7 +7,7 @@ import { type Bytes, concatBytes, encodeText } from "../../shared/bytes/bytes";
 import { DrydockError, isAbort, messageOf } from "../../shared/errors";
 import { type Asker, askGuest, bodiless, decoderFor, PATIENCE } from "./ask";
 import { type Port, receiveBody, sendBody } from "./body";
-import { type OwnPage, pageParts, pages } from "./pages";
+import { type OwnPage, pageParts, pages } from "./error-pages/pages";
 import { type AnswerMessage, PROTOCOL, type RequestMessage } from "./protocol";
 import { type Here, locationFor, responseHeaders } from "./translate";
 

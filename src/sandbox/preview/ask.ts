@@ -5,7 +5,7 @@ import type { Bytes } from "../../shared/bytes/bytes";
 import type { Duplex } from "../../shared/bytes/duplex";
 import { RawRequest } from "../../shared/http";
 import type { CookieJar } from "./cookies";
-import type { Publisher } from "./port-advice";
+import type { Publisher } from "./error-pages/port-advice";
 import { type Asking, guestUrl, requestHeaders } from "./translate";
 
 /** Sends a request to a port of the guest. Rejects with "agent.refused" if nothing listens there. */

@@ -6,7 +6,7 @@ import start from "virtual:drydock-course";
 import { siteUrl } from "../../shared/browser/site";
 import { courseOf, isPlayground, lessonPath, type MachineNeeds } from "../../course/format/lesson-address";
 import { createBrowserMachine } from "../../machine/emulator/browser";
-import { parseAddress } from "../ui/address";
+import { parseAddress } from "../ui/routes/address";
 import { preparedPath, type StartFrom } from "../../machine/machine";
 import { isFramed, offerOwnTab } from "./startup/framed";
 import { lastPoint } from "./checkpoints/last-checkpoint";

@@ -10,8 +10,8 @@
     import DropZone from "./editor/transfer/DropZone.svelte";
     import Header from "./header/Header.svelte";
     import HelpDialog from "./header/HelpDialog.svelte";
-    import Keyboard from "./Keyboard.svelte";
-    import Printing from "./lesson/Printing.svelte";
+    import Keyboard from "./keyboard/Keyboard.svelte";
+    import Printing from "./print/Printing.svelte";
     import KeptDialog from "./checkpoints/CheckpointsDialog.svelte";
     import Layout from "./Layout.svelte";
     import type { AwaitedPack } from "./packs/awaited-pack";

@@ -3,7 +3,7 @@ import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { passedLines } from "../../course/runner/lost-work";
 import type { Transcript } from "../../course/runner/transcript";
 import type { SaveState } from "../../course/workspace/workspace";
-import { hostsOf } from "../../course/format/cluster/cluster";
+import { hostsOf } from "../../course/format/cluster-setup/cluster";
 import type { Step } from "../../course/format/lesson";
 import { courseOf, inCourse, isPlayground } from "../../course/format/lesson-address";
 import type { CourseIndex, LessonName } from "../../course/format/packaging/packed-course";

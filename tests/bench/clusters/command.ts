@@ -2,7 +2,7 @@
 import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { setUp } from "../../../src/cli/set-up";
 import { currentImage } from "../../../src/image/store/current-image";
-import { playgroundOf } from "../../../src/course/format/playground";
+import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { ensurePage } from "../../../src/hosting/server/page";
 import { startServer } from "../../../src/hosting/server/server";
 import { STEP_SHARE } from "../flags";

@@ -2,7 +2,7 @@
 // @prebuilt playground/cassandra
 /** The image by itself, and the ring that lessons start from. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { cassandra } from "../../../src/course/format/cluster/kinds/cassandra/roles";
+import { cassandra } from "../../../src/course/format/cluster-setup/kinds/cassandra/roles";
 import { packNamed } from "../../../src/image/builder/packs/list";
 import { playgroundId } from "../../../src/course/format/lesson-address";
 import { reports } from "../cluster-roles/reports";

@@ -2,7 +2,7 @@
 // @prebuilt playground/hdfs
 /** The image by itself, and the cluster that lessons start from. */
 import { beforeEach, describe, expect, test } from "vitest";
-import { hdfs } from "../../../src/course/format/cluster/kinds/hdfs/roles";
+import { hdfs } from "../../../src/course/format/cluster-setup/kinds/hdfs/roles";
 import { packNamed } from "../../../src/image/builder/packs/list";
 import { playgroundId } from "../../../src/course/format/lesson-address";
 import { reports } from "../cluster-roles/reports";

@@ -3,12 +3,12 @@
 /** The image by itself, and the cluster that lessons start from. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { preparedName } from "../../../src/authoring/prebuilt/name";
-import { kafka } from "../../../src/course/format/cluster/kinds/kafka/roles";
+import { kafka } from "../../../src/course/format/cluster-setup/kinds/kafka/roles";
 import { advanceClock } from "../../../src/machine/guest/clock";
 import { openHeadless } from "../../../src/image/headless/headless";
 import { packNamed } from "../../../src/image/builder/packs/list";
 import { playgroundId } from "../../../src/course/format/lesson-address";
-import { playgroundOf } from "../../../src/course/format/playground";
+import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { preparedPath } from "../../../src/machine/machine";
 import { reports } from "../cluster-roles/reports";
 import { nativeIfPossible } from "../machine";

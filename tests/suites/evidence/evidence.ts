@@ -9,7 +9,7 @@ import { followedPart, solvedPart } from "../../../src/authoring/passes/solved-p
 import { usedBy } from "../../../src/authoring/passes/used";
 import { packNamed } from "../../../src/image/builder/packs/list";
 import type { Lesson } from "../../../src/course/format/lesson";
-import { playgroundOf } from "../../../src/course/format/playground";
+import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { hasPassed, type Job, type Subject } from "../job";
 import type { Finished } from "../run-jobs";
 import type { Project } from "../selection/project";

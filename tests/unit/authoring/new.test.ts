@@ -8,7 +8,7 @@ import { formatProblems, lintCourse } from "../../../src/authoring/lint/lint";
 import { newCourse, newLesson, newPart } from "../../../src/authoring/new/create";
 import { newStep } from "../../../src/authoring/new/step";
 import { titleOf } from "../../../src/authoring/new/texts";
-import { lintedKinds } from "../../../src/course/checks/authors/remarks";
+import { lintedKinds } from "../../../src/course/checks/reference/remarks";
 import { solveActions } from "../../../src/course/format/solve-script";
 
 let home: string;

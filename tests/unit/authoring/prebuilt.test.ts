@@ -9,7 +9,7 @@ import type { BuiltImage } from "../../../src/image/store/current-image";
 import { silentReporter } from "../../../src/image/builder/stage-runner/reporter";
 import type { Lesson } from "../../../src/course/format/lesson";
 import { parseCourse } from "../../../src/course/format/parse/parse";
-import { playgroundOf } from "../../../src/course/format/playground";
+import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { course, kinds } from "../course/format/fixture";
 import { writeIn } from "../web/offline/tiny-image";
 import { manifest } from "../machine/v86/fake-manifest";

@@ -15,7 +15,7 @@ import type { BuiltImage } from "../../../src/image/store/current-image";
 import type { BuildRequest } from "../../../src/image/builder/pipeline";
 import type { Reporter } from "../../../src/image/builder/stage-runner/reporter";
 import { playgroundId } from "../../../src/course/format/lesson-address";
-import { playgroundOf } from "../../../src/course/format/playground";
+import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { preparedPath } from "../../../src/machine/machine";
 
 const current = vi.hoisted(() => ({ folder: "", manifest: { packs: [] as { name: string }[] } }));

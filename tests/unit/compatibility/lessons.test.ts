@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from "vitest";
 import { formatProblems, lintCourse } from "../../../src/authoring/lint/lint";
 import { readLessons } from "../../../src/authoring/read-lessons";
 import { checkKinds } from "../../../src/course/checks/registry";
-import { lintedKinds } from "../../../src/course/checks/authors/remarks";
+import { lintedKinds } from "../../../src/course/checks/reference/remarks";
 import { lint } from "../../../src/cli/commands/lint";
 import type { Lesson } from "../../../src/course/format/lesson";
 import { lessonPath } from "../../../src/course/format/lesson-address";

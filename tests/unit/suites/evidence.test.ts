@@ -75,7 +75,7 @@ test("the Python image affects what uses it and no JVM; comments, sentences and 
             ["vm-images/hub/python/Dockerfile", /$/, "ENV CHANGED=1\n"],
             ["vm-images/image.lock.json", /"date": "\d{4}/, '"date": "2001'],
             ["src/machine/agent/yamux.ts", /^/, "// A comment.\n"],
-            ["src/image/builder/stages/kernel.ts", "apt downloaded no kernel source.", "No source."],
+            ["src/image/builder/stages/kernel/kernel.ts", "apt downloaded no kernel source.", "No source."],
             ["src/course/checks/kinds/container/state.ts", /`The container /, "`Your container "],
         ),
     );

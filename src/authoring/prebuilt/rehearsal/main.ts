@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { openShell } from "../../../machine/agent/shell";
 import { DrydockError, messageOf } from "../../../shared/errors";
-import { terminalsOn } from "../../../machine/guest/cluster/on-host";
+import { terminalsOn } from "../../../machine/guest/cluster-access/on-host";
 import { openGuest } from "../../../machine/guest/guest";
 import { createFileBundle } from "../../../image/store/file-bundle";
 import {

@@ -1,7 +1,7 @@
 /** How the sync tells whether two versions of something are the same. */
 import { sha256 } from "@noble/hashes/sha2.js";
 import { encodeText, toHex } from "../../../shared/bytes/bytes";
-import { versionsOf } from "../../../course/runner/merge-progress";
+import { versionsOf } from "../../../course/runner/progress/merge-progress";
 import { hadHelp, helpUsed } from "../../../course/runner/scoring/help";
 import type { TranscriptEntry } from "../../../course/runner/transcript";
 import type { StoredProgress } from "../../../shared/storage/stores";

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { progressSchema } from "../work";
 import type { Engine } from "../../../course/runner/runner";
-import { readProgress } from "../../../course/runner/progress";
+import { readProgress } from "../../../course/runner/progress/progress";
 import { Transcript, type TranscriptEntry } from "../../../course/runner/transcript";
 import { withOrigins } from "../../hand-in/origin";
 import type { SavedRecordings } from "../../hand-in/recorder/saved-recordings";

@@ -1,7 +1,7 @@
 /** Brings what a student did in a lesson on other computers into this browser. It loses neither side's changes. */
 import { fromBase64 } from "../../../shared/bytes/bytes";
 import { LIMITS } from "../limits";
-import { mergeProgress } from "../../../course/runner/merge-progress";
+import { mergeProgress } from "../../../course/runner/progress/merge-progress";
 import { conflictPath, type FileEntry, type SavedFile, type SavedProgress } from "../work";
 import type { TranscriptEntry } from "../../../course/runner/transcript";
 import { entryKey, fileDigest, progressDigest } from "./digests";

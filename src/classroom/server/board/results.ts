@@ -1,7 +1,7 @@
 /** A student's result in a lesson: the graded record, scored against the instructor's copy, with the overrides. */
-import { versionsOf } from "../../../course/runner/merge-progress";
+import { versionsOf } from "../../../course/runner/progress/merge-progress";
 import type { Lateness, Result, StepResult } from "../../api/model";
-import { noProgress } from "../../../course/runner/progress";
+import { noProgress } from "../../../course/runner/progress/progress";
 import { hadHelp } from "../../../course/runner/scoring/help";
 import { scoreOf, sumPoints } from "../../../course/runner/scoring/score";
 import type { Catalog, CatalogLesson } from "../catalog";

@@ -1,6 +1,6 @@
 /** A student's progress per lesson: what their pages resume from, and the record that is graded. */
 import { LIMITS } from "../../api/limits";
-import { mergeProgress, versionsOf } from "../../../course/runner/merge-progress";
+import { mergeProgress, versionsOf } from "../../../course/runner/progress/merge-progress";
 import type { SavedProgress } from "../../api/work";
 import { carriedOver } from "../../../course/runner/scoring/help";
 import type { StoredProgress } from "../../../shared/storage/stores";

@@ -2,7 +2,7 @@
 import type { ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { DrydockError } from "../../../shared/errors";
-import { versionsOf } from "../../../course/runner/merge-progress";
+import { versionsOf } from "../../../course/runner/progress/merge-progress";
 import type { Lateness, Result } from "../../api/model";
 import { NOTES_HEADER, type ParsedRequest } from "../../api/routes";
 import { sumPoints } from "../../../course/runner/scoring/score";

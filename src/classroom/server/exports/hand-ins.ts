@@ -3,7 +3,7 @@ import type { ServerResponse } from "node:http";
 import { Zip, ZipPassThrough } from "fflate";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
-import { noProgress } from "../../../course/runner/progress";
+import { noProgress } from "../../../course/runner/progress/progress";
 import { HAND_IN_ENDING, writeHandIn, type HandedLesson, type HandIn } from "../../hand-in/hand-in";
 import { begunLessons } from "../board/results";
 import type { CatalogLesson } from "../catalog";

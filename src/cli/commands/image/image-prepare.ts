@@ -3,7 +3,7 @@ import { parseArgs } from "node:util";
 import { aboutTime } from "../../../shared/text/estimate";
 import { currentImage } from "../../../image/store/current-image";
 import { usage } from "../../../shared/node/usage";
-import { CLUSTERS, isLargeKind, LARGE_KINDS, type LargeKind } from "../../../course/format/cluster/registry";
+import { CLUSTERS, isLargeKind, LARGE_KINDS, type LargeKind } from "../../../course/format/cluster-setup/registry";
 import { withBuilder, type Builder, type Building } from "../../build/builder";
 import { checkpointSeconds } from "../../build/costs";
 import { isFixed, lacksPacks } from "../../build/fixed-image";

@@ -12,7 +12,7 @@ import { installDebianPackages } from "../../../shared/node/debian-packages";
 import { packNamed, packs } from "../../../image/builder/packs/list";
 import { writeLock } from "../../../image/builder/pins/write-lock";
 import { createReporter, megabytes } from "../../../image/builder/stage-runner/reporter";
-import { LARGE_KINDS } from "../../../course/format/cluster/registry";
+import { LARGE_KINDS } from "../../../course/format/cluster-setup/registry";
 import { withBuilder } from "../../build/builder";
 import { prepareCommand } from "./image-prepare";
 import { useImage } from "./image-use";

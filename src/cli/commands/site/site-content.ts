@@ -6,7 +6,7 @@ import { lessonsOf, packsOfLesson } from "../../../authoring/lesson-packs";
 import { ServedCourses } from "../../../authoring/served-courses";
 import { readFrozen, verifyFrozen } from "../../../image/headless/frozen/folder";
 import { CORE, packs as allPacks, PIP, withNeeds } from "../../../image/builder/packs/list";
-import { kindOf, LARGE_KINDS, packWithCheckpoint } from "../../../course/format/cluster/registry";
+import { kindOf, LARGE_KINDS, packWithCheckpoint } from "../../../course/format/cluster-setup/registry";
 import { isPlayground } from "../../../course/format/lesson-address";
 import { debsNamedBy } from "../../../course/format/requirements/uses-packages";
 import { packOfImage } from "../../../hosting/site/image/hub-part";

@@ -1,5 +1,5 @@
 /** Packs a course for the page (see packed-course.ts), and unpacks a lesson there. Both use the linter's parser. */
-import { kindOf } from "../cluster/registry";
+import { kindOf } from "../cluster-setup/registry";
 import type { CourseAbout } from "../schema/course-schema";
 import { underRules, type CourseRules } from "../course-rules";
 import type { FileContent } from "../file-tree";
@@ -18,7 +18,7 @@ import {
     type MachineNeeds,
 } from "../lesson-address";
 import type { CourseIndex, IndexedLesson, PackedLesson } from "./packed-course";
-import { clusterPlaygrounds } from "../playground";
+import { clusterPlaygrounds } from "../playground/playground";
 import { publishCourse, type Publication } from "../publish/course-files";
 import { CourseFiles } from "../read/course-files";
 import { USUAL_MEMORY } from "../schema/schema";

@@ -2,8 +2,8 @@
 import { suggestion } from "../../../shared/text/closest";
 import { isAhead } from "./prebuilt";
 import { checkChallenge } from "./challenge";
-import { onCluster } from "../cluster/on-cluster";
-import { unknownHosts } from "../cluster/unknown-hosts";
+import { onCluster } from "../cluster-setup/on-cluster";
+import { unknownHosts } from "../cluster-setup/unknown-hosts";
 import { parseDocument, type LessonDocument } from "../markdown/document";
 import { textOf, treeOf, type FileContent } from "../file-tree";
 import { isNewerFormat } from "../format";

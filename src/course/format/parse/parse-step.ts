@@ -2,7 +2,7 @@
 import type { ExpectationParser } from "./kinds";
 import { suggestion } from "../../../shared/text/closest";
 import { checkChoices } from "./choices";
-import { placeField } from "../cluster/cluster";
+import { placeField } from "../cluster-setup/cluster";
 import type { Expectation, Question, Step } from "../lesson";
 import type { StepFields } from "../schema/schema";
 import type { YamlFile } from "../yaml/yaml-file";

@@ -4,7 +4,7 @@
  */
 import * as v from "valibot";
 import { SEPARATOR } from "../../../shared/domain/several-choices";
-import { clusterField } from "../cluster/cluster";
+import { clusterField } from "../cluster-setup/cluster";
 import { formatField } from "../format";
 import { observe } from "../observations/schema";
 import { prepareLesson, prepareStep } from "./setup-schema";

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { CLUSTER_KINDS } from "../../../shared/domain/cluster-kinds";
 import { openDisk } from "../../../image/store/disk/image-disk";
 import { sha256 } from "../../../image/builder/formats/deb-repository";
-import { packWithCheckpoint } from "../../../course/format/cluster/registry";
+import { packWithCheckpoint } from "../../../course/format/cluster-setup/registry";
 import { chunkPath } from "../../../machine/image/chunk-table";
 import { isClusterCheckpoint } from "../../../machine/image/bare-base";
 import type { BaseManifest, ImageFile, ImageManifest, WasmFile } from "../../../machine/image/image";

@@ -9,7 +9,7 @@ import type { BodyMessage } from "../body";
 import type { PreviewLocation } from "../bridge";
 import type { DocumentLink, DocumentLinks } from "../document-links";
 import { exchange } from "../exchanges";
-import { type OwnPage, pageHtml, pages } from "../pages";
+import { type OwnPage, pageHtml, pages } from "../error-pages/pages";
 import { loopbackAt } from "../route";
 import { MOST_FRAMES, MOST_REQUESTS } from "./limits";
 import {

@@ -13,7 +13,7 @@ import type { GuestPorts } from "../ask";
 import type { PreviewBridge } from "../bridge";
 import { CookieJar } from "../cookies";
 import { DocumentLinks } from "../document-links";
-import { pageHtml, pages } from "../pages";
+import { pageHtml, pages } from "../error-pages/pages";
 import { guestUrl } from "../translate";
 import { BOOT, RUNNER_SANDBOX, startOnLoad } from "./boot";
 import { Navigable, type Surface } from "./navigable";

@@ -7,7 +7,7 @@ import { pageFor } from "../answer";
 import { type Asker, askGuest, bodiless, decoderFor } from "../ask";
 import { type BodyMessage, sendBody } from "../body";
 import type { CookiesMessage } from "../link-protocol";
-import { type OwnPage, pageParts, pages } from "../pages";
+import { type OwnPage, pageParts, pages } from "../error-pages/pages";
 import { loopbackAt } from "../route";
 import { guestUrl } from "../translate";
 import { LARGEST_BODY } from "./limits";

@@ -8,7 +8,7 @@
  */
 import { type Bytes } from "../../../shared/bytes/bytes";
 import { receiveBody, sendBody } from "../body";
-import { type OwnPage, pageParts, pages } from "../pages";
+import { type OwnPage, pageParts, pages } from "../error-pages/pages";
 import {
     ADDRESSES_PATH,
     BRIDGE_PATH,

@@ -1,6 +1,6 @@
 /** A signed-in student's connection to the class. */
 import { Store } from "../../../shared/state/store";
-import { mergeProgress } from "../../../course/runner/merge-progress";
+import { mergeProgress } from "../../../course/runner/progress/merge-progress";
 import type { StudentView } from "../../../classroom/api/model";
 import type { StoredProgress } from "../../../shared/storage/stores";
 import type { SyncStatus } from "../../ui/class/classroom";

@@ -6,7 +6,7 @@ import { siteUrl, storageName } from "../../../shared/browser/site";
 import { joinCodeIn } from "../../../classroom/api/codes";
 import { keptTranscripts } from "../../../shared/storage/saved-transcripts";
 import type { OpenedStorage } from "../../../shared/storage/open";
-import { START_ADDRESS } from "../../ui/address";
+import { START_ADDRESS } from "../../ui/routes/address";
 import ClassDialogs from "../../ui/class/ClassDialogs.svelte";
 import { ClassView } from "../../ui/class/class-view.svelte";
 import { classContext } from "../../ui/class/class-context";

@@ -1,4 +1,4 @@
-import { noProgress, readProgress } from "../../../course/runner/progress";
+import { noProgress, readProgress } from "../../../course/runner/progress/progress";
 import type { CourseIndex } from "../../../course/format/packaging/packed-course";
 import type { ProgressStore, StoredProgress } from "../../../shared/storage/stores";
 

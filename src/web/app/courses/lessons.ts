@@ -4,7 +4,7 @@ import { checkKinds } from "../../../course/checks/registry";
 import type { Lesson } from "../../../course/format/lesson";
 import { unpackLesson } from "../../../course/format/packaging/pack-course";
 import { courseOf, inCourse, indexPath, lessonPath, searchPath } from "../../../course/format/lesson-address";
-import { playgroundOf } from "../../../course/format/playground";
+import { playgroundOf } from "../../../course/format/playground/playground";
 import {
     readIndex,
     readPacked,

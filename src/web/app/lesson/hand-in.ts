@@ -1,7 +1,7 @@
 /** Joins the recorder to the page's VM, and gathers a student's work for a hand-in. */
 import { openShell, resumeShell } from "../../../machine/agent/shell";
 import { createDocker } from "../../../machine/docker/client";
-import { readProgress } from "../../../course/runner/progress";
+import { readProgress } from "../../../course/runner/progress/progress";
 import { Transcript } from "../../../course/runner/transcript";
 import type { HandedLesson } from "../../../classroom/hand-in/hand-in";
 import { recordingOrigins, withOrigins } from "../../../classroom/hand-in/origin";

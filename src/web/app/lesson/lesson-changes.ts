@@ -7,7 +7,7 @@ import type { Lesson } from "../../../course/format/lesson";
 import { usesFiles } from "../../../course/format/requirements/uses-files";
 import type { Workbench } from "../../ui/workbench.svelte";
 import { explain } from "../../ui/common/explain";
-import { addressOf, parseAddress, type LessonAddress } from "../../ui/address";
+import { addressOf, parseAddress, type LessonAddress } from "../../ui/routes/address";
 import type { LessonTabs } from "../tabs/lesson-tabs";
 import type { Lessons, LoadedLesson } from "../courses/lessons";
 import { canTakeOver, freshQuestion, needsOf, resumeQuestion } from "../session/machine-needs";

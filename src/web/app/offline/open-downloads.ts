@@ -3,7 +3,7 @@ import { DrydockError } from "../../../shared/errors";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { siteUrl, storageName } from "../../../shared/browser/site";
 import { createHttpBundle } from "../../../sandbox/internet/http-bundle";
-import { checkpointStem } from "../../../course/format/cluster/checkpoint-stem";
+import { checkpointStem } from "../../../course/format/cluster-setup/checkpoint-stem";
 import { indexesUsedBy } from "../../../course/format/requirements/uses-packages";
 import { Downloads, type Tabs } from "../../offline/downloads";
 import { FileStore } from "../../offline/file-store";

@@ -5,7 +5,7 @@ import { createBackup } from "../../../classroom/backup/create-backup";
 import type { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
 import type { Downloads, DownloadsState } from "../../offline/downloads";
-import { parseAddress, START_ADDRESS } from "../../ui/address";
+import { parseAddress, START_ADDRESS } from "../../ui/routes/address";
 import { saveBlob } from "../../ui/common/save-file";
 import type { OfflineTools, RestoreOutcome } from "../../ui/offline/offline-tools";
 import OfflineDialog from "../../ui/offline/OfflineDialog.svelte";

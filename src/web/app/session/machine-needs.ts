@@ -1,5 +1,5 @@
 /** Which VM a lesson needs, and what the student is asked when the running one is not it. */
-import { kindOf } from "../../../course/format/cluster/registry";
+import { kindOf } from "../../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../../course/format/lesson";
 import type { MachineNeeds } from "../../../course/format/lesson-address";
 import { USUAL_MEMORY } from "../../../course/format/schema/schema";

@@ -20,8 +20,8 @@ import {
     type BuildPack,
     type UnbuiltPack,
 } from "../../../sandbox/internet/packs/unbuilt";
-import { checkpointStem } from "../../../course/format/cluster/checkpoint-stem";
-import { CLUSTERS, LARGE_KINDS } from "../../../course/format/cluster/registry";
+import { checkpointStem } from "../../../course/format/cluster-setup/checkpoint-stem";
+import { CLUSTERS, LARGE_KINDS } from "../../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../../course/format/lesson";
 import { indexesUsedBy } from "../../../course/format/requirements/uses-packages";
 import type { AwaitedPack } from "../../ui/packs/awaited-pack";

@@ -7,7 +7,7 @@ import type { Host } from "../../../shared/domain/hosts";
 import { overriding } from "../../../shared/overriding";
 import type { CommandRecord } from "../../../course/checks/check";
 import type { RunningCommands } from "../../../course/runner/running-commands";
-import { onHost, terminalsOn } from "../../../machine/guest/cluster/on-host";
+import { onHost, terminalsOn } from "../../../machine/guest/cluster-access/on-host";
 import type { Guest } from "../../../machine/guest/guest";
 import type { TerminalShell } from "../../ui/sandbox";
 import { timeCommand, type TimedCommand } from "../startup/marks";

@@ -4,7 +4,7 @@ import type { Settings } from "../../ui/common/settings.svelte";
 import type { CourseList } from "../../ui/course-pages/course-list";
 import type { LessonSearch } from "../../ui/search/lesson-search.svelte";
 import Pages from "../../ui/course-pages/Pages.svelte";
-import { parseAddress, type LessonAddress } from "../../ui/address";
+import { parseAddress, type LessonAddress } from "../../ui/routes/address";
 
 export async function chooseLesson(
     target: HTMLElement,

@@ -1,5 +1,5 @@
 import { DrydockError } from "../../../shared/errors";
-import { addressOf } from "../../ui/address";
+import { addressOf } from "../../ui/routes/address";
 import type { Lessons, LoadedLesson } from "../courses/lessons";
 import type { Opening } from "./opening";
 

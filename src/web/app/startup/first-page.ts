@@ -1,7 +1,7 @@
 /** Whether the page begins with the list of courses or with a lesson. Small, because the first script asks it. */
 import { profileStorage } from "../../../shared/browser/profile";
 import { localKey } from "../../../shared/storage/local-format";
-import { parsePageAddress } from "../../ui/address";
+import { parsePageAddress } from "../../ui/routes/address";
 import { lastLesson } from "./last-lesson";
 
 const KEPT = "drydock.courses";

@@ -1,7 +1,7 @@
 import type { CourseIndex } from "../../../course/format/packaging/packed-course";
 import type { Lesson } from "../../../course/format/lesson";
 import { isPlayground } from "../../../course/format/lesson-address";
-import { playgroundOf } from "../../../course/format/playground";
+import { playgroundOf } from "../../../course/format/playground/playground";
 import type { KeptMachine } from "./checkpoints";
 
 /** What a kept machine is called: as the student named it, else after its step. */

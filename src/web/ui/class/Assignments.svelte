@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { addressOf } from "../address";
+    import { addressOf } from "../routes/address";
     import { plural } from "../common/format";
     import { getClassView } from "./class-view.svelte";
     import { dueWords } from "./words";

@@ -1,6 +1,6 @@
 <script lang="ts">
     import { onMount } from "svelte";
-    import { addressOf } from "../address";
+    import { addressOf } from "../routes/address";
     import Problem from "../forms/Problem.svelte";
     import { Submission } from "../forms/submission.svelte";
     import Assignments from "./Assignments.svelte";

@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { tokenOwners } from "../../../course/format/cluster/kinds/cassandra/roles";
+    import { tokenOwners } from "../../../course/format/cluster-setup/kinds/cassandra/roles";
     import { getWorkbench } from "../context";
 
     const view = getWorkbench().cluster;

@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { reportsOf } from "../../../course/format/cluster/kinds/kafka/roles";
+    import { reportsOf } from "../../../course/format/cluster-setup/kinds/kafka/roles";
     import { getWorkbench } from "../context";
     import ReportTable from "./ReportTable.svelte";
 

@@ -1,8 +1,8 @@
 import { answersTo, type Cluster, type ClusterState, type StoreNode } from "../../../sandbox/cluster-state/cluster";
 import type { FaultChange, FaultNode } from "../../../sandbox/network-faults/faults";
-import { cassandra } from "../../../course/format/cluster/kinds/cassandra/roles";
-import { hdfs } from "../../../course/format/cluster/kinds/hdfs/roles";
-import { kafka } from "../../../course/format/cluster/kinds/kafka/roles";
+import { cassandra } from "../../../course/format/cluster-setup/kinds/cassandra/roles";
+import { hdfs } from "../../../course/format/cluster-setup/kinds/hdfs/roles";
+import { kafka } from "../../../course/format/cluster-setup/kinds/kafka/roles";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
 import { Watched } from "../common/watched.svelte";

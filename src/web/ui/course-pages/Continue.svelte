@@ -1,6 +1,6 @@
 <script lang="ts">
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
-    import { addressOf } from "../address";
+    import { addressOf } from "../routes/address";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { passedIn, stepToGoOn } from "./way";
 

@@ -1,6 +1,6 @@
 <script lang="ts">
     import type { Snippet } from "svelte";
-    import { addressOf, addressOfPage } from "../address";
+    import { addressOf, addressOfPage } from "../routes/address";
     import { duration, plural } from "../common/format";
     import type { CourseOnShow } from "./course-list";
     import ProgressBar from "./ProgressBar.svelte";

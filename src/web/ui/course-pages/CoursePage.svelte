@@ -1,7 +1,7 @@
 <script lang="ts">
     import Award from "@lucide/svelte/icons/award";
     import { onMount } from "svelte";
-    import { addressOfPage } from "../address";
+    import { addressOfPage } from "../routes/address";
     import { duration, plural } from "../common/format";
     import OfflineButton from "../offline/OfflineButton.svelte";
     import type { CourseOnShow } from "./course-list";

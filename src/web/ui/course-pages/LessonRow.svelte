@@ -1,7 +1,7 @@
 <script lang="ts">
     import Check from "@lucide/svelte/icons/check";
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
-    import { addressOf } from "../address";
+    import { addressOf } from "../routes/address";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { helpWords, pointsWords } from "../common/score-words";
     import ClusterNeeds from "./ClusterNeeds.svelte";

@@ -1,7 +1,7 @@
 <script lang="ts">
     import Search from "@lucide/svelte/icons/search";
     import type { Snippet } from "svelte";
-    import { addressOfPage } from "../address";
+    import { addressOfPage } from "../routes/address";
     import { getClassSlots } from "../class/slots";
     import type { Settings } from "../common/settings.svelte";
     import Mark from "../header/Mark.svelte";

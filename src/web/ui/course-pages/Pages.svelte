@@ -1,6 +1,6 @@
 <script lang="ts">
     import { onMount, untrack } from "svelte";
-    import { parsePageAddress, type PageAddress } from "../address";
+    import { parsePageAddress, type PageAddress } from "../routes/address";
     import type { Settings } from "../common/settings.svelte";
     import { Watched } from "../common/watched.svelte";
     import type { LessonSearch } from "../search/lesson-search.svelte";

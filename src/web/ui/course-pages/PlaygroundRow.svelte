@@ -1,9 +1,9 @@
 <script lang="ts">
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
-    import { kindOf } from "../../../course/format/cluster/registry";
+    import { kindOf } from "../../../course/format/cluster-setup/registry";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
-    import { clusterPlaygrounds } from "../../../course/format/playground";
-    import { addressOf } from "../address";
+    import { clusterPlaygrounds } from "../../../course/format/playground/playground";
+    import { addressOf } from "../routes/address";
     import ClusterNeeds from "./ClusterNeeds.svelte";
 
     /** Leads to the machine without a lesson. */

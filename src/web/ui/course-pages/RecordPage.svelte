@@ -1,7 +1,7 @@
 <script lang="ts">
     import Printer from "@lucide/svelte/icons/printer";
     import { onMount } from "svelte";
-    import { addressOfPage } from "../address";
+    import { addressOfPage } from "../routes/address";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { plural } from "../common/format";
     import { helpWords } from "../common/score-words";

@@ -1,6 +1,6 @@
 /** What a lesson with a cluster asks of the student's device. */
 import type { ClusterKind } from "../../../shared/domain/cluster-kinds";
-import { CLUSTERS } from "../../../course/format/cluster/registry";
+import { CLUSTERS } from "../../../course/format/cluster-setup/registry";
 
 /** `memory`: of the VM, in MB. */
 export const clusterWords = (kind: ClusterKind, memory: number): string =>

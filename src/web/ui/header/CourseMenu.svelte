@@ -9,7 +9,7 @@
     import Search from "@lucide/svelte/icons/search";
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
-    import { clusterPlaygrounds } from "../../../course/format/playground";
+    import { clusterPlaygrounds } from "../../../course/format/playground/playground";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { getWorkbench } from "../context";
 

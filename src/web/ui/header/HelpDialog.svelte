@@ -5,7 +5,7 @@
     import { getClassSlots } from "../class/slots";
     import DialogFrame from "../common/DialogFrame.svelte";
     import { getWorkbench } from "../context";
-    import { shortcuts } from "./shortcuts";
+    import { shortcuts } from "../keyboard/shortcuts";
 
     const workbench = getWorkbench();
     const inClass = getClassSlots();

@@ -1,7 +1,7 @@
 <script lang="ts">
     import { untrack } from "svelte";
     import { asDrydockError, type DrydockError } from "../../../shared/errors";
-    import { playgrounds } from "../../../course/format/playground";
+    import { playgrounds } from "../../../course/format/playground/playground";
     import type { Plan } from "../../offline/plan";
     import { Watched } from "../common/watched.svelte";
     import type { CourseOnShow } from "../course-pages/course-list";

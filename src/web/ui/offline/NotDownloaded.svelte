@@ -1,5 +1,5 @@
 <script lang="ts">
-    import { START_ADDRESS } from "../address";
+    import { START_ADDRESS } from "../routes/address";
     import InsteadOfLesson from "../status/InsteadOfLesson.svelte";
 
     /** In place of a lesson that the page cannot get without its server. */

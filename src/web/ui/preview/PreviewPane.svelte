@@ -4,7 +4,7 @@
     import RotateCw from "@lucide/svelte/icons/rotate-cw";
     import ExternalLink from "@lucide/svelte/icons/external-link";
     import { isPlace, VM } from "../../../shared/domain/hosts";
-    import { hostsOf } from "../../../course/format/cluster/cluster";
+    import { hostsOf } from "../../../course/format/cluster-setup/cluster";
     import { getWorkbench } from "../context";
     import { parseTarget } from "./preview-view.svelte";
 

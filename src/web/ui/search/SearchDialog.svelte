@@ -1,7 +1,7 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
     import Search from "@lucide/svelte/icons/search";
-    import { addressOf } from "../address";
+    import { addressOf } from "../routes/address";
     import { plural } from "../common/format";
     import type { LessonSearch } from "./lesson-search.svelte";
     import { marked } from "./marked";

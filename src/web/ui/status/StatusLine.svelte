@@ -8,7 +8,7 @@
     import { ago, elapsed, memory, percent } from "../common/format";
     import { getWorkbench } from "../context";
     import { getVmWait } from "../packs/context";
-    import { bootSentence, buildSentence, stallWords } from "./boot-words";
+    import { bootSentence, buildSentence, stallWords } from "../boot-progress/boot-words";
 
     const workbench = getWorkbench();
     const inClass = getClassSlots();

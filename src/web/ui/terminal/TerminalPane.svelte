@@ -9,7 +9,7 @@
     import { getWorkbench } from "../context";
     import { tabKeys } from "../common/tab-keys";
     import SceneNote from "../lesson/SetupNote.svelte";
-    import BootProgress from "../status/BootProgress.svelte";
+    import BootProgress from "../boot-progress/BootProgress.svelte";
     import FindBar from "./FindBar.svelte";
     import type { NewShell } from "./new-shell";
     import TerminalNote from "./TerminalNote.svelte";

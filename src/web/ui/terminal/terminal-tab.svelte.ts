@@ -3,7 +3,7 @@ import type { ShellMemory } from "../../../machine/agent/shell";
 import { DrydockError, isAbort, messageOf } from "../../../shared/errors";
 import { secureContext } from "../../../shared/browser/secure-context";
 import type { Host } from "../../../shared/domain/hosts";
-import { hostOfTerminal, type LessonCluster } from "../../../course/format/cluster/cluster";
+import { hostOfTerminal, type LessonCluster } from "../../../course/format/cluster-setup/cluster";
 import type { Notices } from "../common/notices.svelte";
 import { explain } from "../common/explain";
 import type { Settings } from "../common/settings.svelte";

@@ -1,4 +1,4 @@
-import { hostsOf } from "../../../course/format/cluster/cluster";
+import { hostsOf } from "../../../course/format/cluster-setup/cluster";
 import { TerminalTab, type RecalledTerminal, type TerminalMemory, type TerminalParts } from "./terminal-tab.svelte";
 
 /** The tabs. There is always at least one. */

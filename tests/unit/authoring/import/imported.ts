@@ -1,6 +1,6 @@
 /** Imports the sources of these tests, or small ones, and lints what comes of them. */
 import { join } from "node:path";
-import { lintedKinds } from "../../../../src/course/checks/authors/remarks";
+import { lintedKinds } from "../../../../src/course/checks/reference/remarks";
 import { importCourse, type Format, type Imported } from "../../../../src/authoring/import/import-course";
 import { readSource } from "../../../../src/authoring/import/source";
 import { formatProblems, lintCourse, type BundledImage } from "../../../../src/authoring/lint/lint";

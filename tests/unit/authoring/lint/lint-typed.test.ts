@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lintedKinds } from "../../../../src/course/checks/authors/remarks";
+import { lintedKinds } from "../../../../src/course/checks/reference/remarks";
 import { formatProblems, lintCourse } from "../../../../src/authoring/lint/lint";
 import { lineProblem } from "../../../../src/authoring/lint/lint-typed";
 import { broken, kinds } from "../../course/format/fixture";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { lintedKinds } from "../../../../src/course/checks/authors/remarks";
+import { lintedKinds } from "../../../../src/course/checks/reference/remarks";
 import { nameOf, offeredImages } from "../../../../src/image/builder/stages/container-images";
 import { formatProblems, lintCourse, parseImageList } from "../../../../src/authoring/lint/lint";
 import { readLessons } from "../../../../src/authoring/read-lessons";

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { encodeText } from "../../../../src/shared/bytes/bytes";
-import { noProgress, readProgress } from "../../../../src/course/runner/progress";
+import { noProgress, readProgress } from "../../../../src/course/runner/progress/progress";
 import {
     HAND_IN_UNPACKED_LIMIT,
     readHandIn,

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
 import { DrydockError } from "../../../../src/shared/errors";
-import { noProgress, readProgress } from "../../../../src/course/runner/progress";
+import { noProgress, readProgress } from "../../../../src/course/runner/progress/progress";
 import { scoreOf } from "../../../../src/course/runner/scoring/score";
 import { Reporter } from "../../../../src/classroom/scorm/reporter";
 import { reportOf, withResults, type CountedLesson } from "../../../../src/classroom/scorm/results";

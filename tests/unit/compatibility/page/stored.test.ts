@@ -10,7 +10,7 @@ import { browserStorage } from "../../../../src/sandbox/internet/hub/storage/sto
 import { keptTranscripts } from "../../../../src/shared/storage/saved-transcripts";
 import { KeptValues } from "../../../../src/shared/storage/saved-values";
 import { openStorage } from "../../../../src/shared/storage/open";
-import { parseAddress, parsePageAddress } from "../../../../src/web/ui/address";
+import { parseAddress, parsePageAddress } from "../../../../src/web/ui/routes/address";
 import { Settings } from "../../../../src/web/ui/common/settings.svelte";
 import { createWorkspace } from "../../../../src/course/workspace/create-workspace";
 import { makeHub } from "../../sandbox/internet/hub/fixtures";

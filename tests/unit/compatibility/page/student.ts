@@ -5,7 +5,7 @@ import type { DrydockError } from "../../../../src/shared/errors";
 import type { CheckStep, LiveEngine } from "../../../../src/course/runner/runner";
 import { createEngine } from "../../../../src/course/runner/lesson-runner";
 import type { Lesson, Step } from "../../../../src/course/format/lesson";
-import { playground } from "../../../../src/course/format/playground";
+import { playground } from "../../../../src/course/format/playground/playground";
 import { keptCourses } from "../../../../src/shared/storage/saved-courses";
 import type { ProgressStore, StoredProgress } from "../../../../src/shared/storage/stores";
 import type { BrowserDump } from "../databases";

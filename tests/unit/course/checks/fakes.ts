@@ -7,7 +7,7 @@ import type { CheckResult, CommandRecord } from "../../../../src/course/checks/c
 import { checkKinds } from "../../../../src/course/checks/registry";
 import { runChecks, type CheckSources } from "../../../../src/course/checks/runner/run";
 import { sameImage } from "../../../../src/shared/domain/image-reference";
-import { kubernetesSocket } from "../../../../src/machine/guest/cluster/kubernetes-api";
+import { kubernetesSocket } from "../../../../src/machine/guest/cluster-access/kubernetes-api";
 import type {
     ContainerDetails,
     ContainerSummary,

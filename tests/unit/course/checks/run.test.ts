@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import * as v from "valibot";
 import { readdirSync, readFileSync } from "node:fs";
-import { checkReference, fieldsOf } from "../../../../src/course/checks/authors/reference";
+import { checkReference, fieldsOf } from "../../../../src/course/checks/reference/reference";
 import { checkKinds } from "../../../../src/course/checks/registry";
 import { toResultsFile } from "../../../../src/course/checks/runner/results";
 import {

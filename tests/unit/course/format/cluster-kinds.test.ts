@@ -8,8 +8,8 @@ import { esbuildEmbed, viteEmbed } from "../../../../src/shared/node/embed-plugi
 import { root } from "../../../../src/shared/node/project";
 import { packNamed } from "../../../../src/image/builder/packs/list";
 import { stageFiles } from "../../../../src/image/builder/stage-runner/stage-code";
-import { CLUSTERS, LARGE_KINDS } from "../../../../src/course/format/cluster/registry";
-import { commandsOf, expand } from "../../../../src/course/format/cluster/scripts";
+import { CLUSTERS, LARGE_KINDS } from "../../../../src/course/format/cluster-setup/registry";
+import { commandsOf, expand } from "../../../../src/course/format/cluster-setup/scripts";
 import { isPlayground, playgroundId } from "../../../../src/course/format/lesson-address";
 
 test("a script gets its values, and loses only ShellCheck's directives", () => {
@@ -32,7 +32,7 @@ test("no kind counts for the code that all checkpoints and rehearsals share", ()
     expect([...files.keys()].filter(path => /cluster[/-](kinds|registry)/.test(path))).toEqual([]);
 });
 
-const entry = join(root, "src/course/format/cluster/registry.ts");
+const entry = join(root, "src/course/format/cluster-setup/registry.ts");
 
 const bundlers: Record<string, () => Promise<string>> = {
     async esbuild() {

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { preparedName } from "../../../../src/authoring/prebuilt/name";
 import { parseFence } from "../../../../src/course/format/markdown/fences";
 import { parseCourse } from "../../../../src/course/format/parse/parse";
-import { clusterPlaygrounds } from "../../../../src/course/format/playground";
+import { clusterPlaygrounds } from "../../../../src/course/format/playground/playground";
 import { parseSolveLine } from "../../../../src/course/format/solve-script";
 import { course, kinds } from "./fixture";
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { preparedName } from "../../../../src/authoring/prebuilt/name";
-import { checkpointOwner, checkpointStem } from "../../../../src/course/format/cluster/checkpoint-stem";
-import { onCluster } from "../../../../src/course/format/cluster/on-cluster";
+import { checkpointOwner, checkpointStem } from "../../../../src/course/format/cluster-setup/checkpoint-stem";
+import { onCluster } from "../../../../src/course/format/cluster-setup/on-cluster";
 import { packCourse } from "../../../../src/course/format/packaging/pack-course";
 import { readIndex } from "../../../../src/course/format/packaging/packed-course";
-import { playground, playgrounds } from "../../../../src/course/format/playground";
+import { playground, playgrounds } from "../../../../src/course/format/playground/playground";
 import { broken, kinds } from "./fixture";
 
 test.each([

@@ -4,7 +4,7 @@ import { judgeAnswer, type AnswerSpec } from "../../../../src/course/checks/kind
 import type { CheckStep, LiveEngine } from "../../../../src/course/runner/runner";
 import { createEngine } from "../../../../src/course/runner/lesson-runner";
 import type { Lesson, Question, Step } from "../../../../src/course/format/lesson";
-import { playground } from "../../../../src/course/format/playground";
+import { playground } from "../../../../src/course/format/playground/playground";
 import { createMemoryStorage } from "../../../../src/shared/storage/memory";
 
 export const stepOf = (id: string, more: Partial<Step> = {}): Step => ({

@@ -4,7 +4,7 @@ import { progressSchema } from "../../../../src/classroom/api/work";
 import { isMisprediction } from "../../../../src/course/runner/answers/predictions";
 import type { LiveEngine } from "../../../../src/course/runner/runner";
 import { passedLines } from "../../../../src/course/runner/lost-work";
-import { noProgress, readProgress } from "../../../../src/course/runner/progress";
+import { noProgress, readProgress } from "../../../../src/course/runner/progress/progress";
 import { NO_HELP } from "../../../../src/course/runner/scoring/help";
 import { scoreOf } from "../../../../src/course/runner/scoring/score";
 import { asking, GradedLesson, stepOf } from "./graded-lesson";

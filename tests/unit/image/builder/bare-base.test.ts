@@ -5,8 +5,8 @@ import { BARE_BASE_IMAGES } from "../../../../src/image/builder/packs/bare-image
 import { planImage } from "../../../../src/image/builder/plan";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
 import type * as stage from "../../../../src/image/builder/stage-runner/stage";
-import { setupOf } from "../../../../src/course/format/cluster/cluster";
-import { clusterPlaygrounds } from "../../../../src/course/format/playground";
+import { setupOf } from "../../../../src/course/format/cluster-setup/cluster";
+import { clusterPlaygrounds } from "../../../../src/course/format/playground/playground";
 
 /** The folder in vm-images/hub that counts as edited. */
 const edited = vi.hoisted(() => ({ folder: "" }));

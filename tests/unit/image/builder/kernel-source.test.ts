@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { checkKernelConfig, unpackKernel } from "../../../../src/image/builder/stages/kernel-source";
+import { checkKernelConfig, unpackKernel } from "../../../../src/image/builder/stages/kernel/kernel-source";
 
 test("options that kconfig applied pass, whether it lists those that are off or not", () => {
     const requested = '# CONFIG_COMMENT=y\nCONFIG_A=y\nCONFIG_B=n\nCONFIG_C=n\nCONFIG_NAME="-v86"\n';

@@ -20,7 +20,7 @@ import { silentReporter } from "../../../../src/image/builder/stage-runner/repor
 import { defineStage, hashOf, type Stage, type Workshop } from "../../../../src/image/builder/stage-runner/stage";
 import { readUnbuilt } from "../../../../src/sandbox/internet/packs/unbuilt";
 import type { Lesson } from "../../../../src/course/format/lesson";
-import { clusterPlaygrounds, playground } from "../../../../src/course/format/playground";
+import { clusterPlaygrounds, playground } from "../../../../src/course/format/playground/playground";
 import { baseIdOf } from "../../../../src/machine/image/base";
 import { parseManifest } from "../../../../src/machine/image/manifest";
 import { manifest } from "../../machine/v86/fake-manifest";

@@ -36,12 +36,12 @@ test("the CA is the one that releases made, because their bases trust no other",
 });
 
 test.each([
-    ["kernel", "src/image/builder/stages/kernel-source.ts", true],
+    ["kernel/kernel", "src/image/builder/stages/kernel/kernel-source.ts", true],
     ["emulator", "src/machine/v86/image/patch-emulator.ts", true],
     ["container-image", "src/image/builder/formats/oci-folder.ts", true],
     ["container-image", "src/image/builder/stages/container-images.ts", false],
     ["container-image", "src/image/builder/stages/kubernetes.ts", false],
-    ["kernel", "src/image/builder/stage-runner/reporter.ts", false],
+    ["kernel/kernel", "src/image/builder/stage-runner/reporter.ts", false],
     ["snapshot", "src/machine/agent/connect.ts", false],
 ])("the code of the stage %s includes %s: %s", (stage, file, included) => {
     expect(stageFiles([`src/image/builder/stages/${stage}.ts`]).has(file)).toBe(included);

@@ -5,7 +5,7 @@ import { connectAgent } from "../../../../src/machine/agent/connect";
 import { Store } from "../../../../src/shared/state/store";
 import { clockSetterFor } from "../../../../src/machine/guest/clock";
 import { openGuest, type Guest, type GuestOptions } from "../../../../src/machine/guest/guest";
-import { definitionOf } from "../../../../src/course/format/cluster/cluster";
+import { definitionOf } from "../../../../src/course/format/cluster-setup/cluster";
 import type { Machine, MachineState } from "../../../../src/machine/machine";
 
 vi.mock("../../../../src/machine/agent/connect", () => ({ connectAgent: vi.fn() }));

@@ -3,8 +3,8 @@ import type { Agent } from "../../../../src/machine/agent/agent";
 import { HOSTS, type Host } from "../../../../src/shared/domain/hosts";
 import { Feed } from "../../../../src/shared/state/store";
 import type { DockerEvent } from "../../../../src/machine/docker/docker";
-import type { ClusterShape } from "../../../../src/machine/guest/cluster/cluster-ports";
-import { previewAddress } from "../../../../src/machine/guest/cluster/preview-address";
+import type { ClusterShape } from "../../../../src/machine/guest/cluster-access/cluster-ports";
+import { previewAddress } from "../../../../src/machine/guest/cluster-access/preview-address";
 import { GuestWatch } from "../../../../src/machine/guest/guest-watch";
 import { agentOf, NO_LEADER, NO_SWARM, WORKER, type Engine } from "../../sandbox/cluster-state/hosts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tokenOwners } from "../../../../src/course/format/cluster/kinds/cassandra/roles";
+import { tokenOwners } from "../../../../src/course/format/cluster-setup/kinds/cassandra/roles";
 
 /** `quarters`: of the ring, from -2 to 2. */
 const node = (cluster: string, ...quarters: bigint[]) => ({

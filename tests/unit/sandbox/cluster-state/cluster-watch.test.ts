@@ -3,7 +3,7 @@ import { Feed, Signal } from "../../../../src/shared/state/store";
 import { answersTo } from "../../../../src/sandbox/cluster-state/cluster";
 import { ClusterWatch } from "../../../../src/sandbox/cluster-state/cluster-watch";
 import type { ContainerDetails, ContainerSummary, DockerEvent } from "../../../../src/machine/docker/docker";
-import { onHost } from "../../../../src/machine/guest/cluster/on-host";
+import { onHost } from "../../../../src/machine/guest/cluster-access/on-host";
 import { addressOf, agentWith, names } from "./nodes";
 
 /** A guest with three nodes of labstore. `did` gets "read" for each look at the links, "ask" for each request. */

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { ByteReader } from "../../../../src/shared/bytes/byte-reader";
-import { hdfs } from "../../../../src/course/format/cluster/kinds/hdfs/roles";
+import { hdfs } from "../../../../src/course/format/cluster-setup/kinds/hdfs/roles";
 
 const ask = (...lines: string[]) =>
     hdfs.ask(vi.fn(), undefined, true, (_request, read) =>

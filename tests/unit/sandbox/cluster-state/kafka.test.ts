@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseMetadata, reportsOf } from "../../../../src/course/format/cluster/kinds/kafka/roles";
+import { parseMetadata, reportsOf } from "../../../../src/course/format/cluster-setup/kinds/kafka/roles";
 
 const int = (value: number) => [24, 16, 8, 0].map(shift => (value >> shift) & 255);
 const text = (value: string) => [0, value.length, ...Buffer.from(value)];

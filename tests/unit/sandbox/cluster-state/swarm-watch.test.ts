@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { Host } from "../../../../src/shared/domain/hosts";
 import { SwarmWatch } from "../../../../src/sandbox/cluster-state/swarm/swarm-watch";
-import { onHost } from "../../../../src/machine/guest/cluster/on-host";
+import { onHost } from "../../../../src/machine/guest/cluster-access/on-host";
 import { agentOf, hostContainers, NO_LEADER, NO_SWARM, WORKER, type Engine } from "./hosts";
 
 const at = (second: number) => new Date(second * 1000).toISOString();

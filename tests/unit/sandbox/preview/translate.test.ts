@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { CookieJar } from "../../../../src/sandbox/preview/cookies";
-import { pageHtml, pages } from "../../../../src/sandbox/preview/pages";
+import { pageHtml, pages } from "../../../../src/sandbox/preview/error-pages/pages";
 import { parseFrameReport, type RequestMessage } from "../../../../src/sandbox/preview/protocol";
 import { locationFor, policyHere, requestHeaders, responseHeaders } from "../../../../src/sandbox/preview/translate";
 

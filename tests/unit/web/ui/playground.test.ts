@@ -1,9 +1,9 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from "@testing-library/svelte";
 import { beforeEach, describe, expect, test, vi } from "vitest";
-import { playground } from "../../../../src/course/format/playground";
+import { playground } from "../../../../src/course/format/playground/playground";
 import Header from "../../../../src/web/ui/header/Header.svelte";
-import Keyboard from "../../../../src/web/ui/Keyboard.svelte";
+import Keyboard from "../../../../src/web/ui/keyboard/Keyboard.svelte";
 import Layout from "../../../../src/web/ui/Layout.svelte";
 import { titleOf } from "../../../../src/web/ui/checkpoints/titles";
 import Bench from "./Bench.svelte";

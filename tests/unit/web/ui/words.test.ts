@@ -4,7 +4,7 @@ import { nameProblem, textOf } from "../../../../src/web/ui/editor/text";
 import { treeRows } from "../../../../src/web/ui/editor/tree";
 import { languageOf } from "../../../../src/web/ui/editor/languages";
 import { parseTarget } from "../../../../src/web/ui/preview/preview-view.svelte";
-import { bootLines, bootSentence } from "../../../../src/web/ui/status/boot-words";
+import { bootLines, bootSentence } from "../../../../src/web/ui/boot-progress/boot-words";
 
 describe("boot words", () => {
     test("the present stage with its megabytes", () => {

@@ -1,7 +1,7 @@
 /** Reads one namespace of Kubernetes' API. */
 import { decodeText, readAll } from "../../../../shared/bytes/bytes";
 import { DrydockError, messageOf } from "../../../../shared/errors";
-import { kubernetesSocket } from "../../../../machine/guest/cluster/kubernetes-api";
+import { kubernetesSocket } from "../../../../machine/guest/cluster-access/kubernetes-api";
 import type { CheckContext } from "../../check";
 import { firstLines, lastLines, shellWords } from "../../outcome";
 import { isTerminating, resources, type ApiObject, type Kind } from "./objects";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { playground } from "../../../../../src/course/format/playground";
+import { playground } from "../../../../../src/course/format/playground/playground";
 import { usesCompose } from "../../../../../src/course/format/requirements/uses-compose";
 import type { Step } from "../../../../../src/course/format/lesson";
 

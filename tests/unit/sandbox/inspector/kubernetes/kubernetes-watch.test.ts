@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { Address } from "../../../../../src/machine/agent/agent";
 import { encodeText } from "../../../../../src/shared/bytes/bytes";
-import { kubernetesSocket } from "../../../../../src/machine/guest/cluster/kubernetes-api";
+import { kubernetesSocket } from "../../../../../src/machine/guest/cluster-access/kubernetes-api";
 import { KubernetesWatch } from "../../../../../src/sandbox/inspector/kubernetes/kubernetes-watch";
 import { MOST_OBJECTS } from "../../../../../src/sandbox/inspector/kubernetes/objects";
 import { readOpenApi } from "../../../../../src/sandbox/inspector/kubernetes/open-api";

@@ -6,7 +6,7 @@ import type { Versions } from "../../../../../src/image/builder/pins/debian";
 import { silentReporter } from "../../../../../src/image/builder/stage-runner/reporter";
 import { debsStage } from "../../../../../src/image/builder/stages/debs";
 import type { Inputs } from "../../../../../src/image/builder/stages/inputs";
-import { trustStage } from "../../../../../src/image/builder/stages/trust";
+import { trustStage } from "../../../../../src/image/builder/stages/certificates/trust";
 
 export interface DebSource {
     version: string;

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { LessonChanges } from "../../../../../src/web/app/lesson/lesson-changes";
 import { newLife } from "../../../../../src/web/app/session/machine-life";
 import { LessonInGuest, type LessonGuest } from "../../../../../src/web/app/lesson/lesson-in-guest";
-import { addressOf, parseAddress } from "../../../../../src/web/ui/address";
+import { addressOf, parseAddress } from "../../../../../src/web/ui/routes/address";
 import { openLesson, type LessonInHand } from "../../../../../src/web/app/lesson/open-lesson";
 import { DrydockError } from "../../../../../src/shared/errors";
 import { deferred } from "../../../../../src/shared/async/deferred";

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { resumesIn } from "../../../../../src/web/app/checkpoints/last-checkpoint";
 import { canTakeOver, freshQuestion, needsOf } from "../../../../../src/web/app/session/machine-needs";
-import { CLUSTERS } from "../../../../../src/course/format/cluster/registry";
-import { onCluster } from "../../../../../src/course/format/cluster/on-cluster";
-import { playground as plain } from "../../../../../src/course/format/playground";
+import { CLUSTERS } from "../../../../../src/course/format/cluster-setup/registry";
+import { onCluster } from "../../../../../src/course/format/cluster-setup/on-cluster";
+import { playground as plain } from "../../../../../src/course/format/playground/playground";
 
 const hosts = onCluster({ ...plain, id: "a/hosts", cluster: { hosts: 3 } });
 const kubernetes = onCluster({ ...plain, id: "a/pods", cluster: { kubernetes: true } });

@@ -10,7 +10,7 @@ import type { Bundle } from "../../../../../src/sandbox/internet/internet";
 import type { UnbuiltPack } from "../../../../../src/sandbox/internet/packs/unbuilt";
 import { createInternet, type InternetOptions } from "../../../../../src/sandbox/internet/router";
 import { parseCourse } from "../../../../../src/course/format/parse/parse";
-import { playgroundOf } from "../../../../../src/course/format/playground";
+import { playgroundOf } from "../../../../../src/course/format/playground/playground";
 import { course, kinds } from "../../../course/format/fixture";
 
 const redis: UnbuiltPack = {

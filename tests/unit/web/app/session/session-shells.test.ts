@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Agent } from "../../../../../src/machine/agent/agent";
 import { SessionShells } from "../../../../../src/web/app/session/session-shells";
 import type { Guest } from "../../../../../src/machine/guest/guest";
-import { hostOfTerminal } from "../../../../../src/course/format/cluster/cluster";
+import { hostOfTerminal } from "../../../../../src/course/format/cluster-setup/cluster";
 
 test.each([
     [2, ["node2", "bash", "--login"]],

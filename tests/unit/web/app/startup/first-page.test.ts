@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { noteLastLesson } from "../../../../../src/web/app/startup/last-lesson";
 import { wantsStartPage } from "../../../../../src/web/app/startup/first-page";
-import { addressOf, addressOfPage, parseAddress, parsePageAddress } from "../../../../../src/web/ui/address";
+import { addressOf, addressOfPage, parseAddress, parsePageAddress } from "../../../../../src/web/ui/routes/address";
 
 const config = (courses?: string[]) => Promise.resolve(new Response(JSON.stringify({ courses })));
 

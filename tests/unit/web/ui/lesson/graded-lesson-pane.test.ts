@@ -7,7 +7,7 @@ import { NO_HELP } from "../../../../../src/course/runner/scoring/help";
 import type { Lesson, Step } from "../../../../../src/course/format/lesson";
 import { markOf } from "../../../../../src/web/ui/lesson/lesson-view.svelte";
 import LessonPane from "../../../../../src/web/ui/lesson/LessonPane.svelte";
-import PrintedLesson from "../../../../../src/web/ui/lesson/PrintedLesson.svelte";
+import PrintedLesson from "../../../../../src/web/ui/print/PrintedLesson.svelte";
 import CoursePage from "../../../../../src/web/ui/course-pages/CoursePage.svelte";
 import RecordPage from "../../../../../src/web/ui/course-pages/RecordPage.svelte";
 import { transcriptMarkdown, transcriptResults } from "../../../../../src/web/ui/transcript/texts";

@@ -7,7 +7,7 @@ import { deferred } from "../../../../../src/shared/async/deferred";
 import { markOf } from "../../../../../src/web/ui/lesson/lesson-view.svelte";
 import DiffDialog from "../../../../../src/web/ui/editor/DiffDialog.svelte";
 import LessonPane from "../../../../../src/web/ui/lesson/LessonPane.svelte";
-import Printing from "../../../../../src/web/ui/lesson/Printing.svelte";
+import Printing from "../../../../../src/web/ui/print/Printing.svelte";
 import { withoutPrompts } from "../../../../../src/web/ui/lesson/prose";
 import { expectAccessible } from "../accessible";
 import Bench from "../Bench.svelte";

@@ -2,8 +2,8 @@
 import { render } from "@testing-library/svelte";
 import { expect, test } from "vitest";
 import type { Lesson } from "../../../../../src/course/format/lesson";
-import { playground } from "../../../../../src/course/format/playground";
-import PrintedLesson from "../../../../../src/web/ui/lesson/PrintedLesson.svelte";
+import { playground } from "../../../../../src/course/format/playground/playground";
+import PrintedLesson from "../../../../../src/web/ui/print/PrintedLesson.svelte";
 
 function captions(more: Partial<Lesson>, ...fences: string[]): (string | undefined)[] {
     const introduction = ["Try these.", ...fences.map(words => `\`\`\`${words}\nls\n\`\`\``)].join("\n\n");

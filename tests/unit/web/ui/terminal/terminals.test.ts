@@ -2,7 +2,7 @@
 import { render, screen, waitFor } from "@testing-library/svelte";
 import { describe, expect, test } from "vitest";
 import type { ShellState } from "../../../../../src/machine/agent/shell";
-import { clusterPlaygrounds } from "../../../../../src/course/format/playground";
+import { clusterPlaygrounds } from "../../../../../src/course/format/playground/playground";
 import TerminalPane from "../../../../../src/web/ui/terminal/TerminalPane.svelte";
 import type { TerminalMemory } from "../../../../../src/web/ui/terminal/terminal-tab.svelte";
 import { expectAccessible } from "../accessible";

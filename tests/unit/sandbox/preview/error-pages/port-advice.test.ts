@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { DrydockError } from "../../../../src/shared/errors";
-import { pageFor } from "../../../../src/sandbox/preview/answer";
-import type { Publisher } from "../../../../src/sandbox/preview/port-advice";
+import { DrydockError } from "../../../../../src/shared/errors";
+import { pageFor } from "../../../../../src/sandbox/preview/answer";
+import type { Publisher } from "../../../../../src/sandbox/preview/error-pages/port-advice";
 
 const advice = (code: string, message: string, publisher?: Publisher): string =>
     pageFor(

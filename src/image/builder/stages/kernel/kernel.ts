@@ -1,11 +1,11 @@
 import { cp, mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { DrydockError } from "../../../shared/errors";
-import { root } from "../../../shared/node/project";
-import { run } from "../stage-runner/program";
-import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
-import type { Inputs } from "./inputs";
+import { DrydockError } from "../../../../shared/errors";
+import { root } from "../../../../shared/node/project";
+import { run } from "../../stage-runner/program";
+import { defineStage, hashPath, type Stage } from "../../stage-runner/stage";
+import type { Inputs } from "../inputs";
 import { checkKernelConfig, unpackKernel } from "./kernel-source";
 
 const CONFIG = join(root, "vm-images/kernel.config");

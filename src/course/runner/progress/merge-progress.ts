@@ -6,8 +6,8 @@
  * dropping it would make a solution free for whoever reads it in a second browser. What a student opens after a pass
  * that their page knows of is never recorded.
  */
-import type { StoredProgress, VersionProgress } from "../../shared/storage/stores";
-import { carriedOver } from "./scoring/help";
+import type { StoredProgress, VersionProgress } from "../../../shared/storage/stores";
+import { carriedOver } from "../scoring/help";
 
 type Side = "saved" | "incoming";
 

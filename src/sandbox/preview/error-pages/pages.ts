@@ -1,5 +1,5 @@
 /** The pages that the preview shows in place of the guest's. Static text without scripts; everything from outside is escaped. */
-import { escapeHtml } from "../../shared/text/escape-html";
+import { escapeHtml } from "../../../shared/text/escape-html";
 import { portAdvice, type Publisher } from "./port-advice";
 
 export interface OwnPage {

@@ -1,10 +1,10 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { withKeyring } from "../formats/openpgp";
-import { run } from "../stage-runner/program";
-import { defineStage, type Stage, type StageContext } from "../stage-runner/stage";
-import type { Inputs } from "./inputs";
+import { withKeyring } from "../../formats/openpgp";
+import { run } from "../../stage-runner/program";
+import { defineStage, type Stage, type StageContext } from "../../stage-runner/stage";
+import type { Inputs } from "../inputs";
 
 /**
  * What the guest trusts, new in each cache: ca.crt and ca.key (PEM) of the authority for the sandbox's

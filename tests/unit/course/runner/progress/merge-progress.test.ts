@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { mergeProgress } from "../../../../src/course/runner/merge-progress";
-import { helpUsed } from "../../../../src/course/runner/scoring/help";
-import { progressIn } from "../../../class/students";
+import { mergeProgress } from "../../../../../src/course/runner/progress/merge-progress";
+import { helpUsed } from "../../../../../src/course/runner/scoring/help";
+import { progressIn } from "../../../../class/students";
 
 const progress = progressIn.bind(undefined, "basics/ports");
 

@@ -1,4 +1,4 @@
-/** Reaches one of a lesson's hosts through the VM's agent. The host's scripts are in src/course/format/cluster. */
+/** Reaches one of a lesson's hosts through the VM's agent. The host's scripts are in src/course/format/cluster-setup. */
 import type { Address, Agent } from "../../agent/agent";
 import { addressOfHost, runFolderOf, type Host } from "../../../shared/domain/hosts";
 import { engineSocket } from "../../docker/transport";

@@ -1,8 +1,8 @@
 <script lang="ts">
     import { DrydockError, messageOf } from "../../../shared/errors";
     import { courseOf, inCourse, isPlayground } from "../../../course/format/lesson-address";
-    import { addressOf, parseAddress, START_ADDRESS } from "../address";
-    import PrintedLesson from "../lesson/PrintedLesson.svelte";
+    import { addressOf, parseAddress, START_ADDRESS } from "../routes/address";
+    import PrintedLesson from "../print/PrintedLesson.svelte";
     import type { Library } from "./library";
 
     /** Lessons as text, below the reason why this browser cannot run them. */

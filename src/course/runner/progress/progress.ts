@@ -1,11 +1,11 @@
 /** Progress between the engine and its store: parsed on arrival, saved in order, never two saves at once. */
 import * as v from "valibot";
-import { asDrydockError, DrydockError } from "../../shared/errors";
-import { scoringSchema } from "../format/schema/course-schema";
-import type { Lesson } from "../format/lesson";
-import type { ProgressStore, StoredProgress, VersionProgress } from "../../shared/storage/stores";
-import { versionNotice } from "./earlier-results";
-import type { ScoredLesson } from "./scoring/score";
+import { asDrydockError, DrydockError } from "../../../shared/errors";
+import { scoringSchema } from "../../format/schema/course-schema";
+import type { Lesson } from "../../format/lesson";
+import type { ProgressStore, StoredProgress, VersionProgress } from "../../../shared/storage/stores";
+import { versionNotice } from "../earlier-results";
+import type { ScoredLesson } from "../scoring/score";
 
 const PROGRESS_FORMAT = 1;
 

@@ -1,7 +1,7 @@
 /** Prepares the kernel's source tree for compiling. */
 import { basename, dirname, join } from "node:path";
-import { DrydockError } from "../../../shared/errors";
-import { run, type RunOptions } from "../stage-runner/program";
+import { DrydockError } from "../../../../shared/errors";
+import { run, type RunOptions } from "../../stage-runner/program";
 
 /** The largest folders from which kernel.config compiles nothing. kconfig and make still read their other files. */
 const UNUSED_SOURCES = [

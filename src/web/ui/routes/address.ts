@@ -1,5 +1,5 @@
 /** The page's addresses: a lesson with its step, or one of the pages outside a lesson. Small, because the first script reads them. */
-import { PLAYGROUND } from "../../course/format/lesson-address";
+import { PLAYGROUND } from "../../../course/format/lesson-address";
 
 export interface LessonAddress {
     /** Its id within the page. */

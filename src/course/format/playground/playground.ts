@@ -1,9 +1,9 @@
-import { CLUSTER_KINDS } from "../../shared/domain/cluster-kinds";
-import { onCluster } from "./cluster/on-cluster";
-import { CLUSTERS } from "./cluster/registry";
-import type { Lesson } from "./lesson";
-import { PLAYGROUND, playgroundId } from "./lesson-address";
-import { USUAL_MEMORY } from "./schema/schema";
+import { CLUSTER_KINDS } from "../../../shared/domain/cluster-kinds";
+import { onCluster } from "../cluster-setup/on-cluster";
+import { CLUSTERS } from "../cluster-setup/registry";
+import type { Lesson } from "../lesson";
+import { PLAYGROUND, playgroundId } from "../lesson-address";
+import { USUAL_MEMORY } from "../schema/schema";
 
 /** A lesson without text, steps and files. */
 export const playground: Lesson = {

@@ -1,6 +1,6 @@
 import type { Lesson } from "../lesson";
 import { courseOf } from "../lesson-address";
-import { clusterPlaygrounds } from "../playground";
+import { clusterPlaygrounds } from "../playground/playground";
 import { setupOf } from "./cluster";
 import { kindOf } from "./registry";
 import { sharesCheckpoint } from "./on-cluster";

@@ -1,8 +1,8 @@
 <script lang="ts">
-    import { getWorkbench } from "./context";
-    import { isTyping } from "./common/is-typing";
-    import { searchKey } from "./search/search-key";
-    import { paneNames } from "./panes.svelte";
+    import { getWorkbench } from "../context";
+    import { isTyping } from "../common/is-typing";
+    import { searchKey } from "../search/search-key";
+    import { paneNames } from "../panes.svelte";
 
     const workbench = getWorkbench();
 

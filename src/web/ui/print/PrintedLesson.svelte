@@ -2,7 +2,7 @@
     import type { Lesson } from "../../../course/format/lesson";
     import { placeQuestions } from "../../../course/format/markdown/placed-questions";
     import { placeOfTerminal } from "../terminal/places";
-    import { proseHtml } from "./prose";
+    import { proseHtml } from "../lesson/prose";
 
     /** A lesson on paper: its text and figures, all steps one after the other. In a challenge, the text for a passed step would give the solution away. */
     let { lesson, picture }: { lesson: Lesson; picture: (path: string) => string | undefined } = $props();
