@@ -22,7 +22,7 @@ import { packsOfLesson } from "../lesson-packs";
 import { clusterInputs, lessonInputs, packIdIn } from "./checkpoint-inputs";
 import { makeState } from "./make-checkpoint";
 import { prebuiltLesson, preparedName } from "./name";
-import { rehearseCluster } from "./rehearsal/start";
+import { rehearseCluster } from "./precompile/start";
 
 const FILE = "checkpoint.point";
 
@@ -90,7 +90,7 @@ async function wantedIn(
             all.push({
                 stage: defineStage(workshop, {
                     name: `rehearsal-${kind}`,
-                    code: ["src/authoring/prebuilt/rehearsal/main.ts"],
+                    code: ["src/authoring/prebuilt/precompile/main.ts"],
                     inputs: [checkpoint.stage.key, JSON.stringify(typed)],
                     needs: [],
                     run: context =>

@@ -11,12 +11,12 @@ import { Builder } from "../build/builder";
 import { warnOfMissingPacks } from "../build/fixed-image";
 import { openServedImage, type ServedImage } from "../build/served-image";
 import { servedMirror } from "../../hosting/mirror/route";
-import type { Origins } from "../../hosting/server/headers";
+import type { Origins } from "../../hosting/server/security/headers";
 import { ensurePage } from "../../hosting/server/page";
 import { projectVersion, requireCheckout } from "../../shared/node/project";
 import { interrupted } from "../../shared/node/interrupted";
 import { usage } from "../../shared/node/usage";
-import { secondOriginFlags, secondOriginOf } from "../../hosting/server/second-origin";
+import { secondOriginFlags, secondOriginOf } from "../../hosting/server/security/second-origin";
 import { type RunningServer, startServer } from "../../hosting/server/server";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]

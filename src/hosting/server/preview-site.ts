@@ -2,7 +2,7 @@
 import { copyFile, mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
-import { bridgePolicy, commonHeaders, previewHeaders } from "./headers";
+import { bridgePolicy, commonHeaders, previewHeaders } from "./security/headers";
 
 /** Without a 404 page, some hosts answer every unknown path with status 200. */
 const NOT_FOUND = `<!doctype html><html lang="en"><meta charset="utf-8"><title>Preview</title><p>Use the preview pane of the Drydock tab.</p></html>\n`;

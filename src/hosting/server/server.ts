@@ -16,9 +16,9 @@ import {
     previewHeaders,
     previewOrigins,
     tabPolicy,
-} from "./headers";
+} from "./security/headers";
 import { answerPack, type ServedPacks } from "./pack-routes";
-import { configuredEmbedders, configuredOrigins } from "./preview-policy";
+import { configuredEmbedders, configuredOrigins } from "./security/preview-policy";
 import { previewTab } from "./preview-tab";
 import { isPublished, type ServedSite } from "./served-site";
 import { sendSiteList } from "./site-list";

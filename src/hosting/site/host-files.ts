@@ -1,5 +1,5 @@
-/** Files that tell a static host which headers to send. They say what Drydock's own server says: src/hosting/server/headers.ts. */
-import { commonHeaders, headersFor, isolationHeaders, PICTURE_POLICY } from "../server/headers";
+/** Files that tell a static host which headers to send. They say what Drydock's own server says: src/hosting/server/security/headers.ts. */
+import { commonHeaders, headersFor, isolationHeaders, PICTURE_POLICY } from "../server/security/headers";
 
 type Headers = Readonly<Record<string, string>>;
 

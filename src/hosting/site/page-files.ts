@@ -1,7 +1,7 @@
 /** The page and the courses of a site, with as much of the security policy in them as works without headers. */
 import { DrydockError } from "../../shared/errors";
 import { FROZEN_LOCK, isFrozenPartOfSite } from "../../shared/domain/frozen-paths";
-import { commonHeaders, headersFor, isOnlineWorker } from "../server/headers";
+import { commonHeaders, headersFor, isOnlineWorker } from "../server/security/headers";
 import { bytesOf } from "./content";
 import { filesBelow } from "./files-below";
 import { hostFiles } from "./host-files";

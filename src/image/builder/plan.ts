@@ -10,7 +10,7 @@ import { packStage } from "./packs/pack-stage";
 import { checkingDownloads } from "./pins/check-downloads";
 import { openDebian, type Debian } from "./pins/debian";
 import { checkPins, readPins, type Pins } from "./pins/pins";
-import { rehearsalStage } from "./rehearsal/stage";
+import { rehearsalStage } from "./precompile/stage";
 import { baseStage, chunksStage } from "./stages/base";
 import { biosStage } from "./stages/bios";
 import { pinnedRefsOf } from "./stages/container-image";

@@ -1,6 +1,6 @@
 /**
  * The laptop as a WebContainer: Node.js inside the browser, a service of StackBlitz. The package only opens a frame of
- * stackblitz.com, which loads the rest; one document alone may do that (`laptopHeaders` in src/hosting/server/headers.ts).
+ * stackblitz.com, which loads the rest; one document alone may do that (`laptopHeaders` in src/hosting/server/security/headers.ts).
  */
 import type { WebContainer } from "@webcontainer/api";
 import { delay, limited } from "../../shared/async/abort";

@@ -7,7 +7,7 @@ import { extname, join } from "node:path";
 import type { BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { writePreviewSite } from "../../../src/hosting/server/preview-site";
-import { secondOriginOf } from "../../../src/hosting/server/second-origin";
+import { secondOriginOf } from "../../../src/hosting/server/security/second-origin";
 import { startServer } from "../../../src/hosting/server/server";
 import { listenOnLoopback, openStage, type Stage, stop } from "./stage";
 import { pageOf, Tab } from "./tab";

@@ -8,7 +8,7 @@ import { type Browser, chromium } from "playwright-core";
 import { build } from "vite";
 import { root } from "../../../src/shared/node/project";
 import { buildPreview, previewRunner } from "../../../src/hosting/server/preview-build";
-import { RUNNER_FILE } from "../../../src/hosting/server/preview-policy";
+import { RUNNER_FILE } from "../../../src/hosting/server/security/preview-policy";
 import { CLASSROOM, PARTITIONED, QUIET } from "../../browser/chromium";
 import { type RunningServer, startServer } from "../../../src/hosting/server/server";
 import { startGuests } from "./guest";

@@ -7,8 +7,8 @@ import { makeCurrent, openImage, type BuiltImage } from "../../../image/store/cu
 import { interrupted } from "../../../shared/node/interrupted";
 import { usage } from "../../../shared/node/usage";
 import { createReporter, megabytes } from "../../../image/builder/stage-runner/reporter";
-import { openSource } from "../../../hosting/site/download/source";
-import { takeImage } from "../../../hosting/site/download/take-image";
+import { openSource } from "../../../hosting/site/image-use/source";
+import { takeImage } from "../../../hosting/site/image-use/take-image";
 
 export async function useImage(argv: string[]): Promise<number> {
     const [named, ...others] = argv;

@@ -10,7 +10,7 @@ import { baseIdOf } from "../../../machine/image/base";
 import type { BaseManifest, ImageFile, ImageManifest } from "../../../machine/image/image";
 import { mergeHub } from "../bundle/images";
 import { shareFolder } from "../formats/chunks";
-import { readRehearsal } from "../rehearsal/record";
+import { readRehearsal } from "../precompile/record";
 import { readBase } from "../stages/base";
 import { hashOf } from "../stage-runner/stage";
 import type { PackageIndex } from "./list";

@@ -12,7 +12,7 @@ import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
 import { withBuildLock } from "./build-lock";
 import type { Reporter } from "./reporter";
-import { hashOfStageCode } from "./stage-code";
+import { hashOfStageCode } from "../../fingerprint/stage-code";
 
 export interface StageContext {
     /** The folder to fill. Becomes the stage's output. */
@@ -40,7 +40,7 @@ export interface Stage {
 
 export interface StageRecipe {
     name: string;
-    /** The modules that make the output, usually `import.meta.filename`. What they import counts too: see stage-code.ts. */
+    /** The modules that make the output, usually `import.meta.filename`. What they import counts too: see ../../fingerprint/stage-code.ts. */
     code: readonly string[];
     /** Strings that identify inputs: pinned versions, content hashes. */
     inputs: readonly string[];

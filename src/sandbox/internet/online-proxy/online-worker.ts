@@ -1,6 +1,6 @@
 /**
  * The only part of Drydock that may ask hosts outside. The server gives this script a policy of its own (`onlinePolicy`
- * in hosting/server/headers.ts), which applies to a worker whatever the page's own policy says; the page itself never gets that
+ * in hosting/server/security/headers.ts), which applies to a worker whatever the page's own policy says; the page itself never gets that
  * right.
  */
 import { isAbort, messageOf } from "../../../shared/errors";

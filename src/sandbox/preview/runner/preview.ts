@@ -19,7 +19,7 @@ import { BOOT, RUNNER_SANDBOX, startOnLoad } from "./boot";
 import { Navigable, type Surface } from "./navigable";
 import { WebStorage } from "./web-storage";
 
-/** The same as in `src/hosting/server/preview-policy.ts`, which this layer must not import; a test compares them. */
+/** The same as in `src/hosting/server/security/preview-policy.ts`, which this layer must not import; a test compares them. */
 export const HOST_DOCUMENT = "preview-runner.html";
 
 const colorScheme = (): string => getComputedStyle(document.documentElement).colorScheme;

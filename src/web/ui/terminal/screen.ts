@@ -13,7 +13,7 @@ import { Lifetime } from "../../../shared/async/lifetime";
 import type { Finder } from "./finder";
 import type { Found } from "./found";
 import { sequenceOf, type TouchKey } from "./keys";
-import { Pacer } from "./pacer";
+import { Pacer } from "./flow-control/pacer";
 
 const SCROLLBACK_LINES = 5_000;
 

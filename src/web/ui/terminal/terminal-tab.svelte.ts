@@ -14,7 +14,7 @@ import { withControl, type TouchKey } from "./keys";
 import { newShell, TIDY, type NewShell } from "./new-shell";
 import { Outbox } from "./outbox.svelte";
 import { placeOfTerminal } from "./places";
-import { pump } from "./pump";
+import { pump } from "./flow-control/pump";
 import { remarkOn, type Remark } from "./remark";
 import { entered, INTERRUPT, RunQueue, SET_ASIDE } from "./run-queue.svelte";
 import type { Screen, ScreenOptions } from "./screen";

@@ -7,7 +7,7 @@ import { CLUSTER_KINDS } from "../../../../src/shared/domain/cluster-kinds";
 import { esbuildEmbed, viteEmbed } from "../../../../src/shared/node/embed-plugins";
 import { root } from "../../../../src/shared/node/project";
 import { packNamed } from "../../../../src/image/builder/packs/list";
-import { stageFiles } from "../../../../src/image/builder/stage-runner/stage-code";
+import { stageFiles } from "../../../../src/image/fingerprint/stage-code";
 import { CLUSTERS, LARGE_KINDS } from "../../../../src/course/format/cluster-setup/registry";
 import { commandsOf, expand } from "../../../../src/course/format/cluster-setup/scripts";
 import { isPlayground, playgroundId } from "../../../../src/course/format/lesson-address";
@@ -28,7 +28,7 @@ test.each(LARGE_KINDS)("%s has a pack of its name", kind => {
 });
 
 test("no kind counts for the code that all checkpoints and rehearsals share", () => {
-    const files = stageFiles(["src/authoring/prebuilt/make-checkpoint.ts", "src/authoring/prebuilt/rehearsal/main.ts"]);
+    const files = stageFiles(["src/authoring/prebuilt/make-checkpoint.ts", "src/authoring/prebuilt/precompile/main.ts"]);
     expect([...files.keys()].filter(path => /cluster[/-](kinds|registry)/.test(path))).toEqual([]);
 });
 

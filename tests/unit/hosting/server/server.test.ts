@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createFileBundle } from "../../../../src/image/store/file-bundle";
-import { originsFor, previewOrigins } from "../../../../src/hosting/server/headers";
+import { originsFor, previewOrigins } from "../../../../src/hosting/server/security/headers";
 import { type RunningServer, startServer } from "../../../../src/hosting/server/server";
 import { readAll } from "../../../../src/shared/bytes/bytes";
 import { SANDBOX } from "../../../../src/sandbox/preview/bridge";

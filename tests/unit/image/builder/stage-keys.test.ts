@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { readPins, type Pins } from "../../../../src/image/builder/pins/pins";
 import { planImage } from "../../../../src/image/builder/plan";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
-import { stageFiles } from "../../../../src/image/builder/stage-runner/stage-code";
+import { stageFiles } from "../../../../src/image/fingerprint/stage-code";
 
 const pins = await readPins();
 

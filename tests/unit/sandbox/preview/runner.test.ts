@@ -13,7 +13,7 @@ import { HOST_DOCUMENT } from "../../../../src/sandbox/preview/runner/preview";
 import { loadDocument } from "../../../../src/sandbox/preview/runner/requests";
 import { SessionHistory } from "../../../../src/sandbox/preview/runner/session-history";
 import { WebStorage } from "../../../../src/sandbox/preview/runner/web-storage";
-import { RUNNER_FILE, runnerHeaders } from "../../../../src/hosting/server/preview-policy";
+import { RUNNER_FILE, runnerHeaders } from "../../../../src/hosting/server/security/preview-policy";
 
 test("the host document has no script, and the same policy as its header; the frame differs only by its origin", () => {
     const html = readFileSync(join(root, "static", HOST_DOCUMENT), "utf8");

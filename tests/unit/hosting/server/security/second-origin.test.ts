@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { sitePreview } from "../../../../src/cli/commands/site/site-preview";
-import { configuredEmbedders, configuredOrigins } from "../../../../src/hosting/server/preview-policy";
-import { writePreviewSite } from "../../../../src/hosting/server/preview-site";
-import { secondOriginOf } from "../../../../src/hosting/server/second-origin";
+import { sitePreview } from "../../../../../src/cli/commands/site/site-preview";
+import { configuredEmbedders, configuredOrigins } from "../../../../../src/hosting/server/security/preview-policy";
+import { writePreviewSite } from "../../../../../src/hosting/server/preview-site";
+import { secondOriginOf } from "../../../../../src/hosting/server/security/second-origin";
 
 const check = (page: string, preview: string, allowSameSite = false) =>
     secondOriginOf({ "page-origin": page, "preview-origin": [preview], "allow-same-site": allowSameSite });

@@ -1,4 +1,4 @@
-import type { Bytes } from "../../../shared/bytes/bytes";
+import type { Bytes } from "../../../../shared/bytes/bytes";
 
 /**
  * Milliseconds between two drawings of a program's output. A build's progress display writes line by line, thirty times

@@ -1,6 +1,6 @@
 /** A second origin for the preview that the host has configured, and the command-line options for it. */
 import { getDomain } from "tldts";
-import { DrydockError } from "../../shared/errors";
+import { DrydockError } from "../../../shared/errors";
 import type { Origins } from "./headers";
 
 /** The address of a preview in its own tab has one digit for the origin; more than a few gain nothing. */

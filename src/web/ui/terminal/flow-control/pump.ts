@@ -1,4 +1,4 @@
-import type { Bytes } from "../../../shared/bytes/bytes";
+import type { Bytes } from "../../../../shared/bytes/bytes";
 
 /** What the pump writes to: takes bytes, and calls back when it has parsed them. */
 export interface Sink {

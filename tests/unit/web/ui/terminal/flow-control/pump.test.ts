@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Bytes } from "../../../../../src/shared/bytes/bytes";
-import { HIGH_MARK, LOW_MARK, pump } from "../../../../../src/web/ui/terminal/pump";
+import type { Bytes } from "../../../../../../src/shared/bytes/bytes";
+import { HIGH_MARK, LOW_MARK, pump } from "../../../../../../src/web/ui/terminal/flow-control/pump";
 
 const CHUNK = 16 * 1024;
 

@@ -1,10 +1,10 @@
 /** The tab in which the browser's own Node.js runs a command of a lesson. Its policy alone lets stackblitz.com in. */
-import "../ui/theme.css";
+import "../../ui/theme.css";
 import "./webcontainer.css";
-import { asDrydockError } from "../../shared/errors";
-import { plainText } from "../../shared/text/plain-text";
-import { askForErrand } from "../../sandbox/webcontainer/run-request";
-import { openWebContainer } from "../../sandbox/webcontainer/web-container";
+import { asDrydockError } from "../../../shared/errors";
+import { plainText } from "../../../shared/text/plain-text";
+import { askForErrand } from "../../../sandbox/webcontainer/run-request";
+import { openWebContainer } from "../../../sandbox/webcontainer/web-container";
 
 const part = (id: string): HTMLElement => document.getElementById(id)!;
 const output = part("output");

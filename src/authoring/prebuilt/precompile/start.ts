@@ -18,7 +18,7 @@ export interface ClusterRehearsal {
 
 /** Fills the stage's folder with the code that the emulator compiles while the cluster is used. */
 export async function rehearseCluster(rehearsal: ClusterRehearsal, context: StageContext): Promise<void> {
-    const main = join(root, "src/authoring/prebuilt/rehearsal/main.ts");
+    const main = join(root, "src/authoring/prebuilt/precompile/main.ts");
     await run(process.execPath, ["--import", "tsx", main, JSON.stringify(rehearsal), context.out], {
         ...context,
         cwd: root,

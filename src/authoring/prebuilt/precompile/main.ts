@@ -16,7 +16,7 @@ import {
     type RecordedPage,
     Recorder,
 } from "../../../machine/emulator/node/precompile";
-import { writeCode } from "../../../image/builder/rehearsal/write-code";
+import { writeCode } from "../../../image/builder/precompile/write-code";
 import { createInternet } from "../../../sandbox/internet/router";
 import { startedFrom } from "../../../machine/machine";
 import { FIRST_OWN_INDEX, OWN_CODE_INDEX } from "../../../machine/image/own-code";

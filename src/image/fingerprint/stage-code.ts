@@ -1,13 +1,13 @@
 /** The code that decides a stage's output: its modules, and all that they import except what is listed here. */
 import { relative, resolve, sep } from "node:path";
-import { CodeGraph, hashOfFiles, type CodeFile } from "../../fingerprint/code-graph";
-import { root } from "../../../shared/node/project";
+import { CodeGraph, hashOfFiles, type CodeFile } from "./code-graph";
+import { root } from "../../shared/node/project";
 
 const LEFT_OUT = [
     // general helpers, and what runs a build: they put nothing into its output
     /^src\/(shared\/(?!node\/|byte-range)|sandbox\/internet\/hub\/(oci-error|names|digest)\.)/,
-    /^src\/(shared\/node\/(project|cache|as-root|debian-packages)|image\/store\/(current-image|file-bundle))\./,
-    /^src\/image\/builder\/stage-runner\/(stage|stage-code|reporter|build-lock|turns|program|host-packages|go-toolchain)\./,
+    /^src\/(shared\/node\/(project|cache|as-root|debian-packages)|image\/(store\/(current-image|file-bundle)|fingerprint\/stage-code))\./,
+    /^src\/image\/builder\/stage-runner\/(stage|reporter|build-lock|turns|program|host-packages|go-toolchain)\./,
     // a stage names its own share of these among its inputs, so that one pin or image does not rebuild all others
     /^src\/image\/builder\/(pins\/(lock|bundle-lock|pinned|debian)|stages\/container-images|packs\/list)\./,
     /^src\/(course\/format\/|authoring\/(lesson-packs|passes\/))/,

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { PACE, Pacer, TYPING } from "../../../../../src/web/ui/terminal/pacer";
+import { PACE, Pacer, TYPING } from "../../../../../../src/web/ui/terminal/flow-control/pacer";
 
 let drawn: (string | Uint8Array)[];
 let pacer: Pacer;

@@ -6,7 +6,7 @@ import type { Inputs } from "../stages/inputs";
 import { run } from "../stage-runner/program";
 import { defineStage, type Stage } from "../stage-runner/stage";
 
-const MAIN = "src/image/builder/rehearsal/main.ts";
+const MAIN = "src/image/builder/precompile/main.ts";
 
 /** Rehearses on a base. Output: as in record.ts. */
 export function rehearsalStage({ workshop }: Inputs, base: Stage, core: Stage): Stage {
