@@ -3,7 +3,11 @@ import { resolve, sep } from "node:path";
 import { callerPath } from "../../../shared/node/caller-path";
 import { usage } from "../../../shared/node/usage";
 import { writePreviewSite } from "../../../hosting/server/preview-site";
-import { type SecondOriginFlags, secondOriginFlags, secondOriginOf } from "../../../hosting/server/security/second-origin";
+import {
+    type SecondOriginFlags,
+    secondOriginFlags,
+    secondOriginOf,
+} from "../../../hosting/server/security/second-origin";
 
 export const previewOptions = { ...secondOriginFlags, "preview-out": { type: "string" } } as const;
 

@@ -28,7 +28,10 @@ test.each(LARGE_KINDS)("%s has a pack of its name", kind => {
 });
 
 test("no kind counts for the code that all checkpoints and rehearsals share", () => {
-    const files = stageFiles(["src/authoring/prebuilt/make-checkpoint.ts", "src/authoring/prebuilt/precompile/main.ts"]);
+    const files = stageFiles([
+        "src/authoring/prebuilt/make-checkpoint.ts",
+        "src/authoring/prebuilt/precompile/main.ts",
+    ]);
     expect([...files.keys()].filter(path => /cluster[/-](kinds|registry)/.test(path))).toEqual([]);
 });
 
