@@ -123,6 +123,6 @@ export class HostedGuest {
         const message = v.parse(toGatewaySchema, raw);
         if (message.kind === "ack") stream.receive(message);
         else if (message.kind === "network") this.#network.receive(message.body);
-        else this.stop();
+        else if (message.kind === "stop") this.stop();
     }
 }

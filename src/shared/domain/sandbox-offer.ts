@@ -1,0 +1,27 @@
+/** What a sandbox on a server can do. It shares its host's kernel, so that differs from server to server. */
+
+/** The VM has them all. vm-images/sandbox/guest/probe tries each in every new sandbox. */
+export const KERNEL_FEATURES = {
+    cgroups: "delegated cgroups for memory, CPU and processes",
+    cgroup2: "cgroup v2",
+    netem: "netem, for delay and packet loss",
+    ipvs: "IPVS, for Swarm's routing mesh",
+    vxlan: "VXLAN, for overlay networks",
+    "bridge-netfilter": "packet filtering on bridges",
+} as const;
+
+export type KernelFeature = keyof typeof KERNEL_FEATURES;
+
+export interface SandboxOffer {
+    features: readonly KernelFeature[];
+    /** MB. */
+    memory: number;
+}
+
+/** The field `sandboxes` of config.json. */
+export interface SandboxConfig {
+    /** Who gets one: the students of the class, or whoever has the server's link. */
+    access: "class" | "link";
+    /** Of the sandbox that was checked when the server started. On a cluster, another node may differ. */
+    offer: SandboxOffer;
+}
