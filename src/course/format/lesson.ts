@@ -1,6 +1,7 @@
 /** A lesson as the parser returns it: everything is checked, and defaults are filled in. The schema is in schema.ts. */
 import type { FileSystemTree } from "@webcontainer/api";
 import type { Place } from "../../shared/domain/hosts";
+import type { KernelFeature } from "../../shared/domain/sandbox-offer";
 import type { LessonCluster } from "./cluster-setup/cluster";
 import type { Scene } from "./setup";
 import type { CourseAbout, Scoring } from "./schema/course-schema";
@@ -45,6 +46,7 @@ export interface Lesson {
         images: string[];
         /** Other images may answer for those that are missing. */ standIns: boolean;
         /** MB, at least */ memory: number;
+        /** As its author declared them; `kernelNeedsOf` finds more. */ kernel?: KernelFeature[] | undefined;
     };
     open: {
         panes: ("editor" | "terminal" | "preview" | "cluster" | "lab")[];

@@ -1,5 +1,6 @@
 /** What a folder of kinds/ provides. */
 import type { Program } from "../../../shared/domain/program-probe";
+import type { KernelFeature } from "../../../shared/domain/sandbox-offer";
 import type { Scene } from "../setup";
 
 export interface ClusterSetup {
@@ -31,6 +32,8 @@ export interface ClusterDefinition {
     playground?: { title: string; summary: string; cluster?: HostCounts };
     /** `images`: the lesson's own. Lessons with equal setups share one prebuilt checkpoint. */
     setup(counts: HostCounts, images: readonly string[]): ClusterSetup;
+    /** What a sandbox on a server must have to run it. */
+    kernel: readonly KernelFeature[];
     /** Typed in the first terminal to precompile their code: the kinds of commands that its lessons are made of. */
     rehearsal: readonly string[];
     /** How the Cluster panel asks its servers for their roles, in any lesson. */

@@ -1,4 +1,5 @@
 import type { Lesson } from "../lesson";
+import { lessonText } from "./lesson-text";
 
 /** Commands that ask one of the sandbox's package indexes, by the index's folder in the VM image. */
 const clients = {
@@ -9,9 +10,7 @@ const clients = {
 
 /** The indexes that a command anywhere in the lesson asks. pip's is left out: every image has it. */
 export function indexesUsedBy(lesson: Lesson): string[] {
-    // in JSON the line break before a command is "\n", whose letter would join the command's name
-    const text = JSON.stringify(lesson, (_, value: unknown) => (ArrayBuffer.isView(value) ? undefined : value));
-    const words = text.replace(/\\[nt]/g, " ");
+    const words = lessonText(lesson);
     return Object.entries(clients).flatMap(([index, client]) =>
         client.test(words) || lesson.withheld?.indexes.includes(index) ? [index] : [],
     );

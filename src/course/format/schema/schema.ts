@@ -3,6 +3,7 @@
  * come from these schemas. The fields of a check are that check kind's own schema (src/course/checks).
  */
 import * as v from "valibot";
+import { KERNEL_FEATURES, type KernelFeature } from "../../../shared/domain/sandbox-offer";
 import { SEPARATOR } from "../../../shared/domain/several-choices";
 import { clusterField } from "../cluster-setup/cluster";
 import { formatField } from "../format";
@@ -131,6 +132,12 @@ export const headerSchema = v.strictObject({
                     v.optional(wholeNumber(128, 2000), USUAL_MEMORY),
                     v.description(
                         "Guest memory in MB, at least. With more than the image's snapshot has, the machine boots without it, which takes longer.",
+                    ),
+                ),
+                kernel: v.pipe(
+                    v.optional(v.array(v.picklist(Object.keys(KERNEL_FEATURES) as KernelFeature[]))),
+                    v.description(
+                        "Kernel features beyond those that its cluster, commands and checks imply. If a sandbox on a server lacks one, the lesson runs in the VM.",
                     ),
                 ),
             }),

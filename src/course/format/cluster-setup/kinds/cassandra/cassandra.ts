@@ -36,6 +36,7 @@ export const cassandraCluster = {
         images: [IMAGE, JDK_IMAGE],
         memory: 1024,
     }),
+    kernel: ["cgroups"],
     rehearsal: commandsOf(rehearsal),
     roles: cassandra,
     downloadMegabytes: 270,

@@ -16,6 +16,7 @@ export const hdfsCluster = {
         images: [HADOOP_IMAGE],
         memory: 1024,
     }),
+    kernel: ["cgroups"],
     rehearsal: commandsOf(rehearsal),
     roles: hdfs,
     downloadMegabytes: 280,

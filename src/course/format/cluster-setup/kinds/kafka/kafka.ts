@@ -42,6 +42,7 @@ export const kafkaCluster = {
         images: [IMAGE, JDK_IMAGE],
         memory: 1024,
     }),
+    kernel: ["cgroups"],
     rehearsal: commandsOf(rehearsal),
     roles: kafka,
     downloadMegabytes: 220,

@@ -37,6 +37,7 @@ export const kubernetesCluster = {
         images: [IMAGE, ETCD_IMAGE, ...POD_IMAGES],
         memory: 1024,
     }),
+    kernel: ["cgroups", "bridge-netfilter"],
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 220,
     setupSeconds: 540,

@@ -63,6 +63,7 @@ export const sparkCluster = {
         images: [HADOOP_IMAGE, IMAGE],
         memory: 1536,
     }),
+    kernel: ["cgroups"],
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 630,
     setupSeconds: 4_980,

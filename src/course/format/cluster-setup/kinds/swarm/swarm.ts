@@ -42,6 +42,7 @@ export const swarmCluster = {
             memory: 0,
         };
     },
+    kernel: ["cgroups", "ipvs", "vxlan"],
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 100,
     setupSeconds: 150,

@@ -1,0 +1,7 @@
+import type { Lesson } from "../lesson";
+
+/** A lesson's prose, checks, commands and text files as one line of JSON, to search in. */
+export const lessonText = (lesson: Partial<Lesson>): string =>
+    JSON.stringify(lesson, (_, value: unknown) => (ArrayBuffer.isView(value) ? undefined : value))
+        // in JSON the line break before a command is "\n", whose letter would join the command's name
+        .replace(/\\[nt]/g, " ");
