@@ -158,6 +158,20 @@ export const reportSchema = v.object({
 });
 export type Report = v.InferOutput<typeof reportSchema>;
 
+/** A null student is not in this class: they were deleted, or another class shares the sandboxes. */
+export const boardSandboxesSchema = v.object({
+    /** `name`: of the container or Pod. */
+    claimed: v.array(v.object({ student: v.nullable(studentId), name: v.string(), since: time })),
+    /** First to last. A further gateway has a queue of its own, which is not listed. */
+    waiting: v.array(v.nullable(studentId)),
+    /** In the pool. */
+    ready: count,
+    max: count,
+    /** Why sandboxes do not start. */
+    problem: v.nullable(v.string()),
+});
+export type BoardSandboxes = v.InferOutput<typeof boardSandboxesSchema>;
+
 export const settingsSchema = v.object({
     about: aboutSchema,
     /** Formatted. */
@@ -169,6 +183,8 @@ export const settingsSchema = v.object({
     roster: v.array(rosterChoiceSchema),
     /** Why the server cannot save at present, such as a full disk. */
     problem: v.nullable(v.string()),
+    /** Only if the server offers them. */
+    sandboxes: v.exactOptional(boardSandboxesSchema),
 });
 export type Settings = v.InferOutput<typeof settingsSchema>;
 

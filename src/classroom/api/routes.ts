@@ -146,6 +146,9 @@ export const routes = {
         nothing,
     ),
 
+    /** For a further gateway: whose sandbox this token opens. */
+    sandboxOwner: route("student", nothing, v.object({ owner: v.string() })),
+
     /** Lines of `FeedMessage`, until either side closes. The effects of the routes below arrive here. */
     "board/feed": route("instructor", nothing, "stream"),
 
@@ -197,6 +200,9 @@ export const routes = {
 
     /** Erases the student and their work from the database file. Their roster entry can be claimed again. */
     "board/delete-student": route("instructor", v.object({ student: studentId }), nothing),
+
+    /** Ends the student's sandbox. Their page starts a fresh one, with their files. */
+    "board/restart-sandbox": route("instructor", v.object({ student: studentId }), nothing),
 
     /** Opens or closes the class to new students. `newCode` also replaces the join code. */
     "board/joining": route(

@@ -18,11 +18,13 @@ import { assignments, classRow } from "./data/settings";
 import { allStudents, studentById, type Student } from "./data/students";
 import { loadTranscript } from "./data/transcripts";
 import type { ClassRoster } from "./roster";
+import type { ClassSandboxes } from "./sandboxes";
 
 export interface ClassroomParts {
     db: ClassDatabase;
     catalog: Catalog;
     roster: ClassRoster | undefined;
+    sandboxes?: ClassSandboxes | undefined;
     /** Where students reach the server now; a laptop's address changes with its network. */
     addresses(): string[];
     /** Milliseconds since 1970. */
@@ -35,13 +37,17 @@ export class Classroom {
     readonly db: ClassDatabase;
     readonly catalog: Catalog;
     readonly roster: ClassRoster | undefined;
+    readonly sandboxes: ClassSandboxes | undefined;
     readonly presences = new Presences();
     readonly feeds = new Feeds();
+    /** The settings that change without a request, as the timer last sent them; "" if a board got others since. */
+    #published = "";
 
     constructor(private readonly parts: ClassroomParts) {
         this.db = parts.db;
         this.catalog = parts.catalog;
         this.roster = parts.roster;
+        this.sandboxes = parts.sandboxes;
     }
 
     now(): number {
@@ -50,14 +56,13 @@ export class Classroom {
 
     /** Starts what happens without a request. */
     start(): Stop {
-        let addresses = "";
         const timer = setInterval(() => {
             for (const student of this.presences.expire(this.now())) this.publishStudent(student);
             if (!this.feeds.isWatched) return;
             this.feeds.send(() => ({ kind: "alive", now: this.now() }));
-            const latest = this.parts.addresses().join();
-            if (latest !== addresses) this.publishSettings();
-            addresses = latest;
+            const latest = JSON.stringify([this.parts.addresses(), this.sandboxes?.onBoard()]);
+            if (latest !== this.#published) this.publishSettings();
+            this.#published = latest;
             void this.refreshLessons();
         }, ALIVE_SECONDS * 1_000).unref();
         const unsubscribe = this.db.problem.subscribe(problem => {
@@ -108,11 +113,13 @@ export class Classroom {
             assignments: assignments(this.db),
             roster: this.roster?.choices ?? [],
             problem: problem ? `${problem.message} ${problem.advice}` : null,
+            ...(this.sandboxes && { sandboxes: this.sandboxes.onBoard() }),
         };
     }
 
     /** The feed's first message as JSON, a student at a time: a large class's has megabytes. */
     *snapshot(): Generator<string> {
+        this.#published = "";
         const students = allStudents(this.db);
         const head = {
             settings: this.settings(),
@@ -129,6 +136,7 @@ export class Classroom {
     }
 
     publishSettings(): void {
+        this.#published = "";
         this.feeds.send(() => ({ kind: "settings", settings: this.settings() }));
     }
 

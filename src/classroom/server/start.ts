@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { DrydockError, messageOf } from "../../shared/errors";
 import { CLASS_PATH } from "../api/routes";
+import type { SandboxService } from "../../hosting/sandboxes/service";
 import { startServer, type ServerOptions } from "../../hosting/server/server";
 import { studentAddresses } from "./addresses";
 import { ClassApi } from "./api";
@@ -13,6 +14,7 @@ import { addInstructorSecret, ensureClass, setTitle, type RosterFile } from "./d
 import { allStudents, eraseDeleted } from "./data/students";
 import { publishedLessons } from "./published-lessons";
 import { replaceRoster, storedRoster } from "./roster";
+import { ClassSandboxes, ownerOfToken } from "./sandboxes";
 
 export interface ClassOptions {
     /** The data folder. It is made if it does not exist. */
@@ -27,6 +29,8 @@ export interface ClassOptions {
     addresses?: readonly string[];
     /** Invalidates the instructor's links of earlier starts. */
     revokeLinks?: boolean;
+    /** Gives each signed-in student a sandbox. Closing the class closes it. */
+    sandboxes?: SandboxService | undefined;
     /** For the instructor's terminal. */
     tell(text: string): void;
     now?: () => number;
@@ -70,7 +74,7 @@ function refuseServed({ data, server: { dist, image, site } }: ClassOptions): vo
 
 /** Rejects as `ClassDatabase.open`, `Catalog.refresh`, `readRoster` and `startServer` do. */
 export async function startClass(options: ClassOptions): Promise<RunningClass> {
-    const { tell, addresses: named = [], now = Date.now } = options;
+    const { tell, sandboxes: service, addresses: named = [], now = Date.now } = options;
     refuseServed(options);
     const catalog = new Catalog(publishedLessons(options.server));
     await catalog.refresh();
@@ -95,9 +99,10 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         let url = undefined as string | undefined;
         const addresses = () =>
             named.length > 0 || url === undefined ? [...named] : studentAddresses(url, host, options.server.tls?.cert);
-        const room = new Classroom({ db, catalog, roster: storedRoster(db), addresses, now, tell });
+        const sandboxes = service && new ClassSandboxes(service, db, tell);
+        const room = new Classroom({ db, catalog, roster: storedRoster(db), sandboxes, addresses, now, tell });
         const api = new ClassApi(room, { addresses: named, bodySeconds: options.bodySeconds, tell });
-        const server = await startServer({
+        const served: ServerOptions = {
             ...options.server,
             host,
             routes: {
@@ -105,7 +110,11 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
                 [`/${CLASS_PATH}`]: (request, response) => api.handle(request, response),
             },
             config: { ...options.server.config, class: true },
-        });
+        };
+        const ownerOf = async (token: string): Promise<string | undefined> => ownerOfToken(db, token);
+        const server = await startServer(
+            service?.serve(served, { kind: "class", ownerOf, addresses: named }) ?? served,
+        );
         url = server.url;
         const stop = room.start();
         const { about, joinCode, roster } = room.settings();
@@ -122,6 +131,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             async close() {
                 stop();
                 api.close();
+                await service?.close();
                 await server.close();
                 await db.close();
             },

@@ -8,6 +8,7 @@ import { signOut } from "./data/students";
 import { addEntries } from "./data/transcripts";
 import type { Handlers } from "./handlers";
 import { refusal } from "./refusal";
+import { sandboxOwner } from "./sandboxes";
 import { hashOf } from "./secrets";
 
 export const studentHandlers: Handlers<"student"> = {
@@ -59,6 +60,8 @@ export const studentHandlers: Handlers<"student"> = {
         room.publishStudent(student.id);
         return { view: room.view(student) };
     },
+
+    sandboxOwner: (_, { room, student }) => ({ owner: sandboxOwner(room.about().id, student) }),
 
     async report(report, { room, student, write }) {
         await write(() => addReport(room.db, { ...report, student: student.id, at: room.now() }));

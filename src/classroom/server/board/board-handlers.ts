@@ -10,7 +10,15 @@ import { setOverride } from "../data/overrides";
 import { lessonsOf } from "../data/progress";
 import { reportById, resolveReport } from "../data/reports";
 import { assign, setJoining, unassign } from "../data/settings";
-import { allStudents, deleteStudent, eraseDeleted, rename, resetCode, studentById } from "../data/students";
+import {
+    allStudents,
+    deleteStudent,
+    eraseDeleted,
+    rename,
+    resetCode,
+    studentById,
+    type Student,
+} from "../data/students";
 import { sendGradebook } from "../exports/gradebook";
 import { sendHandIns } from "../exports/hand-ins";
 import type { Handlers } from "../handlers";
@@ -22,8 +30,10 @@ function lessonOf({ catalog }: Classroom, id: string): CatalogLesson {
     return lesson;
 }
 
-function requireStudent({ db }: Classroom, id: number): void {
-    if (!studentById(db, id)) throw notFound("student");
+function requireStudent({ db }: Classroom, id: number): Student {
+    const student = studentById(db, id);
+    if (!student) throw notFound("student");
+    return student;
 }
 
 function changeStudent<T>(room: Classroom, id: number, change: () => T): Promise<T> {
@@ -98,9 +108,17 @@ export const boardHandlers: Handlers<"instructor"> = {
         return {};
     },
 
-    "board/reset-code": async ({ student }, { room }) => ({
-        personalCode: formatCode(await changeStudent(room, student, () => resetCode(room.db, student))),
-    }),
+    async "board/reset-code"({ student }, { room }) {
+        const code = await changeStudent(room, student, () => resetCode(room.db, student));
+        void room.sandboxes?.end(requireStudent(room, student));
+        return { personalCode: formatCode(code) };
+    },
+
+    async "board/restart-sandbox"({ student }, { room }) {
+        if (!(await room.sandboxes?.restart(requireStudent(room, student)))) throw notFound("sandbox");
+        room.publishSettings();
+        return {};
+    },
 
     async "board/rename"({ student, name }, { room }) {
         await changeStudent(room, student, () => rename(room.db, student, name));
@@ -109,7 +127,9 @@ export const boardHandlers: Handlers<"instructor"> = {
     },
 
     async "board/delete-student"({ student }, { room }) {
+        const deleted = studentById(room.db, student);
         await room.db.write(() => deleteStudent(room.db, student));
+        if (deleted) void room.sandboxes?.end(deleted);
         room.presences.forget(student);
         room.publishStudent(student);
         try {
