@@ -5,6 +5,7 @@
     import HandQueue from "./HandQueue.svelte";
     import Predictions from "./Predictions.svelte";
     import Reports from "./Reports.svelte";
+    import Sandboxes from "./Sandboxes.svelte";
 
     let { board }: { board: Board } = $props();
     const view = getBoardView();
@@ -16,6 +17,7 @@
     <Reports {board} />
     <CommonFailures {board} />
     {#if lesson}{#key lesson}<Predictions {board} {lesson} />{/key}{/if}
+    {#if board.settings.sandboxes}<Sandboxes sandboxes={board.settings.sandboxes} />{/if}
 </div>
 
 <style>
