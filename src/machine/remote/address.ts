@@ -3,6 +3,9 @@
 /** Of the gateway's WebSocket, below the page. */
 export const GATEWAY_PATH = "gateway";
 
+/** Holds the secret in the link that `serve --sandboxes` prints. */
+export const SANDBOX_PARAMETER = "sandbox";
+
 const PARAMETER = "native";
 
 /** The address at which a page uses a native guest. `page` ends with a slash. */

@@ -18,6 +18,8 @@ export interface GatewayMachineOptions {
     guest: string;
 }
 
+export type Ready = Extract<ToPage, { kind: "ready" }>;
+
 export const newId = (): string => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
 /** Milliseconds before each further attempt to connect. The last repeats, but only for a guest that has started. */
@@ -25,13 +27,6 @@ const RETRIES = [100, 300, 1_000, 2_000];
 
 /** Heartbeats are counted rather than time, because a tab may sleep. */
 const MISSED_HEARTBEATS = 4;
-
-const unreachable = (): DrydockError =>
-    new DrydockError(
-        "gateway.unreachable",
-        "The server offers no native guest, or does not respond.",
-        "Run `drydock preview --native` and open the link that it prints.",
-    );
 
 const disconnected = (): DrydockError =>
     new DrydockError(
@@ -61,7 +56,7 @@ export class GatewayMachine extends MachineLifecycle implements Machine {
 
     /** Dropped while there is no connection. */
     sendToNetwork(body: unknown): void {
-        this.#send({ kind: "network", body });
+        this.send({ kind: "network", body });
     }
 
     protected launch(): Promise<StartedFrom> {
@@ -70,15 +65,27 @@ export class GatewayMachine extends MachineLifecycle implements Machine {
     }
 
     protected async release(): Promise<void> {
-        this.#send({ kind: "stop" });
+        this.send({ kind: "stop" });
+        this.disconnect();
+    }
+
+    protected disconnect(): void {
         this.#socket?.close();
+    }
+
+    protected unreachable(): DrydockError {
+        return new DrydockError(
+            "gateway.unreachable",
+            "The server offers no native guest, or does not respond.",
+            "Run `drydock preview --native` and open the link that it prints.",
+        );
     }
 
     async #stayConnected(): Promise<void> {
         for (;;) {
             await this.#connectOnce();
             this.#stream.detach();
-            if (!this.#wasReady && this.#failures === RETRIES.length) throw unreachable();
+            if (!this.#wasReady && this.#failures === RETRIES.length) throw this.unreachable();
             this.#warn(disconnected());
             await delay(RETRIES[this.#failures++] ?? RETRIES.at(-1)!, this.ended);
         }
@@ -103,7 +110,7 @@ export class GatewayMachine extends MachineLifecycle implements Machine {
             missed = 0;
             if (this.ended.aborted) return;
             try {
-                if (typeof data === "string") this.#receive(JSON.parse(data) as ToPage);
+                if (typeof data === "string") this.receive(JSON.parse(data) as ToPage);
                 else this.#stream.receive(new Uint8Array(data));
             } catch (thrown) {
                 this.fail(thrown);
@@ -115,21 +122,22 @@ export class GatewayMachine extends MachineLifecycle implements Machine {
         socket.close();
     }
 
-    #receive(message: ToPage): void {
+    protected receive(message: ToPage): void {
         if (message.kind === "ack") this.#stream.receive(message);
         else if (message.kind === "network") this.networkMessages.emit(message.body);
+        else if (message.kind === "queued") this.#failures = 0;
         else if (message.kind === "failed") this.fail(fromWireError(message.error));
         else if (message.kind === "ready") {
             this.#wasReady = true;
             this.#failures = 0;
             this.connected.emit();
-            this.#stream.attach(one => this.#send(one), message.resumeAt);
+            this.#stream.attach(one => this.send(one), message.resumeAt);
             this.#warn(undefined);
             this.#ready.resolve(message.reattached ? "reattached" : "cold");
         }
     }
 
-    #send(message: Bytes | ToGateway): void {
+    protected send(message: Bytes | ToGateway): void {
         const socket = this.#socket;
         if (socket && socket.readyState === socket.OPEN) socket.send(encodeMessage(message));
     }

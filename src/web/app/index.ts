@@ -15,6 +15,7 @@ import { startMachine } from "./startup/starting";
 import { lessonMayBeFree } from "./tabs/tab";
 import { missingFeatures } from "./startup/browser-features";
 import { secretIn } from "../../machine/remote/address";
+import { wantsServer } from "./server-guest/choice";
 
 /** The site's image. */
 const base = siteUrl("vm/").href;
@@ -64,7 +65,7 @@ void lessonToOpen().then(async lesson => {
     const needs = (lesson !== undefined && start.machines[lesson]) || {};
     if (!main)
         return (await import("./startup/reader")).read({ missing, own: start.first !== undefined, config, fetchFile });
-    const first = nativeSecret === undefined ? begin(lesson, needs) : Promise.resolve(undefined);
+    const first = nativeSecret === undefined && !wantsServer() ? begin(lesson, needs) : Promise.resolve(undefined);
     const content = request(lesson);
     (await main).open({
         base,

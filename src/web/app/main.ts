@@ -101,20 +101,25 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             "The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why.",
         );
     const { config, opened, lessons, read, tab, storage, progress, handIns, inClass, offline, outside, context } = site;
+    const { placement } = site;
     const classroom = inClass?.classroom;
     const chosen = opening.lesson === undefined ? await chooseLesson(target, outside, settings, context) : undefined;
     const loaded =
         read ?? (await firstLesson(lessons, { lesson: chosen?.lesson, content: undefined }, start.first, tell));
     const needs = needsOf(loaded.lesson);
+    const presentLesson = (): Lesson => changes?.present.engine.state.lesson ?? loaded.lesson;
+    const presentId = (): string => presentLesson().id;
+    const standIns = new StandInChoice(kept);
+    const sandbox = placement?.place(presentLesson, standIns);
     let { first } = opening;
     const preparedFor = (lesson: Lesson) => start.machines[checkpointOwner(lesson) ?? ""]?.prepared;
     // The first script's VM may be that of a lesson that is gone, or not what a lesson of another course needs.
     const fits = suffices(opening.needs, needs) && opening.needs.prepared === preparedFor(loaded.lesson);
-    if (opening.lesson !== loaded.lesson.id || !fits) first = stopped(first);
+    if (opening.lesson !== loaded.lesson.id || !fits || sandbox) first = stopped(first);
     const mayResume = (point: KeptPoint | undefined) => !point || resumesIn(loaded.lesson, point);
     const begunFirst = first;
     first = begunFirst.then(starting => (mayResume(starting?.point) ? starting : stopped(begunFirst)));
-    const tooSmall = needs.cluster && memoryWarning(loaded.lesson.requires.memory);
+    const tooSmall = needs.cluster && !sandbox && memoryWarning(loaded.lesson.requires.memory);
     if (tooSmall) notices.problem(tooSmall, "Close other tabs and programs, or use a device with more memory.");
     let keeper = undefined as MachineKeeper | undefined;
     const tabs = new LessonTabs({
@@ -136,6 +141,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     if (!storage.notice)
         await tabs.open(loaded.lesson, {
             target,
+            onServer: sandbox !== undefined,
             // two tabs opened at the same moment may both start a machine
             onElsewhere: () => {
                 first = stopped(first);
@@ -144,16 +150,14 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     noteLastLesson(loaded.lesson.id);
     // so that a reload and a bookmark lead here, and not to the list of courses
     if (location.hash.length < 2) history.replaceState(history.state, "", addressOf(loaded.lesson.id));
-    const standIns = new StandInChoice(kept);
     const bundle = createHttpBundle(base);
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init), config.imagePending);
-    const presentId = (): string => changes?.present.engine.state.lesson.id ?? loaded.lesson.id;
-    const native =
+    const remote =
         nativeSecret === undefined
-            ? undefined
-            : new (await import("./native/native-tab")).NativeTab(nativeSecret, standIns, presentId);
+            ? sandbox
+            : new (await import("./server-guest/native-guest")).NativeGuest(nativeSecret, standIns, presentId);
     const network =
-        native?.network ??
+        remote?.network ??
         createNetwork(
             createPageInternet({
                 base,
@@ -183,27 +187,29 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     };
     const present = await open(loaded);
     let begun = await first;
-    const last = begun || native ? begun?.point : await lastPoint(loaded.lesson.id, openPoints);
+    const last = begun || remote ? begun?.point : await lastPoint(loaded.lesson.id, openPoints);
     const point = mayResume(last) ? last : undefined;
     // without the prebuilt checkpoint, the first script's VM would run the cluster's setup for many minutes
-    const isEarly = config.imagePending || (!native && !point && (await packs.lacksCheckpoint(loaded.lesson)));
+    const lacksCheckpoint = !remote && !point && (await packs.lacksCheckpoint(loaded.lesson));
+    const isLiveCluster = (): boolean => sandbox !== undefined && presentLesson().cluster !== undefined;
+    const isEarly = config.imagePending || lacksCheckpoint || isLiveCluster();
     if (isEarly) begun = await stopped(first);
     const beforeStart = (from?: KeptPoint): Promise<void> =>
         packs
-            .forVm(from || native ? undefined : (changes?.present ?? present).engine.state.lesson)
+            .forVm(from || remote ? undefined : presentLesson())
+            .then(() => (isLiveCluster() ? packs.forLiveSetup(presentLesson()) : undefined))
             .catch((thrown: unknown) => {
                 if (isAbort(thrown)) throw thrown; // another VM has replaced this one
                 explain(notices, thrown);
             });
-    const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : native?.memory();
+    const memory = point?.lesson === loaded.lesson.id ? await pageMemoryOf(point, openPoints, tell) : remote?.memory();
     /** For the lesson that is open. */
     const machineFor = (needs: MachineNeeds, from?: StartFrom) =>
-        native?.createMachine(needs) ??
-        createMachine({ ...needs, prepared: preparedFor((changes?.present ?? present).engine.state.lesson) }, from);
+        remote?.createMachine(needs) ?? createMachine({ ...needs, prepared: preparedFor(presentLesson()) }, from);
     const session = new Session({
         createMachine: machineFor,
         beforeStart,
-        native: native !== undefined,
+        native: remote !== undefined,
         needs,
         lesson: present,
         network,
@@ -245,6 +251,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         lesson: present,
         course,
         sandbox: session,
+        placement: config.sandboxes && placement,
         kept: keeper,
         terminals: recalledTerminals(loaded.lesson.id, memory),
         settings,
@@ -268,6 +275,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         open,
         workbench,
         session,
+        placement,
         checkpoints: {
             has: async lesson => {
                 const own = keeper && (await lastPoint(lesson.id, openPoints));
@@ -294,10 +302,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     addEventListener("hashchange", () => changes && void follow(changes));
     author?.follow(new EventSource("/author/events"));
     keeper?.start();
-    native?.saveOnUnload(session, () =>
+    placement?.attach({ session, workbench, keeper });
+    remote?.saveOnUnload(session, workbench, () =>
         handIns.forCheckpoint(currentMemory(session.life, changes.present, workbench.terminals.memory)),
     );
-    inClass?.attach({ workbench, lessons: changes, keeper });
+    inClass?.attach({ workbench, lessons: changes, keeper, sandbox });
     storage.closed.listen(() => void saveAgain({ lessons: changes!.all, storage, keeper, tell }));
     const starting = begun ?? startMachine(machine, point, isEarly ? beforeStart(point) : undefined);
     handIns.follow({ lessons: changes, saveFiles: () => workbench.saveOrStay(), session }, starting, memory);

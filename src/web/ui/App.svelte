@@ -17,6 +17,7 @@
     import type { AwaitedPack } from "./packs/awaited-pack";
     import { setVmWait } from "./packs/context";
     import PackStrip from "./packs/PackStrip.svelte";
+    import SandboxStrip from "./placement/SandboxStrip.svelte";
     import SearchDialog from "./search/SearchDialog.svelte";
     import FailurePanel from "./status/FailurePanel.svelte";
     import NoticeList from "./status/NoticeList.svelte";
@@ -52,6 +53,7 @@
 <div class="app" inert={workbench.startShown}>
     <Header />
     <FailurePanel />
+    {#if workbench.machine.placement}<SandboxStrip placement={workbench.machine.placement} />{/if}
     {#if workbench.author}<AuthorStrip news={workbench.author} />{/if}
     {#if awaited}<PackStrip packs={awaited.state} />{/if}
     {#if parts.made === 0}<main class="space"></main>{:else}<Layout />{/if}

@@ -1,5 +1,7 @@
 import type { GuestUsage } from "../../machine/guest/guest-watch";
+import type { SandboxStatus } from "../../machine/remote/remote-sandbox";
 import { Watched } from "./common/watched.svelte";
+import type { Placement } from "./placement/placement";
 import type { Sandbox, SandboxState, Stall } from "./sandbox";
 
 /** How the machine is, for components. */
@@ -9,8 +11,15 @@ export class MachineWatch {
     readonly #usage: Watched<GuestUsage | undefined>;
     readonly #warmUp: Watched<"idle" | "running" | "done">;
     readonly #stall: Watched<Stall | undefined>;
+    readonly #sandbox: Watched<SandboxStatus> | undefined;
+    readonly #leaving: Watched<boolean> | undefined;
 
-    constructor(sandbox: Sandbox) {
+    constructor(
+        sandbox: Sandbox,
+        readonly placement?: Placement,
+    ) {
+        this.#sandbox = placement && new Watched(placement.status);
+        this.#leaving = placement && new Watched(placement.leaving);
         this.native = sandbox.native ?? false;
         this.#state = new Watched(sandbox);
         this.#usage = new Watched(sandbox.usage);
@@ -20,6 +29,15 @@ export class MachineWatch {
 
     get state(): SandboxState {
         return this.#state.state;
+    }
+
+    /** Empty unless the machine is a sandbox on the server. */
+    get sandbox(): SandboxStatus {
+        return this.#sandbox?.state ?? {};
+    }
+
+    get leaving(): boolean {
+        return this.#leaving?.state ?? false;
     }
 
     get usage(): GuestUsage | undefined {

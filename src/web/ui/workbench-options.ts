@@ -6,6 +6,7 @@ import type { Notices } from "./common/notices.svelte";
 import type { Settings } from "./common/settings.svelte";
 import type { KeptMachines } from "./checkpoints/checkpoints";
 import type { OpenLesson } from "./open-lesson";
+import type { Placement } from "./placement/placement";
 import type { Sandbox } from "./sandbox";
 import type { LessonSearch } from "./search/lesson-search.svelte";
 import type { CourseList } from "./course-pages/course-list";
@@ -18,6 +19,8 @@ export interface WorkbenchOptions {
     lesson: OpenLesson;
     course: CourseMenu;
     sandbox: Sandbox;
+    /** Only where the server offers sandboxes. */
+    placement?: Placement | undefined;
     settings: Settings;
     /** Opens another lesson, or a step. */
     navigate(lesson: string, step?: string): void;

@@ -96,7 +96,7 @@ export class Workbench {
         this.#course = course;
         this.#index = new Watched(course.index);
         this.#finished = new Watched(course.finished);
-        this.machine = new MachineWatch(sandbox);
+        this.machine = new MachineWatch(sandbox, options.placement);
         this.lab = new LabView(sandbox.lab);
         const onShown = () => this.panes.show("editor");
         this.#desks = new Desks({ sandbox, notices: this.notices, onShown }, lesson);

@@ -23,7 +23,8 @@ export function recalled(
     onProblem: (error: DrydockError) => void,
 ): Starting {
     const { machine, point } = starting;
-    if (!point && !memory) return starting;
+    // a guest on a server may be older than the files here, whether or not its last page left a memory
+    if (!point && !memory && machine.checkpoints) return starting;
     const { id } = lesson.engine.state.lesson;
     const note = point && readNote(id);
     const started = starting.started.then(async () => {

@@ -16,6 +16,7 @@ import type { Workbench } from "../../ui/workbench.svelte";
 import type { PageHandIns } from "../lesson/hand-in";
 import type { LessonChanges } from "../lesson/lesson-changes";
 import type { MachineKeeper } from "../checkpoints/checkpoint-saver";
+import type { SandboxGuest } from "../server-guest/sandbox-guest";
 import { ACCOUNTS_KEY } from "./accounts";
 import { PageClassroom } from "./page-classroom";
 import { memoryLedger, storedLedger } from "../../../classroom/api/sync/ledger";
@@ -31,6 +32,7 @@ export interface LessonPage {
     workbench: Pick<Workbench, "saveOrStay">;
     lessons: Pick<LessonChanges, "all" | "present">;
     keeper: Pick<MachineKeeper, "idle" | "leave"> | undefined;
+    sandbox?: Pick<SandboxGuest, "end" | "detachIfAway"> | undefined;
 }
 
 export interface OpenClass {
@@ -69,6 +71,7 @@ export async function openClass({
         if (isReloading) return;
         isReloading = true;
         page?.keeper?.leave();
+        page?.sandbox?.end();
         if (toStart) history.replaceState(null, "", START_ADDRESS);
         location.reload();
     };
@@ -77,7 +80,7 @@ export async function openClass({
         stores: { ...storage, recordings, transcripts: keptTranscripts() },
         ledger: storage.notice ? memoryLedger() : storedLedger(profile()),
         seed,
-        save: async () => page && save(page),
+        save: async () => page && (page.sandbox?.detachIfAway(save(page)) ?? save(page)),
         reload,
         onConflict: (path, copy) =>
             notices.problem(

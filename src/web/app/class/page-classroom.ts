@@ -63,6 +63,11 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
         setAside: lesson => this.parts.stores.progress.setAside(lesson),
     };
 
+    /** The signed-in student's. */
+    get token(): string | undefined {
+        return this.#account?.token;
+    }
+
     /** Call it at the start, and when another tab may have signed in or out. False if the page must be loaded anew. */
     followAccounts(): boolean {
         const { current, departed, profile: wanted } = accounts.readAccounts();

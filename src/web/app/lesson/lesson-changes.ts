@@ -12,6 +12,7 @@ import type { LessonTabs } from "../tabs/lesson-tabs";
 import type { Lessons, LoadedLesson } from "../courses/lessons";
 import { canTakeOver, freshQuestion, needsOf, resumeQuestion } from "../session/machine-needs";
 import type { LessonInHand } from "./open-lesson";
+import type { PagePlacement } from "../server-guest/page-placement";
 import type { Session } from "../session/session";
 
 /** The page's address bar. */
@@ -40,6 +41,8 @@ export interface LessonChangesOptions {
         /** Saves everything and reloads the page in this lesson. Rejects if work would be lost. */
         resume(lesson: string, step: string | undefined): Promise<void>;
     };
+    /** Only where the server offers sandboxes. */
+    placement?: Pick<PagePlacement, "onServer" | "moveQuestion" | "move" | "lessonChanged"> | undefined;
     address: AddressBar;
     /** The lesson that is open. */
     present: LessonInHand;
@@ -116,25 +119,35 @@ export class LessonChanges {
      * open.
      */
     async #change({ lesson: id, step }: LessonAddress): Promise<boolean> {
-        const { tabs, workbench, session, checkpoints } = this.#options;
+        const { tabs, workbench, session, checkpoints, placement } = this.#options;
         const known = this.#opened.get(id);
         const open = known ? async () => known : await this.#load(id);
         await tabs?.claim(id); // before its files and progress are read
         const next = await open();
         const { lesson } = next.engine.state;
+        const move = placement?.moveQuestion(lesson);
+        if (placement && move) {
+            if (!(await workbench.question.ask(move))) return false;
+            await placement.move(id, step);
+            return true;
+        }
         if (lesson.cluster && (await checkpoints.has(lesson))) {
             if (!(await workbench.question.ask(resumeQuestion(lesson)))) return false;
             await checkpoints.resume(id, step);
             return true;
         }
-        const fresh = !canTakeOver(session.needs, needsOf(lesson));
-        if (fresh && !(await workbench.question.ask(freshQuestion(lesson, session.needs)))) return false;
+        const onServer = placement?.onServer ?? false;
+        // all sandboxes have the same memory, and a lesson that needs more has moved to the tab
+        const has = onServer ? { ...session.needs, memory: Infinity } : session.needs;
+        const fresh = !canTakeOver(has, needsOf(lesson));
+        if (fresh && !(await workbench.question.ask(freshQuestion(lesson, has, onServer)))) return false;
         await workbench.editor.saveAll();
         if (session.needs.cluster) await checkpoints.save();
         const before = this.#present.engine.state.lesson;
         this.#present = next;
         this.#opened.set(id, next);
         workbench.change(next, step);
+        placement?.lessonChanged();
         if (fresh) {
             // not awaited: its start may wait for a long build on the server, and the student may leave meanwhile
             void session.restart(needsOf(lesson));

@@ -21,9 +21,9 @@ export const canTakeOver = (has: MachineNeeds, needs: MachineNeeds): boolean =>
     !has.cluster && !needs.cluster && suffices(has, needs);
 
 /** `has`: what the running VM was made for. */
-export const freshQuestion = (lesson: Lesson, has: MachineNeeds): Asked => ({
+export const freshQuestion = (lesson: Lesson, has: MachineNeeds, onServer = false): Asked => ({
     title: "Start a fresh machine?",
-    text: `${whyFresh(lesson, has)} The fresh machine starts without the containers and images that you made; files and progress are kept.`,
+    text: `${whyFresh(lesson, has, onServer)} The fresh machine starts without the containers and images that you made; files and progress are kept.`,
     yes: "Start a fresh machine",
     no: "Stay here",
 });
@@ -35,7 +35,8 @@ export const resumeQuestion = ({ title }: Lesson): Asked => ({
     no: "Stay here",
 });
 
-function whyFresh({ title, cluster, requires: { memory } }: Lesson, has: MachineNeeds): string {
+function whyFresh({ title, cluster, requires: { memory } }: Lesson, has: MachineNeeds, onServer: boolean): string {
+    if (cluster && onServer) return `"${title}" gets a cluster of its own.`;
     if (cluster)
         return [`"${title}" gets a cluster of its own.`, clusterWords(kindOf(cluster), memory), memoryWarning(memory)]
             .filter(sentence => sentence !== undefined)

@@ -95,6 +95,12 @@ export class PagePacks {
         await this.#image;
         // they are built with its checkpoint, if the student confirms that
         if (needsConfirmation(await this.#checkpointStatus(lesson))) return;
+        await this.forLiveSetup(lesson);
+    }
+
+    /** As `forLesson`, for a machine that uses no prebuilt checkpoint. */
+    async forLiveSetup(lesson: Lesson): Promise<void> {
+        await this.#image;
         const indexes = indexesUsedBy(lesson);
         const needed = (await readUnbuilt(this.bundle)).filter(
             pack => indexes.includes(pack.index ?? "") || lesson.requires.images.some(ref => holdsImage(pack, ref)),

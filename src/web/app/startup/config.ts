@@ -1,4 +1,14 @@
 import * as v from "valibot";
+import { KERNEL_FEATURES, type KernelFeature } from "../../../shared/domain/sandbox-offer";
+
+export const offerSchema = v.object({
+    // a newer server may name more
+    features: v.pipe(
+        v.array(v.string()),
+        v.transform(names => names.filter((name): name is KernelFeature => name in KERNEL_FEATURES)),
+    ),
+    memory: v.number(),
+});
 
 const configSchema = v.object({
     previewOrigins: v.optional(v.array(v.string()), []),
@@ -16,6 +26,8 @@ const configSchema = v.object({
     imagePending: v.optional(v.boolean()),
     /** The server is a pull-through cache, and /mirror/ responds. */
     mirror: v.optional(v.boolean()),
+    /** The server offers sandboxes, and /gateway responds. */
+    sandboxes: v.optional(v.object({ access: v.picklist(["class", "link"]), offer: offerSchema })),
 });
 
 /**

@@ -20,6 +20,7 @@ import { OpenedCourses } from "../courses/opened-courses";
 import type { Opening } from "./opening";
 import { keptCourseIds } from "./first-page";
 import { studentSeed } from "../lesson/student";
+import { wantsServer } from "../server-guest/choice";
 import { tabName } from "../tabs/tab";
 
 interface SiteParts {
@@ -58,6 +59,15 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         config.class && !profileOfLms()
             ? await (await import("../class/open-class")).openClass({ storage, handIns, notices })
             : undefined;
+    const placement =
+        opening.nativeSecret === undefined && (config.sandboxes || wantsServer())
+            ? new (await import("../server-guest/page-placement")).PagePlacement({
+                  config: config.sandboxes,
+                  classToken: () => inClass?.classroom.token,
+                  notices,
+                  save,
+              })
+            : undefined;
     const progress = inClass?.classroom.progress ?? storage.progress;
     const courses = new Courses({ lessons, opened, progress, served: config.courses, own, handIns });
     const outside = { list: courses, search: new LessonSearch(courses) };
@@ -75,7 +85,21 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
     const context = new Map([...offlineContext(offline.show), ...(inClass?.mount(courses) ?? [])]);
     if (opening.lesson === undefined) offline.start();
     if (restored) offline.show(restored);
-    return { config, opened, lessons, read, tab, storage, progress, handIns, inClass, offline, outside, context };
+    return {
+        config,
+        opened,
+        lessons,
+        read,
+        tab,
+        storage,
+        progress,
+        handIns,
+        inClass,
+        placement,
+        offline,
+        outside,
+        context,
+    };
 }
 
 /** The first script does not know which courses were opened from files, and may have asked the server for one. */

@@ -41,12 +41,12 @@ export class LessonTabs {
      */
     async open(
         { id, title }: { id: string; title: string },
-        { target, onElsewhere }: { target: HTMLElement; onElsewhere(): void },
+        { target, onServer = false, onElsewhere }: { target: HTMLElement; onServer?: boolean; onElsewhere(): void },
     ): Promise<void> {
         const claim = openClaim(id, this.options.tab, this.options.claims);
         if (!(await claim.ask())) {
             onElsewhere();
-            await waitOnPage(claim, title, target);
+            await waitOnPage(claim, title, target, onServer);
         }
         setMoved(false);
         this.#keep(id, claim);
@@ -98,8 +98,8 @@ export function startAnew(): void {
     location.reload();
 }
 
-async function waitOnPage(claim: LessonClaim, lesson: string, target: HTMLElement): Promise<void> {
-    const page = mount(OpenElsewhere, { target, props: { claim, lesson, moved: wasMoved() } });
+async function waitOnPage(claim: LessonClaim, lesson: string, target: HTMLElement, onServer: boolean): Promise<void> {
+    const page = mount(OpenElsewhere, { target, props: { claim, lesson, onServer, moved: wasMoved() } });
     // the other tab may have been closed since: a student who looks at this tab wants the lesson here
     const look = () => void (document.hidden || claim.ask());
     const reload = () => location.reload();

@@ -2,7 +2,8 @@
     import { getWorkbench } from "../context";
     import type { Tool } from "./cluster-view.svelte";
 
-    const view = getWorkbench().cluster;
+    const { cluster: view, machine } = getWorkbench();
+    const lacksNetem = $derived(machine.sandbox.offer?.features.includes("netem") === false);
     const tools: [Tool, string][] = [
         ["cut", "cuts it"],
         ["slow", "delays it by 500 ms"],
@@ -10,6 +11,11 @@
     ];
     const names = (group: readonly string[]) => group.map(view.label).join(", ");
     const doing: Record<Tool, string> = { cut: "Cut", slow: "Slow down", lose: "Lose packets of" };
+
+    // a restarted sandbox may be on another node
+    $effect(() => {
+        if (lacksNetem) view.tool = "cut";
+    });
 </script>
 
 <fieldset>
@@ -21,11 +27,15 @@
                 type="radio"
                 name="cluster-tool"
                 value={tool}
+                disabled={lacksNetem && tool !== "cut"}
                 bind:group={view.tool}
             />{words}</label
         >
     {/each}
 </fieldset>
+{#if lacksNetem}
+    <p class="off">Delay and loss are off, because the server's kernel lacks netem. They work in this tab's machine.</p>
+{/if}
 <div class="groups">
     {#if view.groups}
         {@const { one, other } = view.groups}
@@ -78,6 +88,15 @@
     }
     label:hover {
         background: var(--hover);
+    }
+    label:has(:disabled) {
+        background: none;
+        color: var(--ink-3);
+        cursor: not-allowed;
+    }
+    .off {
+        color: var(--ink-3);
+        font-size: var(--text-s);
     }
     label:has(:checked) {
         z-index: 1;

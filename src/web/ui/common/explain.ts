@@ -2,7 +2,7 @@ import { DrydockError, isAbort, messageOf } from "../../../shared/errors";
 import type { Notices } from "./notices.svelte";
 
 /** Shows an error as a sentence and advice. Shows nothing when the student cancelled the action. */
-export function explain(notices: Notices, thrown: unknown): void {
+export function explain(notices: Pick<Notices, "problem">, thrown: unknown): void {
     if (isAbort(thrown)) return;
     if (thrown instanceof DrydockError) notices.problem(thrown.message, thrown.advice);
     else notices.problem(messageOf(thrown), "Try again. If that fails too, reload the page; your files are kept.");

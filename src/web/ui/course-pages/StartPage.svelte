@@ -90,7 +90,7 @@
         >
         <p>
             Somebody gave you a course as a file (<code>.drydock</code>)? Choose it, or drop it on this page. It stays
-            in this browser, and its programs run only in this page's machine.
+            in this browser, and its programs run only in the lesson's machine.
         </p>
     </section>
     <p class="visually-hidden" role="status">{told}</p>

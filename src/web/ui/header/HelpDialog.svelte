@@ -16,7 +16,13 @@
         <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls on a small screen) -->
         <div class="dialog-body" tabindex="0" role="group" aria-label="Help">
             <Dialog.Description>
-                {#if workbench.machine.native}
+                {#if workbench.machine.placement?.onServer}
+                    Your commands and files go to a sandbox on the server: Linux with a real Docker engine, and no
+                    network of its own. Your files and progress are saved in this browser{inClass?.name === undefined
+                        ? ""
+                        : " and on the class server"}. Containers and images last through a reload, until the sandbox
+                    reaches a time limit.
+                {:else if workbench.machine.native}
                     The Docker engine runs as root on the server's kernel, without the emulator. Open only courses that
                     you trust. Your files and progress are saved in this browser. Containers and images last through a
                     reload, until you close this tab or stop the server.
@@ -25,12 +31,13 @@
                         leaves the page unless you switch on the internet.{:else}Your work is sent to the class server.{/if}
                     Your files and progress are saved in this browser. Containers and images are saved in checkpoints.
                 {/if}
+                {#if workbench.machine.placement}The status line shows where the machine runs; click there to switch.{/if}
             </Dialog.Description>
             <p class="more">
                 Container images and packages come from mirrors {workbench.machine.native
                     ? "on the server"
-                    : "inside the page"}, so they work without a network. The Network tab beside the preview shows the
-                machine's requests and what served them.
+                    : "inside the page"}, so they work without the internet. The Network tab beside the preview shows
+                the machine's requests and what served them.
             </p>
             <!-- The notices are generated from the built page, so the development server has none. -->
             {#if !import.meta.env.DEV}

@@ -48,7 +48,11 @@ const onServer: WhoWords = {
     ...inPage,
     bundle: { short: "The server", long: "Served by this page's server, from the content that came with it." },
     "stand-in": { short: "Stand-in", long: "Served by another image or version than the one asked for." },
-    browser: { short: "Pushed", long: "Served from the pushed images, which the server keeps until it stops." },
+    browser: {
+        short: "Pushed",
+        long: "Served from the pushed images, which stay on the server and may end with this machine.",
+    },
+    mirror: { ...inPage.mirror, long: "Served by the server's mirror of the real registry." },
     frozen: { short: "This course", long: "Served from the packages and images that the course's author added to it." },
     refused: { short: "Refused", long: "The server does not have this, or does not allow it." },
 };

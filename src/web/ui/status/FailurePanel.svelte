@@ -2,22 +2,25 @@
     import { chain } from "../common/explain";
     import { getWorkbench } from "../context";
     import { moment } from "../checkpoints/titles";
+    import { reattachLabel } from "../placement/recovery";
 
     const workbench = getWorkbench();
     const state = $derived(workbench.machine.state);
     /** When the machine was kept last. */
     const kept = $derived(workbench.kept?.state.at);
+    const { placement } = workbench.machine;
 </script>
 
-{#if state.kind === "failed"}
+{#if state.kind === "failed" && !workbench.machine.leaving}
+    {@const reattach = placement?.onServer ? reattachLabel(state.error) : undefined}
     <div class="failure" role="alert">
         <div class="words">
             <h2>{state.error.message}</h2>
             <p>
                 {state.error.advice}
                 {#if kept !== undefined}You can restore the checkpoint saved at {moment(kept)}. A fresh machine has your
-                    files, but not your containers and images.{:else}A restart keeps your files. Containers and images
-                    that you built are lost.{/if}
+                    files, but not your containers and images.{:else if !reattach}A restart keeps your files. Containers
+                    and images that you built are lost.{/if}
             </p>
             <details>
                 <summary>Details</summary>
@@ -29,9 +32,16 @@
         {#if kept !== undefined}
             <button class="button primary" onclick={() => workbench.kept?.goOn()}>Restore last checkpoint</button>
         {/if}
-        <button class="button" class:primary={kept === undefined} onclick={() => workbench.restartMachine()}
-            >{kept !== undefined ? "Start a fresh machine" : "Restart the machine"}</button
-        >
+        {#if reattach}
+            <button class="button primary" onclick={() => placement?.reattach()}>{reattach}</button>
+        {:else}
+            <button class="button" class:primary={kept === undefined} onclick={() => workbench.restartMachine()}
+                >{kept !== undefined ? "Start a fresh machine" : "Restart the machine"}</button
+            >
+        {/if}
+        {#if placement?.onServer}
+            <button class="button" onclick={() => placement.fallBack()}>Run in this tab</button>
+        {/if}
     </div>
 {/if}
 

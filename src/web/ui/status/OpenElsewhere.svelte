@@ -10,8 +10,13 @@
         take(options?: { force?: boolean }): Promise<void>;
     }
 
-    /** Another tab holds the lesson. `moved`: this tab held it before. */
-    let { claim, lesson, moved }: { claim: Claim; lesson: string; moved: boolean } = $props();
+    /** Another tab holds the lesson. `moved`: this tab held it before. `onServer`: this tab would use the sandbox. */
+    let {
+        claim,
+        lesson,
+        moved,
+        onServer = false,
+    }: { claim: Claim; lesson: string; moved: boolean; onServer?: boolean } = $props();
     const watched = new Watched(untrack(() => claim.state));
     const state = $derived(watched.state);
     const refusal = $derived(state.kind === "elsewhere" ? state.refusal : undefined);
@@ -24,15 +29,16 @@
     <p class="lesson">{lesson}</p>
     <p>
         {#if moved}
-            Your files and progress are saved and went along. The machine in this tab is shut down.
+            Your files and progress are saved and went along. {#if !onServer}The machine in this tab is shut down.{/if}
         {:else}
             A lesson works in one tab at a time, so that two tabs cannot overwrite each other's files.
         {/if}
     </p>
     <p>
         {moved ? "You can take the lesson back" : "You can use it here instead"}: the other tab saves your files and
-        progress, then shuts down its machine. Containers and images you made there are lost, and commands running there
-        stop.
+        progress{#if onServer}. Your sandbox on the server keeps its containers and images, but commands running in the
+            other tab may stop.{:else}, then shuts down its machine. Containers and images you made there are lost, and
+            commands running there stop.{/if}
     </p>
     {#if refusal}<p class="refusal" role="alert">
             {refusal} Go there and save them, or use the lesson here without them.

@@ -1,7 +1,9 @@
 <script lang="ts">
+    import AppWindow from "@lucide/svelte/icons/app-window";
     import Check from "@lucide/svelte/icons/check";
     import CircleDashed from "@lucide/svelte/icons/circle-dashed";
     import Replace from "@lucide/svelte/icons/replace";
+    import Server from "@lucide/svelte/icons/server";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
     import { standInWords } from "../../../shared/domain/missing-image";
     import { getClassSlots } from "../class/slots";
@@ -11,6 +13,7 @@
     import { bootSentence, buildSentence, stallWords } from "../boot-progress/boot-words";
 
     const workbench = getWorkbench();
+    const { placement, native } = workbench.machine;
     const inClass = getClassSlots();
     const machine = $derived(workbench.machine.state);
     const wait = $derived.by(getVmWait());
@@ -55,9 +58,18 @@
         {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}>Restart</button
             >{/if}
     </div>
-    {#if workbench.machine.native}
+    {#if placement}
+        {@const Icon = placement.onServer ? Server : AppWindow}
+        <button
+            class="link place"
+            title="Run the machine {placement.onServer ? 'in this tab' : 'on the server'} instead"
+            onclick={() => placement.switch()}
+            ><Icon size={14} aria-hidden="true" />{placement.onServer ? "On the server" : "In this tab"}</button
+        >
+    {/if}
+    {#if native && !placement}
         <div title="Commands run as root on the server's kernel, without the emulator.">Native guest</div>
-    {:else if usage && machine.kind === "ready"}
+    {:else if !native && usage && machine.kind === "ready"}
         <div><span class="label memory">Memory</span> {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB</div>
         <div><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
     {/if}
@@ -183,6 +195,7 @@
         text-underline-offset: 2px;
         cursor: pointer;
     }
+    .place,
     .stand-ins {
         display: flex;
         align-items: center;

@@ -1,0 +1,77 @@
+<!-- What the student should know of a sandbox that has not failed: the queue, a lost connection, or its coming end. -->
+<script lang="ts">
+    import type { TimeLimit } from "../../../machine/remote/protocol";
+    import { elapsed } from "../common/format";
+    import { getWorkbench } from "../context";
+    import type { Placement } from "./placement";
+
+    /** Milliseconds. Most dropped connections are back sooner, and the strip moves all the panes. */
+    const BRIEF_STALL = 4_000;
+    const why: Record<TimeLimit, string> = {
+        idle: "You have not used your sandbox for a while.",
+        hidden: "This tab has been in the background for a while.",
+        total: "Your sandbox has nearly reached its time limit. You can start a fresh one afterwards.",
+    };
+
+    let { placement }: { placement: Placement } = $props();
+    const { machine } = getWorkbench();
+    const { position, expiry } = $derived(machine.sandbox);
+    let now = $state(Date.now());
+
+    $effect(() => {
+        if (!expiry && !machine.stall) return;
+        now = Date.now();
+        const timer = setInterval(() => (now = Date.now()), 1_000);
+        return () => clearInterval(timer);
+    });
+</script>
+
+{#snippet fallBack()}<button class="button" onclick={() => placement.fallBack()}>Run in this tab</button>{/snippet}
+
+<section aria-label="Sandbox" aria-live="polite">
+    {#if machine.leaving}
+        <div><p>Saving your work. The page then reloads.</p></div>
+    {:else if placement.onServer && machine.stall && now - machine.stall.since >= BRIEF_STALL}
+        <div>
+            <p>
+                <b>The connection to your sandbox is lost.</b> The page keeps trying. You can also continue in this tab, with
+                your files but without your containers.
+            </p>
+            {@render fallBack()}
+        </div>
+    {:else if position}
+        <div>
+            <p>
+                <b>The server is full. You are number {position} in the queue.</b> Wait for a sandbox, or start now with the
+                slower machine in this tab.
+            </p>
+            {@render fallBack()}
+        </div>
+    {:else if expiry}
+        <div>
+            <p>
+                <b>Your sandbox ends in <span role="timer" aria-live="off">{elapsed(expiry.at - now)}</span>.</b>
+                {why[expiry.limit]} Your files and progress are kept; containers and images are not.
+            </p>
+            {#if expiry.limit !== "total"}
+                <button class="button primary" onclick={() => placement.stay()}>Keep it running</button>
+            {/if}
+        </div>
+    {/if}
+</section>
+
+<style>
+    div {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 6px 20px;
+        padding: 8px 16px;
+        border-bottom: 1px solid var(--line);
+        background: var(--warn-soft);
+        font-variant-numeric: tabular-nums;
+    }
+    p {
+        flex: 1 1 300px;
+    }
+</style>
