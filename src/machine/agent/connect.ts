@@ -23,7 +23,7 @@ import { takeOver } from "./preamble";
 import { attachPty, openPty } from "./pty";
 import { readLayer, recordCalls } from "./records";
 import { answer, type Handler } from "./serve";
-import { YamuxSession } from "./yamux";
+import { YamuxSession, type SessionLimits } from "./yamux";
 import { asDuplex } from "./yamux-stream";
 
 /** The agent's protocol version that this code speaks. */
@@ -38,6 +38,7 @@ export interface ConnectOptions {
     signal?: AbortSignal;
     /** A key that only this page has, for the terminals that wait for it; see `PtyOptions.keep`. */
     page?: string | undefined;
+    limits?: SessionLimits;
 }
 
 /**
@@ -46,7 +47,7 @@ export interface ConnectOptions {
  */
 export async function connectAgent(port: Duplex, options: ConnectOptions = {}): Promise<Agent> {
     const early = await takeOver(port, options.timeout ?? CONNECT_TIMEOUT, options.signal);
-    const session = new YamuxSession(port, early);
+    const session = new YamuxSession(port, early, options.limits);
     try {
         const { version } = await ask(
             session,

@@ -56,6 +56,9 @@ export const badReply = (what: string, cause?: unknown) =>
         { cause },
     );
 
+export const overLimit = (what: string) =>
+    new DrydockError("agent.limit", `The guest agent has ${what}.`, "Make fewer requests at a time.");
+
 /** The error for a stream that one side has reset. */
 export const streamReset = () =>
     new DrydockError("agent.reset", "The other side cancelled the operation.", "Try again.");

@@ -1,4 +1,4 @@
-import { concatBytes, decodeText, encodeText, type Bytes } from "../../shared/bytes/bytes";
+import { concatBytes, decodeText, encodeText, gather, type Bytes } from "../../shared/bytes/bytes";
 import type { Stop } from "../../shared/async/lifetime";
 import type { FileChange, FileEntry, GuestFiles } from "./agent";
 import { ask, openCall, QUICK, type Call } from "./call";
@@ -9,6 +9,9 @@ import type { YamuxSession } from "./yamux";
 /** Default `limit` of `read`, bytes. */
 const READ_LIMIT = 16 << 20;
 
+/** Bytes of a listing: over half a million entries. */
+const LIST_LIMIT = 64 << 20;
+
 export class AgentFiles implements GuestFiles {
     #session: YamuxSession;
 
@@ -17,13 +20,9 @@ export class AgentFiles implements GuestFiles {
     }
 
     async read(path: string, options: { limit?: number; signal?: AbortSignal } = {}): Promise<Bytes> {
-        return this.#collect(
-            await openCall(
-                this.#session,
-                { op: "read", path, limit: options.limit ?? READ_LIMIT },
-                { signal: options.signal, timeout: QUICK },
-            ),
-        );
+        const { limit = READ_LIMIT, signal } = options;
+        const call = await openCall(this.#session, { op: "read", path, limit }, { signal, timeout: QUICK });
+        return this.#collect(call, limit);
     }
 
     async write(
@@ -53,7 +52,7 @@ export class AgentFiles implements GuestFiles {
             { op: "list", path, recursive: options.recursive ?? false },
             { signal: options.signal, timeout: QUICK },
         );
-        const lines = decodeText(await this.#collect(call)).split("\n");
+        const lines = decodeText(await this.#collect(call, LIST_LIMIT)).split("\n");
         return lines.filter(line => line !== "").map(line => entryOf(JSON.parse(line)));
     }
 
@@ -86,10 +85,15 @@ export class AgentFiles implements GuestFiles {
         return () => stop.abort();
     }
 
-    async #collect({ stream, input, done }: Call): Promise<Bytes> {
+    /** The agent applies the limit of `read` too, but the student can replace the agent. */
+    async #collect({ stream, input, done }: Call, limit: number): Promise<Bytes> {
         try {
             const parts: Bytes[] = [];
-            for (let part = await input.data(); part; part = await input.data()) parts.push(part);
+            let bytes = 0;
+            for (let part = await input.data(); part; part = await input.data()) {
+                if ((bytes += part.byteLength) > limit) throw badReply(`more than ${limit} bytes`);
+                gather(parts, part);
+            }
             stream.end();
             return concatBytes(parts);
         } catch (thrown) {

@@ -2,7 +2,7 @@
  * What a stream carries after its header line: frames of 1 byte type, 4 bytes length (big endian), then the payload.
  * See the agent's frames.go.
  */
-import { concatBytes, decodeText, type Bytes } from "../../shared/bytes/bytes";
+import { concatBytes, decodeText, gather, type Bytes } from "../../shared/bytes/bytes";
 import { agentFailure, badReply, streamReset } from "./failures";
 import type { YamuxStream } from "./yamux-stream";
 
@@ -47,15 +47,16 @@ export class FrameReader {
         return this.#rest;
     }
 
-    /** One line of JSON; it must hold an object. */
-    async json(): Promise<Record<string, unknown>> {
+    /** One line of JSON; it must hold an object. `limit` in bytes. */
+    async json(limit = LINE_LIMIT): Promise<Record<string, unknown>> {
         let from = 0;
         let end: number;
         while ((end = this.#rest.indexOf(10, from)) < 0) {
             from = this.#rest.byteLength;
-            if (from > LINE_LIMIT) throw badReply("a line without end");
+            if (from > limit) throw badReply("a line without end");
             if (!(await this.#more())) throw streamReset();
         }
+        if (end > limit) throw badReply(`a line of ${end} bytes`);
         const line = this.#rest.subarray(0, end);
         this.#rest = this.#rest.subarray(end + 1);
         return parseObject(line);
@@ -92,7 +93,7 @@ export class FrameReader {
         for (let have = this.#rest.byteLength; have < count;) {
             const more = await this.#stream.read();
             if (!more) throw streamReset();
-            parts.push(more);
+            gather(parts, more);
             have += more.byteLength;
         }
         this.#rest = concatBytes(parts);

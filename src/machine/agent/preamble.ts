@@ -2,6 +2,7 @@
  * Takes over the raw port. The page writes magic and nonce; the agent, whatever it was doing, drops its session and
  * answers with the same. Everything before that answer was left in the pipe by an earlier page.
  */
+import { abortable } from "../../shared/async/abort";
 import { concatBytes, type Bytes } from "../../shared/bytes/bytes";
 import type { Duplex } from "../../shared/bytes/duplex";
 import { agentGone, agentSilent } from "./failures";
@@ -51,9 +52,8 @@ export async function takeOver(port: Duplex, timeout: number, signal?: AbortSign
     let expected: Bytes = new Uint8Array(0);
     let over = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let giveUp: (reason: unknown) => void = () => undefined;
-    const givenUp = new Promise<never>((_, reject) => (giveUp = reject));
-    givenUp.catch(() => undefined);
+    const givenUp = new AbortController();
+    const giveUp = (reason: unknown): void => givenUp.abort(reason);
     const answered = timeLimit(timeout, () =>
         giveUp(agentSilent(`no agent answered on the port within ${timeout / 1000} s`)),
     );
@@ -74,7 +74,8 @@ export async function takeOver(port: Duplex, timeout: number, signal?: AbortSign
         announce(FIRST_WAIT);
         let heard: Bytes = new Uint8Array(0);
         for (;;) {
-            const { done, value } = await Promise.race([reader.read(), givenUp]);
+            // not Promise.race: its loser would keep every chunk in memory
+            const { done, value } = await abortable(reader.read(), givenUp.signal);
             if (done) throw agentGone("the port was closed");
             heard = concatBytes([heard, value]);
             const at = find(heard, expected);

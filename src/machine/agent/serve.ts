@@ -12,42 +12,45 @@ export type Handler = (request: Request) => Promise<Response> | Response;
 /** Methods that a fetch `Request` refuses to carry. */
 const REFUSED = ["CONNECT", "TRACE", "TRACK"];
 
+/** Bytes of a request's first line. The agent has the same limit for ours. */
+const HEADER_LIMIT = 64 << 10;
+
 /** Answers one stream. Never rejects: a failure becomes an error for the guest, which sees a 502. */
 export async function answer(stream: YamuxStream, handler: Handler | undefined): Promise<void> {
     const input = new FrameReader(stream);
     const gone = new AbortController();
+    // Not `gone`, which also aborts when the handler cancels the request's body. Its response then says why.
+    const failed = new AbortController();
     let replied = false;
     // The agent closes a stream once the answer is complete, or when the guest has given up.
     stream.onPeerEnd = () => stream.reset();
-    stream.onFailure = reason => gone.abort(reason);
+    stream.onFailure = reason => {
+        stream.discard();
+        gone.abort(reason);
+        failed.abort(reason);
+    };
     try {
-        const header = await input.json();
+        const request = await readRequest(input, gone);
         if (!handler)
             return await refuse(stream, "internet.closed", "The page does not answer requests at the moment.");
-        const request = requestOf(header, input, gone);
-        if (!request)
-            return await refuse(
-                stream,
-                "internet.bad-request",
-                `${String(header.method)} ${String(header.url)} is not a request that the page can answer.`,
-            );
+        if (typeof request === "string") return await refuse(stream, "internet.bad-request", request);
         const response = await handler(request);
         replied = true;
-        await stream.write(
-            encodeText(
-                `${JSON.stringify({
-                    ok: true,
-                    status: response.status,
-                    ...(response.statusText === "" ? {} : { reason: response.statusText }),
-                    headers: [...response.headers],
-                })}\n`,
-            ),
-        );
         const reader = response.body?.getReader() as ReadableStreamDefaultReader<Bytes> | undefined;
-        const stop = () => void reader?.cancel(gone.signal.reason).catch(() => undefined); // the stream itself has failed
-        gone.signal.addEventListener("abort", stop);
-        if (gone.signal.aborted) stop();
+        const stop = () => void reader?.cancel(failed.signal.reason).catch(() => undefined); // the stream itself has failed
+        failed.signal.addEventListener("abort", stop);
+        if (failed.signal.aborted) stop();
         try {
+            await stream.write(
+                encodeText(
+                    `${JSON.stringify({
+                        ok: true,
+                        status: response.status,
+                        ...(response.statusText === "" ? {} : { reason: response.statusText }),
+                        headers: [...response.headers],
+                    })}\n`,
+                ),
+            );
             for (let part = await reader?.read(); part && !part.done; part = await reader?.read())
                 await writeData(stream, part.value);
         } catch (thrown) {
@@ -67,11 +70,13 @@ async function refuse(stream: YamuxStream, code: string, message: string): Promi
     stream.end();
 }
 
-function requestOf(header: Record<string, unknown>, input: FrameReader, gone: AbortController): Request | undefined {
-    const { op, method, url, headers, body } = header;
+/** A string says why the request is refused. */
+async function readRequest(input: FrameReader, gone: AbortController): Promise<Request | string> {
+    const { op, method, url, headers, body } = await input.json(HEADER_LIMIT);
     if (op !== "fetch" || typeof method !== "string" || typeof url !== "string" || !Array.isArray(headers))
         throw badReply("a request without its fields");
-    if (REFUSED.includes(method.toUpperCase()) || !URL.canParse(url)) return undefined;
+    if (REFUSED.includes(method.toUpperCase()) || !URL.canParse(url))
+        return `${method} ${url} is not a request that this sandbox can answer.`;
     const init: RequestInit & { duplex?: "half" } = { method, signal: gone.signal };
     if (body === true && method !== "GET" && method !== "HEAD") {
         init.body = bodyOf(

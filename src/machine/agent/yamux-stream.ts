@@ -1,4 +1,4 @@
-import type { Bytes } from "../../shared/bytes/bytes";
+import { gather, type Bytes } from "../../shared/bytes/bytes";
 import type { Duplex } from "../../shared/bytes/duplex";
 import { agentGone, streamReset } from "./failures";
 
@@ -109,16 +109,26 @@ export class YamuxStream {
         if (this.#failure !== undefined || (this.#ended.here && this.#ended.there)) return;
         this.#carrier.sendReset(this.id);
         this.#carrier.forget(this.id);
+        this.discard();
+        this.#fail(reason);
+    }
+
+    /** Bytes that have arrived and wait for `read`. */
+    get unread(): number {
+        return this.#queued;
+    }
+
+    /** Drops them, once the stream has failed. */
+    discard(): void {
         this.#queue = [];
         this.#queued = 0;
-        this.#fail(reason);
     }
 
     /** For the session: data from the peer. False if the peer sent more than it was allowed to. */
     accept(bytes: Bytes): boolean {
         this.#granted -= bytes.byteLength;
         if (this.#granted < 0) return false;
-        this.#queue.push(bytes);
+        gather(this.#queue, bytes);
         this.#queued += bytes.byteLength;
         this.#wakeReader?.();
         return true;

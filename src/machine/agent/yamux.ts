@@ -6,7 +6,7 @@ import { concatBytes, type Bytes } from "../../shared/bytes/bytes";
 import { deferred } from "../../shared/async/deferred";
 import type { Duplex } from "../../shared/bytes/duplex";
 import type { Stop } from "../../shared/async/lifetime";
-import { agentGone, agentSilent, badReply, streamReset } from "./failures";
+import { agentGone, agentSilent, badReply, overLimit, streamReset } from "./failures";
 import { timeLimit } from "./time-limit";
 import { YamuxStream, type StreamCarrier } from "./yamux-stream";
 
@@ -24,6 +24,14 @@ const INCOMING_LIMIT = 256;
 const TICK = 5000;
 const QUIET_TICKS = 3;
 const SILENT_TICKS = 18;
+
+/** For a peer that is not trusted. Beyond these, the session ends with "agent.limit". */
+export interface SessionLimits {
+    /** Streams of both sides, including those that only the peer has left open. */
+    streams: number;
+    /** Bytes, in all streams together. */
+    unread: number;
+}
 
 export class YamuxSession implements StreamCarrier {
     #reader: ReadableStreamDefaultReader<Bytes>;
@@ -45,7 +53,11 @@ export class YamuxSession implements StreamCarrier {
     onStream: ((stream: YamuxStream) => void) | undefined;
 
     /** Takes over both ends of `port`; `early` holds bytes already read from it. */
-    constructor(port: Duplex, early: Bytes = new Uint8Array(0)) {
+    constructor(
+        port: Duplex,
+        early: Bytes = new Uint8Array(0),
+        private readonly limits?: SessionLimits,
+    ) {
         this.#reader = port.readable.getReader();
         this.#writer = port.writable.getWriter();
         this.#pending = early;
@@ -150,6 +162,8 @@ export class YamuxSession implements StreamCarrier {
         try {
             for (;;) {
                 this.#pending = this.#takeFrames(this.#pending);
+                const excess = this.#excess();
+                if (excess) return this.close(overLimit(excess));
                 const { done, value } = await this.#reader.read();
                 if (this.#ended) return;
                 if (done) throw new Error("the port was closed");
@@ -159,6 +173,15 @@ export class YamuxSession implements StreamCarrier {
         } catch (thrown) {
             this.close(agentGone(thrown));
         }
+    }
+
+    #excess(): string | undefined {
+        const { limits } = this;
+        if (!limits) return undefined;
+        if (this.#streams.size > limits.streams) return `more than ${limits.streams} streams open`;
+        let unread = 0;
+        for (const stream of this.#streams.values()) unread += stream.unread;
+        return unread > limits.unread ? `sent more than ${limits.unread} bytes that nothing reads` : undefined;
     }
 
     /** Handles what is complete and returns the rest. Pieces of a data frame are passed on as they arrive. */

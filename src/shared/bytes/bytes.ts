@@ -18,6 +18,19 @@ export function concatBytes(parts: readonly Uint8Array[]): Bytes {
     return whole;
 }
 
+/** Bytes below which a chunk's objects take more memory than its content. */
+const TINY_CHUNK = 512;
+
+/**
+ * Adds `chunk` to `parts`, which then take memory in proportion to their bytes however the sender has cut them: tiny
+ * chunks are joined, and a small view does not keep a large buffer alive.
+ */
+export function gather(parts: Bytes[], chunk: Bytes): void {
+    const last = parts.at(-1);
+    if (last && last.byteLength + chunk.byteLength < TINY_CHUNK) parts[parts.length - 1] = concatBytes([last, chunk]);
+    else parts.push(chunk.byteLength * 2 < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk);
+}
+
 export function toHex(bytes: Uint8Array): string {
     let text = "";
     for (const byte of bytes) text += byte.toString(16).padStart(2, "0");
@@ -37,7 +50,7 @@ export const fromBase64 = (text: string): Bytes => Uint8Array.from(atob(text), c
 /** Reads a whole stream into memory. `limit`, in bytes, guards against a guest that never stops. */
 export async function readAll(stream: ReadableStream<Uint8Array>, limit = Number.POSITIVE_INFINITY): Promise<Bytes> {
     const reader = stream.getReader();
-    const parts: Uint8Array[] = [];
+    const parts: Bytes[] = [];
     let size = 0;
     for (;;) {
         const { done, value } = await reader.read();
@@ -47,6 +60,6 @@ export async function readAll(stream: ReadableStream<Uint8Array>, limit = Number
             await reader.cancel();
             throw new RangeError(`more than ${limit} bytes`);
         }
-        parts.push(value);
+        gather(parts, value as Bytes);
     }
 }
