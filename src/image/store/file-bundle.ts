@@ -1,11 +1,10 @@
 /** The bundle's files from disk, for the headless guest. */
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
-import { Readable } from "node:stream";
-import type { Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
 import type { Bundle } from "../../sandbox/internet/internet";
 import { locate } from "../../shared/node/file-serving/files";
+import { webStream } from "../../shared/node/file-serving/web-stream";
 import { currentTrace } from "../trace/trace";
 
 /** `folder` holds image.json. */
@@ -23,7 +22,7 @@ export function createFileBundle(folder: string): Bundle {
                 );
             trace?.({ kind: "file", folder, path });
             const { size } = await stat(file);
-            return { bytes: size, body: Readable.toWeb(createReadStream(file, { signal })) as ReadableStream<Bytes> };
+            return { bytes: size, body: webStream(createReadStream(file, { signal })) };
         },
     };
 }
