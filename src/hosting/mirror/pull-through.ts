@@ -1,10 +1,9 @@
 /** A pull-through cache for packages and images (docs/mirror.md). */
 import { setMaxListeners } from "node:events";
 import { open } from "node:fs/promises";
-import { Readable } from "node:stream";
-import type { Bytes } from "../../shared/bytes/bytes";
 import { asDrydockError, messageOf } from "../../shared/errors";
-import { isMissing, notMirrored, type Mirror } from "../../sandbox/internet/mirror/mirror";
+import { webStream } from "../../shared/node/file-serving/web-stream";
+import { AMD64_PREFIX, isMissing, notMirrored, type Mirror } from "../../sandbox/internet/mirror/mirror";
 import { debian } from "./kinds/debian";
 import { go } from "./kinds/go";
 import { images } from "./kinds/images";
@@ -53,13 +52,14 @@ export async function openPullThrough(options: PullThroughOptions): Promise<Pull
     }
 
     const file = async (path: string): Promise<string> => {
-        const [kind = "", ...parts] = path.split("/");
+        const isAmd64 = path.startsWith(AMD64_PREFIX);
+        const [kind = "", ...parts] = path.slice(isAmd64 ? AMD64_PREFIX.length : 0).split("/");
         const resolve = resolvers.get(kind);
         // no path may leave the upstream's folder, whatever its kind accepts
         const isPlain = parts.every(part => /^[\w@:!.+~-]+$/.test(part) && !/^\.+$/.test(part));
         if (!resolve || !isPlain || path.length > LONGEST_PATH) throw noSuchFile();
         try {
-            return await resolve(parts.join("/"));
+            return await resolve(parts.join("/"), isAmd64 ? "amd64" : "386");
         } catch (thrown) {
             const error = asDrydockError(
                 thrown,
@@ -78,7 +78,7 @@ export async function openPullThrough(options: PullThroughOptions): Promise<Pull
         async open(path) {
             const handle = await open(await file(path));
             const { size } = await handle.stat();
-            return { bytes: size, body: Readable.toWeb(handle.createReadStream()) as unknown as ReadableStream<Bytes> };
+            return { bytes: size, body: webStream(handle.createReadStream()) };
         },
         close: () => closed.abort(),
     };

@@ -4,14 +4,16 @@ import type { Readable } from "../../shared/state/store";
 import type { FrozenCourse } from "../../sandbox/internet/frozen/files";
 import { withFrozen } from "../../sandbox/internet/frozen/with-frozen";
 import type { HubStorage } from "../../sandbox/internet/hub/storage/storage";
-import type { Bundle, Internet } from "../../sandbox/internet/internet";
-import { cannotBuild, type UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
+import type { Architecture, Bundle, Internet } from "../../sandbox/internet/internet";
+import { cannotBuild, type BuildPack, type UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
 import { createInternet } from "../../sandbox/internet/router";
 import type { BuiltImage } from "../store/current-image";
 import { createFileBundle } from "../store/file-bundle";
 
 export interface NodeInternetOptions {
     standIns: Readable<boolean>;
+    /** "386" when left out. */
+    architecture?: Architecture | undefined;
     /** Where pushed images are. */
     hub: HubStorage;
     /** Those whose frozen projects answer. */
@@ -22,19 +24,21 @@ export interface NodeInternetOptions {
 
 const report = (error: DrydockError): void => console.error(`${error.message} ${error.advice}`);
 
-export function createNodeInternet(
-    { folder }: BuiltImage,
-    { standIns, hub, courses, buildPack }: NodeInternetOptions,
-): Internet {
+/** An image's files. After `buildPack`, they are those of the image that `build` made. */
+export function imageBundle(
+    folder: string,
+    build: NodeInternetOptions["buildPack"],
+): { bundle: Bundle; buildPack: BuildPack } {
     let files = createFileBundle(folder);
-    const bundle: Bundle = { open: (path, signal) => files.open(path, signal) };
-    const internet = createInternet(bundle, {
-        standIns,
-        report,
-        buildPack: buildPack
-            ? async pack => void (files = createFileBundle((await buildPack(pack)).folder))
-            : cannotBuild,
-        hubStorage: async () => hub,
-    });
-    return withFrozen(internet, { standIns, report, bundle, courses });
+    return {
+        bundle: { open: (path, signal) => files.open(path, signal) },
+        buildPack: build ? async pack => void (files = createFileBundle((await build(pack)).folder)) : cannotBuild,
+    };
+}
+
+export function createNodeInternet({ folder }: BuiltImage, options: NodeInternetOptions): Internet {
+    const { standIns, architecture, hub, courses } = options;
+    const { bundle, buildPack } = imageBundle(folder, options.buildPack);
+    const internet = createInternet(bundle, { standIns, architecture, report, buildPack, hubStorage: async () => hub });
+    return withFrozen(internet, { standIns, architecture, report, bundle, courses });
 }

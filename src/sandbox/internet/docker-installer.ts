@@ -3,7 +3,7 @@
 export const installerHost = "get.docker.com";
 
 export const installerScript = `#!/bin/sh
-# answered by this page: this sandbox is not connected to the internet
+# answered by Drydock: this sandbox is not connected to the internet
 if command -v docker >/dev/null; then
     echo "Docker is installed already and its engine is running: $(docker --version). Go on with your next command."
 else

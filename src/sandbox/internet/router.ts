@@ -13,9 +13,9 @@ import { installerHost, installerScript } from "./docker-installer";
 import { goLab } from "./package-indexes/go-lab";
 import type { BlobSource } from "./hub/blob-source";
 import { bundledSource } from "./hub/bundled-source";
-import { blobHost, createHub, hubHosts } from "./hub/hub";
+import { blobHost, createHub, hubHosts, type HubOptions } from "./hub/hub";
 import { memoryStorage, type HubStorage } from "./hub/storage/storage";
-import type { Bundle, Internet } from "./internet";
+import type { Bundle, IndexEnv, Internet } from "./internet";
 import { nodeLab } from "./package-indexes/node-lab";
 import { cannotBuild, waitingForIndexes, type BuildPack } from "./packs/unbuilt";
 import { pythonLab } from "./package-indexes/python-lab";
@@ -23,7 +23,7 @@ import { untold } from "./request-events";
 
 interface Host {
     what: string;
-    open(bundle: Bundle, options: { standIns?: Readable<boolean> }): Hono;
+    open(bundle: Bundle): Hono<IndexEnv>;
 }
 
 /** Each host has a file of its own. */
@@ -34,41 +34,60 @@ const hosts: Record<string, Host> = {
     "go.lab": { what: "Go modules for go get (list at http://go.lab/)", open: goLab },
 };
 
-export interface InternetOptions {
-    /** Where pushed images are stored; called on the first request to Docker Hub. In memory unless given. */
-    hubStorage?: () => Promise<HubStorage>;
-    /** Whether images and versions of packages may answer in the place of those that are not here. Off unless given. */
-    standIns?: Readable<boolean>;
+/** The bundle's images and packages. It holds nothing of a guest, so guests can share it and its parsed indexes. */
+export interface BundledSites {
+    /** By host. */
+    indexes: ReadonlyMap<string, Hono<IndexEnv>>;
+    images: BlobSource;
+}
+
+export interface SiteOptions {
     /** Called for a request that needs a pack which the bundle lacks. Such requests fail unless given. */
     buildPack?: BuildPack;
     /** Called with what went wrong inside; the guest gets an answer even so. */
     report?: (error: DrydockError) => void;
 }
 
-/** Answers by host, http and https alike. */
-export function createInternet(
-    bundle: Bundle,
-    {
-        hubStorage = async () => memoryStorage(),
-        standIns,
-        buildPack = cannotBuild,
-        report = () => undefined,
-    }: InternetOptions = {},
-): Internet {
-    const sites = new Map<string, Internet>();
+export interface RouteOptions extends Pick<HubOptions, "architecture" | "beforeHashing" | "report"> {
+    /** Where pushed images are stored; called on the first request to Docker Hub. In memory unless given. */
+    hubStorage?: () => Promise<HubStorage>;
+    /** Whether images and versions of packages may answer in the place of those that are not here. Off unless given. */
+    standIns?: Readable<boolean>;
+}
+
+export type InternetOptions = SiteOptions & RouteOptions;
+
+/** For a single guest. */
+export function createInternet(bundle: Bundle, options: InternetOptions = {}): Internet {
+    return routeInternet(bundledSites(bundle, options), options);
+}
+
+export function bundledSites(bundle: Bundle, { buildPack = cannotBuild, report }: SiteOptions): BundledSites {
+    const indexes = new Map<string, Hono<IndexEnv>>();
     for (const [host, { open }] of Object.entries(hosts)) {
-        const app = open(waitingForIndexes(bundle, buildPack), { standIns });
+        const app = open(waitingForIndexes(bundle, buildPack));
         app.onError(thrown => {
             // apt and npm do not show the response's text
-            if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) report(thrown);
+            if (thrown instanceof DrydockError && thrown.code.startsWith("pack.")) report?.(thrown);
             return failure(host, thrown);
         });
-        app.notFound(({ req }) => text(404, `${host} (inside the page) has no ${req.path}.\n${offer()}`));
-        sites.set(host, async (request, tell = untold) => app.fetch(request, { tell }));
+        app.notFound(({ req }) => text(404, `${host} (in this sandbox) has no ${req.path}.\n${offer()}`));
+        indexes.set(host, app);
     }
+    return { indexes, images: bundledSource(bundle, "internet/hub", buildPack) };
+}
+
+/** Answers by host, http and https alike. */
+export function routeInternet({ indexes, images }: BundledSites, options: RouteOptions): Internet {
+    const { standIns, architecture } = options;
+    const sites = new Map<string, Internet>();
+    for (const [host, app] of indexes)
+        sites.set(host, async (request, tell = untold) =>
+            app.fetch(request, { tell, standIns: standIns?.state ?? false }),
+        );
     sites.set(ownPythonHost, sites.get("python.lab")!);
     sites.set(installerHost, async () => text(200, installerScript));
-    const hub = lazyHub(bundledSource(bundle, "internet/hub", buildPack), hubStorage, standIns, report);
+    const hub = lazyHub(images, options);
     for (const host of hubHosts) sites.set(host, hub);
     return async (request, tell = untold) => {
         const { hostname, pathname } = new URL(request.url);
@@ -83,39 +102,28 @@ export function createInternet(
         const tarball = /(\/@[^/]+)?\/[^/@]+\/-\/[^/]+\.tgz$/.exec(pathname)?.[0];
         if (tarball && /^(npm|yarn|pnpm)\//.test(request.headers.get("User-Agent") ?? ""))
             return Response.redirect(`http://node.lab${tarball}`, 302);
-        return absentHost(request, offer());
+        return absentHost(request, offer(), architecture);
     };
 }
 
 /** If the storage fails to open, the next request tries again. */
-function lazyHub(
-    source: BlobSource,
-    storage: () => Promise<HubStorage>,
-    standIns: Readable<boolean> | undefined,
-    report: (error: DrydockError) => void,
-): Internet {
+function lazyHub(source: BlobSource, { hubStorage = async () => memoryStorage(), ...options }: RouteOptions): Internet {
     let opened: Promise<Internet> | undefined;
     return async (request, tell) => {
         try {
-            opened ??= storage().then(storage =>
-                createHub({
-                    source,
-                    storage,
-                    standIns,
-                    report,
-                    blobOrigin: `http://${blobHost}`,
-                }),
+            opened ??= hubStorage().then(storage =>
+                createHub({ ...options, source, storage, blobOrigin: `http://${blobHost}` }),
             );
             return await (
                 await opened
             )(request, tell);
         } catch (thrown) {
             opened = undefined;
-            report(
+            options.report?.(
                 asDrydockError(
                     thrown,
                     "internet.hub-closed",
-                    "Docker Hub in this page could not open its storage.",
+                    "Docker Hub in this sandbox could not open its storage.",
                     adviceFor({ page: "Try again. If that does not help, reload the page.", commandLine: RUN_AGAIN }),
                 ),
             );
@@ -126,14 +134,14 @@ function lazyHub(
 
 const offer = (): string =>
     [
-        "Available inside the page:",
+        "Available in this sandbox:",
         ...Object.entries(hosts).map(([host, { what }]) => `  ${host}  ${what}`),
         "  docker.io  Docker Hub, for docker pull, push, login and search",
     ].join("\n");
 
 function failure(hostname: string, thrown: unknown): Response {
     const words = thrown instanceof DrydockError ? `${thrown.message} ${thrown.advice}` : messageOf(thrown);
-    return text(500, `${hostname} (inside the page) failed: ${words}`);
+    return text(500, `${hostname} (in this sandbox) failed: ${words}`);
 }
 
 function text(status: number, body: string): Response {

@@ -40,11 +40,11 @@ export function debian(source: Source): Resolver {
         source.fixed(sha256, () => source.verified(addressOf(path), "sha256", sha256));
 
     /** A file with a line "<path> <sha256>" for each package; undefined if the suite has no such list. */
-    const packagesOf = async (suite: string, component: string): Promise<string | undefined> => {
+    const packagesOf = async (suite: string, component: string, port: string): Promise<string | undefined> => {
         const hashes = await hashesOf(suite);
         // gzip first: xz needs a program
         for (const packing of ["gz", "xz"]) {
-            const name = `${component}/binary-${ARCHITECTURE}/Packages.${packing}`;
+            const name = `${component}/binary-${port}/Packages.${packing}`;
             const sha256 = hashes.get(name);
             if (!sha256) continue;
             const table = await unlessMissing(
@@ -59,7 +59,7 @@ export function debian(source: Source): Resolver {
         return undefined;
     };
 
-    return async path => {
+    return async (path, architecture) => {
         if (!/^[\w.+~/-]+$/.test(path)) throw noSuchFile();
         const [, suite, name] = /^(debian(?:-security)?\/dists\/[a-z-]+)\/(.+)$/.exec(path) ?? [];
         if (suite && name === "InRelease") {
@@ -77,16 +77,18 @@ export function debian(source: Source): Resolver {
         const [, archive, file, component] =
             /^(debian(?:-security)?)\/(pool\/(?:updates\/)?([a-z-]+)\/.+\.deb)$/.exec(path) ?? [];
         if (!file || !component) throw noSuchFile();
+        // a package for "all" is in the list of each architecture
+        const port = architecture === "amd64" && !file.endsWith(`_${ARCHITECTURE}.deb`) ? "amd64" : ARCHITECTURE;
         return source.fixed(path, async () => {
             for (const one of [...suites].reverse().filter(one => one.startsWith(`${archive}/`))) {
-                const table = await unlessMissing(packagesOf(one, component));
+                const table = await unlessMissing(packagesOf(one, component, port));
                 const lines = table === undefined ? Buffer.alloc(0) : await readFile(table);
                 const at = lines.indexOf(`\n${file} `);
                 const start = at + file.length + 2;
                 if (at >= 0)
                     return source.verified(addressOf(path), "sha256", lines.toString("ascii", start, start + 64));
             }
-            throw notMirrored(`No list of Debian for ${ARCHITECTURE} has this file. Run apt-get update.`);
+            throw notMirrored(`No list of Debian for ${port} has this file. Run apt-get update.`);
         });
     };
 }

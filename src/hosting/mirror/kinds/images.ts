@@ -1,4 +1,4 @@
-/** "<repository>/manifests/<tag or digest>" and "<repository>/blobs/<digest>", of images that exist for linux/386. */
+/** "<repository>/manifests/<tag or digest>" and "<repository>/blobs/<digest>", of images that the guest can run. */
 import { readFile, stat } from "node:fs/promises";
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
@@ -39,30 +39,33 @@ export function images(source: Source): Resolver {
         return [await read(platformSchema, await blob(name, config))];
     };
 
-    const for386 = (name: string, reference: string, { body, check }: Content): Content => ({
+    const readable = (name: string, { body, check }: Content): Content => ({
         body,
         async check(file) {
             await check?.(file);
-            const platforms = (await platformsOf(name, file)).map(({ os, architecture }) => `${os}/${architecture}`);
-            if (platforms.includes("linux/386")) return;
-            const others = [...new Set(platforms)].filter(one => /^\w+\/\w+$/.test(one) && !/^un/.test(one));
-            throw new DrydockError(
-                "mirror.other-platform",
-                `${familiar(name)}${isTag(reference) ? ":" : "@"}${reference} exists for ${others.join(", ") || "other platforms"}, but not for linux/386.`,
-                "This machine is a 32-bit PC.",
-            );
+            await platformsOf(name, file);
         },
     });
 
-    return async path => {
+    return async (path, architecture) => {
         const [, name = "", verb, reference = ""] = /^(.+)\/(manifests|blobs)\/([^/]+)$/.exec(path) ?? [];
         const digest = parseDigest(reference);
         const address = `v2/${path}`;
         if (!isRepositoryName(name)) throw noSuchFile();
         if (digest && verb === "blobs") return blob(name, digest);
-        if (digest)
-            return source.fixed(path, async () => for386(name, reference, await verified(address, digest, ACCEPT)));
-        if (verb === "blobs" || !isTag(reference)) throw noSuchFile();
-        return source.changing(path, async () => for386(name, reference, await client.get(address, ACCEPT)));
+        if (!digest && (verb === "blobs" || !isTag(reference))) throw noSuchFile();
+        const file = digest
+            ? await source.fixed(path, async () => readable(name, await verified(address, digest, ACCEPT)))
+            : await source.changing(path, async () => readable(name, await client.get(address, ACCEPT)));
+
+        // for each request, because guests of both architectures share the stored file
+        const platforms = (await platformsOf(name, file)).map(one => `${one.os}/${one.architecture}`);
+        if (platforms.includes("linux/386") || platforms.includes(`linux/${architecture}`)) return file;
+        const others = [...new Set(platforms)].filter(one => /^\w+\/\w+$/.test(one) && !/^un/.test(one));
+        throw new DrydockError(
+            "mirror.other-platform",
+            `${familiar(name)}${digest ? "@" : ":"}${reference} exists for ${others.join(", ") || "other platforms"}, but not for linux/${architecture}.`,
+            `This machine is a ${architecture === "386" ? 32 : 64}-bit PC.`,
+        );
     };
 }

@@ -4,7 +4,7 @@ import { noSuchFile, textContent, type Resolver, type Source } from "../source";
 
 export function maven(source: Source): Resolver {
     const { client } = source;
-    const resolve: Resolver = async path => {
+    const resolve = async (path: string): Promise<string> => {
         // a public repository has no snapshots: they would be somebody's own
         if (!/^[\w.+~-]+(\/[\w.+~-]+){2,}$/.test(path) || /-SNAPSHOT/i.test(path)) throw noSuchFile();
         const isList = /\/maven-metadata\.xml(\.\w+)?$/.test(path);

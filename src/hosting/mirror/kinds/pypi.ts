@@ -1,12 +1,13 @@
-/** "<name>/index.json", the files of a project that can run on 32-bit Linux, and "<name>/<file>[.metadata]". */
+/** "<name>/index.json", the files of a project that can run in the guest, and "<name>/<file>[.metadata]". */
 import { Parser } from "htmlparser2";
 import * as v from "valibot";
+import type { Architecture } from "../../../sandbox/internet/internet";
 import type { MirroredPythonFile } from "../../../sandbox/internet/mirror/mirror";
 import { noSuchFile, type Resolver, type Source } from "../source";
 
 const ACCEPT = "application/vnd.pypi.simple.v1+json, text/html;q=0.5";
 
-const USABLE = /^[\w.+!-]+(-any\.whl|linux\w*_i686\.whl|\.tar\.gz|\.zip)$/;
+const USABLE = /^[\w.+!-]+(-any\.whl|linux\w*_(i686|x86_64)\.whl|\.tar\.gz|\.zip)$/;
 const SHA256 = /^[0-9a-f]{64}$/;
 
 const hashes = v.object({ sha256: v.optional(v.string()) });
@@ -28,8 +29,8 @@ const projectSchema = v.object({
 type Listed = MirroredPythonFile & { url: string };
 
 export function pypi(source: Source): Resolver {
-    const filesOf = (name: string) =>
-        source.readList(`upstream ${name}`, async () => {
+    const allFilesOf = (name: string) =>
+        source.readList(`files ${name}`, async () => {
             const { url, text } = await source.client.text(`${name}/`, ACCEPT);
             return (text.trimStart().startsWith("{") ? fromJson(source, text) : fromHtml(text))
                 .filter(file => USABLE.test(file.filename) && SHA256.test(file.sha256))
@@ -37,13 +38,18 @@ export function pypi(source: Source): Resolver {
                 .map(file => ({ ...file, url: new URL(file.url, url).href.replace(/#.*/, "") }));
         });
 
-    return async path => {
+    const filesOf = async (name: string, architecture: Architecture) =>
+        (await allFilesOf(name)).filter(({ filename }) => architecture === "amd64" || !filename.endsWith("x86_64.whl"));
+
+    return async (path, architecture) => {
         const [, name, filename, metadata] = /^([a-z0-9][a-z0-9-]*)\/([^/]+?)(\.metadata)?$/.exec(path) ?? [];
         if (!name) throw noSuchFile();
         if (path === `${name}/index.json`)
-            return source.list(path, async () => (await filesOf(name)).map(file => ({ ...file, url: undefined })));
+            return source.list(architecture === "386" ? path : `${architecture} ${path}`, async () =>
+                (await filesOf(name, architecture)).map(file => ({ ...file, url: undefined })),
+            );
         return source.fixed(path, async () => {
-            const file = (await filesOf(name)).find(one => one.filename === filename);
+            const file = (await allFilesOf(name)).find(one => one.filename === filename);
             const sha256 = metadata ? file?.metadataSha256 : file?.sha256;
             if (!file || !sha256) throw noSuchFile();
             const url = new URL(file.url);

@@ -2,7 +2,9 @@
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
-import type { Bundle, Internet } from "../internet";
+import { parseDigest } from "../hub/digest";
+import type { Descriptor } from "../hub/manifest";
+import type { Architecture, Bundle, Internet } from "../internet";
 import { attempt } from "../mirror/answers";
 import { isPull } from "../mirror/images";
 import { notMirrored, type Mirror, type MirroredPythonFile, type MirrorFile } from "../mirror/mirror";
@@ -20,15 +22,25 @@ export interface FrozenOptions {
     /** The catalogue's files. */
     bundle: Bundle;
     standIns?: Readable<boolean>;
+    /** "386" unless given. */
+    architecture?: Architecture | undefined;
     /** Gets what some clients would not show: a damaged or missing file. */
     report(error: DrydockError): void;
 }
 
+/** Guests with one bundle share its parsed index. */
+const catalogues = new WeakMap<Bundle, ReturnType<typeof nodeLab>>();
+
+const noList = (): Response => new Response(null, { status: 404 });
+
 /** A request for which nothing is frozen goes to `internet` untouched. */
-export function withFrozen(internet: Internet, { courses, bundle, standIns, report }: FrozenOptions): Internet {
+export function withFrozen(
+    internet: Internet,
+    { courses, bundle, standIns, architecture, report }: FrozenOptions,
+): Internet {
     // Not through `internet`: a frozen project must not wait for the pack npm, nor miss it on a site.
-    const catalogue = nodeLab(waitingForIndexes(bundle, cannotBuild), { standIns });
-    catalogue.onError((_thrown, c) => c.body(null, 404));
+    const catalogue = catalogues.get(bundle) ?? nodeLab(waitingForIndexes(bundle, cannotBuild)).onError(noList);
+    catalogues.set(bundle, catalogue);
 
     const copiesOf = async (path: string) =>
         (await courses()).flatMap(({ projects, files }) =>
@@ -49,10 +61,19 @@ export function withFrozen(internet: Internet, { courses, bundle, standIns, repo
                 ),
             );
         if (isPythonList(path)) return jsonFile(joinPythonLists(await lists<MirroredPythonFile[]>()));
+        if (architecture === "amd64" && /^images\/.+\/manifests\/[^/:]+$/.test(path)) {
+            // From an index, this engine would choose the image for amd64, which is not frozen.
+            const [index] = await lists<{ manifests?: Descriptor[] }>();
+            const entry = index?.manifests?.find(
+                ({ platform }) => platform?.os === "linux" && platform.architecture === "386",
+            );
+            if (entry && parseDigest(entry.digest)) return open(path.replace(/[^/]+$/, entry.digest), signal);
+        }
         if (!isNpmList(path)) return openParts(first.files, first.parts, signal);
         const name = path.slice("npm/".length, -"/index.json".length);
         const own = await catalogue.fetch(
             new Request(`http://node.lab/${name}`, { headers: { Accept: INSTALL_TYPE } }),
+            { tell: untold, standIns: standIns?.state ?? false },
         );
         return jsonFile(
             joinNpmLists([...(await lists<NpmList>()), ...(own.ok ? [(await own.json()) as NpmList] : [])]),

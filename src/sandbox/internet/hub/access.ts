@@ -20,6 +20,9 @@ export const tokenSeconds = 3600;
 /** More than a class of clients needs at once; a guest that asks for tokens in a loop must not fill memory. */
 const mostTokens = 2000;
 
+/** A client names a repository, and those from which it mounts layers. Each costs a search of the registry. */
+const mostScopes = 16;
+
 /**
  * Scopes as they appear in a query: several parameters, each with several scopes. Malformed ones are ignored, as on
  * Docker Hub.
@@ -27,9 +30,10 @@ const mostTokens = 2000;
 export function parseScopes(values: readonly string[]): Access[] {
     return values
         .flatMap(value => value.split(" "))
+        .slice(0, mostScopes)
         .flatMap(scope => {
             const match = /^([a-z]+)(?:\([a-z]+\))?:(.+):([a-z*,]+)$/.exec(scope);
-            return match ? [{ type: match[1]!, name: match[2]!, actions: match[3]!.split(",") }] : [];
+            return match ? [{ type: match[1]!, name: match[2]!, actions: [...new Set(match[3]!.split(","))] }] : [];
         });
 }
 

@@ -1,5 +1,6 @@
 import { pbkdf2Async } from "@noble/hashes/pbkdf2.js";
 import { sha256 } from "@noble/hashes/sha2.js";
+import { oneAtATime } from "../../../shared/async/exclusively";
 import { encodeText, toHex } from "../../../shared/bytes/bytes";
 import { digestOf } from "./digest";
 import { isRepositoryName } from "./names";
@@ -10,6 +11,9 @@ import type { Records } from "./records";
  * here.
  */
 const rounds = 50_000;
+
+/** Each hash blocks for 10 ms between pauses, which would add up on a server with many hubs. */
+const hashing = oneAtATime();
 
 const shortestName = 2;
 const longestName = 30;
@@ -29,6 +33,7 @@ export class Accounts {
         private readonly records: Records,
         /** Names that nobody may take, because they hold bundled images. */
         private readonly isTaken: (name: string) => Promise<boolean>,
+        private readonly beforeHashing?: () => Promise<void>,
     ) {}
 
     /** Resolves to the account's name; throws `LoginRefused`. */
@@ -50,9 +55,10 @@ export class Accounts {
             );
         const quick = digestOf(encodeText(`${name}\n${password}`));
         if (this.#recent.get(name) === quick) return name;
+        await this.beforeHashing?.();
         const known = await this.records.get("accounts", name);
         const salt = known?.salt ?? toHex(crypto.getRandomValues(new Uint8Array(16)));
-        const hash = toHex(await pbkdf2Async(sha256, password, salt, { c: rounds, dkLen: 32 }));
+        const hash = toHex(await hashing(() => pbkdf2Async(sha256, password, salt, { c: rounds, dkLen: 32 })));
         if (known && known.hash !== hash) throw new LoginRefused("incorrect username or password");
         if (!known) await this.records.write([{ table: "accounts", key: name, row: { salt, hash } }]);
         this.#recent.set(name, quick);

@@ -19,11 +19,12 @@ export class AskedAgain {
         const { promise, resolve } = deferred<void>();
         this.#last = promise;
         await before;
-        const timer = setTimeout(resolve, PATIENCE);
         const end = () => {
             clearTimeout(timer);
+            this.#ends.delete(image);
             resolve();
         };
+        const timer = setTimeout(end, PATIENCE);
         if (signal.aborted) end();
         else this.#ends.set(image, end);
     }
@@ -31,6 +32,5 @@ export class AskedAgain {
     /** Docker Hub has refused the image. */
     done(image: string): void {
         this.#ends.get(image)?.();
-        this.#ends.delete(image);
     }
 }

@@ -17,12 +17,21 @@ export function parseDigest(text: string): Digest | undefined {
 
 export const algorithmOf = (digest: Digest): Algorithm => (digest.startsWith("sha512:") ? "sha512" : "sha256");
 
+interface Hash {
+    update(bytes: Uint8Array): unknown;
+    digest(): Uint8Array;
+}
+
+/** Only Node has this. A server hashes each layer for each student, and Node's own code is several times faster. */
+const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
+const native = process?.getBuiltinModule?.("node:crypto") as { createHash(algorithm: Algorithm): Hash } | undefined;
+
 /** Hashes bytes as they arrive, so that no layer has to be in memory as a whole. */
 export class Hasher {
-    #hash;
+    #hash: Hash;
 
     constructor(readonly algorithm: Algorithm) {
-        this.#hash = algorithm === "sha512" ? sha512.create() : sha256.create();
+        this.#hash = native?.createHash(algorithm) ?? (algorithm === "sha512" ? sha512.create() : sha256.create());
     }
 
     add(bytes: Uint8Array): void {

@@ -9,7 +9,7 @@ import { adviceFor, RUN_AGAIN } from "../../../shared/advice";
 import { Hono } from "hono";
 import { DrydockError, asDrydockError } from "../../../shared/errors";
 import { Store, type Readable } from "../../../shared/state/store";
-import type { Internet } from "../internet";
+import type { Architecture, Internet } from "../internet";
 import { untold, type Tell } from "../request-events";
 import { Tokens } from "./access";
 import { Accounts } from "./accounts";
@@ -64,6 +64,10 @@ export interface HubOptions {
     blobOrigin?: string;
     /** Whether an image may answer in the place of one that the hub lacks. Off unless given. */
     standIns?: Readable<boolean>;
+    /** Decides why an image is said to be missing. "386" unless given. */
+    architecture?: Architecture | undefined;
+    /** Awaited before a password is hashed, which is slow on purpose. */
+    beforeHashing?: () => Promise<void>;
     /** Milliseconds since 1970. */
     now?: () => number;
     /** Called with what went wrong on the hub's side: damaged blobs, failing storage. */
@@ -77,7 +81,7 @@ type Telling = { Bindings: { tell: Tell } };
 const longestPath = 2000;
 
 export function createHub(options: HubOptions): Internet {
-    const { source, storage, now = Date.now, report = () => undefined } = options;
+    const { source, storage, architecture = "386", now = Date.now, report = () => undefined } = options;
     const registry = new Registry(source, storage, report);
     const isTaken = async (name: string) =>
         name === "library" || [...(await source.repositories()).keys()].some(bundled => ownerOf(bundled) === name);
@@ -85,12 +89,12 @@ export function createHub(options: HubOptions): Internet {
     const gate = new Gate(
         registry,
         standIns,
-        new Accounts(storage.records, isTaken),
+        new Accounts(storage.records, isTaken, options.beforeHashing),
         new Tokens(now),
         options.realm ?? "https://auth.docker.io/token",
     );
     const uploads = new Uploads(now);
-    const parts = { registry, uploads, gate, standIns, mirror: false, askedAgain: new AskedAgain() };
+    const parts = { registry, uploads, gate, standIns, architecture, mirror: false, askedAgain: new AskedAgain() };
     const secureParts = { ...parts, blobOrigin: options.blobOrigin };
     const mirrorParts = { ...parts, gate: readersOnly, mirror: true };
 
@@ -165,7 +169,7 @@ const versionHeader = "Docker-Distribution-Api-Version";
 /** Everything below /v2/. The name may contain slashes, so the verb is searched from the end. */
 async function versionTwo(
     request: Request,
-    parts: Pick<Call, "registry" | "uploads" | "gate" | "blobOrigin" | "standIns" | "mirror" | "askedAgain">,
+    parts: Omit<Call, "request" | "url" | "name" | "tell">,
     tell: Tell,
 ): Promise<Response> {
     const url = new URL(request.url);
@@ -234,8 +238,8 @@ function refusal(thrown: unknown, request: Request, report: (error: DrydockError
             cause: thrown,
         });
     } else {
-        report(asDrydockError(thrown, "hub.failed", "The Docker Hub inside this page could not answer.", TRY_AGAIN));
-        error = new OciError("UNKNOWN", `The Docker Hub inside this page could not answer. ${TRY_AGAIN}`, {
+        report(asDrydockError(thrown, "hub.failed", "The Docker Hub of this sandbox could not answer.", TRY_AGAIN));
+        error = new OciError("UNKNOWN", `The Docker Hub of this sandbox could not answer. ${TRY_AGAIN}`, {
             cause: thrown,
         });
     }

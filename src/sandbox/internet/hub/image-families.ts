@@ -133,8 +133,10 @@ function firstOf(targets: readonly string[], shelf: Shelf): ShelvedImage | undef
     return undefined;
 }
 
+const byNumber = new Intl.Collator("en", { numeric: true });
+
 const newest = (tags: readonly string[]): string | undefined =>
-    tags.includes("latest") ? "latest" : [...tags].sort((a, b) => a.localeCompare(b, "en", { numeric: true })).at(-1);
+    tags.includes("latest") ? "latest" : [...tags].sort(byNumber.compare).at(-1);
 
 /** As a student types it: "nginx", "debian:trixie-slim". */
 export const spelled = ({ name, tag }: ShelvedImage): string =>

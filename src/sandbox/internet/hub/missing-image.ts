@@ -1,4 +1,5 @@
 import type { MissingImage } from "../../../shared/domain/missing-image";
+import type { Architecture } from "../internet";
 import { adviceOn, spelled, type Advice, type Shelf } from "./image-families";
 import { familiar } from "./names";
 
@@ -6,9 +7,17 @@ import { familiar } from "./names";
 const mostTags = 8;
 
 /** What the hub says of an image that it lacks. `name` with its owner: "library/ubuntu". `standInsOn`: they were asked, too. */
-export function missingImage(name: string, tag: string, shelf: Shelf, standInsOn: boolean): MissingImage {
+export function missingImage(
+    name: string,
+    tag: string,
+    shelf: Shelf,
+    standInsOn: boolean,
+    architecture: Architecture = "386",
+): MissingImage {
     const asked = spelled({ name, tag });
-    const { because, instead, standIn, nearest, meant, tags, unknown } = adviceOn(name, tag, shelf);
+    const advice = adviceOn(name, tag, shelf);
+    const { because, instead, standIn, nearest, meant, tags, unknown } =
+        architecture === "386" ? advice : onServer(advice);
     const sentences = [`${asked} is not in this sandbox${inBrackets(because)}.`];
     if (tags.length > 0)
         sentences.push(
@@ -27,6 +36,12 @@ export function missingImage(name: string, tag: string, shelf: Shelf, standInsOn
         );
     if (!meant && !nearest) sentences.push(instead ?? offer(shelf));
     return { asked, words: sentences.join(" "), standIn: standIn && !standInsOn ? spelled(standIn) : undefined };
+}
+
+/** The families' reasons are those of a small 32-bit machine. */
+function onServer(advice: Advice): Advice {
+    const because = advice.unknown ? undefined : "the server's mirror is off or cannot supply it";
+    return { ...advice, because, instead: undefined, meant: advice.meant && { ...advice.meant, because: undefined } };
 }
 
 const inBrackets = (reason: string | undefined): string => (reason === undefined ? "" : ` (${reason})`);

@@ -25,7 +25,7 @@ export interface FoundBlob {
     open(start: number, end: number, signal?: AbortSignal): Promise<ReadableStream<Bytes>>;
 }
 
-const places: Record<Answerer, string> = { bundle: "this site's bundle", browser: "the browser's storage" };
+const places: Record<Answerer, string> = { bundle: "this site's bundle", browser: "the storage for pushed images" };
 
 /** All repositories: those that came with the site, read-only, and those that students pushed. */
 export class Registry {
@@ -64,13 +64,13 @@ export class Registry {
 
     /** The tags of all repositories, by name. */
     async shelf(): Promise<ReadonlyMap<string, readonly string[]>> {
-        const shelf = new Map<string, string[]>();
-        for (const [name, repository] of await this.bundled()) shelf.set(name, tagsOf(repository));
+        const shelf = new Map<string, Set<string>>();
+        for (const [name, repository] of await this.bundled()) shelf.set(name, new Set(tagsOf(repository)));
         for (const { key } of await this.storage.records.list("tags", "")) {
             const [name = ""] = key.split("\n");
-            shelf.set(name, [...new Set([...(shelf.get(name) ?? []), lastOf(key)])]);
+            shelf.set(name, (shelf.get(name) ?? new Set<string>()).add(lastOf(key)));
         }
-        return shelf;
+        return new Map([...shelf].map(([name, tags]) => [name, [...tags]]));
     }
 
     /** In no particular order. */
@@ -125,7 +125,8 @@ export class Registry {
             if (start > 0 || end < bytes) return stream;
             return verified(stream, { digest, bytes, place: places.browser }, error => {
                 this.report(error);
-                void blobs.remove(digest); // so that the layer can be pushed again
+                // so that the layer can be pushed again; if this fails, the next pull tries again
+                blobs.remove(digest).catch(() => undefined);
             });
         };
         return { bytes, origin: "browser", open };

@@ -65,7 +65,7 @@ export async function webApi(request: Request, registry: Registry): Promise<Resp
     const missing = Response.json({ message: "object not found", errinfo: {} }, { status: 404 });
     if (url.pathname === "/" || url.pathname === "")
         return new Response(
-            "This is the Docker Hub inside the page. The docker commands pull, push, login and search work; it has no web pages.\n",
+            "This is the Docker Hub of this sandbox. The docker commands pull, push, login and search work; it has no web pages.\n",
         );
     if (/^\/v2\/search\/repositories\/?$/.test(url.pathname)) {
         const hits = await find(registry, url.searchParams.get("query") ?? "");

@@ -70,7 +70,8 @@ export class StandIns {
         if (!standIn || !(always || this.on.state)) return undefined;
         try {
             const image = await this.#imageFor386(standIn);
-            return image && { standIn, image };
+            // a pushed image's configuration may be large, and `#served` would keep a copy for each name
+            return image?.origin === "bundle" ? { standIn, image } : undefined;
         } catch (thrown) {
             if (!isNotBuilt(thrown)) throw thrown;
             const others = [...shelf.get(standIn.name)!].filter(one => one !== standIn.tag);

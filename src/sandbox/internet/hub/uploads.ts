@@ -7,6 +7,9 @@ import { OciError } from "./oci-error";
 /** Uploads untouched for an hour are discarded: an engine that was switched off never ends its own. */
 const idleAfter = 60 * 60 * 1000;
 
+/** Each holds a buffer, so the least recently used make way for new ones. An engine has five at a time. */
+const mostUploads = 32;
+
 export interface Upload {
     readonly id: string;
     readonly name: string;
@@ -20,8 +23,8 @@ export class Uploads {
     constructor(private readonly now: () => number) {}
 
     async start(name: string, draft: Draft): Promise<Upload> {
-        for (const upload of [...this.#open.values()])
-            if (upload.touched < this.now() - idleAfter) await this.end(upload);
+        for (const upload of [...this.#open.values()].sort((one, other) => one.touched - other.touched))
+            if (upload.touched < this.now() - idleAfter || this.#open.size >= mostUploads) await this.end(upload);
         const upload = { id: randomUuid(), name, draft, touched: this.now(), turn: Promise.resolve() };
         this.#open.set(upload.id, upload);
         return upload;

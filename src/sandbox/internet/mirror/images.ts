@@ -1,4 +1,4 @@
-/** Images from a mirror. The hub's own and pushed ones come first, then the mirror's, then stand-ins. */
+/** Images from a mirror. The hub's own and pushed ones come first, then the mirror's, then on 386 stand-ins. */
 import { readAll } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { tellAct } from "../hub/act";
@@ -6,25 +6,30 @@ import { algorithmOf, digestOf, parseDigest } from "../hub/digest";
 import { hubHosts, mirrorHost } from "../hub/hub";
 import { contentOf, imageTypes, indexTypes, longestManifest } from "../hub/manifest";
 import { OciError } from "../hub/oci-error";
-import type { Internet } from "../internet";
+import type { Architecture, Internet } from "../internet";
 import { untold } from "../request-events";
 import { attempt, fileResponse, statusLine, wordsOf } from "./answers";
 import { isMissing, type Mirror } from "./mirror";
 
 const PULL = /^\/v2\/(.+)\/(manifests|blobs)\/([^/]+)$/;
 
+/** More than the images that an engine pulls at a time. */
+const MOST_PROBLEMS = 100;
+
 export const isPull = (hostname: string, path: string): boolean => hubHosts.includes(hostname) && PULL.test(path);
 
 /** For requests of which `isPull` holds. */
-export function mirroredImages(internet: Internet, mirror: Mirror): Internet {
+export function mirroredImages(internet: Internet, mirror: Mirror, architecture: Architecture): Internet {
     /** Why the mirror gave no such image. The engine shows only the response to its second request, to Docker Hub. */
     const problems = new Map<string, string>();
 
     const hubHas = async ({ url, signal }: Request): Promise<boolean> => {
         let standsIn = false as boolean;
-        const { ok } = await internet(new Request(url, { method: "HEAD", signal }), ({ kind }) => {
+        const { ok, status } = await internet(new Request(url, { method: "HEAD", signal }), ({ kind }) => {
             if (kind === "stand-in") standsIn = true;
         });
+        // Nearly every name exists for amd64. A lesson must still get its stand-in, or the reason why its pack is missing.
+        if (architecture === "amd64") return status !== 403 && status !== 404;
         return ok && !standsIn;
     };
 
@@ -59,6 +64,7 @@ export function mirroredImages(internet: Internet, mirror: Mirror): Internet {
                 });
             }
             if (!isMissing(found)) problems.set(path, wordsOf(found));
+            if (problems.size > MOST_PROBLEMS) problems.delete(problems.keys().next().value!);
         }
 
         let missing = "";

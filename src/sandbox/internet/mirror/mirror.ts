@@ -5,6 +5,9 @@ import { DrydockError } from "../../../shared/errors";
 /** Below the page's address. */
 export const MIRROR_PATH = "mirror/";
 
+/** Before a path, it asks for the files of amd64 as well as those of 386. */
+export const AMD64_PREFIX = "amd64/";
+
 /**
  * Files by path, such as "npm/express/4.21.2.tgz". The path alone decides the content: there is no query, header or
  * second method. So a `Bundle` with the files that a mirror once gave is a mirror too.

@@ -46,9 +46,10 @@ export async function pythonList(
 /**
  * The bundle has wheels that were compiled for it, since few projects publish any for 32-bit x86. pip would pass them
  * over for a newer source archive, and fail for lack of a compiler. It takes a yanked version only if that is pinned.
+ * A wheel for amd64 does not count: the bundle's images are 32-bit on every engine.
  */
 function merged(name: string, bundled: readonly Listed[], upstream: readonly MirroredPythonFile[]): Listed[] {
-    const wheels = [...bundled, ...upstream].filter(({ filename }) => filename.endsWith(".whl"));
+    const wheels = [...bundled, ...upstream].filter(({ filename }) => /(?<!x86_64)\.whl$/.test(filename));
     const withWheel = new Set(wheels.map(({ filename }) => versionOf(filename)));
     const known = new Set(bundled.map(({ hashes }) => hashes.sha256));
     const needsCompiler = (filename: string) =>
@@ -69,7 +70,7 @@ function merged(name: string, bundled: readonly Listed[], upstream: readonly Mir
                     yanked !== undefined
                         ? yanked || true
                         : needsCompiler(filename)
-                          ? "This version has no wheel for 32-bit x86, so pip builds it from source."
+                          ? "This version has no wheel for this platform, so pip builds it from source."
                           : undefined,
             })),
     ];

@@ -1,18 +1,24 @@
 /** The sandbox's internet with a mirror behind it. Where the mirror has no answer, the bundle still has its own. */
 import { DrydockError } from "../../../shared/errors";
-import type { Internet } from "../internet";
+import type { Architecture, Internet } from "../internet";
 import { normalizedName } from "../package-indexes/python-index";
 import { untold, type Tell } from "../request-events";
 import { attempt, errorResponse, fileResponse } from "./answers";
 import { isPull, mirroredImages } from "./images";
-import { isMissing, type Mirror } from "./mirror";
+import { AMD64_PREFIX, isMissing, type Mirror } from "./mirror";
 import { wantedOfAnyHost, wantedOfIndex, type Wanted } from "./paths";
 import { pythonList } from "./python-list";
 
 /** Without a mirror, `internet` itself. */
-export function withMirror(internet: Internet, mirror: Mirror | undefined): Internet {
-    if (!mirror) return internet;
-    const images = mirroredImages(internet, mirror);
+export function withMirror(
+    internet: Internet,
+    source: Mirror | undefined,
+    architecture: Architecture = "386",
+): Internet {
+    if (!source) return internet;
+    const prefix = architecture === "amd64" ? AMD64_PREFIX : "";
+    const mirror: Mirror = { open: (path, signal) => source.open(prefix + path, signal) };
+    const images = mirroredImages(internet, mirror, architecture);
 
     const fetched = async (request: Request, { path, type }: Wanted, tell: Tell): Promise<Response | DrydockError> => {
         const found = await attempt(mirror.open(path, request.signal));

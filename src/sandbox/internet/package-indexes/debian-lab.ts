@@ -10,7 +10,7 @@ import * as v from "valibot";
 import { kept, readIndex } from "../bundle-index";
 import { sendBundleFile } from "../bundle-file";
 import { lackingWords } from "./debian-lacking";
-import type { Bundle } from "../internet";
+import type { Bundle, IndexEnv } from "../internet";
 
 const FOLDER = "internet/debian/";
 
@@ -25,9 +25,9 @@ type Index = v.InferOutput<typeof indexSchema>;
 
 const SOURCE = "deb [signed-by=/usr/share/keyrings/debian.lab.asc] http://debian.lab/debian trixie main";
 
-export function debianLab(bundle: Bundle): Hono {
+export function debianLab(bundle: Bundle): Hono<IndexEnv> {
     const index = kept(() => readIndex(bundle, `${FOLDER}index.json`, indexSchema, "Debian packages"));
-    const app = new Hono();
+    const app = new Hono<IndexEnv>();
     app.get("/", async c => c.text(`${overview(await index())}\n`));
     app.get("/lacking", async c => {
         const asked = (c.req.query("names") ?? "").split(",");
@@ -50,7 +50,7 @@ export function debianLab(bundle: Bundle): Hono {
             suite !== undefined && !(`dists/${suite}/Release` in known.files)
                 ? `no release "${suite}": its packages are of trixie`
                 : `no file ${asked}`;
-        return c.text(`debian.lab, the Debian mirror inside this page, has ${reason}.\n${overview(known)}\n`, 404);
+        return c.text(`debian.lab, the Debian mirror of this sandbox, has ${reason}.\n${overview(known)}\n`, 404);
     });
     return app;
 }

@@ -4,6 +4,7 @@
  */
 import * as v from "valibot";
 import { misspelt } from "../../../shared/text/closest";
+import { fitsPieces } from "../../../shared/text/wildcards";
 import instead from "./debian-instead.json";
 
 /** Names with `*` for any text, by what there is in their place. */
@@ -63,7 +64,4 @@ function adviceOn(name: string, versions: ReadonlyMap<string, string>): string {
 }
 
 /** `*` stands for any text. */
-function fits(pattern: string, text: string): boolean {
-    const literal = pattern.split("*").map(part => part.replace(/[.+?^${}()|[\]\\]/g, "\\$&"));
-    return new RegExp(`^${literal.join(".*")}$`).test(text);
-}
+const fits = (pattern: string, text: string): boolean => fitsPieces(text, pattern.split("*"));

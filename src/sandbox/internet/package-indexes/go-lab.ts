@@ -4,7 +4,7 @@
  */
 import { type Context, Hono } from "hono";
 import { misspelt } from "../../../shared/text/closest";
-import type { Bundle } from "../internet";
+import type { Bundle, IndexEnv } from "../internet";
 import { sendBundleFile } from "../bundle-file";
 import { kept } from "../bundle-index";
 import { escapedPath, GO_FOLDER, type GoIndex, type GoModule, readGoIndex, unescapedPath } from "./go-index";
@@ -15,9 +15,9 @@ const TYPES: Record<string, string> = {
     zip: "application/zip",
 };
 
-export function goLab(bundle: Bundle): Hono {
+export function goLab(bundle: Bundle): Hono<IndexEnv> {
     const index = kept(() => readGoIndex(bundle));
-    const app = new Hono();
+    const app = new Hono<IndexEnv>();
     app.get("/", async c => c.text(`${overview(await index())}\n`));
     // asked first for the checksum database, which is at another host: "no" sends `go` there
     app.get("/sumdb/*", c => c.text("go.lab has no checksum database. Set GOSUMDB=off.\n", 404));
@@ -65,5 +65,5 @@ const offered = (modules: GoIndex): GoIndex => new Map([...modules].filter(([, {
 
 function overview(modules: GoIndex): string {
     const lines = [...offered(modules)].map(([path, { versions }]) => `  ${path} ${versions.join(", ")}`);
-    return `go.lab, the Go module proxy inside this page, has ${lines.length} modules, with their versions:\n${lines.join("\n")}`;
+    return `go.lab, the Go module proxy of this sandbox, has ${lines.length} modules, with their versions:\n${lines.join("\n")}`;
 }

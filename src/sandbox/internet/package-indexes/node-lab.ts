@@ -8,12 +8,10 @@
 import { type Context, Hono } from "hono";
 import valid from "semver/functions/valid";
 import { misspelt } from "../../../shared/text/closest";
-import type { Readable } from "../../../shared/state/store";
-import type { Bundle } from "../internet";
+import type { Bundle, IndexEnv } from "../internet";
 import { kept } from "../bundle-index";
 import { sendBundleFile } from "../bundle-file";
 import { NODE_FOLDER, type NodeIndex, type NodeVersion, readNodeIndex, tarballPath } from "./node-index";
-import type { Tell } from "../request-events";
 
 /** The short form, which has what an installer needs. */
 export const INSTALL_TYPE = "application/vnd.npm.install-v1+json";
@@ -36,9 +34,9 @@ export const INSTALL_FIELDS = [
 /** Results on one page of a search: the most that npm's registry returns. */
 const LARGEST_PAGE = 250;
 
-export function nodeLab(bundle: Bundle, { standIns }: { standIns?: Readable<boolean> } = {}): Hono {
+export function nodeLab(bundle: Bundle): Hono<IndexEnv> {
     const index = kept(() => readNodeIndex(bundle));
-    const app = new Hono();
+    const app = new Hono<IndexEnv>();
     app.get("/", async c =>
         c.req.header("Accept")?.includes("json")
             ? c.json({ db_name: "node.lab", doc_count: (await index()).size })
@@ -46,14 +44,14 @@ export function nodeLab(bundle: Bundle, { standIns }: { standIns?: Readable<bool
     );
     app.get("/-/ping", c => c.json({}));
     // for the npm and yarn of the node image: vm-images/hub/node/sandbox
-    app.get("/-/sandbox/stand-ins", c => c.json(standIns?.state ?? false));
+    app.get("/-/sandbox/stand-ins", c => c.json(c.env.standIns));
     app.post("/-/sandbox/stand-ins", async c => {
         const { name = "", asked = "", answered } = c.req.query();
         const isHere = (await index()).get(name)?.some(({ manifest }) => manifest.version === answered);
         if (!isHere || valid(asked) !== asked)
             return c.json({ error: "name a package of node.lab and two versions" }, 400);
         const standIn = { asked: `${name}@${asked}`, answered: `${name}@${answered}` };
-        (c.env as { tell: Tell }).tell({ kind: "package-stand-in", standIn });
+        c.env.tell({ kind: "package-stand-in", standIn });
         return c.json({});
     });
     app.post("/-/npm/v1/security/advisories/bulk", c => c.json({}));
@@ -83,7 +81,7 @@ export function nodeLab(bundle: Bundle, { standIns }: { standIns?: Readable<bool
     app.all("/-/*", c =>
         c.json(
             {
-                error: `node.lab, the registry inside this page, has packages to install and search; ${c.req.path} is not part of it.`,
+                error: `node.lab, the registry of this sandbox, has packages to install and search; ${c.req.path} is not part of it.`,
             },
             404,
         ),
@@ -109,19 +107,14 @@ export function nodeLab(bundle: Bundle, { standIns }: { standIns?: Readable<bool
             );
         }
         const origin = new URL(c.req.url).origin;
-        if (rest === "" || rest === "/") return packument(c, name, versions, origin, standIns?.state ?? false);
+        if (rest === "" || rest === "/") return packument(c, name, versions, origin, c.env.standIns);
         const wanted = tagsOf(versions)[rest.slice(1)] ?? rest.slice(1);
         const version = versions.find(one => one.manifest.version === wanted);
         return version
             ? c.json(manifestOf(version, origin))
             : c.json({ error: `node.lab has no ${name}@${wanted}, but ${versionList(versions)}` }, 404);
     });
-    app.all("*", c =>
-        c.json(
-            { error: "node.lab, the registry inside this page, cannot be written to: it lives as long as this page." },
-            405,
-        ),
-    );
+    app.all("*", c => c.json({ error: "node.lab, the registry of this sandbox, cannot be written to." }, 405));
     return app;
 }
 
@@ -220,7 +213,7 @@ function missing(c: Context, name: string, packages: NodeIndex): Response {
 
 function overview(packages: NodeIndex): string {
     const lines = [...packages].map(([name, versions]) => `  ${name} ${versionList(versions)}`);
-    return `node.lab, the npm registry inside this page, has ${lines.length} packages, with their versions:\n${lines.join("\n")}`;
+    return `node.lab, the npm registry of this sandbox, has ${lines.length} packages, with their versions:\n${lines.join("\n")}`;
 }
 
 /** Every word must be in the name, the description or the keywords; matches in the name come first. */

@@ -8,13 +8,11 @@
 import { Hono } from "hono";
 import { accepts } from "hono/accepts";
 import { escapeHtml } from "../../../shared/text/escape-html";
-import type { Readable } from "../../../shared/state/store";
-import type { Bundle } from "../internet";
+import type { Bundle, IndexEnv } from "../internet";
 import { sendBundleFile } from "../bundle-file";
 import { lackingPython, requiredName } from "./python-lacking";
 import { normalizedName, type PythonIndex, readLeftOutPython, versionOf } from "./python-index";
 import { PIP_PATH, pythonPackages, type OfferedFile } from "./python-packages";
-import type { Tell } from "../request-events";
 
 /** "==2.0.1", "<3,>=2.1" */
 const SPECIFIER = /^[<>=!~][\w.*+,<>=!~-]{1,80}$/;
@@ -25,12 +23,12 @@ const HTML_TYPE = "application/vnd.pypi.simple.v1+html";
 const document = (title: string, body: string): string =>
     `<!DOCTYPE html>\n<html><head><meta name="pypi:repository-version" content="1.1"><title>${escapeHtml(title)}</title></head>\n<body>\n${body}\n</body></html>\n`;
 
-export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<boolean> } = {}): Hono {
+export function pythonLab(bundle: Bundle): Hono<IndexEnv> {
     const { now: index, build } = pythonPackages(bundle);
     const wanted = (c: Parameters<typeof accepts>[0]) =>
         accepts(c, { header: "Accept", supports: [JSON_TYPE, HTML_TYPE, "text/html"], default: "text/html" });
 
-    const app = new Hono();
+    const app = new Hono<IndexEnv>();
     app.get("/", async c => c.text(`${overview(await index())}\n`));
     // pip shows nothing of a refusal; the start of pip in the python image asks this when the usual index did not do
     app.get("/lacking", async c => {
@@ -41,7 +39,7 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
         const leftOut = await readLeftOutPython(bundle);
         if (unbuilt && !versions.has(name) && !leftOut.includes(name))
             return c.json({ words: `${name} is missing. ${unbuilt.message} ${unbuilt.advice}` });
-        return c.json(lackingPython(requirement, versions, standIns?.state ?? false, leftOut));
+        return c.json(lackingPython(requirement, versions, c.env.standIns, leftOut));
     });
     app.post("/stand-ins", async c => {
         const { name = "", asked = "", answered = "" } = c.req.query();
@@ -54,7 +52,7 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
         )
             return c.json({ error: "name a package of python.lab, a requirement and a version" }, 400);
         const standIn = { asked: project + asked, answered: `${project}==${answered}` };
-        (c.env as { tell: Tell }).tell({ kind: "package-stand-in", standIn });
+        c.env.tell({ kind: "package-stand-in", standIn });
         return c.json({});
     });
     app.get("/simple", c => c.redirect("/simple/", 301));
@@ -83,7 +81,7 @@ export function pythonLab(bundle: Bundle, { standIns }: { standIns?: Readable<bo
         const files = packages.get(name);
         if (!files)
             return c.text(
-                `python.lab, the package index inside this page, has no package "${name}".\n${overview(packages)}\n`,
+                `python.lab, the package index of this sandbox, has no package "${name}".\n${overview(packages)}\n`,
                 404,
             );
         const type = wanted(c);

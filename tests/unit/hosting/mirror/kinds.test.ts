@@ -6,7 +6,7 @@ import { strToU8, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { Store } from "../../../../src/shared/state/store";
 import { digestOf } from "../../../../src/sandbox/internet/hub/digest";
-import type { Bundle } from "../../../../src/sandbox/internet/internet";
+import type { Architecture, Bundle } from "../../../../src/sandbox/internet/internet";
 import type { Mirror } from "../../../../src/sandbox/internet/mirror/mirror";
 import { withMirror } from "../../../../src/sandbox/internet/mirror/with-mirror";
 import { createInternet } from "../../../../src/sandbox/internet/router";
@@ -18,8 +18,8 @@ import { hash, mavenFiles, npmFiles, pypiFiles, startMirror, startUpstream, stat
 
 const PIP = { headers: { Accept: "application/vnd.pypi.simple.v1+json" } };
 
-function guestOf(mirror: Mirror, bundle: Bundle = bundleOf({}), standIns = false) {
-    const internet = withMirror(createInternet(bundle, { standIns: new Store(standIns) }), mirror);
+function guestOf(mirror: Mirror, bundle: Bundle = bundleOf({}), standIns = false, architecture?: Architecture) {
+    const internet = withMirror(createInternet(bundle, { standIns: new Store(standIns) }), mirror, architecture);
     const get = (url: string, init?: RequestInit) => internet(new Request(url, init));
     return { internet, get, text: async (url: string, init?: RequestInit) => (await get(url, init)).text() };
 }
@@ -95,6 +95,26 @@ describe("PyPI", () => {
         );
     });
 
+    test("a sandbox also gets wheels for amd64, from the same list", async () => {
+        const wide = file("fast-3.0-cp313-cp313-manylinux_2_17_x86_64.whl");
+        const others = ["macosx_11_0_x86_64", "manylinux_2_17_aarch64"].map(tag =>
+            file(`fast-3.0-cp313-cp313-${tag}.whl`),
+        );
+        const upstream = await startUpstream(pypiFiles("fast", [wide, ...others, file("fast-3.0.tar.gz")]));
+        const { mirror } = await startMirror({ pypi: { url: `${upstream.url}simple/` } });
+        const bundle = bundleOf({ fast: [wheel("fast", "2.0")] });
+        const sandbox = guestOf(mirror, bundle, false, "amd64");
+        const listed = await listOf(sandbox, "fast");
+        expect(listed.map(({ filename, yanked }) => [filename, yanked !== undefined])).toEqual([
+            ["fast-2.0-py3-none-any.whl", false],
+            [wide.filename, false],
+            ["fast-3.0.tar.gz", true], // the catalogue's Python is 32-bit there too
+        ]);
+        expect(await listOf(guestOf(mirror, bundle), "fast")).toEqual([listed[0], listed[2]]);
+        expect(upstream.paths()).toEqual(["/simple/fast/"]);
+        expect(await sandbox.text(`http://python.lab${listed[1]!.url}`)).toBe(wide.filename);
+    });
+
     test("an index in JSON keeps its metadata files and marks; a file without a hash is left out", async () => {
         const { filename, bytes, metadata } = wheel("tool", "1.0");
         const marks = { "requires-python": ">=3.9", "core-metadata": { sha256: sha256(metadata) }, yanked: true };
@@ -164,15 +184,16 @@ describe("Maven", () => {
 
 const DEB = "pool/main/t/tool/tool_1+b1_i386.deb";
 
-function debianFiles({ origin = "Debian", packing = "gz" } = {}): Record<string, Served> {
-    const text = `Package: other\nFilename: pool/main/o.deb\nSHA256: ${sha256("o")}\n\nPackage: tool\nFilename: ${DEB}\nSHA256: ${sha256("deb")}\n`;
+function debianFiles({ origin = "Debian", packing = "gz", port = "i386" } = {}): Record<string, Served> {
+    const deb = DEB.replace("i386", port);
+    const text = `Package: other\nFilename: pool/main/o.deb\nSHA256: ${sha256("o")}\n\nPackage: tool\nFilename: ${deb}\nSHA256: ${sha256("deb")}\n`;
     const list = packing === "gz" ? gzipSync(text) : execFileSync("xz", { input: text });
-    const name = `main/binary-i386/Packages.${packing}`;
+    const name = `main/binary-${port}/Packages.${packing}`;
     return {
         "/debian/dists/trixie/InRelease": `Origin: ${origin}\nSHA256:\n ${sha256(list)} ${list.length} ${name}\n`,
         [`/debian/dists/trixie/${name}`]: list,
-        [`/debian/dists/trixie/main/binary-i386/by-hash/SHA256/${sha256(list)}`]: list,
-        [`/debian/${DEB}`]: "deb",
+        [`/debian/dists/trixie/main/binary-${port}/by-hash/SHA256/${sha256(list)}`]: list,
+        [`/debian/${deb}`]: "deb",
         "/debian/pool/main/t/tool/tool_1_amd64.deb": "unlisted",
     };
 }
@@ -186,6 +207,13 @@ describe("Debian", () => {
             if (content === "unlisted") expect(answer.status).toBe(404);
             else expect(Buffer.from(await answer.arrayBuffer()), path).toEqual(Buffer.from(content as string));
         }
+    });
+
+    test.each(["i386", "amd64"])("a sandbox gets packages for %s", async port => {
+        const upstream = await startUpstream(debianFiles({ port }));
+        const { mirror } = await startMirror({ debian: { url: `${upstream.url}debian/` } });
+        const sandbox = guestOf(mirror, bundleOf({}), false, "amd64");
+        expect(await sandbox.text(`http://mirror.lab/debian/${DEB.replace("i386", port)}`)).toBe("deb");
     });
 
     test("debian.lab and other vendors' repositories are not answered with Debian's", async () => {
@@ -243,6 +271,32 @@ describe("images", () => {
         const first = await guest.get("http://hub.lab/v2/library/tool/manifests/wide", { method: "HEAD" });
         expect(first.statusText).toContain(words);
         expect(await guest.text("http://hub.lab/v2/library/tool/manifests/wide")).toContain(words);
+    });
+
+    test("a sandbox gets an image for amd64, and the tab is still refused the cached one", async () => {
+        const upstream = await startUpstream({ ...imageFiles(), "/v2/library/tool/manifests/arm": indexFor("arm64") });
+        const { mirror } = await startMirror({ images: upstream });
+        const pulled = (tag: string, architecture: Architecture) =>
+            guestOf(mirror, bundle, false, architecture).text(`http://hub.lab/v2/library/tool/manifests/${tag}`);
+        expect(await pulled("wide", "amd64")).toBe(indexFor("amd64"));
+        expect(await pulled("wide", "386")).toContain("not for linux/386");
+        expect(upstream.asked).toHaveLength(1);
+        expect(await pulled("1", "amd64")).toBe(indexFor("386"));
+        expect(await pulled("arm", "amd64")).toContain("not for linux/amd64. This machine is a 64-bit PC.");
+    });
+
+    test("in a sandbox, the catalogue and stand-ins that are turned on come before the mirror", async () => {
+        const upstream = await startUpstream({
+            ...imageFiles("library/nginx", "1.26"),
+            ...imageFiles("library/nginx", "1.20"),
+        });
+        const { mirror } = await startMirror({ images: upstream });
+        const pulled = (tag: string, standIns: boolean) =>
+            guestOf(mirror, bundle, standIns, "amd64").text(`http://hub.lab/v2/library/nginx/manifests/${tag}`);
+        expect(await pulled("1.26", false)).toBe(Buffer.from(hub.index).toString());
+        expect(await pulled("1.20", true)).toContain(digestOf(hub.layer));
+        expect(upstream.asked).toEqual([]);
+        expect(await pulled("1.20", false)).toBe(indexFor("386"));
     });
 
     test("without an index, the configuration says the platform", async () => {

@@ -216,7 +216,7 @@ test("storage that does not open is an answer, and tried again", async () => {
     const first = await internet(new Request("https://registry-1.docker.io/v2/"));
     expect([first.status, await first.text()]).toEqual([
         500,
-        "registry-1.docker.io (inside the page) failed: the disk is asleep\n",
+        "registry-1.docker.io (in this sandbox) failed: the disk is asleep\n",
     ]);
     expect(reported.map(error => error.code)).toEqual(["internet.hub-closed"]);
     expect((await internet(new Request("https://registry-1.docker.io/v2/"))).status).toBe(401);

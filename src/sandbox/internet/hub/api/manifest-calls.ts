@@ -79,7 +79,7 @@ async function unknown(call: Call, reference: string): Promise<OciError> {
     const { request, name, registry, standIns, mirror, tell, askedAgain } = call;
     if (parseDigest(reference))
         return new OciError("MANIFEST_UNKNOWN", "manifest unknown", { detail: `unknown manifest=${reference}` });
-    const image = missingImage(name, reference, await registry.shelf(), standIns.turnedOn);
+    const image = missingImage(name, reference, await registry.shelf(), standIns.turnedOn, call.architecture);
     tell({ kind: "missing-image", image });
     if (request.method === "GET") {
         if (mirror) await askedAgain.turn(request, image.asked);

@@ -53,7 +53,7 @@ export class StoredBlobs implements BlobStore {
         if (!row)
             throw new DrydockError(
                 "hub.blob-missing",
-                `The browser's storage has no blob ${digest}.`,
+                `The storage for pushed images has no blob ${digest}.`,
                 "Push the image again.",
             );
         try {

@@ -21,31 +21,33 @@ export interface FileWriter {
 }
 
 export function fileMissing(id: string, cause?: unknown): DrydockError {
-    return new DrydockError(
-        "hub.file-missing",
-        `The browser's storage has lost the file ${id} of a pushed image.`,
-        "Push the image again.",
-        { cause },
-    );
+    return new DrydockError("hub.file-missing", `The file ${id} of a pushed image is lost.`, "Push the image again.", {
+        cause,
+    });
 }
 
 /** Browsers write and clone about this much cheaply; network chunks are far smaller. */
 export const pieceBytes = 1024 * 1024;
 
-/** Collects chunks of any size and passes on pieces of exactly `pieceBytes`; the last may be smaller. */
+/** Collects chunks of any size and passes on pieces of exactly `size` bytes; the last may be smaller. */
 export class Pieces {
-    #buffer = new Uint8Array(pieceBytes);
+    readonly #buffer: Bytes;
     #used = 0;
 
-    constructor(private readonly put: (piece: Bytes) => Promise<void>) {}
+    constructor(
+        private readonly put: (piece: Bytes) => Promise<void>,
+        private readonly size = pieceBytes,
+    ) {
+        this.#buffer = new Uint8Array(size);
+    }
 
     async write(chunk: Bytes): Promise<void> {
         for (let at = 0; at < chunk.byteLength;) {
-            const part = chunk.subarray(at, at + pieceBytes - this.#used);
+            const part = chunk.subarray(at, at + this.size - this.#used);
             this.#buffer.set(part, this.#used);
             this.#used += part.byteLength;
             at += part.byteLength;
-            if (this.#used === pieceBytes) await this.flush();
+            if (this.#used === this.size) await this.flush();
         }
     }
 
