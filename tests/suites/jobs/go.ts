@@ -8,6 +8,7 @@ import { runProgram, type ProgramResult } from "../program";
 export const goPrograms: Record<string, string> = {
     agent: "vm-images/agent",
     "front end": "vm-images/hub/dockerfile/front-end",
+    launcher: "vm-images/sandbox/launcher",
     labstore: "vm-images/hub/labstore/source",
 };
 
