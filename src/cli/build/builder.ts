@@ -13,6 +13,7 @@ import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";
 import { Worker } from "./worker";
+import { planOciImages, type OciRequest } from "./oci-images";
 
 const WORKER = [
     process.execPath,
@@ -35,15 +36,16 @@ export class Builder {
     async image(request: BuildRequest, { report, background = false }: Building): Promise<BuiltImage> {
         const job: Job = { kind: "image", request, background };
         if (await isBuilt(request)) await runJob(job, report, new AbortController().signal);
-        else {
-            if (!this.#privileged.isRunning) {
-                installDebianPackages(await imageHostPackages());
-                if (process.getuid?.() !== 0)
-                    report.note("The build needs root; sudo may ask for a password in the terminal.");
-            }
-            await this.#privileged.run(job, report);
-        }
+        else await this.#asRoot(job, report);
         return currentImage();
+    }
+
+    /** Builds the archives that the cache lacks. The sandbox's comes first. */
+    async ociImages(request: OciRequest, { report }: Building): Promise<{ ref: string; file: string }[]> {
+        const planned = await planOciImages({ report, signal: new AbortController().signal }, request);
+        if (request.force || planned.some(({ stage }) => !stage.isBuilt()))
+            await this.#asRoot({ kind: "oci", request, background: false }, report);
+        return planned.map(({ ref, stage }) => ({ ref, file: join(stage.folder, "image.tar") }));
     }
 
     /**
@@ -63,6 +65,15 @@ export class Builder {
 
     async close(): Promise<void> {
         await Promise.all([this.#privileged.close(), this.#plain.close()]);
+    }
+
+    async #asRoot(job: Job, report: Reporter): Promise<void> {
+        if (!this.#privileged.isRunning) {
+            installDebianPackages(await imageHostPackages());
+            if (process.getuid?.() !== 0)
+                report.note("The build needs root; sudo may ask for a password in the terminal.");
+        }
+        await this.#privileged.run(job, report);
     }
 }
 

@@ -4,8 +4,14 @@ import { currentImage } from "../../image/store/current-image";
 import { buildImage, whileImageStays, type BuildRequest } from "../../image/builder/pipeline";
 import type { Reporter } from "../../image/builder/stage-runner/reporter";
 import { ownLessons } from "./own-lessons";
+import { planOciImages, type OciRequest } from "./oci-images";
+import { tidy } from "../../image/builder/stage-runner/prune";
 
-export type Job = ({ kind: "image"; request: BuildRequest } | { kind: "checkpoints"; lessons: readonly string[] }) & {
+export type Job = (
+    | { kind: "image"; request: BuildRequest }
+    | { kind: "checkpoints"; lessons: readonly string[] }
+    | { kind: "oci"; request: OciRequest }
+) & {
     /** Lowers the worker's priority, for good. */
     background: boolean;
 };
@@ -26,6 +32,10 @@ export type JobEvent =
 export type FromWorker = JobEvent & { id: number };
 
 export async function runJob(job: Job, report: Reporter, signal: AbortSignal): Promise<void> {
+    if (job.kind === "oci") {
+        for (const { stage } of await planOciImages({ report, signal }, job.request)) await stage.make();
+        return tidy();
+    }
     const lessons = await ownLessons();
     if (job.kind === "image")
         await buildImage({ ...job.request, report, signal, complete: image => linkPrebuilt(image, lessons) });

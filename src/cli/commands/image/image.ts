@@ -1,4 +1,4 @@
-/** `image build`, `image packs`, `image prepare`, `image use`, `image lock`, `image prune`, `image packages`. */
+/** `image build`, `image packs`, `image prepare`, `image sandbox`, `image use`, `image lock`, `image prune`, `image packages`. */
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -17,11 +17,12 @@ import { withBuilder } from "../../build/builder";
 import { prepareCommand } from "./image-prepare";
 import { useImage } from "./image-use";
 import { pruneCommand } from "./prune";
+import { sandboxCommand } from "./image-sandbox";
 
 export const image: Command = {
     name: "image",
     summary: "build the VM image and its packs, or take one from a site; clean up old builds",
-    help: `npm run drydock -- image <build|packs|prepare|use|lock|prune|packages>
+    help: `npm run drydock -- image <build|packs|prepare|sandbox|use|lock|prune|packages>
 
   build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
                  named packs ("core" alone is the least). Needs x86-64 Linux and root, and calls sudo
@@ -33,6 +34,10 @@ export const image: Command = {
   prepare        prebuild lesson checkpoints for the current image; \`start\` does it too, except for the data systems
   prepare KIND…  build these clusters' packs and checkpoints, also beside a running server, and first say how long that takes:
                  ${LARGE_KINDS.join(", ")}
+  sandbox        build the OCI images for --sandboxes from the current image: the sandbox's and the server's (docs/sandboxes.md)
+    --no-server  only the sandbox's
+    --force      build them again, with Debian's current engine
+    --json       print {sandbox, server}, each with {ref, file}
   use FOLDER|URL take the image of a published or served site instead of building one: on any system, without root. Verifies
                  every file, resumes if it was interrupted, and changes nothing if it fails. The image has the site's packs.
                  \`start\` uses it from then on, until you run \`image build\`
@@ -56,6 +61,8 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
                 return 0;
             case "prepare":
                 return prepareCommand(rest);
+            case "sandbox":
+                return sandboxCommand(rest);
             case "use":
                 return useImage(rest);
             case "lock":
@@ -69,7 +76,7 @@ The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
                 throw usage(
                     "image",
                     action === undefined
-                        ? "choose build, packs, prepare, use, lock, prune or packages"
+                        ? "choose build, packs, prepare, sandbox, use, lock, prune or packages"
                         : `there is no "image ${action}"`,
                 );
         }
