@@ -14,7 +14,8 @@ export class Connection {
     /** Ends with the connection; no message is delivered after that. */
     readonly lifetime = new Lifetime();
     /** Gets bytes, or parsed JSON. If it throws, the connection fails. */
-    onMessage: ((message: unknown) => void) | undefined;
+    onMessage: ((message: unknown, bytes: number) => void) | undefined;
+    #resume: NodeJS.Timeout | undefined;
 
     constructor(private readonly socket: WebSocket) {
         const heartbeat = setInterval(() => this.send({ kind: "heartbeat" }), HEARTBEAT);
@@ -25,7 +26,7 @@ export class Connection {
         socket.on("close", this.lifetime.end).on("error", this.lifetime.end);
         socket.on("message", (data: Buffer, isBinary) => {
             try {
-                this.onMessage?.(isBinary ? data : JSON.parse(data.toString()));
+                this.onMessage?.(isBinary ? data : JSON.parse(data.toString()), data.length);
             } catch (thrown) {
                 this.fail(thrown);
             }
@@ -35,6 +36,14 @@ export class Connection {
     send(message: Bytes | ToPage): void {
         if (this.socket.bufferedAmount > BACKLOG) this.drop();
         else this.socket.send(encodeMessage(message));
+    }
+
+    /** Reads nothing for so long. Messages that have been read already are still delivered. */
+    pause(milliseconds: number): void {
+        if (milliseconds <= 0) return;
+        this.socket.pause();
+        clearTimeout(this.#resume);
+        this.#resume = setTimeout(() => this.socket.resume(), milliseconds).unref();
     }
 
     /** Tells the page why, so that it does not connect again. */

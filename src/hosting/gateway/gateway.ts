@@ -4,13 +4,9 @@
  */
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
-import * as v from "valibot";
-import { WebSocketServer } from "ws";
-import { GATEWAY_PATH } from "../../machine/remote/address";
-import { helloSchema, type Hello } from "../../machine/remote/protocol";
-import { MESSAGE_BYTES } from "../../machine/remote/resumable-stream";
+import type { Hello } from "../../machine/remote/protocol";
 import type { UpgradeListener } from "../server/listen";
-import { Connection } from "./connection";
+import { GatewayEndpoint } from "./endpoint";
 import { guestGone, serverClosed, tooManyGuests, wrongSecret } from "./errors";
 import { HostedGuest, type StartGuest } from "./hosted-guest";
 
@@ -18,9 +14,6 @@ import { HostedGuest, type StartGuest } from "./hosted-guest";
 export const MOST_GUESTS = 4;
 
 const MOST_CONNECTIONS = 32;
-
-/** Milliseconds within which a connection must present the secret. */
-export const HELLO_TIMEOUT = 10_000;
 
 /** The Host header counts too: another site's name may resolve to this computer. */
 const isOwnPage = ({ headers: { host = "", origin }, socket }: IncomingMessage): boolean =>
@@ -32,42 +25,27 @@ const digest = (text: string): Buffer => createHash("sha256").update(text).diges
 
 export class Gateway {
     readonly secret: string = randomBytes(16).toString("hex");
-    readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES });
+    readonly #endpoint = new GatewayEndpoint({
+        accepts: isOwnPage,
+        maxConnections: MOST_CONNECTIONS,
+        onHello: (connection, hello) => {
+            if (!timingSafeEqual(digest(hello.secret), digest(this.secret))) throw wrongSecret();
+            (this.#guests.get(hello.guest) ?? this.#start(hello)).attach(connection, hello);
+        },
+    });
+    readonly upgrade: UpgradeListener = this.#endpoint.upgrade;
     readonly #guests = new Map<string, HostedGuest>();
     #stopped: Promise<unknown> = Promise.resolve();
     #isClosed = false;
 
     constructor(private readonly startGuest: StartGuest) {}
 
-    readonly upgrade: UpgradeListener = (request, socket, head) => {
-        const refuse = (status: string): void => {
-            socket.on("error", () => socket.destroy());
-            socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
-        };
-        if (request.url !== `/${GATEWAY_PATH}`) return refuse("404 Not Found");
-        if (!isOwnPage(request)) return refuse("403 Forbidden");
-        if (this.#sockets.clients.size >= MOST_CONNECTIONS) return refuse("503 Service Unavailable");
-        this.#sockets.handleUpgrade(request, socket, head, opened => this.#accept(new Connection(opened)));
-    };
-
     /** Stops all guests. */
     async close(): Promise<void> {
         this.#isClosed = true;
-        this.#sockets.close();
         for (const guest of this.#guests.values()) guest.stop(serverClosed());
         await this.#stopped;
-        for (const socket of this.#sockets.clients) socket.terminate();
-    }
-
-    #accept(connection: Connection): void {
-        const timer = setTimeout(() => connection.drop(), HELLO_TIMEOUT);
-        connection.lifetime.add(() => clearTimeout(timer));
-        connection.onMessage = message => {
-            clearTimeout(timer);
-            const hello = v.parse(helloSchema, message);
-            if (!timingSafeEqual(digest(hello.secret), digest(this.secret))) throw wrongSecret();
-            (this.#guests.get(hello.guest) ?? this.#start(hello)).attach(connection, hello);
-        };
+        this.#endpoint.close();
     }
 
     #start({ guest: id, resumeAt }: Hello): HostedGuest {

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { decodeText, encodeText, type Bytes } from "../../../../src/shared/bytes/bytes";
 import { DrydockError } from "../../../../src/shared/errors";
-import { HELLO_TIMEOUT, MOST_GUESTS } from "../../../../src/hosting/gateway/gateway";
+import { MOST_GUESTS } from "../../../../src/hosting/gateway/gateway";
 import type { GuestNetwork } from "../../../../src/hosting/gateway/guest-network";
 import { UNATTENDED } from "../../../../src/hosting/gateway/hosted-guest";
 import { MachineLifecycle } from "../../../../src/machine/lifecycle";
@@ -12,6 +12,7 @@ import type { Machine } from "../../../../src/machine/machine";
 import { newId } from "../../../../src/machine/remote/gateway-machine";
 import { MESSAGE_BYTES, WINDOW } from "../../../../src/machine/remote/resumable-stream";
 import { TestGateway } from "../../../gateway/test-gateway";
+import { HELLO_TIMEOUT } from "../../../../src/hosting/gateway/endpoint";
 
 // this project resolves packages as a browser does, and ws has only a stub for browsers
 vi.mock("ws", async () => {

@@ -1,0 +1,51 @@
+/** A gateway's WebSocket, up to the first message of each connection. */
+import type { IncomingMessage } from "node:http";
+import * as v from "valibot";
+import { WebSocketServer } from "ws";
+import { GATEWAY_PATH } from "../../machine/remote/address";
+import { helloSchema, type Hello } from "../../machine/remote/protocol";
+import { MESSAGE_BYTES } from "../../machine/remote/resumable-stream";
+import type { UpgradeListener } from "../server/listen";
+import { Connection } from "./connection";
+
+/** Milliseconds within which a connection must present its secret. */
+export const HELLO_TIMEOUT = 10_000;
+
+export interface EndpointOptions {
+    accepts(request: IncomingMessage): boolean;
+    maxConnections: number;
+    /** Takes over the connection's messages, or throws. */
+    onHello(connection: Connection, hello: Hello): void;
+}
+
+export class GatewayEndpoint {
+    readonly #sockets = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES });
+
+    constructor(private readonly options: EndpointOptions) {}
+
+    readonly upgrade: UpgradeListener = (request, socket, head) => {
+        const refuse = (status: string): void => {
+            socket.on("error", () => socket.destroy());
+            socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
+        };
+        if (request.url !== `/${GATEWAY_PATH}`) return refuse("404 Not Found");
+        if (!this.options.accepts(request)) return refuse("403 Forbidden");
+        if (this.#sockets.clients.size >= this.options.maxConnections) return refuse("503 Service Unavailable");
+        this.#sockets.handleUpgrade(request, socket, head, opened => this.#accept(new Connection(opened)));
+    };
+
+    /** Drops all connections. */
+    close(): void {
+        this.#sockets.close();
+        for (const socket of this.#sockets.clients) socket.terminate();
+    }
+
+    #accept(connection: Connection): void {
+        const timer = setTimeout(() => connection.drop(), HELLO_TIMEOUT);
+        connection.lifetime.add(() => clearTimeout(timer));
+        connection.onMessage = message => {
+            clearTimeout(timer);
+            this.options.onHello(connection, v.parse(helloSchema, message));
+        };
+    }
+}
