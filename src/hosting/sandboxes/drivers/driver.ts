@@ -2,10 +2,13 @@
  * Runs containers of the sandbox image. Their first process, the launcher (vm-images/sandbox), isolates the student and
  * knows whose the sandbox is, so a driver stores nothing.
  */
+import { createHash } from "node:crypto";
 import type { Duplex } from "node:stream";
 
 export interface SandboxSpec {
     image: string;
+    /** Of the gateway's VM image, from which `image` must have been built. */
+    fingerprint: string;
     /** A runtime of the engine, or a RuntimeClass, such as Kata's. */
     runtime: string | undefined;
     /** No user namespace: root in the sandbox is root on the host. */
@@ -56,11 +59,19 @@ export const STOP_SECONDS = 20;
 /** MB that the container has beyond the sandbox's, so that the launcher survives a sandbox that runs out. */
 export const LAUNCHER_MEMORY = 96;
 
+/** Tells the free sandboxes that a gateway may use from those that were started with other settings. */
+export const specId = (spec: SandboxSpec): string =>
+    createHash("sha256")
+        .update(JSON.stringify(spec, Object.keys(spec).sort()))
+        .digest("hex")
+        .slice(0, 16);
+
 /** For the image's entry point. */
-export const launcherArguments = ({ memory, processes, disk, trusted }: SandboxSpec): string[] => [
+export const launcherArguments = (spec: SandboxSpec): string[] => [
     "run",
-    `-memory=${memory}`,
-    `-processes=${processes}`,
-    `-disk=${disk}`,
-    ...(trusted ? ["-trusted"] : []),
+    `-memory=${spec.memory}`,
+    `-processes=${spec.processes}`,
+    `-disk=${spec.disk}`,
+    `-spec=${specId(spec)}`,
+    ...(spec.trusted ? ["-trusted"] : []),
 ];
