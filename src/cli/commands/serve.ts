@@ -17,10 +17,15 @@ import { projectVersion, requireCheckout } from "../../shared/node/project";
 import { interrupted } from "../../shared/node/interrupted";
 import { usage } from "../../shared/node/usage";
 import { secondOriginFlags, secondOriginOf } from "../../hosting/server/security/second-origin";
-import { type RunningServer, startServer } from "../../hosting/server/server";
+import { type RunningServer, type ServerOptions, startServer } from "../../hosting/server/server";
+import { classAccessAt } from "../../classroom/server/remote-access";
+import { linkAccess } from "../../hosting/sandboxes/gateway/link-access";
+import type { Access, SandboxService } from "../../hosting/sandboxes/service";
+import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../sandboxes";
+import { linkSecret, openSandboxes } from "../served-sandboxes";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
-    [--page-origin URL --preview-origin URL… [--allow-same-site]]
+    [--page-origin URL --preview-origin URL… [--allow-same-site]] [--sandboxes docker|kubernetes]
 
 Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
 pack that it lacks is built when a lesson or a pull needs it.
@@ -38,6 +43,10 @@ cookies and WebSockets, but without workers, IndexedDB or a tab of its own. A se
   --json            print {"url", "previewUrl"} on one line
 
 ${mirrorHelp}
+
+${sandboxServerHelp}
+  --sandbox-class URL      be a further gateway for the students of the class server at URL. Otherwise, whoever has the printed
+                           link ("sandboxUrl" in --json) gets a sandbox; DRYDOCK_SANDBOX_SECRET sets its secret
 
 A second origin, behind an https proxy that passes the Host header on:
 
@@ -62,14 +71,24 @@ export function serveOptions(argv: string[]) {
                 json: { type: "boolean" },
                 ...secondOriginFlags,
                 ...mirrorFlags,
+                ...sandboxServerFlags,
+                "sandbox-class": { type: "string" },
             },
         });
+        const sandboxClass = values["sandbox-class"];
+        if (
+            sandboxClass !== undefined &&
+            !(values.sandboxes && /^https?:/.test(sandboxClass) && URL.canParse(sandboxClass))
+        )
+            throw usage("serve", "--sandbox-class takes the URL of a class server, and needs --sandboxes");
         return {
             courses: values.course ?? [],
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
             mirror: mirrorSettings("serve", values),
+            sandboxes: sandboxSettings("serve", values),
+            sandboxClass,
             host: values.host,
             dev: values.dev ?? false,
             json: values.json ?? false,
@@ -98,6 +117,7 @@ export async function serveUntilInterrupted(
     const page = options.dev ? undefined : ensurePage({ signal: ended.signal });
     page?.catch(() => undefined); // it is awaited below, unless something else fails first
     let image: ServedImage | undefined;
+    let sandboxes: SandboxService | undefined;
     try {
         image = await openImage();
         await warnOfMissingPacks(async () =>
@@ -108,7 +128,13 @@ export async function serveUntilInterrupted(
         const development = options.dev ? await (await import("../../hosting/server/develop")).develop() : undefined;
         const dist = development?.dist ?? (await page!);
         const mirror = await openMirror(options.mirror);
-        const server = await startServer({
+        const admission = options.sandboxes && (await admissionOf(options));
+        sandboxes = await openSandboxes(options.sandboxes, {
+            courses: options.courses,
+            mirror,
+            packs: image.options.packs,
+        });
+        const served: ServerOptions = {
             ...image.options,
             ...servedMirror(mirror),
             port: options.port,
@@ -119,8 +145,9 @@ export async function serveUntilInterrupted(
             courses,
             version: projectVersion(),
             middleware: development?.middleware,
-        });
-        announce(server, options.json, options.secondOrigin);
+        };
+        const server = await startServer(sandboxes?.serve(served, admission!.access) ?? served);
+        announce(server, options.json, options.secondOrigin, admission?.secret);
         if (image.options.isImagePending?.() && !image.hasFailed())
             console.error("  You can read the lessons now. The page starts the VM when its image is built.\n");
         if (background) void image.buildInBackground(background);
@@ -128,19 +155,37 @@ export async function serveUntilInterrupted(
         mirror?.close();
         const status = image.hasFailed() ? 1 : 0;
         // at once: Ctrl-C ends the builds too, and that is no failure
-        await Promise.all([image.close(), server.close()]);
+        await Promise.all([image.close(), sandboxes?.close(), server.close()]);
         await development?.close();
         return status;
     } catch (thrown) {
         ended.abort();
-        await image?.close();
+        await Promise.all([image?.close(), sandboxes?.close()]);
         throw thrown;
     }
 }
 
-function announce({ url, previewUrl }: RunningServer, json: boolean, second: Origins | undefined): void {
-    if (json) return console.log(JSON.stringify({ url, previewUrl }));
+/** Who gets a sandbox. `secret`: the link's, unless a class decides. */
+async function admissionOf({
+    sandboxClass,
+    secondOrigin,
+}: ReturnType<typeof serveOptions>): Promise<{ access: Access; secret?: string }> {
+    const addresses = secondOrigin ? [secondOrigin.page] : [];
+    if (sandboxClass !== undefined) return { access: { ...classAccessAt(sandboxClass), addresses } };
+    const secret = await linkSecret();
+    return { access: linkAccess(secret, addresses), secret };
+}
+
+function announce(
+    { url, previewUrl }: RunningServer,
+    json: boolean,
+    second: Origins | undefined,
+    secret?: string,
+): void {
+    const sandboxUrl = secret && new URL(`?sandbox=${secret}`, second?.page ?? url).href;
+    if (json) return console.log(JSON.stringify({ url, previewUrl, sandboxUrl }));
     console.log(`\n  Drydock is at  ${url}\n  Press Ctrl-C to stop it. (The preview is at ${previewUrl}.)\n`);
+    if (sandboxUrl) console.log(`  Whoever opens this link gets a sandbox:\n  ${sandboxUrl}\n`);
     if (!second) return;
     console.log(`  Have the proxy forward ${second.page} to port ${new URL(url).port || 80},`);
     console.log(`  and ${second.previews.join(", ")} to port ${new URL(previewUrl).port || 80}.\n`);

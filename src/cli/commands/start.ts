@@ -46,8 +46,9 @@ In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`;
         // these throw at once on a computer that cannot build, or cannot get the tools
         const missing = await imageHostPackages();
         if (missing.length > 0) aptCommands(missing);
-        // a script takes the printed address for a server whose VM starts
-        if (options.json) await withBuilder((own, building) => own.image({ packs: [], anyBase: true }, building));
+        // a script takes the printed address for a server whose VM starts, and sandboxes are checked against the image
+        if (options.json || options.sandboxes)
+            await withBuilder((own, building) => own.image({ packs: [], anyBase: true }, building));
         const background = backgroundPacks(courses.flatMap(lessonsOf));
         return serveUntilInterrupted(options, () => openServedImage(builder, installTools), background);
     },

@@ -4,6 +4,7 @@ import { classFlags, classFlagsHelp, classSettings } from "./options";
 import { saveMemory } from "./save-memory";
 import type { Command } from "../../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings } from "../../mirror";
+import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../../sandboxes";
 
 export const classCommand: Command = {
     name: "class",
@@ -16,18 +17,26 @@ a join code, and a secret link to your board. It needs no internet; run \`image 
   --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated
 ${classFlagsHelp}
 
-${mirrorHelp}`,
+${mirrorHelp}
+
+${sandboxServerHelp}`,
 
     async run(argv) {
         const { values } = parseArgs({
             args: argv,
-            options: { ...classFlags, ...mirrorFlags, course: { type: "string", multiple: true } },
+            options: {
+                ...classFlags,
+                ...mirrorFlags,
+                ...sandboxServerFlags,
+                course: { type: "string", multiple: true },
+            },
         });
         const settings = classSettings(values);
         const mirror = mirrorSettings("class", values);
-        saveMemory();
+        const sandboxes = sandboxSettings("class", values);
+        if (!sandboxes) saveMemory(); // a gateway needs the speed
         const { runInPackage } = await import("./in-package");
-        await runInPackage(settings, values.course, mirror);
+        await runInPackage(settings, values.course, mirror, sandboxes);
         return 0;
     },
 };

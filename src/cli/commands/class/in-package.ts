@@ -13,30 +13,39 @@ import { openServedImage } from "../../build/served-image";
 import { openMirror, type MirrorSettings } from "../../mirror";
 import type { ClassSettings } from "./options";
 import { runClass } from "./run";
+import type { SandboxService } from "../../../hosting/sandboxes/service";
+import type { SandboxSettings } from "../../sandboxes";
+import { openSandboxes } from "../../served-sandboxes";
 
 /** `folders`: of the courses beside Drydock's own. */
 export async function runInPackage(
     settings: ClassSettings,
     folders: string[] | undefined,
     mirroring: MirrorSettings | undefined,
+    sandboxing?: SandboxSettings,
 ): Promise<void> {
     const courses = await ServedCourses.open(folders ?? [], text => console.error(text));
     const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
     const mirror = await openMirror(mirroring);
     const image = await openServedImage(new Builder());
+    let sandboxes: SandboxService | undefined;
     try {
         await warnOfMissingPacks(async () =>
             [...(folders ? await readCourses(folders) : []), await ownCourse()].flatMap(lessonsOf),
         );
-        await runClass(settings, {
-            ...image.options,
-            ...servedMirror(mirror),
-            dist: await ensurePage(),
-            courses,
-            version,
-        });
+        sandboxes = await openSandboxes(sandboxing, { courses: folders ?? [], mirror, packs: image.options.packs });
+        await runClass(
+            { ...settings, sandboxes },
+            {
+                ...image.options,
+                ...servedMirror(mirror),
+                dist: await ensurePage(),
+                courses,
+                version,
+            },
+        );
     } finally {
         mirror?.close();
-        await image.close();
+        await Promise.all([image.close(), sandboxes?.close()]);
     }
 }
