@@ -44,12 +44,16 @@ export class Loads {
     }
 
     async #usage(id: string, signal: AbortSignal): Promise<Usage> {
-        const read = async (file: string) =>
-            decodeText(await this.files.read(`/sys/fs/cgroup/docker/${id}/${file}`, { signal }));
+        const read = async (file: string, hierarchy = "") =>
+            decodeText(await this.files.read(`/sys/fs/cgroup/${hierarchy}docker/${id}/${file}`, { signal }));
         const figure = (text: string, name: string) => Number(new RegExp(`^${name} (\\d+)$`, "m").exec(text)?.[1] ?? 0);
-        const processor = figure(await read("cpu.stat"), "usage_usec") / 1_000;
+        // a sandbox has cgroup v1 if its host has
+        const v2 = await read("cpu.stat").catch(() => undefined);
+        const processor = v2 ? figure(v2, "usage_usec") / 1e3 : Number(await read("cpuacct.usage", "cpuacct/")) / 1e6;
         const time = Date.now();
-        const memory = Number(await read("memory.current")) - figure(await read("memory.stat"), "inactive_file");
+        const hierarchy = v2 ? "" : "memory/";
+        const used = Number(await read(v2 ? "memory.current" : "memory.usage_in_bytes", hierarchy));
+        const memory = used - figure(await read("memory.stat", hierarchy), "inactive_file");
         return { time, processor, memory: Math.max(0, memory) };
     }
 }
