@@ -1,5 +1,6 @@
 /** Flags work that two students share. Work from a browser that no classmate used is a move, not a copy. */
 import { originsOf, passesOf, type Student } from "./students";
+import { indexBy } from "./roster/index-by";
 import { tidy } from "./roster/names";
 
 /** One pass in the same millisecond happens by chance in a large class; two do not. */
@@ -15,12 +16,13 @@ export function flagCopies(students: readonly Student[]): void {
         lessonsOf(student).flatMap(({ id, progress }) =>
             passesOf(progress).flatMap(({ step, at }) => (typeof at === "number" ? `${at} ${id} ${step}` : [])),
         );
-    const owners = index(students, ownSeeds);
-    const users = index(students, student => lessonsOf(student).flatMap(originsOf));
-    const passers = index(students, times);
+    const owners = indexBy(students, ownSeeds);
+    const users = indexBy(students, student => lessonsOf(student).flatMap(originsOf));
+    const passers = indexBy(students, times);
+    const members = indexBy(students, ({ groups }) => groups);
 
     for (const student of students) {
-        const flagged = new Set([student]);
+        const flagged = new Set([student, ...student.groups.flatMap(group => members.get(group)!)]);
         const others = (found: readonly Student[] = []) => found.filter(one => !flagged.has(one));
         const flag = (found: readonly Student[], sentence: (names: string) => string): void => {
             if (found.length > 0) student.flags.push(sentence(namesOf(found)));
@@ -49,13 +51,6 @@ export function flagCopies(students: readonly Student[]): void {
             names => `Several steps passed in the same millisecond as those of ${names}.`,
         );
     }
-}
-
-function index(students: readonly Student[], keys: (student: Student) => string[]): Map<string, Student[]> {
-    const found = new Map<string, Student[]>();
-    for (const student of students)
-        for (const key of new Set(keys(student))) found.set(key, [...(found.get(key) ?? []), student]);
-    return found;
 }
 
 function namesOf(students: readonly Student[]): string {

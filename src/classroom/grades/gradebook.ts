@@ -1,19 +1,15 @@
 /** Writes marks: into the roster that an LMS exported, or into a CSV file of our own. */
 import type { Bytes } from "../../shared/bytes/bytes";
-import { suggestion } from "../../shared/text/closest";
 import { DrydockError } from "../../shared/errors";
+import { sumPoints } from "../../course/runner/scoring/score";
+import { findColumn, onlyColumn, statedMaximum, type WantedColumn } from "./grade-columns";
+import { isBlank, numberIn, valueOf } from "./roster/cells";
+import { isName, range } from "./roster/layouts/layout";
 import { describe } from "./roster/match";
-import { foldWords } from "./roster/names";
 import type { Roster, RosterStudent } from "./roster/roster";
-import { asText, writeSheet } from "./roster/sheet";
+import { asText, PLAIN_CSV, writeSheet } from "./roster/sheet";
 
-export interface GradebookColumn {
-    /** The export's column with this title is filled in; without one, a column is added. */
-    title: string;
-    /** Other titles that count as the same, such as the lesson's id. */
-    aliases?: readonly string[];
-    /** Refuse to add the column: the instructor has named an existing one. */
-    mustExist?: boolean;
+export interface GradebookColumn extends WantedColumn {
     possible: number;
     /** The cells of other students stay as they are. */
     points: ReadonlyMap<RosterStudent, number>;
@@ -26,20 +22,54 @@ export interface FilledGradebook {
     notes: string[];
 }
 
-/** UTF-8 with a BOM, which Excel needs to read accents. Text never becomes a formula. */
+/** Text never becomes a formula. */
 export function writeCsv(rows: readonly (readonly (string | number | undefined)[])[]): Bytes {
     return writeSheet({
         rows: rows.map(row => row.map(cell => (typeof cell === "string" ? asText(cell) : String(cell ?? "")))),
-        delimiter: ",",
-        preamble: "",
-        newline: "\r\n",
-        encoding: { name: "utf-8", bom: true },
+        ...PLAIN_CSV,
     });
 }
 
-/** Throws "gradebook.no-column", "gradebook.equal-columns" or "gradebook.bad-maximum". */
-export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[]): FilledGradebook {
-    const { students, pointsRow, roles } = roster;
+export interface LessonMarks extends Pick<GradebookColumn, "title" | "possible" | "points"> {
+    id: string;
+}
+
+export interface ExportOptions {
+    /** The existing column for the total. Without it, each lesson that has points gets its own. */
+    column?: string | undefined;
+    outOf?: number | undefined;
+    /** The roster may be weeks old, so none of the grades in it may return to the LMS. */
+    isStale?: boolean;
+}
+
+/** How the board and `grades` both fill in a roster. Throws "gradebook.no-points", and as `findColumn` does. */
+export function exportMarks(
+    roster: Roster,
+    lessons: readonly LessonMarks[],
+    { column = onlyColumn(roster), outOf, isStale }: ExportOptions,
+): FilledGradebook {
+    if (column === undefined) {
+        const columns = lessons
+            .filter(({ possible }) => possible > 0)
+            .map(({ id, ...lesson }) => ({ ...lesson, aliases: [id], outOf }));
+        return fillGradebook(roster, columns, isStale);
+    }
+    const possible = sumPoints(lessons.map(lesson => lesson.possible));
+    const points = new Map<RosterStudent, number>();
+    for (const [student, earned] of lessons.flatMap(lesson => [...lesson.points]))
+        points.set(student, sumPoints([points.get(student) ?? 0, earned]));
+    if (possible === 0 && points.size > 0)
+        throw new DrydockError(
+            "gradebook.no-points",
+            `These lessons have no points to put into "${column}".`,
+            "Choose lessons that have points.",
+        );
+    return fillGradebook(roster, [{ title: column, mustExist: true, outOf, possible, points }], isStale);
+}
+
+/** Throws as `findColumn` does. */
+export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[], isStale = false): FilledGradebook {
+    const { students, pointsRow, roles, required = [], added = {} } = roster;
     const rows = roster.sheet.rows.map(row => row.map((cell, column) => harmless(cell, roles[column])));
     const first = students[0]!.rows[0]!;
     const header = roster.header === undefined ? ownHeader(roster) : rows[roster.header]!;
@@ -51,58 +81,66 @@ export function fillGradebook(roster: Roster, columns: readonly GradebookColumn[
     const written = (points: number) => String(Math.round(points * 100) / 100).replace(".", mark);
     const possibleRow = pointsRow === undefined ? undefined : rows[pointsRow]!;
     const notes: string[] = [];
-    const filled = new Set<string>();
+    const filled = new Set<number>();
 
     for (const column of columns) {
-        let at = findColumn(header, roles, column, filled);
-        const exists = at !== undefined;
-        if (at === undefined) {
-            // Canvas expects its computed columns last
-            const computed = possibleRow?.findIndex(cell => /^\(read only\)$/i.test(cell.trim())) ?? -1;
-            at = computed < 0 ? header.length : computed;
-            for (const row of table) row.splice(at, 0, "");
-            header[at] = asText(
-                filled.has(column.title) ? `${column.title} ${column.aliases?.[0] ?? at}` : column.title,
-            );
-            if (possibleRow) possibleRow[at] = written(column.possible);
-            notes.push(`Added the column "${header[at]}", out of ${column.possible}.`);
-        }
-        filled.add(header[at]!);
-        const stated = maximumOf(
-            roster,
-            header,
-            at,
-            possibleRow ? [possibleRow] : students.map(one => rows[one.rows[0]!]!),
-        );
-        const most = stated ?? column.possible;
-        if (exists && stated === undefined)
+        const found = findColumn(roster, column, filled);
+        const at = found?.at ?? header.length;
+        const stated = found ? statedMaximum(found) : added.outOf;
+        const most = column.outOf ?? stated ?? column.possible;
+        filled.add(at);
+        if (!found) {
+            const isRepeated = columns.find(({ title }) => title === column.title) !== column;
+            const title = isRepeated ? `${column.title} ${column.aliases?.[0] ?? at}` : column.title;
+            for (const row of table) row.push("");
+            header[at] = asText(title + (added.suffix ?? ""));
+            if (possibleRow) possibleRow[at] = written(most);
+            notes.push(`Added the column "${header[at]}", out of ${most}. ${added.advice ?? ""}`.trim());
+        } else if (stated === undefined && column.outOf === undefined) {
             notes.push(
-                `Wrote points out of ${most} into "${header[at]}". The roster gives no maximum to scale them to.`,
+                `Wrote points out of ${most} into "${header[at]}", unscaled: no maximum was found in the roster. If the column has another, give it (--out-of).`,
             );
+        } else if (stated && stated !== most) {
+            notes.push(`The roster says that "${header[at]}" is out of ${stated}, but you gave ${most}.`);
+        }
         if (most !== column.possible) notes.push(`Scaled "${header[at]}" from ${column.possible} to ${most} points.`);
         for (const [student, points] of column.points)
             for (const row of student.rows.map(place => rows[place]!)) {
-                const before = row[at]!.trim();
+                const before = valueOf(row[at]);
                 const cell = written(column.possible === 0 ? points : (points * most) / column.possible);
                 const where = `${describe(student)} in "${header[at]}"`;
-                if (/^ex(cused)?$/i.test(before)) {
+                if (/^ex(cused|empt)?$/i.test(before)) {
                     notes.push(`Left ${where} excused.`);
                     continue;
                 }
-                if (!/^-?$/.test(before) && numberIn(before) !== numberIn(cell))
+                // Blackboard writes a status such as "Needs Grading" where there is no grade yet
+                const isGrade = roster.kind === "blackboard" ? /\d/.test(before) : !isBlank(before);
+                if (isGrade && numberIn(before) !== numberIn(cell))
                     notes.push(`Replaced ${before} with ${cell} for ${where}.`);
                 row[at] = cell;
             }
     }
+
+    const order = range(0, width).toSpliced(added.before ?? width, 0, ...range(width, header.length));
+    const kept = order.filter(at => !isStale || roles[at] || required.includes(at) || filled.has(at));
+    if (kept.length < order.length)
+        notes.push("Left out the roster's other columns, so that importing this file cannot restore old grades.");
+    // an empty cell would not do, since an import can take it as an order to delete the grade
+    const hasOldGrade = (student: RosterStudent) =>
+        columns.every(({ points }) => !points.has(student)) &&
+        student.rows.some(place => [...filled].some(at => /\d/.test(rows[place]![at]!)));
+    const outdated = isStale ? students.filter(hasOldGrade) : [];
+    notes.push(...outdated.map(student => `Left out ${describe(student)}, who has only an old grade.`));
+    const leftOut = new Set(outdated.flatMap(student => student.rows.map(place => rows[place])));
+    for (const row of table) row.splice(0, row.length, ...kept.map(at => row[at]!));
     if (roster.header === undefined) rows.splice(first, 0, header);
-    return { bytes: writeSheet({ ...roster.sheet, rows }), notes };
+    return { bytes: writeSheet({ ...roster.sheet, rows: rows.filter(row => !leftOut.has(row)) }), notes };
 }
 
 /** Students choose their own names in many systems. Ids and numbers must go back unchanged, and ="007" is only text. */
 function harmless(cell: string, role: Roster["roles"][number]): string {
     if (/^="[^"]*"$/.test(cell)) return cell;
-    const isName = role === "name" || role === "first" || role === "last";
-    return isName || /^\s*=|[(|!]/.test(cell) ? asText(cell) : cell;
+    return isName(role) || /^\s*=|[(|!]/.test(cell) ? asText(cell) : cell;
 }
 
 const OWN_HEADINGS = { name: "Name", first: "Name, part 1", last: "Name, part 2", email: "Email", id: "ID" };
@@ -115,67 +153,4 @@ function decimalMark({ sheet: { rows, delimiter }, roles }: Roster): string {
     const count = (pattern: RegExp) => cells.filter(cell => pattern.test(cell.trim())).length;
     const [commas, points] = [count(/^\d+,\d\d?( ?%)?$/), count(/^\d+\.\d\d?( ?%)?$/)];
     return commas > points || (commas === points && delimiter === ";") ? "," : ".";
-}
-
-/** "1,000.00" and "1.000,00" are both a thousand: the last mark is the decimal one, unless three digits follow it. */
-function numberIn(cell: string): number {
-    const digits = cell.normalize("NFKC").replace(/[\s%'’]|(?<=[1-9]\d{0,2})[.,](?=\d{3}(?![\dEe]))/g, "");
-    return digits === "" ? Number.NaN : Number(digits.replace(",", "."));
-}
-
-/** The points that the export's column is out of, if the export says so. */
-function maximumOf(roster: Roster, header: string[], at: number, rows: readonly string[][]): number | undefined {
-    if (/\(percentage\)$/i.test(header[at]!.trim())) return 100;
-    const isGrade = roster.kind === "moodle-worksheet" && key(header[at]!) === "grade";
-    const place = isGrade ? header.findIndex(cell => key(cell) === "maximum grade") : at;
-    const cells = isGrade || roster.pointsRow !== undefined ? rows.map(row => row[place]?.trim()) : [];
-    const cell = cells.find(Boolean) ?? "";
-    const most = cell === "" ? 0 : numberIn(cell);
-    if (Number.isFinite(most)) return most > 0 ? most : undefined;
-    throw new DrydockError(
-        "gradebook.bad-maximum",
-        `The roster says that "${header[at]}" is out of "${cell}", which is not a number.`,
-        "Choose a column that takes points, or export the roster again.",
-    );
-}
-
-const key = (title: string): string => foldWords(title).join(" ");
-
-/** Canvas writes "Lab 3 (1234)", Moodle "Assignment: Lab 3 (Real)". */
-function titlesIn(heading: string): string[] {
-    if (/\((letter|feedback)\)\s*$/i.test(heading)) return [];
-    const bare = heading.normalize("NFKC").replace(/\([^()]*\)\s*$/, "");
-    return [bare, bare.replace(/^[^:]*:/, "")].map(key);
-}
-
-function findColumn(
-    header: readonly string[],
-    roles: Roster["roles"],
-    { title, aliases = [], mustExist }: GradebookColumn,
-    filled: ReadonlySet<string>,
-): number | undefined {
-    const wanted = [title, ...aliases].map(key);
-    const free = [...header.entries()].filter(([at, cell]) => !roles[at] && key(cell) !== "" && !filled.has(cell));
-    const tests = [
-        (heading: string) => wanted.includes(key(heading)),
-        (heading: string) => /\(real\)\s*$/i.test(heading) && titlesIn(heading).some(one => wanted.includes(one)),
-        (heading: string) => titlesIn(heading).some(one => wanted.includes(one)),
-    ];
-    const found = tests.map(test => free.filter(([, heading]) => test(heading))).find(some => some.length > 0) ?? [];
-    if (found.length > 1)
-        throw new DrydockError(
-            "gradebook.equal-columns",
-            `The roster has several columns for "${title}": ${found.map(([, heading]) => `"${heading}"`).join(", ")}.`,
-            "Remove all but one of them from the roster.",
-        );
-    if (found.length === 0 && mustExist)
-        throw new DrydockError(
-            "gradebook.no-column",
-            `The roster has no column "${title}".`,
-            suggestion(
-                title,
-                free.map(([, heading]) => heading),
-            ),
-        );
-    return found[0]?.[0];
 }

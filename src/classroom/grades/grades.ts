@@ -1,9 +1,11 @@
 /** The marks of a class, from its hand-ins. */
 import { sumPoints } from "../../course/runner/scoring/score";
+import type { Adjustments, LatePolicy } from "./adjustments";
 import { flagCopies } from "./copies";
 import { pointsOf, readMark, type GradedLesson, type Mark } from "./marks";
+import { LMS_NAMES, type Lms } from "./roster/layouts/layout";
 import { tidy } from "./roster/names";
-import type { Roster, RosterStudent } from "./roster/roster";
+import { describeRoster, type Roster, type RosterStudent } from "./roster/roster";
 import { byName, groupByStudent, type Student } from "./students";
 import type { Submissions } from "./submissions/submissions";
 import { unreadFiles } from "./unread-files";
@@ -26,16 +28,21 @@ export interface Grades extends Pick<Submissions, "damaged" | "ignored"> {
     students: GradedStudent[];
     /** On the roster, with no file matched to them. */
     missing: RosterStudent[];
+    /** What was recognised. `notes`: the same, and what follows from it, as sentences. */
+    layouts: { submissions: (Lms | "board")[]; roster: Roster["kind"] | null; notes: string[] };
 }
 
 export interface GradeOptions {
     roster?: Roster | undefined;
     /** The lessons that count; those in any hand-in if left out. */
     only?: readonly GradedLesson[] | undefined;
+    /** Default: as chosen for the board's export, or else "count". */
+    late?: LatePolicy | undefined;
 }
 
-export function gradeClass(submissions: Submissions, catalog: Catalog, { roster, only }: GradeOptions = {}): Grades {
-    const { read, damaged, ignored } = submissions;
+export function gradeClass(submissions: Submissions, catalog: Catalog, options: GradeOptions = {}): Grades {
+    const { read, damaged, ignored, adjustments } = submissions;
+    const { roster, only, late = adjustments?.late ?? "count" } = options;
     const grouped = groupByStudent(read, roster);
     flagCopies(grouped);
     const unread = unreadFiles(submissions, grouped, roster);
@@ -43,6 +50,10 @@ export function gradeClass(submissions: Submissions, catalog: Catalog, { roster,
         .sort(byName)
         .map(student => graded(student, unread.get(student) ?? [], catalog, only));
     const handed = new Set(read.flatMap(({ lessons }) => lessons.map(({ id }) => catalog.find(id))));
+    for (const mark of students.flatMap(({ marks }) => [...marks.values()])) {
+        mark.late = late;
+        mark.adjustments = adjustmentsFor(mark, adjustments);
+    }
     const matched = new Set(students.map(({ onRoster }) => onRoster));
     return {
         damaged,
@@ -50,6 +61,44 @@ export function gradeClass(submissions: Submissions, catalog: Catalog, { roster,
         lessons: only ? [...only] : catalog.lessons.filter(lesson => handed.has(lesson)),
         students,
         missing: roster?.students.filter(student => !matched.has(student)) ?? [],
+        layouts: layoutsOf(submissions, students, options),
+    };
+}
+
+/** Canvas tells only that a whole upload was late. */
+const adjustmentsFor = (
+    { submission, progress }: Mark,
+    board: Adjustments | undefined,
+): Adjustments["handIns"][string] =>
+    submission.submitter.late
+        ? Object.fromEntries(Object.keys(progress.passed).map(step => [step, { lateness: "late" }]))
+        : (board?.handIns[submission.digest] ?? {});
+
+function layoutsOf(
+    { read, adjustments }: Submissions,
+    students: readonly Student[],
+    { roster, late = "count" }: GradeOptions,
+): Grades["layouts"] {
+    const systems = [...new Set(read.flatMap(({ submitter }) => submitter.lms ?? []))];
+    const anonymous = read.some(({ submitter }) => submitter.anonymous) ? ", with anonymous marking" : "";
+    const typed = students.filter(student => student.isSelfIdentified).length;
+    const notes = adjustments
+        ? ["The hand-ins are an export of the board, with its overrides and lateness."]
+        : [
+              systems.length > 0
+                  ? `The hand-ins are a download from ${systems.map(lms => LMS_NAMES[lms]).join(" and ")}${anonymous}.`
+                  : "No LMS layout was recognised in the hand-ins' file names.",
+              ...(typed > 0
+                  ? [`${typed} of the students are matched only by a name or ID that they could choose themselves.`]
+                  : []),
+              ...(late !== "count" && !systems.includes("canvas")
+                  ? ["Nothing marks any of these hand-ins as late, so --late has no effect."]
+                  : []),
+          ];
+    return {
+        submissions: adjustments ? ["board"] : systems,
+        roster: roster?.kind ?? null,
+        notes: [...notes, ...(roster ? describeRoster(roster) : [])],
     };
 }
 
@@ -61,7 +110,7 @@ function graded(
     only: GradeOptions["only"],
 ): GradedStudent {
     const all = new Map<GradedLesson, Mark[]>();
-    const problems = [...unread];
+    const problems = [...student.doubts, ...unread];
     const unknown = new Set<string>();
     for (const submission of student.submissions)
         for (const handed of submission.lessons) {
@@ -81,7 +130,9 @@ function graded(
         const reported = found.map(mark => pointsOf(mark).reported);
         const better =
             Math.max(...reported) > reported.at(-1)! ? ` An earlier one reports ${Math.max(...reported)} points.` : "";
-        notes.push(`They handed in ${lesson.id} ${found.length} times; the latest counts.${better}`);
+        const note = `They handed in ${lesson.id} ${found.length} times; the latest counts.${better}`;
+        notes.push(note);
+        if (better) problems.push(note);
     }
     if ([...marks.values()].some(({ submission }) => submission.submitter.late)) notes.push("Canvas marks it as late.");
     if (marks.size === 0 && problems.length === 0) problems.push("The hand-in has none of the graded lessons.");

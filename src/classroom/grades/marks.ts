@@ -3,6 +3,8 @@ import { readProgress } from "../../course/runner/progress/progress";
 import type { HelpUsed } from "../../course/runner/scoring/help";
 import { scoreOf, sumPoints, type ScoredLesson } from "../../course/runner/scoring/score";
 import type { StoredProgress } from "../../shared/storage/stores";
+import { adjusted, isDropped, type Adjustment, type LatePolicy } from "./adjustments";
+import { tidy } from "./roster/names";
 import type { Submission } from "./submissions/submissions";
 
 export interface GradedLesson extends ScoredLesson {
@@ -32,11 +34,14 @@ export interface Mark {
     handedAs: string;
     progress: StoredProgress;
     verdicts?: Verdicts;
+    /** By step id. */
+    adjustments?: Readonly<Record<string, Adjustment>>;
+    late?: LatePolicy;
 }
 
 export type Label = "self-reported" | "verified" | "failed verification" | "self-reported, could not be verified";
 
-export interface StepPoints {
+export interface StepPoints extends Adjustment {
     id: string;
     title: string;
     possible: number;
@@ -50,7 +55,7 @@ export interface StepPoints {
 
 export interface MarkPoints {
     points: number;
-    /** Before verification. */
+    /** Before verification, lateness and overrides. */
     reported: number;
     possible: number;
     label: Label;
@@ -78,13 +83,24 @@ export function readMark(
     return unreadable ? { mark, problem: `Some results for ${about} are damaged and do not count.` } : { mark };
 }
 
-export function pointsOf({ lesson, progress, verdicts }: Mark): MarkPoints {
+export function pointsOf({ lesson, progress, verdicts, adjustments, late = "count" }: Mark): MarkPoints {
     const score = scoreOf(lesson, progress);
     const steps = lesson.steps.map(({ id, title, points: possible }): StepPoints => {
         const { earned, help } = score.steps[id]!;
         const verdict = verdicts?.[id];
-        const points = verdict?.status === "failed" ? 0 : earned;
-        return { id, title, possible, passedAt: progress.passed[id]?.at, reported: earned, points, help, verdict };
+        const adjustment = adjustments?.[id] ?? {};
+        const points = Math.min(possible, adjusted(verdict?.status === "failed" ? 0 : earned, adjustment, late));
+        return {
+            id,
+            title,
+            possible,
+            passedAt: progress.passed[id]?.at,
+            reported: earned,
+            points,
+            help,
+            verdict,
+            ...adjustment,
+        };
     });
     const has = (status: Verdict["status"]) => steps.some(({ verdict }) => verdict?.status === status);
     const label = !verdicts
@@ -96,6 +112,25 @@ export function pointsOf({ lesson, progress, verdicts }: Mark): MarkPoints {
             : "verified";
     const points = sumPoints(steps.map(step => step.points));
     return { points, reported: score.earned, possible: score.possible, label, help: score.help, steps };
+}
+
+/** The overrides and late passes, as sentences. */
+export function adjustmentsOf(mark: Mark): string[] {
+    const { lesson, late = "count" } = mark;
+    const { steps } = pointsOf(mark);
+    const lateSteps = (dropped: boolean, outcome: string) => {
+        const found = steps.filter(step => step.lateness && !step.override && isDropped(step, late) === dropped);
+        return found.length === 0
+            ? []
+            : [`${lesson.id}, ${found.map(({ id }) => id).join(", ")}: received late, ${outcome}.`];
+    };
+    return [
+        ...steps.flatMap(({ id, override, points, possible }) =>
+            override ? `${lesson.id}, ${id}: overridden to ${points} of ${possible} (${tidy(override.note)}).` : [],
+        ),
+        ...lateSteps(true, "no points"),
+        ...lateSteps(false, "counted"),
+    ];
 }
 
 /** Why steps failed or could not be verified, one sentence or more for each reason. */

@@ -1,8 +1,9 @@
 /** Sorts submissions by student. Two that might be different people stay apart. */
 import { SEED } from "../hand-in/origin";
-import { describe, matcher } from "./roster/match";
+import { indexBy } from "./roster/index-by";
+import { describe, matcher, type Match } from "./roster/match";
 import { foldWords, idKey, nameKey } from "./roster/names";
-import type { Roster, RosterStudent } from "./roster/roster";
+import { hasName, type Roster, type RosterStudent } from "./roster/roster";
 import type { Submission } from "./submissions/submissions";
 
 export interface Student {
@@ -13,6 +14,12 @@ export interface Student {
     unmatched: string | undefined;
     /** Oldest first. */
     submissions: Submission[];
+    /** Those whose work they are credited with. */
+    groups: string[];
+    /** Whether a hand-in is theirs only by the name or id that was typed into it. */
+    isSelfIdentified: boolean;
+    /** Why a hand-in may not be theirs, or not only theirs; sentences. */
+    doubts: string[];
     /** Signs of copying, as sentences. */
     flags: string[];
     /** What else the instructor should know. */
@@ -25,6 +32,9 @@ export const newStudent = (name: string, id: string): Student => ({
     onRoster: undefined,
     unmatched: undefined,
     submissions: [],
+    groups: [],
+    isSelfIdentified: false,
+    doubts: [],
     flags: [],
     notes: [],
 });
@@ -54,19 +64,45 @@ function isSamePerson(one: Submission, other: Submission, names: ReadonlyMap<Sub
     return seedsOf(one).some(seed => seedsOf(other).includes(seed));
 }
 
+/** A submission with one student whom it may count for. A group's has one for each member. */
+interface Claim {
+    submission: Submission;
+    /** undefined without a roster. */
+    match: Match | undefined;
+}
+
+/** One student has one account. Where several accounts point to a student, only the best evidence counts. */
+function withoutRivals(claims: readonly Claim[]): Claim[] {
+    const keyOf = ({ match, submission }: Claim) =>
+        match?.student && submission.submitter.lmsId !== undefined
+            ? `${match.student.rows[0]} ${match.group?.name}`
+            : "";
+    const rank = ({ match }: Claim) => (match?.student ? ["typed", "name", "id"].indexOf(match.by) : 0);
+    const rivals = indexBy(claims, claim => [keyOf(claim)]);
+    return claims.map(claim => {
+        const { match, submission } = claim;
+        const isRival = (other: Claim) =>
+            other.submission.submitter.lmsId !== submission.submitter.lmsId && rank(other) >= rank(claim);
+        if (!match?.student || match.by === "id" || !rivals.get(keyOf(claim))?.some(isRival)) return claim;
+        const why = `Several accounts in the LMS could be ${match.group?.name ?? describe(match.student)}.`;
+        return { submission, match: { student: undefined, why } };
+    });
+}
+
 /** By name. */
 export function groupByStudent(submissions: readonly Submission[], roster: Roster | undefined): Student[] {
-    const match = roster && matcher(roster);
-    const matches = new Map(submissions.map(one => [one, match?.({ ...one.student, submitter: one.submitter })]));
+    const find = roster && matcher(roster);
     const names = new Map(submissions.map(one => [one, nameKey(one.student.name)]));
-    const accounts = new Map(roster?.students.map(student => [student, new Set<string>()]));
-    for (const [{ submitter }, found] of matches)
-        if (found?.student && submitter.lmsId !== undefined) accounts.get(found.student)!.add(submitter.lmsId);
+    const claims = submissions
+        .toSorted((one, other) => one.at - other.at)
+        .flatMap((submission): Claim[] => {
+            const match = find?.({ ...submission.student, submitter: submission.submitter });
+            if (!match?.student || !match.group) return [{ submission, match }];
+            return match.group.members.map(student => ({ submission, match: { ...match, student } }));
+        });
     const students: Student[] = [];
-    for (const submission of submissions.toSorted(byAge)) {
-        const found = matches.get(submission);
-        const isShared = found?.student !== undefined && accounts.get(found.student)!.size > 1;
-        const onRoster = isShared ? undefined : found?.student;
+    for (const { submission, match } of withoutRivals(claims)) {
+        const onRoster = match?.student;
         let student = students.find(one =>
             onRoster
                 ? one.onRoster === onRoster
@@ -77,23 +113,34 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
             student = {
                 ...newStudent(
                     onRoster?.name ?? ((lmsId !== undefined && name) || submission.student.name || "(no name)"),
-                    onRoster?.ids[0] ?? submission.student.id,
+                    onRoster?.ids[0] ?? "",
                 ),
                 onRoster,
-                unmatched: found?.student
-                    ? isShared
-                        ? `Several accounts in the LMS could be ${describe(found.student)}.`
-                        : undefined
-                    : found?.why,
+                unmatched: match?.student ? undefined : match?.why,
             };
             students.push(student);
         }
-        if (student.submissions.some(({ digest }) => digest === submission.digest)) continue;
         student.submissions.push(submission);
-        student.id ||= submission.student.id;
-        const named = match?.(submission.student).student;
-        if (named && onRoster ? named !== onRoster : isOtherName(student, submission))
-            student.flags.push(`${submission.path} was saved under the name ${submission.student.name}.`);
+        const { group, doubt, by } = match?.student ? match : {};
+        if (doubt !== undefined) addOnce(student.doubts, doubt);
+        student.isSelfIdentified ||= by === "typed";
+        const named = find?.(submission.student).student;
+        if (group) addOnce(student.groups, group.name);
+        else student.id ||= submission.student.id;
+        const isOther = group
+            ? named && !group.members.includes(named) && !named.groups.includes(group.name)
+            : named && onRoster
+              ? named !== onRoster
+              : (onRoster ? hasName(onRoster) : !roster) && isOtherName(student, submission);
+        if (isOther) student.flags.push(`${submission.path} was saved under the name ${submission.student.name}.`);
+    }
+    for (const student of students) {
+        student.submissions = inOrder(student.submissions);
+        student.notes.push(...student.groups.map(group => `Credited with the work of the group ${group}.`));
+        if (student.isSelfIdentified && hasUnrelatedVersions(student.submissions))
+            student.doubts.push(
+                "Hand-ins of one lesson from unrelated browsers have this name. Check that all are theirs.",
+            );
     }
     for (const student of students)
         if (students.some(other => other !== student && !other.id && !student.id && other.name === student.name))
@@ -109,6 +156,20 @@ const isOtherName = ({ name }: Student, { student, submitter }: Submission): boo
     student.name !== "" &&
     !foldWords(student.name).some(word => foldWords(name).includes(word));
 
-/** The LMS's order where it gives one: the student's clock may be wrong. */
-const byAge = (one: Submission, other: Submission): number =>
-    (one.submitter.upload ?? 0) - (other.submitter.upload ?? 0) || one.at - other.at;
+/** By the LMS's order if it gives one for all: the student's clock may be wrong. */
+function inOrder(byClock: readonly Submission[]): Submission[] {
+    const sorted = byClock.every(({ submitter }) => submitter.upload !== undefined)
+        ? byClock.toSorted((one, other) => one.submitter.upload! - other.submitter.upload!)
+        : byClock;
+    // the same file again changes nothing, and must not make it late
+    return sorted.filter(({ digest }, at) => digest !== sorted[at - 1]?.digest);
+}
+
+const hasUnrelatedVersions = (submissions: readonly Submission[]): boolean =>
+    [...indexBy(submissions, ({ lessons }) => lessons.map(({ id }) => id)).values()].some(versions =>
+        versions.some(one => !seedsOf(one).some(seed => seedsOf(versions.at(-1)!).includes(seed))),
+    );
+
+function addOnce(list: string[], item: string): void {
+    if (!list.includes(item)) list.push(item);
+}

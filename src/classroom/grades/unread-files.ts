@@ -12,29 +12,31 @@ export function unreadFiles(
 ): Map<Student, string[]> {
     const match = roster && matcher(roster);
     const everyone = [...students];
-    const ownerOf = (path: string): Student | undefined => {
+    const ownersOf = (path: string): Student[] => {
         const submitter = submitterOf(path);
         const { lmsId } = submitter;
         const known =
             lmsId === undefined
-                ? undefined
-                : students.find(({ submissions }) => submissions.some(one => one.submitter.lmsId === lmsId));
-        const onRoster = known ? undefined : match?.({ name: "", submitter }).student;
-        if (!onRoster) return known;
-        if (!everyone.some(one => one.onRoster === onRoster))
-            everyone.push({ ...newStudent(onRoster.name, onRoster.ids[0] ?? ""), onRoster });
-        return everyone.find(one => one.onRoster === onRoster);
+                ? []
+                : students.filter(({ submissions }) => submissions.some(one => one.submitter.lmsId === lmsId));
+        const matched = known.length > 0 ? undefined : match?.({ name: "", submitter });
+        if (!matched?.student) return known;
+        return (matched.group?.members ?? [matched.student]).map(onRoster => {
+            if (!everyone.some(one => one.onRoster === onRoster))
+                everyone.push({ ...newStudent(onRoster.name, onRoster.ids[0] ?? ""), onRoster });
+            return everyone.find(one => one.onRoster === onRoster)!;
+        });
     };
     const found = new Map<Student, string[]>();
     for (const { path } of damaged) {
-        const owner = ownerOf(path);
-        if (owner) found.set(owner, [...(found.get(owner) ?? []), `The file ${path} could not be read.`]);
+        for (const owner of ownersOf(path))
+            found.set(owner, [...(found.get(owner) ?? []), `The file ${path} could not be read.`]);
     }
     // other files matter only if there is nothing else, and a zip of a project has many, so one is named
     for (const path of ignored) {
-        const owner = ownerOf(path);
-        if (owner?.submissions.length === 0 && !found.has(owner))
-            found.set(owner, [`They submitted no hand-in, only other files such as ${path}.`]);
+        for (const owner of ownersOf(path))
+            if (owner.submissions.length === 0 && !found.has(owner))
+                found.set(owner, [`They submitted no hand-in, only other files such as ${path}.`]);
     }
     return found;
 }

@@ -6,6 +6,8 @@ import { packsOfFrozen } from "../../authoring/frozen/needs";
 import { packsOfLesson } from "../../authoring/lesson-packs";
 import { suggestion } from "../../shared/text/closest";
 import { asDrydockError, DrydockError } from "../../shared/errors";
+import { LATE_POLICIES } from "../../classroom/grades/adjustments";
+import { onlyColumn } from "../../classroom/grades/grade-columns";
 import { gradeClass, type GradedStudent, type Grades } from "../../classroom/grades/grades";
 import { reportHtml } from "../../classroom/grades/report/html";
 import { summaryOf } from "../../classroom/grades/report/summary";
@@ -28,10 +30,10 @@ const FILES = { grades: "grades.csv", report: "report.html", gradebook: "gradebo
 export const grades: Command = {
     name: "grades",
     summary: "turn students' hand-ins into marks, a report and a filled-in gradebook",
-    help: `npm run drydock -- grades FOLDER|ZIP [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE]] [--output FOLDER]
-                          [--work] [--json] [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES]]
+    help: `npm run drydock -- grades FOLDER|ZIP [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
+                          [--late POLICY] [--output FOLDER] [--work] [--json] [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES]]
 
-Reads the ${HAND_IN_ENDING} files in a folder or a zip, as Moodle or Canvas delivers it, and writes ${FILES.grades} and ${FILES.report}.
+Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons. If a student handed in a lesson twice, the latest counts. A damaged file is named, and the
 others still count. Possible copies are flagged. Without --verify every mark is self-reported: a student can edit their file.
 
@@ -39,10 +41,15 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
 
   --course FOLDER       the course that the students took, unless it is Drydock's own; may be repeated
   --lesson ID           grade only this lesson; may be repeated. Default: every lesson in any hand-in
-  --roster FILE         a gradebook export of Moodle or Canvas, or a list of students, as CSV or text. It is returned filled in as
+  --roster FILE         a gradebook export of Moodle, Canvas, Blackboard, Brightspace or Google Classroom, Moodle's grading
+                        worksheet, or a list of students, as CSV, text, .xlsx or .ods. It is returned filled in as
                         ${FILES.gradebook}, with a column for each lesson. To assign a hand-in that does not match, move it into a folder
                         named after the student's email address or ID
   --column TITLE        put the total into this existing column instead, scaled to its points if the roster gives them
+  --out-of N            scale each filled column to this maximum, whatever the roster says
+  --late POLICY         for a zip from the board or Canvas. "count": late steps earn their points. "drop-late": they earn none,
+                        unless on time by the student's clock (board only). "drop-received-late": they earn none. Default: as
+                        chosen for the board's export, or else "count"
   --output FOLDER       where the results go (default: grades)
   --work                also write each student's workspace and transcript into work/ there
   --json                print the marks as JSON in place of the summary
@@ -61,7 +68,7 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
         const only =
             options.lesson.length === 0 ? undefined : [...new Set(options.lesson.map(id => lessonIn(catalog, id)))];
         const submissions = await readSubmissions(callerPath(options.source), output);
-        const graded = gradeClass(submissions, catalog, { roster, only });
+        const graded = gradeClass(submissions, catalog, { roster, only, late: options.late });
         if (submissions.read.length === 0) {
             console.error(summaryOf({ ...graded, missing: [] }, []).join("\n"));
             throw new DrydockError(
@@ -70,13 +77,13 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
                 `Students save a ${HAND_IN_ENDING} file with "Hand in", in a lesson's menu of steps.`,
             );
         }
-        const column = options.column ?? (roster?.kind === "moodle-worksheet" ? "Grade" : undefined);
+        const column = options.column ?? (roster && onlyColumn(roster));
         if (column !== undefined && !only && graded.lessons.length > 1)
             throw usage(
                 "grades",
                 `name the lessons that count in "${column}" with --lesson; the hand-ins have ${graded.lessons.map(({ id }) => id).join(", ")}`,
             );
-        const fillIn = () => roster && gradebookOf(graded, roster, column);
+        const fillIn = () => roster && gradebookOf(graded, roster, { column, outOf: options.outOf });
         fillIn(); // a wrong column is reported now, not after hours of replays
         await mkdir(output, { recursive: true }).catch((thrown: unknown) => {
             throw asDrydockError(
@@ -98,7 +105,7 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
         ];
         if (options.work)
             for (const problem of await writeWork(join(output, "work"), graded.students)) console.error(problem);
-        if (options.json) console.log(JSON.stringify(gradesJson(graded), undefined, 2));
+        if (options.json) console.log(JSON.stringify(gradesJson(graded, notes), undefined, 2));
         else console.log([...summaryOf(graded, notes), "", ...written.map(path => `Wrote ${path}`)].join("\n"));
         const verdicts = graded.students.flatMap(({ marks }) =>
             [...marks.values()].flatMap(mark => Object.values(mark.verdicts ?? {})),
@@ -117,6 +124,8 @@ function gradesOptions(argv: string[]) {
             lesson: { type: "string", multiple: true, default: [] },
             roster: { type: "string" },
             column: { type: "string" },
+            "out-of": { type: "string" },
+            late: { type: "string" },
             output: { type: "string", default: "grades" },
             work: { type: "boolean", default: false },
             json: { type: "boolean", default: false },
@@ -129,7 +138,15 @@ function gradesOptions(argv: string[]) {
     const [source] = positionals;
     if (source === undefined || positionals.length > 1)
         throw usage("grades", "name one folder or zip file of hand-ins");
-    if (values.column !== undefined && values.roster === undefined) throw usage("grades", "--column needs --roster");
+    for (const name of ["column", "out-of"] as const)
+        if (values[name] !== undefined && values.roster === undefined)
+            throw usage("grades", `--${name} needs --roster`);
+    const maximum = values["out-of"];
+    const outOf = maximum === undefined ? undefined : Number(maximum.replace(",", "."));
+    if (maximum !== undefined && (!/^\d{1,6}([.,]\d\d?)?$/.test(maximum) || outOf === 0))
+        throw usage("grades", "--out-of takes a number above 0 with at most two decimals, such as 20 or 12.5");
+    const late = LATE_POLICIES.find(policy => policy === values.late);
+    if (late !== values.late) throw usage("grades", `--late takes one of ${LATE_POLICIES.join(", ")}`);
     const stray = (["student", "jobs", "time-limit"] as const).find(name => values[name] !== undefined);
     if (stray && !values.verify) throw usage("grades", `--${stray} needs --verify`);
     const whole = (name: "jobs" | "time-limit", otherwise: number, most: number): number => {
@@ -138,7 +155,7 @@ function gradesOptions(argv: string[]) {
         throw usage("grades", `--${name} takes a whole number from 1 to ${most}`);
     };
     const jobs = values.jobs === "auto" ? roomForMachines() : whole("jobs", 1, 16);
-    return { ...values, source, jobs, minutes: whole("time-limit", 30, 600) };
+    return { ...values, source, outOf, late, jobs, minutes: whole("time-limit", 30, 600) };
 }
 
 async function openRoster(named: string, output: string): Promise<Roster> {
@@ -152,7 +169,7 @@ async function openRoster(named: string, output: string): Promise<Roster> {
             thrown,
             "roster.missing",
             `The roster ${named} cannot be opened.`,
-            "Name a CSV file after --roster.",
+            "Name a CSV, .xlsx or .ods file after --roster.",
         );
     });
     return readRoster(bytes);

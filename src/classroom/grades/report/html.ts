@@ -4,7 +4,7 @@ import { totalOf, type GradedStudent, type Grades } from "../grades";
 import { pointsOf, possibleIn, type Label, type Mark, type StepPoints } from "../marks";
 import { describe } from "../roster/match";
 import { markup, type Markup } from "./markup";
-import { possibleTotal, problemsOf } from "./tables";
+import { adjustmentNotes, notesOf, possibleTotal, problemsOf } from "./tables";
 
 const STYLE = markup`
 :root { color-scheme: light dark; background: Canvas; --line: #8884; --soft: light-dark(#555, #aaa); }
@@ -83,6 +83,7 @@ export function reportHtml(grades: Grades, gradebookNotes: readonly string[], at
 <p>${count(students.length, "student")}, ${count(lessons.length, "lesson")}. Written ${time(at)}.
 A <b>self-reported</b> mark comes from the student's file, which they can edit. For a <b>verified</b> mark, their work
 was replayed in a fresh VM and passed your checks. Times and help used are always self-reported.</p>
+<p>${grades.layouts.notes.join(" ")}</p>
 ${titled(
     "Files that could not be read",
     damaged.map(({ path, why }) => markup`<b>${path}</b>: ${why}`),
@@ -92,6 +93,7 @@ ${titled(
     "Possible copies",
     sentences(({ flags }) => flags),
 )}
+${titled("Overrides and late work", sentences(adjustmentNotes))}
 <h2 id="marks">Marks</h2>
 <div class="scroll" tabindex="0" role="group" aria-labelledby="marks"><table>
 <thead><tr><th scope="col">Student</th><th scope="col">Total, of ${possibleTotal(grades)}</th>
@@ -118,7 +120,7 @@ function details(student: GradedStudent, place: number, { lessons }: Grades): Ma
     };
     return markup`
 <section id="student-${place}"><h3><bdi>${student.name}</bdi><small>${student.id}</small></h3>
-${list([...student.flags, ...problemsOf(student), ...student.notes])}
+${list([...student.flags, ...notesOf(student)])}
 ${lessons.map(lesson => student.marks.has(lesson) && table(student.marks.get(lesson)!))}</section>`;
 }
 

@@ -1,7 +1,7 @@
 import { totalOf, type GradedStudent, type Grades } from "../grades";
 import { pointsOf } from "../marks";
 import { describe } from "../roster/match";
-import { possibleTotal, problemsOf } from "./tables";
+import { adjustmentNotes, possibleTotal, problemsOf } from "./tables";
 
 /** For a terminal: the totals, then everything that needs the instructor's attention. */
 export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): string[] {
@@ -17,6 +17,7 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
         return points === undefined ? "no mark" : `${points} of ${possibleTotal(grades)}, ${[...labels].join("; ")}`;
     };
     return [
+        ...grades.layouts.notes,
         ...section(
             "Students",
             sentences(student => [total(student)]),
@@ -26,6 +27,7 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
             damaged.map(({ path, why }) => `${path}: ${why}`),
         ),
         ...section("Other files, which were ignored", ignored),
+        ...section("Overrides and late work", sentences(adjustmentNotes)),
         ...section("To review", sentences(problemsOf)),
         ...section(
             "Possible copies",

@@ -1,9 +1,9 @@
 /** The grades for spreadsheets, for an LMS and for programs. */
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { sumPoints } from "../../../course/runner/scoring/score";
-import { fillGradebook, writeCsv, type FilledGradebook } from "../gradebook";
+import { exportMarks, writeCsv, type ExportOptions, type FilledGradebook } from "../gradebook";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
-import { pointsOf, possibleIn, reasonsOf } from "../marks";
+import { adjustmentsOf, pointsOf, possibleIn, reasonsOf } from "../marks";
 import type { Roster } from "../roster/roster";
 
 export const possibleTotal = ({ lessons }: Grades): number => sumPoints(lessons.map(possibleIn));
@@ -13,6 +13,13 @@ export const problemsOf = ({ unmatched, problems, marks }: GradedStudent): strin
     ...(unmatched === undefined ? [] : [`Not matched to the roster. ${unmatched}`]),
     ...problems,
     ...[...marks.values()].flatMap(reasonsOf),
+];
+
+export const adjustmentNotes = ({ marks }: GradedStudent): string[] => [...marks.values()].flatMap(adjustmentsOf);
+
+/** All that there is to say about a student, apart from flags. */
+export const notesOf = (student: GradedStudent): string[] => [
+    ...new Set([...problemsOf(student), ...adjustmentNotes(student), ...student.notes]),
 ];
 
 /** One row for each student. */
@@ -33,7 +40,7 @@ export function gradesCsv(grades: Grades): Bytes {
             ...marks.flatMap(mark => [mark?.points, mark?.label]),
             ...help,
             student.flags.join(" "),
-            [...problemsOf(student), ...student.notes].join(" "),
+            notesOf(student).join(" "),
             student.submissions.map(({ path }) => path).join("; "),
         ];
     };
@@ -43,33 +50,22 @@ export function gradesCsv(grades: Grades): Bytes {
     return writeCsv([header, ...students.map(row), ...absent]);
 }
 
-/** A column for each lesson that has points, or the total in the roster's column `column`. Throws as `fillGradebook` does. */
-export function gradebookOf(grades: Grades, roster: Roster, column: string | undefined): FilledGradebook {
-    const points = (of: (student: GradedStudent) => number | undefined) =>
-        new Map(
-            grades.students.flatMap(student => {
-                const value = of(student);
-                return student.onRoster && value !== undefined ? [[student.onRoster, value] as const] : [];
-            }),
-        );
-    if (column !== undefined)
-        return fillGradebook(roster, [
-            { title: column, mustExist: true, possible: possibleTotal(grades), points: points(totalOf) },
-        ]);
-    return fillGradebook(
-        roster,
-        grades.lessons
-            .filter(lesson => possibleIn(lesson) > 0)
-            .map(lesson => ({
-                title: lesson.title,
-                aliases: [lesson.id],
-                possible: possibleIn(lesson),
-                points: points(({ marks }) => (marks.has(lesson) ? pointsOf(marks.get(lesson)!).points : undefined)),
-            })),
-    );
+/** Throws as `exportMarks` does. */
+export function gradebookOf({ lessons, students }: Grades, roster: Roster, options: ExportOptions): FilledGradebook {
+    const marks = lessons.map(lesson => ({
+        id: lesson.id,
+        title: lesson.title,
+        possible: possibleIn(lesson),
+        points: new Map(
+            students.flatMap(({ onRoster, marks }) =>
+                onRoster && marks.has(lesson) ? [[onRoster, pointsOf(marks.get(lesson)!).points] as const] : [],
+            ),
+        ),
+    }));
+    return exportMarks(roster, marks, options);
 }
 
-export const gradesJson = (grades: Grades): unknown => ({
+export const gradesJson = (grades: Grades, gradebookNotes: readonly string[] = []): unknown => ({
     version: 1,
     lessons: grades.lessons.map(lesson => ({ id: lesson.id, title: lesson.title, possible: possibleIn(lesson) })),
     students: grades.students.map(student => ({
@@ -89,4 +85,6 @@ export const gradesJson = (grades: Grades): unknown => ({
     missing: grades.missing.map(({ name, ids }) => ({ name, ids })),
     damaged: grades.damaged,
     ignored: grades.ignored,
+    layouts: grades.layouts,
+    gradebookNotes,
 });

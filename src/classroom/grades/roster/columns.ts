@@ -1,4 +1,5 @@
 /** Which columns of a roster identify a student, by the headings that an LMS or a person gives them. */
+import { isEmail } from "./cells";
 import { foldWords } from "./names";
 
 export type Role = "name" | "first" | "last" | "email" | "id";
@@ -9,7 +10,7 @@ const HEADINGS: Record<Role, RegExp> = {
     first: /^(first|given|fore) ?names?$|^(first|vorname|prenom|nombre|nome|voornaam)$/,
     last: /^(last|family|sur) ?names?$|^(last|nachname|familienname|nom|nom de famille|apellidos?|apellido s|sobrenome|apelido|cognome|achternaam)$/,
     email: /^(student )?(e ?)?mail( ?(address|adresse|adres))?$|^(adresse (de courriel|e ?mail)|courriel|direccion de correo|correo( electronico)?|endereco de e ?mail|indirizzo e ?mail)$/,
-    id: /^((sis|student|user|login|integration|net|sis user|sis login) ?)?id$|^(id|student|matriculation|registration) (number|no|nr)$|^(identifier|user ?name|login|id nummer|matrikelnummer|matrikelnr|anmeldename|benutzername|numero d identification|nom d utilisateur|identifiant|numero de id|nombre de usuario|numero de identificacao|matricola|codice identificativo|studentnummer|gebruikersnaam)$/,
+    id: /^((sis|student|user|login|integration|net|org ?defined|sis user|sis login) ?)?id$|^(id|student|matriculation|registration) (number|no|nr)$|^(identifier|user ?name|login|id nummer|matrikelnummer|matrikelnr|anmeldename|benutzername|numero d identification|nom d utilisateur|identifiant|numero de id|nombre de usuario|numero de identificacao|matricola|codice identificativo|studentnummer|gebruikersnaam)$/,
 };
 
 const ROLES = Object.keys(HEADINGS) as Role[];
@@ -26,7 +27,9 @@ export function rolesByHeading(row: readonly string[]): (Role | undefined)[] {
         : roles;
 }
 
-export const isEmail = (text: string): boolean => text.length <= 254 && /^[^\s@]+@[^\s@]+$/.test(text);
+/** The heading of a column of groups that submit together. */
+export const GROUP =
+    /^(groups?|teams?|(group|team) name|gruppen?|groupes?|equipe|grupos?|equipo|grupp[oi]|groep(en)?)$/;
 
 /** For a list without a known header: by what most cells of each column look like. */
 export function rolesByContent(rows: readonly (readonly string[])[]): (Role | undefined)[] {

@@ -23,6 +23,15 @@ export const foldWords = (text: string): string[] =>
 /** Equal for "Jane Doe", "DOE, Jane" and "Doe Jane". */
 export const nameKey = (name: string): string => foldWords(name).sort().join(" ");
 
+/** Letters and digits only, which is all that every LMS keeps of a name in a file name. */
+export const lettersOf = (name: string): string => foldWords(name).join("");
+
+/** As `lettersOf`, beginning with each word in turn: "janedoe" and "doejane". */
+export function spellingsOf(name: string): string[] {
+    const parts = foldWords(name).slice(0, 12);
+    return parts.map((_, at) => [...parts.slice(at), ...parts.slice(0, at)].join(""));
+}
+
 /** Equal for ids that differ in case, or in the zeros that a spreadsheet drops or adds. */
 export const idKey = (id: string): string =>
     tidy(id)

@@ -3,8 +3,10 @@ import { CsvError, parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
+import { isEmail, isFilled } from "./cells";
 import { rolesByHeading } from "./columns";
 import { decode, encode, type Encoding } from "./encoding";
+import { isWorkbook, readWorkbook } from "./workbook";
 
 /** Bytes. */
 export const ROSTER_LIMIT = 10 << 20;
@@ -12,7 +14,7 @@ export const ROW_LIMIT = 20_000;
 const COLUMN_LIMIT = 2_000;
 
 /** The header is among this many first rows. */
-const HEADER_ROWS = 50;
+export const HEADER_ROWS = 50;
 
 const DELIMITERS = [",", ";", "\t", "|"];
 
@@ -24,15 +26,43 @@ export interface Sheet {
     preamble: string;
     newline: string;
     encoding: Encoding;
+    /** Its name in a workbook. Such a sheet is saved as CSV. */
+    name?: string;
 }
+
+/** UTF-8 with a BOM, which Excel needs to read accents. */
+export const PLAIN_CSV: Omit<Sheet, "rows"> = {
+    delimiter: ",",
+    preamble: "",
+    newline: "\r\n",
+    encoding: { name: "utf-8", bom: true },
+};
 
 /** Throws "roster.spreadsheet", "roster.too-large" or "roster.unreadable". */
 export function readSheet(bytes: Uint8Array): Sheet {
-    refuseSpreadsheet(bytes);
     if (bytes.byteLength > ROSTER_LIMIT) throw tooLarge(`${ROSTER_LIMIT >> 20} MiB`);
+    const sheet = isWorkbook(bytes) ? sheetOfWorkbook(bytes) : sheetOfText(bytes);
+    if (sheet.rows.length > ROW_LIMIT) throw tooLarge(`${ROW_LIMIT} rows`);
+    if (sheet.rows.some(row => row.length > COLUMN_LIMIT)) throw tooLarge(`${COLUMN_LIMIT} columns`);
+    return sheet;
+}
+
+/** The first that lists people: a cover sheet may come before it. */
+function sheetOfWorkbook(bytes: Uint8Array): Sheet {
+    const sheets = readWorkbook(bytes, ROW_LIMIT + 1).filter(({ rows }) => rows.some(row => row.some(isFilled)));
+    const sheet =
+        sheets.find(
+            ({ rows }) => (findHeader(rows)?.known ?? 0) > 1 || rows.filter(row => row.some(isEmail)).length > 1,
+        ) ??
+        sheets.find(({ rows }) => findHeader(rows)) ??
+        sheets[0];
+    return { ...PLAIN_CSV, rows: [], ...sheet };
+}
+
+function sheetOfText(bytes: Uint8Array): Sheet {
     const { text: whole, encoding } = decode(bytes);
     if (/[\0-\x08]/.test(whole) || /^\s*(%PDF-|\{\\rtf|<[!?a-z]|\{\s*"|\[\s*[{"])/i.test(whole))
-        throw unreadable("it is not a CSV file or a plain list", SAVE_AS_CSV);
+        throw unreadable("it is not a workbook, a CSV file or a plain list", SAVE_AS_CSV);
     const [preamble = "", declared] = /^"?sep=([^\r\n])"?[,;\t]*(?:\r\n|\r|\n)/i.exec(whole) ?? [];
     // DOS programs end a file with Ctrl-Z
     const text = whole.slice(preamble.length, whole.endsWith("\x1a") ? -1 : undefined);
@@ -44,8 +74,6 @@ export function readSheet(bytes: Uint8Array): Sheet {
             "Correct that row, or export the roster again.",
             rows,
         );
-    if (rows.length > ROW_LIMIT) throw tooLarge(`${ROW_LIMIT} rows`);
-    if (rows.some(row => row.length > COLUMN_LIMIT)) throw tooLarge(`${COLUMN_LIMIT} columns`);
     return { rows, delimiter, preamble, newline: /\r\n|\r|\n/.exec(text)?.[0] ?? "\n", encoding };
 }
 
@@ -62,8 +90,13 @@ export const asText = (cell: string): string => (/^\s*[=+\-@＝＋－＠]/.test(
 export function findHeader(rows: readonly (readonly string[])[]): { at: number; known: number } | undefined {
     let best: { at: number; known: number; filled: number } | undefined;
     for (const [at, row] of rows.slice(0, HEADER_ROWS).entries()) {
-        const known = rolesByHeading(row).filter(Boolean).length;
-        const filled = row.filter(cell => cell.trim() !== "").length;
+        const roles = rolesByHeading(row);
+        const known = roles.filter(Boolean).length;
+        const filled = row.filter(isFilled).length;
+        // "Student" may be somebody's role, and "Last" their name
+        const column = roles.findIndex(Boolean);
+        const isValue = (other: readonly string[]) => other[column] === row[column] && other[0] !== row[0];
+        if (row.some(isEmail) || (known === 1 && rows.filter(isValue).length >= rows.length / 3)) continue;
         // a title such as "Students" is followed by the real header; a header that is repeated is not
         const follows = best?.filled === 1 && at - best.at <= 3 && row.join() !== rows[best.at]!.join();
         if (known > (best?.known ?? 0) || (known === best?.known && follows)) best = { at, known, filled };
@@ -99,16 +132,6 @@ function detectDelimiter(text: string): string {
 }
 
 const SAVE_AS_CSV = 'Open it in your spreadsheet program and save it as "CSV UTF-8", or export CSV from your LMS.';
-
-function refuseSpreadsheet(bytes: Uint8Array): void {
-    const start = Buffer.from(bytes.subarray(0, 4)).toString("hex");
-    if (start !== "504b0304" && start !== "d0cf11e0") return;
-    throw new DrydockError(
-        "roster.spreadsheet",
-        "The roster is a workbook (.xlsx, .xls, .ods or .numbers) or a zip file, and Drydock reads only CSV and text.",
-        SAVE_AS_CSV,
-    );
-}
 
 const unreadable = (why: string, advice: string, cause?: unknown) =>
     new DrydockError("roster.unreadable", `The roster cannot be read: ${why}.`, advice, { cause });

@@ -6,8 +6,10 @@ import { basename, join, sep } from "node:path";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { HAND_IN_ENDING, HAND_IN_UNPACKED_LIMIT, readHandIn, type HandIn } from "../../hand-in/hand-in";
+import { ADJUSTMENTS_FILE, readAdjustments, type Adjustments } from "../adjustments";
 import { tidy } from "../roster/names";
-import { submittersAmong, type Submitter } from "./submitter";
+import type { Submitter } from "./lms-names";
+import { submittersAmong } from "./submitter";
 import { zipEntries, type Place, type ZipEntry, type ZipSource } from "./zip";
 
 /** A hand-in without its bulk, so that those of a whole class fit into memory. */
@@ -35,6 +37,8 @@ export interface Submissions {
     ignored: string[];
     /** Who submitted any of these files. */
     submitterOf: (path: string) => Submitter;
+    /** If the hand-ins are a board's export. */
+    adjustments?: Adjustments | undefined;
 }
 
 /** Who submitted a file is decided when all names are known. */
@@ -69,9 +73,25 @@ export async function readSubmissions(source: string, skip?: string): Promise<Su
     else if (/\.zip$/i.test(source)) await reader.zip({ place: source }, "", [], basename(source));
     else await reader.file(source, basename(source));
     const { read, damaged, ignored } = reader.found;
-    const submitterOf = submittersAmong([...[...read, ...damaged].map(({ path }) => path), ...ignored]);
-    return { read: read.map(one => ({ ...one, submitter: submitterOf(one.path) })), damaged, ignored, submitterOf };
+    const paths = [...[...read, ...damaged].map(({ path }) => path), ...ignored];
+    const submitterOf = submittersAmong(paths, reader.zips, basename(source));
+    const all = read.map(one => ({ ...one, submitter: submitterOf(one.path) }));
+    // A student can submit such a file too, but cannot know the digest of every classmate's hand-in.
+    const [adjustments] = [...reader.adjustments.values()]
+        .filter(({ handIns }) => all.every(({ digest, submitter }) => digest in handIns && !submitter.lms))
+        .sort((one, other) => other.at - one.at);
+    if (!adjustments) for (const path of reader.adjustments.keys()) damaged.push({ path, why: NOT_ONE_EXPORT });
+    return {
+        read: all,
+        damaged,
+        ignored: ignored.filter(path => !submitterOf(path).receipt),
+        submitterOf,
+        adjustments,
+    };
 }
+
+const NOT_ONE_EXPORT =
+    "Its overrides and lateness were not applied, because some hand-ins are not from this export of the board. Grade the board's zip by itself.";
 
 class Reader {
     readonly found: Pick<Submissions, "damaged" | "ignored"> & { read: Unassigned[] } = {
@@ -79,6 +99,10 @@ class Reader {
         damaged: [],
         ignored: [],
     };
+    /** The paths of those that were opened. */
+    readonly zips = new Set<string>();
+    /** By path. */
+    readonly adjustments = new Map<string, Adjustments>();
     #total = 0;
 
     constructor(private readonly skip: string | undefined) {}
@@ -108,6 +132,7 @@ class Reader {
 
     /** `around`: the budgets of the zips that it is in. */
     async zip(source: ZipSource, prefix: string, around: readonly Budget[], shown: string): Promise<void> {
+        this.zips.add(tidy(shown));
         await this.#naming(shown, async () => {
             if (around.length >= ZIP_DEPTH) throw new Error(`zips are nested more than ${ZIP_DEPTH} deep`);
             const limit = around.length === 0 ? OUTER_ZIP : INNER_ZIP;
@@ -137,6 +162,7 @@ class Reader {
             throw new Error(`it is larger than ${sizeLimit(path) >> 20} MiB`);
         if (size > sizeLimit(path) || DOCUMENT.test(path)) return void this.found.ignored.push(tidy(path));
         const bytes = await read();
+        if (basename(path) === ADJUSTMENTS_FILE) return void this.adjustments.set(tidy(path), readAdjustments(bytes));
         if (bytes.toString("latin1", 0, 2) === "PK" && bytes[2]! < 8)
             return this.zip({ bytes }, `${path}/`, around, path);
         try {

@@ -59,9 +59,9 @@ describe("finding hand-ins", () => {
         });
         const found = await read({ "all.zip": all }, "all.zip");
         expect(found.read.map(({ submitter }) => submitter)).toEqual([
-            { name: "Zoë Müller", lmsId: "41" },
-            { name: "Alex Kim", lmsId: "42" },
-            { lmsId: "12", upload: 900, late: true },
+            { lms: "moodle", name: "Zoë Müller", lmsId: "41" },
+            { lms: "moodle", name: "Alex Kim", lmsId: "42" },
+            { lms: "canvas", letters: "kimalex", lmsId: "12", upload: 900, late: true },
         ]);
         expect(found.damaged.map(({ path }) => path)).toEqual([
             "cut.drydock-hand-in",
@@ -78,7 +78,9 @@ describe("finding hand-ins", () => {
         writeFileSync(at("/Zoë Müller_41_assignsubmission_file/zoë.drydock-hand-in"), file);
         const found = await readSubmissions(root);
         expect(found.damaged).toEqual([]);
-        expect(found.read.map(({ submitter }) => submitter)).toEqual([{ name: "Zoë Müller", lmsId: "41" }]);
+        expect(found.read.map(({ submitter }) => submitter)).toEqual([
+            { lms: "moodle", name: "Zoë Müller", lmsId: "41" },
+        ]);
     });
 
     test.each([
@@ -264,4 +266,32 @@ test("the command writes a table, a report, the gradebook and the work, with nam
     await expect(
         command.run([at("in"), "--roster", at("in/out/gradebook.csv"), "--output", at("in/out")]),
     ).rejects.toThrow(/overwrite/);
+});
+
+test("the command scales to --out-of, drops Canvas's late uploads on request, and names the layouts", async () => {
+    const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
+    onTestFinished(() => log.mockRestore());
+    const folder = temporary({
+        "in/müllerzoë_11_70_a": file,
+        "in/kimalex_LATE_12_71_a": await fileOf(alex),
+        "roster.csv": "Name,Lab\nZoë Müller,\nAlex Kim,\n",
+    });
+    const run = (...flags: string[]) =>
+        command.run([
+            join(folder, "in"),
+            "--course",
+            course,
+            "--roster",
+            join(folder, "roster.csv"),
+            "--output",
+            folder,
+            ...flags,
+        ]);
+    await run("--column", "Lab", "--out-of", "12,5", "--late", "drop-late");
+    expect(readFileSync(join(folder, "gradebook.csv"), "utf8")).toBe("Name,Lab\nZoë Müller,5\nAlex Kim,0\n");
+    expect(log.mock.calls.join()).toMatch(
+        /from Canvas.*no LMS layout was recognised.*Alex Kim: .*received late, no points/s,
+    );
+    for (const flag of ["--out-of=0", "--out-of=-5", "--out-of=1,000", "--out-of=", "--late=never"])
+        await expect(run(flag)).rejects.toMatchObject({ code: "cli.usage" });
 });

@@ -165,7 +165,7 @@ describe("filling in a gradebook", () => {
             text: text.replace(";-;", ";7,5;"),
             encoding,
             notes: [
-                'Wrote points out of 10 into "Assignment: Lab 1 (Real)". The roster gives no maximum to scale them to.',
+                'Wrote points out of 10 into "Assignment: Lab 1 (Real)", unscaled: no maximum was found in the roster. If the column has another, give it (--out-of).',
             ],
         });
     });
