@@ -43,6 +43,17 @@ const route = <A extends Access, In extends v.GenericSchema, Out extends v.Gener
 
 const personalCode = v.object({ personalCode: v.string() });
 
+const latePolicy = v.picklist(["count", "drop-late", "drop-received-late"]);
+
+const gradebookRequest = v.object({
+    format: v.optional(v.picklist(["csv", "roster"]), "csv"),
+    lessons: v.optional(v.pipe(v.array(lessonId), v.maxLength(LIMITS.lessons))),
+    late: v.optional(latePolicy, "count"),
+    /** For "roster": as `--column` and `--out-of` of `drydock grades`. */
+    column: v.optional(v.string()),
+    outOf: v.optional(v.pipe(v.number(), v.minValue(0.01), v.maxValue(1e6))),
+});
+
 export const routes = {
     /** Verifies the join code, and lists the roster entries that nobody has claimed. */
     roster: route("anyone", v.object({ joinCode: code }), v.object({ entries: v.array(rosterChoiceSchema) })),
@@ -216,21 +227,37 @@ export const routes = {
      * roster, filled in. `lessons` defaults to the assigned ones, or without any to those that someone has begun.
      * `late` says which passes earn nothing: none, the "late" ones, or the "reported-on-time" ones too.
      */
-    "board/gradebook": route(
+    "board/gradebook": route("instructor", gradebookRequest, "stream"),
+
+    /** The same file in base64, with all of its notes. A download's header has room for only the first few. */
+    "board/gradebook-file": route(
         "instructor",
-        v.object({
-            format: v.optional(v.picklist(["csv", "roster"]), "csv"),
-            lessons: v.optional(v.pipe(v.array(lessonId), v.maxLength(LIMITS.lessons))),
-            late: v.optional(v.picklist(["count", "drop-late", "drop-received-late"]), "count"),
-        }),
-        "stream",
+        gradebookRequest,
+        v.object({ name: v.string(), content: v.string(), notes: v.array(v.string()) }),
     ),
 
-    /** A download: a zip of hand-in files for `drydock grades --verify`, of one student or of all. */
+    /** The roster's columns that can take points. */
+    "board/roster-columns": route(
+        "instructor",
+        nothing,
+        v.object({
+            /** How the roster was understood; sentences. */
+            layout: v.array(v.string()),
+            columns: v.array(v.object({ heading: v.string(), outOf: v.nullable(v.number()) })),
+            /** The heading of the one column that the LMS imports; null if columns can be added. */
+            only: v.nullable(v.string()),
+        }),
+    ),
+
+    /**
+     * A download: a zip of hand-in files for `drydock grades --verify`, of one student or of all. One more file in it
+     * holds the overrides, the late passes and `late`, if there are any.
+     */
     "board/hand-ins": route(
         "instructor",
         v.object({
             student: v.optional(studentId),
+            late: v.optional(latePolicy),
             lessons: v.optional(v.pipe(v.array(lessonId), v.maxLength(LIMITS.lessons))),
         }),
         "stream",

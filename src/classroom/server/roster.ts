@@ -2,12 +2,14 @@
 import { DrydockError } from "../../shared/errors";
 import { LIMITS } from "../api/limits";
 import type { RosterChoice } from "../api/model";
+import { valueOf } from "../grades/roster/cells";
+import { indexBy } from "../grades/roster/index-by";
 import { matcher } from "../grades/roster/match";
 import { idKey, nameKey } from "../grades/roster/names";
 import { readRoster, type Roster, type RosterStudent } from "../grades/roster/roster";
 import type { ClassDatabase } from "./data/database";
 import { rosterFile, rosterSalt, setRosterFile, type RosterFile } from "./data/settings";
-import { allStudents, setEntries } from "./data/students";
+import { allStudents, claimedEntries, setEntries } from "./data/students";
 import { hashOf } from "./secrets";
 
 /** Classmates see it, so it is the shortest end of the id that is not a namesake's too. */
@@ -26,10 +28,14 @@ export class ClassRoster {
     readonly students = new Map<string, RosterStudent>();
     readonly choices: RosterChoice[];
 
-    /** `salt` keeps classmates from finding a student's id by hashing guesses. Throws as `readRoster` does. */
+    /**
+     * `salt` keeps classmates from finding a student's id by hashing guesses. `claimed`: the entries that students hold in
+     * this file. Throws as `readRoster` does.
+     */
     constructor(
         readonly file: RosterFile,
         salt: string,
+        claimed: ReadonlySet<string> = new Set(),
     ) {
         this.list = readRoster(file.content);
         if (this.list.students.length > LIMITS.students)
@@ -38,15 +44,27 @@ export class ClassRoster {
                 `The roster lists ${this.list.students.length} students; a class has at most ${LIMITS.students}.`,
                 "Split it, and run each part as a class with its own --data.",
             );
+        const keyOf = (identity: string, repeat = 0) => hashOf(`${salt}\0${identity}\0${repeat}`).slice(0, 16);
         const byName = new Map<string, RosterStudent[]>();
         for (const student of this.list.students) {
             const name = nameKey(student.name);
             byName.set(name, [...(byName.get(name) ?? []), student]);
             const identity = student.ids[0] === undefined ? name : idKey(student.ids[0]);
-            const keyOf = (repeat: number) => hashOf(`${salt}\0${identity}\0${repeat}`).slice(0, 16);
             let repeat = 0;
-            while (this.students.has(keyOf(repeat))) repeat++;
-            this.students.set(keyOf(repeat), student);
+            while (this.students.has(keyOf(identity, repeat))) repeat++;
+            this.students.set(keyOf(identity, repeat), student);
+        }
+        // An earlier release may have taken another cell of the row for the student's id.
+        const lost = [...claimed].filter(entry => !this.students.has(entry));
+        const unclaimed = lost.length === 0 ? [] : [...this.students].filter(([entry]) => !claimed.has(entry));
+        const earlier = indexBy(unclaimed, ([, { name, rows }]) =>
+            [nameKey(name), ...this.list.sheet.rows[rows[0]!]!.map(cell => idKey(valueOf(cell)))].map(identity =>
+                keyOf(identity),
+            ),
+        );
+        for (const entry of lost) {
+            const [found, ...others] = earlier.get(entry) ?? [];
+            if (found && others.length === 0 && this.students.delete(found[0])) this.students.set(entry, found[1]);
         }
         this.choices = [...this.students].map(([entry, student]) => {
             const namesakes = byName.get(nameKey(student.name))!;
@@ -67,14 +85,24 @@ export function replaceRoster(db: ClassDatabase, file: RosterFile | null): strin
     const students = allStudents(db);
     const entries = new Map<number, string>();
     if (roster) {
-        for (const { id, entry } of students) if (entry !== null && roster.students.has(entry)) entries.set(id, entry);
         const match = matcher(roster.list);
+        const listedAs = (entry: string | null) => before?.students.get(entry ?? "");
+        for (const { id, name, entry } of students) {
+            const same = roster.students.get(entry ?? "");
+            // ids that only number the rows pass to somebody else when a row is added
+            const named = match({ name: listedAs(entry)?.name ?? name }).student ?? same;
+            if (same && (named === same || !/^\d{1,3}$/.test(same.ids[0] ?? ""))) entries.set(id, entry!);
+        }
         const entryOf = new Map([...roster.students].map(([entry, student]) => [student, entry]));
         const wanted = students
             .filter(({ id }) => !entries.has(id))
             .map(({ id, name, entry }) => {
-                const { student } = match({ name, id: before?.students.get(entry ?? "")?.ids[0] });
-                return { id, entry: student && entryOf.get(student) };
+                const isRenumbered = roster.students.has(entry ?? "");
+                const { student } = match({ name, id: isRenumbered ? undefined : listedAs(entry)?.ids[0] });
+                const found = student && entryOf.get(student);
+                // a student who has left the course must not become their namesake
+                const isNamesake = entry !== null && listedAs(found ?? null)?.name === student?.name;
+                return { id, entry: isNamesake ? undefined : found };
             });
         const taken = new Set(entries.values());
         for (const { id, entry } of wanted)
@@ -87,5 +115,5 @@ export function replaceRoster(db: ClassDatabase, file: RosterFile | null): strin
 
 export function storedRoster(db: ClassDatabase): ClassRoster | undefined {
     const file = rosterFile(db);
-    return file && new ClassRoster(file, rosterSalt(db));
+    return file && new ClassRoster(file, rosterSalt(db), claimedEntries(db));
 }

@@ -8,6 +8,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { encodeText, type Bytes } from "../../../src/shared/bytes/bytes";
 import { boardLink, joinLink } from "../../../src/classroom/api/codes";
+import { ADJUSTMENTS_FILE, readAdjustments } from "../../../src/classroom/grades/adjustments";
 import { readHandIn } from "../../../src/classroom/hand-in/hand-in";
 import { currentImage } from "../../../src/image/store/current-image";
 import { CLASSROOM, openBrowser, type Browser } from "../../browser/chromium";
@@ -224,7 +225,9 @@ test("a class, from the assignment to the gradebook", async () => {
             ["ben@example.org", "2.5"],
         ]);
         await shows(dialog(board), "Cem Absent has not joined.");
-        const files = Object.values(unzipSync(await download(board, "Hand-ins (zip)")));
+        const { [ADJUSTMENTS_FILE]: adjustments, ...handIns } = unzipSync(await download(board, "Hand-ins (zip)"));
+        expect(Object.keys(readAdjustments(adjustments!).handIns)).toHaveLength(2);
+        const files = Object.values(handIns);
         const work = (await Promise.all(files.map(bytes => readHandIn(bytes as Bytes)))).map(
             ({ student, lessons: [lesson] }) => [
                 student.name,

@@ -19,7 +19,7 @@ import {
     studentById,
     type Student,
 } from "../data/students";
-import { sendGradebook } from "../exports/gradebook";
+import { gradebookFile, rosterColumns, sendGradebook } from "../exports/gradebook";
 import { sendHandIns } from "../exports/hand-ins";
 import type { Handlers } from "../handlers";
 import { notFound, refusal } from "../refusal";
@@ -157,9 +157,20 @@ export const boardHandlers: Handlers<"instructor"> = {
         await sendGradebook(room, response, { ...options, lessons: lessons?.map(id => lessonOf(room, id)) });
     },
 
-    async "board/hand-ins"({ student, lessons }, { room, response }) {
+    async "board/gradebook-file"({ lessons, ...options }, { room }) {
+        await room.refreshLessons();
+        const { bytes, ...file } = await gradebookFile(room, {
+            ...options,
+            lessons: lessons?.map(id => lessonOf(room, id)),
+        });
+        return { ...file, content: Buffer.from(bytes).toString("base64") };
+    },
+
+    "board/roster-columns": (_, { room }) => rosterColumns(room),
+
+    async "board/hand-ins"({ student, lessons, late }, { room, response }) {
         await room.refreshLessons();
         if (student !== undefined) requireStudent(room, student);
-        await sendHandIns(room, response, { student, lessons: lessons?.map(id => lessonOf(room, id)) });
+        await sendHandIns(room, response, { student, late, lessons: lessons?.map(id => lessonOf(room, id)) });
     },
 };

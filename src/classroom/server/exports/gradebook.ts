@@ -3,10 +3,14 @@ import type { ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { DrydockError } from "../../../shared/errors";
 import { versionsOf } from "../../../course/runner/progress/merge-progress";
-import type { Lateness, Result } from "../../api/model";
-import { NOTES_HEADER, type ParsedRequest } from "../../api/routes";
+import type { Result } from "../../api/model";
+import { NOTES_HEADER, type ParsedRequest, type ResponseOf } from "../../api/routes";
 import { sumPoints } from "../../../course/runner/scoring/score";
-import { fillGradebook, writeCsv } from "../../grades/gradebook";
+import { adjusted } from "../../grades/adjustments";
+import { headingOf, mayTakePoints, onlyColumn, statedMaximum } from "../../grades/grade-columns";
+import { exportMarks, writeCsv } from "../../grades/gradebook";
+import { describe } from "../../grades/roster/match";
+import { describeRoster, type RosterStudent } from "../../grades/roster/roster";
 import { begunLessons, resultOf } from "../board/results";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
@@ -16,6 +20,7 @@ import { allStudents, type Student } from "../data/students";
 import { beginDownload } from "../http/respond";
 import { refusal } from "../refusal";
 import type { ClassRoster } from "../roster";
+import { adjustmentOf } from "./adjustments";
 
 type Options = Omit<ParsedRequest<"board/gradebook">, "lessons"> & { lessons: CatalogLesson[] | undefined };
 
@@ -26,24 +31,13 @@ interface Row {
     points: number[];
 }
 
-const DROPPED: Record<Options["late"], readonly Lateness[]> = {
-    count: [],
-    "drop-late": ["late"],
-    "drop-received-late": ["late", "reported-on-time"],
-};
-
-/** Characters of notes, which travel in a header. */
-const NOTES_LIMIT = 6_000;
+/** Characters of notes in a header. By default, nginx refuses a response whose headers exceed 4 KiB. */
+const NOTES_LIMIT = 2_500;
 
 const possibleIn = (lesson: CatalogLesson): number => sumPoints(lesson.steps.map(step => step.points));
 
-/** An override stands however late the pass was: that is how an instructor grants an extension. */
 const pointsOf = (result: Result, late: Options["late"]): number =>
-    sumPoints(
-        Object.values(result.steps)
-            .filter(({ pass, override }) => override || !pass || !DROPPED[late].includes(pass.lateness))
-            .map(step => step.earned),
-    );
+    sumPoints(Object.values(result.steps).map(step => adjusted(step.earned, adjustmentOf(step), late)));
 
 function defaultLessons({ db, catalog }: Classroom, students: readonly Student[]): CatalogLesson[] {
     const assigned = assignments(db).flatMap(({ lesson }) => catalog.lesson(lesson) ?? []);
@@ -97,24 +91,29 @@ function filledRoster(
     lessons: readonly CatalogLesson[],
     rows: readonly Row[],
     roster: ClassRoster,
+    { column, outOf }: Options,
 ): { bytes: Uint8Array; notes: string[] } {
     const entryOf = ({ student }: Row) => roster.students.get(student.entry ?? "");
     const listed = rows.filter(entryOf);
-    const columns = lessons.map((lesson, index) => ({
+    const marks = lessons.map((lesson, index) => ({
         title: lesson.title,
-        aliases: [lesson.id],
+        id: lesson.id,
         possible: possibleIn(lesson),
         points: new Map(listed.map(row => [entryOf(row)!, row.points[index]!])),
     }));
     const claimed = new Set(listed.map(entryOf));
+    const nameOf = (student: RosterStudent) =>
+        roster.list.students.some(one => one !== student && one.name === student.name)
+            ? describe(student)
+            : student.name;
     const unmatched = [
         ...rows
             .filter(row => !entryOf(row))
             .map(({ student }) => `${student.name} is not on the roster, and is left out.`),
-        ...roster.list.students.filter(one => !claimed.has(one)).map(({ name }) => `${name} has not joined.`),
+        ...roster.list.students.filter(one => !claimed.has(one)).map(one => `${nameOf(one)} has not joined.`),
     ];
     try {
-        const { bytes, notes } = fillGradebook(roster.list, columns);
+        const { bytes, notes } = exportMarks(roster.list, marks, { column, outOf, isStale: true });
         return { bytes, notes: [...unmatched, ...notes] };
     } catch (thrown) {
         throw thrown instanceof DrydockError ? refusal("class.bad-request", thrown.message, thrown.advice) : thrown;
@@ -129,14 +128,28 @@ function encodeNotes(notes: readonly string[]): string {
     return encode(left > 0 ? [...fitting, `And ${left} more.`] : fitting);
 }
 
-export async function sendGradebook(room: Classroom, response: ServerResponse, options: Options): Promise<void> {
-    const { db, roster } = room;
-    if (options.format === "roster" && !roster)
-        throw refusal(
-            "class.bad-request",
-            "This class has no roster to fill in.",
-            "Start the class with --roster FILE.",
-        );
+function rosterOf({ roster }: Classroom): ClassRoster {
+    if (roster) return roster;
+    throw refusal("class.bad-request", "This class has no roster to fill in.", "Start the class with --roster FILE.");
+}
+
+export function rosterColumns(room: Classroom): ResponseOf<"board/roster-columns"> {
+    const { list } = rosterOf(room);
+    return {
+        layout: describeRoster(list),
+        columns: list.columns
+            .filter(mayTakePoints)
+            .map(column => ({ heading: headingOf(list, column), outOf: statedMaximum(column) || null })),
+        only: onlyColumn(list) ?? null,
+    };
+}
+
+export async function gradebookFile(
+    room: Classroom,
+    options: Options,
+): Promise<{ name: string; bytes: Uint8Array; notes: string[] }> {
+    const { db } = room;
+    const roster = options.format === "roster" ? rosterOf(room) : undefined;
     const students = allStudents(db).sort((one, other) => one.name.localeCompare(other.name));
     const lessons = options.lessons ?? defaultLessons(room, students);
     const rows: Row[] = [];
@@ -147,10 +160,18 @@ export async function sendGradebook(room: Classroom, response: ServerResponse, o
         notes.push(...lessons.flatMap(lesson => versionNotes(room, student, lesson)));
         await nextTurn();
     }
-    const filled = options.format === "roster" && roster ? filledRoster(lessons, rows, roster) : undefined;
-    response.setHeader(NOTES_HEADER, encodeNotes([...notes, ...(filled?.notes ?? [])]));
-    const name = filled && roster ? roster.file.name.replace(/(\.\w+)?$/, "-filled$1") : "gradebook.csv";
-    const content = filled?.bytes ?? ownCsv(lessons, rows, roster);
+    if (!roster) return { name: "gradebook.csv", bytes: ownCsv(lessons, rows, room.roster), notes };
+    const filled = filledRoster(lessons, rows, roster, options);
+    const name = roster.file.name.replace(
+        /(\.\w+)?$/,
+        roster.list.sheet.name === undefined ? "-filled$1" : "-filled.csv",
+    );
+    return { name, bytes: filled.bytes, notes: [...notes, ...filled.notes] };
+}
+
+export async function sendGradebook(room: Classroom, response: ServerResponse, options: Options): Promise<void> {
+    const { name, bytes, notes } = await gradebookFile(room, options);
+    response.setHeader(NOTES_HEADER, encodeNotes(notes));
     beginDownload(response, name, "text/csv");
-    response.end(content);
+    response.end(bytes);
 }

@@ -1,11 +1,13 @@
 /** Students' work as a zip of hand-in files that `drydock grades` reads. */
+import { createHash } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import { Zip, ZipPassThrough } from "fflate";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { noProgress } from "../../../course/runner/progress/progress";
-import { HAND_IN_ENDING, writeHandIn, type HandedLesson, type HandIn } from "../../hand-in/hand-in";
-import { begunLessons } from "../board/results";
+import { ADJUSTMENTS_FILE, writeAdjustments, type Adjustments, type LatePolicy } from "../../grades/adjustments";
+import { HAND_IN_ENDING, NAME_LIMIT, writeHandIn, type HandedLesson, type HandIn } from "../../hand-in/hand-in";
+import { begunLessons, resultOf } from "../board/results";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import type { ClassDatabase } from "../data/database";
@@ -15,10 +17,12 @@ import { loadRecordings } from "../data/recordings";
 import { allStudents } from "../data/students";
 import { loadTranscript } from "../data/transcripts";
 import { beginDownload, writePieces } from "../http/respond";
+import { adjustmentOf } from "./adjustments";
 
 interface Selection {
     student: number | undefined;
     lessons: CatalogLesson[] | undefined;
+    late?: LatePolicy | undefined;
 }
 
 /** Safe as one part of a path on every system. */
@@ -66,22 +70,36 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
         if (error) throw error;
         ready.push(chunk);
     });
-    for (const { id, name, entry, seed } of allStudents(db)) {
+    const add = (name: string, bytes: Uint8Array) => {
+        const file = new ZipPassThrough(name);
+        zip.add(Object.assign(file, UNIX_FILE));
+        file.push(bytes, true);
+    };
+    const handIns: Adjustments["handIns"] = {};
+    for (const { id, name, entry, seed, joinedAt } of allStudents(db)) {
         if (selection.student !== undefined && selection.student !== id) continue;
-        const student = { name, id: roster?.students.get(entry ?? "")?.ids[0] ?? "" };
+        const listed = roster?.students.get(entry ?? "");
+        // as on the roster, so that `grades` finds a student who was renamed on the board
+        const student = { name: listed?.name.slice(0, NAME_LIMIT) ?? name, id: listed?.ids[0] ?? "" };
         for (const lesson of begunLessons(db, catalog, id)) {
             if (selection.lessons && !selection.lessons.some(one => one.id === lesson.id)) continue;
+            const steps = Object.entries(resultOf(db, id, lesson).steps);
+            // Not the time of the export: unchanged work keeps its digest, so `--verify` does not replay it again.
+            const at = Math.max(joinedAt, ...steps.map(([, step]) => step.pass?.receivedAt ?? 0));
             // One lesson in each file, so that none is too large and only one workspace is in memory.
-            const files = await filesOf({ student, seed, at: room.now() }, handedLesson(db, id, lesson));
-            for (const [ending, bytes] of files) {
-                // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
-                const file = new ZipPassThrough(`${fileName(name)}-${id}-${fileName(lesson.id)}${ending}`);
-                zip.add(Object.assign(file, UNIX_FILE));
-                file.push(bytes, true);
-            }
+            const files = await filesOf({ student, seed, at }, handedLesson(db, id, lesson));
+            // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
+            for (const [ending, bytes] of files) add(`${fileName(name)}-${id}-${fileName(lesson.id)}${ending}`, bytes);
+            const digest = createHash("sha256").update(files[0]![1]).digest("hex");
+            handIns[digest] = Object.fromEntries(steps.map(([step, result]) => [step, adjustmentOf(result)]));
             yield* ready.splice(0);
         }
     }
+    const isAdjusted = Object.values(handIns).some(steps =>
+        Object.values(steps).some(step => step.lateness ?? step.override),
+    );
+    if (isAdjusted || selection.late)
+        add(ADJUSTMENTS_FILE, writeAdjustments({ at: room.now(), late: selection.late ?? "count", handIns }));
     zip.end();
     yield* ready;
 }

@@ -2,6 +2,7 @@
     import { untrack } from "svelte";
     import type { Board } from "../../../../classroom/api/feed";
     import type { ParsedRequest } from "../../../../classroom/api/routes";
+    import { fromBase64 } from "../../../../shared/bytes/bytes";
     import { plural } from "../../common/format";
     import { saveBlob } from "../../common/save-file";
     import Modal from "../../forms/Modal.svelte";
@@ -9,6 +10,7 @@
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
     import { activeLessons } from "../model/grid";
+    import RosterColumn from "./RosterColumn.svelte";
 
     let { board, onclose }: { board: Board; onclose: () => void } = $props();
     const view = getBoardView();
@@ -21,15 +23,28 @@
         }),
     );
     let late = $state<ParsedRequest<"board/gradebook">["late"]>("count");
+    let column = $state("");
+    let outOf = $state<number | null>(null);
     let saved = $state.raw<{ name: string; notes: string[] }>();
     const lessons = $derived(active.map(({ id }) => id).filter(id => chosen.includes(id)));
+
+    async function gradebook(format: "csv" | "roster"): Promise<{ name: string; content: Blob; notes: string[] }> {
+        const target = format === "roster" && { column: column || undefined, outOf: outOf ?? undefined };
+        const file = await view.client.call("board/gradebook-file", { format, lessons, late, ...target });
+        return { ...file, content: new Blob([fromBase64(file.content)], { type: "text/csv" }) };
+    }
+
+    function fillRoster(event: SubmitEvent): void {
+        event.preventDefault();
+        void download("roster");
+    }
 
     const download = (format: "csv" | "roster" | "hand-ins") =>
         submission.run(async () => {
             saved = undefined;
             const { name, content, notes } = await (format === "hand-ins"
-                ? view.client.download("board/hand-ins", { lessons })
-                : view.client.download("board/gradebook", { format, lessons, late }));
+                ? view.client.download("board/hand-ins", { lessons, late })
+                : gradebook(format));
             saveBlob(name, content);
             saved = { name, notes };
         });
@@ -38,7 +53,7 @@
 <Modal title="Export" {onclose}>
     {#if active.length === 0}<p>There is nothing to export until a lesson is assigned or begun.</p>
     {:else}
-        <div class="form">
+        <form class="form" onsubmit={fillRoster}>
             <fieldset>
                 <legend>Lessons</legend>
                 {#each active as { id, title } (id)}
@@ -53,17 +68,23 @@
                     <option value="drop-received-late">No points, by the server's clock alone</option>
                 </select>
             </label>
+            {#if board.settings.roster.length > 0}<RosterColumn bind:column bind:outOf />{/if}
             <div class="form-row">
-                <button class="button primary" disabled={lessons.length === 0} onclick={() => download("csv")}
-                    >Gradebook (CSV)</button
+                <button
+                    type="button"
+                    class="button"
+                    class:primary={board.settings.roster.length === 0}
+                    disabled={lessons.length === 0}
+                    onclick={() => download("csv")}>Gradebook (CSV)</button
                 >
                 {#if board.settings.roster.length > 0}
-                    <button class="button" disabled={lessons.length === 0} onclick={() => download("roster")}
-                        >Roster, filled in</button
-                    >
+                    <button class="button primary" disabled={lessons.length === 0}>Roster, filled in</button>
                 {/if}
-                <button class="button" disabled={lessons.length === 0} onclick={() => download("hand-ins")}
-                    >Hand-ins (zip)</button
+                <button
+                    class="button"
+                    disabled={lessons.length === 0}
+                    type="button"
+                    onclick={() => download("hand-ins")}>Hand-ins (zip)</button
                 >
             </div>
             <Problem text={submission.problem} />
@@ -82,12 +103,12 @@
             </div>
             <p class="form-note">
                 Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges in
-                hand-ins.
+                the hand-ins, and keeps your overrides and your choice for late steps.
                 {#if board.settings.roster.length === 0}
                     To get your LMS's gradebook export back filled in, start the class with <code>--roster</code>.
                 {/if}
             </p>
-        </div>
+        </form>
     {/if}
 </Modal>
 
