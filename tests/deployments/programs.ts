@@ -31,10 +31,13 @@ export function run([program, ...argv]: string[], place: Place, status = 0): Pro
 
 export interface Serving {
     url: string;
+    /** Its line of JSON. */
+    printed: Record<string, string>;
+    pid: number;
     /** Its standard error so far. */
     said(): string;
     /** Resolves to its exit status. */
-    stop(): Promise<number | null>;
+    stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
 /** A server that prints its address as JSON. */
@@ -43,11 +46,12 @@ export async function serving([program, ...argv]: string[], place: Place): Promi
     let said = "";
     child.stderr.on("data", (text: Buffer) => (said += text.toString()));
     const closed = once(child, "close") as Promise<[number | null]>;
-    const stop = async (): Promise<number | null> => {
-        child.kill();
+    const stop = async (signal?: NodeJS.Signals): Promise<number | null> => {
+        child.kill(signal);
         return (await closed)[0];
     };
     const [line] = (await Promise.race([once(createInterface({ input: child.stdout }), "line"), closed])) as [unknown];
     if (typeof line !== "string") throw new Error(`${program} printed no address:\n${said}`);
-    return { url: (JSON.parse(line) as { url: string }).url, said: () => said, stop };
+    const printed = JSON.parse(line) as Serving["printed"];
+    return { url: printed.url!, printed, pid: child.pid!, said: () => said, stop };
 }
