@@ -20,7 +20,8 @@ sed -i 's|/usr/libexec/drydock/runtime|/usr/libexec/drydock/sandbox/runtime|' ro
 # the default only under cgroup v2
 sed -i '1a\    "default-cgroupns-mode": "private",' root/etc/docker/daemon.json
 echo "$fingerprint" >root/etc/drydock/sandbox
-rm -f root/var/lib/docker/volumes/backingFsBlockDev # a device of the computer that built the disk
+# The root is mounted without nodev. Device 0:0 is a layer's whiteout.
+find root -type b,c -exec stat -c '%t:%T %n' {} + | sed '/^0:0 /d; s/^[^ ]* //' | xargs -rd '\n' rm
 # Each sandbox copies /var/lib at its start, and most of its files are dpkg's.
 mkdir -p root/usr/lib/drydock/var-lib
 mv root/var/lib/dpkg root/usr/lib/drydock

@@ -40,8 +40,9 @@ func mountRoot(disk loop, firstID int) {
 	defer image.Close()
 	mount(image.Name(), imageFolder, "ext4", unix.MS_RDONLY|unix.MS_NODEV, "")
 	format(disk)
-	// no barriers: the disk does not outlast a crash anyway
-	mount(disk.Name(), diskFolder, "ext4", unix.MS_NODEV|unix.MS_NOATIME, "noinit_itable,nobarrier,discard")
+	// No flags, here and for the overlay: the guest could not drop them, which a runtime's read-only bind mount does. The image
+	// has no devices. No barriers: the disk does not outlast a crash anyway.
+	mount(disk.Name(), diskFolder, "ext4", 0, "noinit_itable,nobarrier,discard")
 	if firstID != 0 {
 		mapOwners(imageFolder, firstID)
 	}
@@ -51,7 +52,7 @@ func mountRoot(disk loop, firstID int) {
 		must("hand over "+path, os.Chown(path, firstID, firstID))
 	}
 	layers := fmt.Sprintf("lowerdir=%s,upperdir=%s/upper,workdir=%[2]s/work,redirect_dir=on", imageFolder, diskFolder)
-	mount("overlay", rootFolder, "overlay", unix.MS_NODEV, layers)
+	mount("overlay", rootFolder, "overlay", 0, layers)
 	// engines keep overlays here, whose writes cannot go to another overlay
 	mount(diskFolder+"/lib", rootFolder+"/var/lib", "", unix.MS_BIND, "")
 	mount(imageFolder+"/var/lib", rootFolder+"/usr/lib/drydock/var-lib", "", unix.MS_BIND, "")
