@@ -26,6 +26,9 @@ find root -type b,c -exec stat -c '%t:%T %n' {} + | sed '/^0:0 /d; s/^[^ ]* //' 
 mkdir -p root/usr/lib/drydock/var-lib
 mv root/var/lib/dpkg root/usr/lib/drydock
 ln -s /usr/lib/drydock/dpkg root/var/lib/dpkg
+# A change of lesson moves the workspace's files there by renaming them, and /var/lib is another mount.
+mkdir -p root/var/lib/drydock root/var/local/drydock-lessons
+ln -sT /var/local/drydock-lessons root/var/lib/drydock/lessons
 
 kilobytes=$(du -sk --apparent-size root | cut -f1) files=$(find root | wc -l)
 mke2fs -q -t ext4 -b 4096 -m 0 -N $((files + 1000)) -O ^has_journal,^resize_inode -d root "$output" $((kilobytes + files * 5 + 16384))k
