@@ -63,7 +63,7 @@ login:
       run: ["docker login -u harbourfair -p tin-whistle", "sudo docker image push -a docker.io/harbourfair/greeting"]
   hints:
     - "First say who you are, then repeat the push."
-    - "`docker login` takes the account's name with `-u`. If it says that the password is incorrect, the account exists already in this browser, with the password of its first login."
+    - "`docker login` takes the account's name with `-u`. If it says that the password is incorrect, the account exists already, with the password of its first login."
     - |
       ```bash run
       echo tin-whistle | docker login -u harbourfair --password-stdin

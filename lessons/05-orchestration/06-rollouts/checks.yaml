@@ -141,7 +141,7 @@ pending:
       prints: ["FailedScheduling ... Insufficient memory"]
       within: 60
   hints:
-    - "The event FailedScheduling names what is lacking. The node has about 1 GB of memory."
+    - "The event FailedScheduling names what is lacking. The node has about 1 GB of memory for Pods."
     - "Look at the units in posters.yaml: `Gi` is gibibytes, and `Mi` is mebibytes."
     - |
       The request is more than the node has. Change `32Gi` to `32Mi` and `64Gi` to `64Mi` in posters.yaml, and save. Then:

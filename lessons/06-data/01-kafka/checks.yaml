@@ -227,7 +227,7 @@ recover:
   observe:
     visible: { prints: daisies, lacks: orchids }
   hints:
-    - "The brokers are only paused. Restarting them would take minutes."
+    - "The brokers are only paused. Restarting them can take minutes."
     - "Press **Resume** beside both in the Cluster tab."
     - |
       ```bash run
