@@ -6,6 +6,8 @@ import type { Scene } from "../setup";
 export interface ClusterSetup {
     /** Starts the cluster, and ends at once in a VM that has it. */
     scene: Scene;
+    /** Bash that runs before the scene's commands on a sandbox. It continues adapt-to-sandbox.sh. */
+    onSandbox?: string;
     /** Quick commands that run after the scene, and so can change without a new checkpoint. */
     settings?: string[];
     /** That the scene pulls. */

@@ -1,11 +1,14 @@
 import type { Expectation, Lesson, Step } from "../lesson";
 import { hostsOf, setupOf } from "./cluster";
+import { liveScene } from "./live-scene";
 
 /** The lesson with what its cluster implies: images, memory, the start of its setup, and node1 as its checks' host. */
 export function onCluster(lesson: Lesson): Lesson {
     const { cluster, requires, prepare } = lesson;
     if (!cluster) return lesson;
-    const { scene, settings = [], images, memory } = setupOf(cluster, requires.images);
+    const setup = setupOf(cluster, requires.images);
+    const { settings = [], images, memory } = setup;
+    const scene = liveScene(setup);
     const [on] = hostsOf(cluster);
     const placed = (expect: Expectation[]): Expectation[] => expect.map(one => ({ ...(on && { on }), ...one }));
     const steps = lesson.steps.map((step): Step => ({

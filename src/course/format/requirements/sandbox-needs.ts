@@ -1,6 +1,7 @@
 /** A sandbox on a server shares its host's kernel, which may lack features that the VM has. */
 import { KERNEL_FEATURES, type KernelFeature, type SandboxOffer } from "../../../shared/domain/sandbox-offer";
 import { definitionOf, setupOf } from "../cluster-setup/cluster";
+import { liveScene } from "../cluster-setup/live-scene";
 import type { Lesson } from "../lesson";
 import { lessonText } from "./lesson-text";
 
@@ -35,7 +36,7 @@ export function kernelNeedsOf({ requires, ...lesson }: Lesson): KernelFeature[] 
         ...(opensPanel ? OF_CLUSTER_PANEL : []),
     ];
     // a cluster's own scripts adapt to the kernel, so only its definition counts
-    const ofCluster = lesson.cluster ? setupOf(lesson.cluster, requires.images).scene.files.length : 0;
+    const ofCluster = lesson.cluster ? liveScene(setupOf(lesson.cluster, requires.images)).files.length : 0;
     const prepare = lesson.prepare && { ...lesson.prepare, files: lesson.prepare.files.slice(ofCluster) };
     const text = lessonText({ ...lesson, prepare });
     return (Object.keys(SIGNS) as KernelFeature[]).filter(

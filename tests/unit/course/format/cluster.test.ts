@@ -24,7 +24,11 @@ describe("the field cluster", () => {
     test("starts the cluster before the lesson's own setup", () => {
         const { lesson, said } = parsed("cluster: { hosts: 3, managers: 1 }\nprepare: { run: [echo own] }");
         expect(said).toBe("");
-        expect(lesson!.prepare!.run).toEqual(["bash /usr/local/lib/hosts/start 3 1", "echo own"]);
+        expect(lesson!.prepare!.run).toEqual([
+            "bash /usr/local/lib/adapt-to-sandbox",
+            "bash /usr/local/lib/hosts/start 3 1",
+            "echo own",
+        ]);
     });
 
     test("gives Kubernetes its memory and images", () => {

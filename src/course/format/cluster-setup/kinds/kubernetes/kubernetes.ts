@@ -14,6 +14,7 @@ const POD_IMAGES = ["busybox:latest", "nginx:latest"];
  * /var/lib/docker, which is a mount that hard links cannot leave.
  */
 const unpack = embeddedText(new URL("./unpack.sh", import.meta.url));
+const onSandbox = embeddedText(new URL("./sandbox.sh", import.meta.url));
 const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 /** Separate commands, because each has a time limit of its own. */
@@ -34,6 +35,7 @@ export const kubernetesCluster = {
             run: ["sh /usr/local/lib/unpack-kubernetes", ...installKubernetes],
             hidden: false,
         },
+        onSandbox,
         images: [IMAGE, ETCD_IMAGE, ...POD_IMAGES],
         memory: 1024,
     }),

@@ -14,6 +14,7 @@ const PRESENT = /^(busybox|hello-world)(:latest)?$|^debian:trixie-slim$/;
 const on = embeddedText(new URL("./on.sh", import.meta.url));
 const init = embeddedText(new URL("./init.sh", import.meta.url));
 const start = embeddedText(new URL("./start.sh", import.meta.url));
+const onSandbox = embeddedText(new URL("./sandbox.sh", import.meta.url));
 const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 const VALUES = {
@@ -38,6 +39,7 @@ export const swarmCluster = {
                 run: [["bash", `${SCRIPTS}/start`, hosts, managers, ...pulled.map(shellWord)].join(" ")],
                 hidden: false,
             },
+            onSandbox,
             images: pulled,
             memory: 0,
         };

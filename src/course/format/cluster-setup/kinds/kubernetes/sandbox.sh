@@ -1,0 +1,19 @@
+# shellcheck shell=bash
+
+sh /usr/local/lib/unpack-kubernetes
+cd /opt/kubernetes || exit
+[ ! -e adapted ] || exit 0
+
+# Root in a user namespace may not read /dev/kmsg, set the host's sysctls or lower an OOM score.
+echo 'featureGates: { KubeletInUserNamespace: true }' >>kubelet.yaml
+sed -i '/^disable_apparmor/a restrict_oom_score_adj = true' containerd.toml
+sed -i 's/--conntrack-max-per-core 0/& --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0/' component.sh
+
+# The kubelet sees the server's memory and CPUs. Pods get as much as in the VM, so that the same requests stay Pending.
+read -r _ kilobytes _ </proc/meminfo
+cpus=$(grep -c ^processor /proc/cpuinfo)
+echo "systemReserved: { memory: $((kilobytes / 1024 - 1000))Mi, cpu: '$((cpus - 1))' }" >>kubelet.yaml
+
+sed -Ei 's/\bsleep [0-9]+\b/sleep 1/' install.sh
+if cgroup_v1; then sed -i 's|/sys/fs/cgroup/|&pids/|' install.sh component.sh; fi
+touch adapted
