@@ -5,6 +5,7 @@ import { FreshMachines } from "./fresh-machines";
 import { InTurn } from "./in-turn";
 import type { RanIn } from "../passes/pass";
 import { runProse, type ProseReport } from "../prose/run";
+import type { StartSandbox } from "./sandbox-router";
 import { resultsOf, runSolution, type StepReport } from "./solve-run";
 import { openTarget, type OpenTarget } from "./solve-target";
 import { runCopied, type CopiedReport } from "../students/copied";
@@ -26,7 +27,10 @@ export interface SolvedLesson {
     copied?: CopiedReport;
     /** The solution works, and so does the text if it was followed. */
     passed: boolean;
-    ranIn: RanIn;
+    /** A pass on a sandbox is never recorded. */
+    ranIn: RanIn | "sandbox";
+    /** Why a sandbox could not hold it, if it ran in the VM for that reason. */
+    notOnSandbox?: string;
     /** Why it failed natively, if it was then retried in the VM. */
     nativeFailure?: string;
 }
@@ -53,6 +57,8 @@ export interface SolveNews {
 
 export interface SolvingOptions {
     signal?: AbortSignal | undefined;
+    /** On sandboxes, in place of the VM. */
+    startSandbox?: StartSandbox;
     /** Makes a machine; a real one when left out. */
     open?: (lesson: Lesson) => Promise<OpenTarget>;
     /** The later runs take these in turn. */
@@ -70,7 +76,8 @@ export async function solveLesson(
     { say, progress }: SolveNews,
     {
         signal,
-        open = one => openTarget(one, { native, signal }),
+        startSandbox,
+        open = one => openTarget(one, { native, startSandbox, signal }),
         inRoom = pLimit(1),
         variants = [],
         classmate,
@@ -96,6 +103,7 @@ export async function solveLesson(
     const done: StepReport[][] = [];
     const voices = new InTurn(say);
     const solveOnce = async (run: number) => {
+        signal?.throwIfAborted();
         if (done.some(isBroken)) return; // it would report the same
         const title = `run ${run} of ${runs}`;
         voices.speak(run, `\n${lesson.id}, ${title}\n`);
@@ -148,7 +156,9 @@ export async function solveLesson(
     const passed = results.status === "pass" && !isBroken([...(prose ?? []), ...(copied ? [copied] : [])]);
     const seconds = Math.round(milliseconds / 1000);
     const again = machines.lost === 0 ? "" : ", at the second try: the first machine had stopped answering";
-    say(`\n${lesson.id}: ${passed ? "passed" : "BROKEN"}, ${seconds} s${again}\n`);
+    say(
+        `\n${lesson.id}: ${passed ? "passed" : "BROKEN"}${startSandbox ? " on a sandbox" : ""}, ${seconds} s${again}\n`,
+    );
     const steps = done.flatMap((reports, index) =>
         reports.map(({ step, seconds: took, checkSeconds, checkInstructions, commands, keptBytes }) => ({
             run: index + 1,
@@ -169,7 +179,7 @@ export async function solveLesson(
         prose,
         ...(copied && { copied }),
         passed,
-        ranIn: native ? "native" : "vm",
+        ranIn: startSandbox ? "sandbox" : native ? "native" : "vm",
     };
 }
 

@@ -20,10 +20,11 @@ import { terminalsOn } from "../../machine/guest/cluster-access/on-host";
 import { definitionOf, hostOfTerminal } from "../../course/format/cluster-setup/cluster";
 import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import type { Lesson } from "../../course/format/lesson";
-import { capability, instructionsOf, preparedPath, startedFrom, type MachineOptions } from "../../machine/machine";
+import { capability, instructionsOf, preparedPath, startedFrom } from "../../machine/machine";
 import { currentImage } from "../../image/store/current-image";
-import { openHeadless } from "../../image/headless/headless";
+import { openHeadless, type HeadlessOptions } from "../../image/headless/headless";
 import { isLoss, type LosableMachine } from "./fresh-machines";
+import type { StartSandbox } from "./sandbox-router";
 import { preparedName } from "../prebuilt/name";
 import { proseTerminal, type ProseTerminal } from "../prose/terminal";
 import type { ProseTarget } from "../prose/run";
@@ -43,6 +44,8 @@ export interface OpenTarget extends ProseTarget, LosableMachine {}
 export interface TargetOptions {
     /** Without the emulator, which is fast and proves less. */
     native?: boolean;
+    /** On a sandbox, in place of the VM. */
+    startSandbox?: StartSandbox | undefined;
     signal?: AbortSignal;
 }
 
@@ -67,7 +70,10 @@ async function presentState(lesson: Lesson): Promise<string | undefined> {
  * A fresh machine with the lesson's initial files, and a prompt. Like the page's, it starts where the lesson's scene has been set ahead,
  * if that was done.
  */
-export async function openTarget(lesson: Lesson, { native = false, signal }: TargetOptions = {}): Promise<OpenTarget> {
+export async function openTarget(
+    lesson: Lesson,
+    { native = false, startSandbox, signal }: TargetOptions = {},
+): Promise<OpenTarget> {
     if (native && lesson.cluster)
         throw new DrydockError(
             "solve.not-native",
@@ -88,7 +94,7 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
     const setClock = clockSetterFor(definitionOf(lesson.cluster));
 
     const joined = async (
-        options: Pick<MachineOptions, "boot" | "leastMemory" | "prepared">,
+        options: Pick<HeadlessOptions, "boot" | "leastMemory" | "prepared" | "sandbox">,
         shellOf: (guest: Guest) => Promise<Shell>,
     ): Promise<Joined> => {
         const guest = await openHeadless({ signal, standIns, hub, native, page, pointsFolder, setClock, ...options });
@@ -122,8 +128,9 @@ export async function openTarget(lesson: Lesson, { native = false, signal }: Tar
 
     let now: Joined;
     try {
-        const prepared = native ? undefined : await presentState(lesson);
-        now = await joined({ leastMemory, prepared }, guest => open(guest, 1, "1"));
+        const sandbox = await startSandbox?.(lesson, signal);
+        const prepared = native || sandbox ? undefined : await presentState(lesson);
+        now = await joined({ leastMemory, prepared, sandbox }, guest => open(guest, 1, "1"));
     } catch (thrown) {
         await forget();
         throw thrown;

@@ -6,6 +6,7 @@ import { beganAt, StepRecord } from "../../course/runner/attempt";
 import { LESSON_SCENE } from "../../course/runner/lesson-setups";
 import type { RecordedEvent, Recording } from "../hand-in/recording";
 import { setupOf } from "../../course/format/cluster-setup/cluster";
+import { liveScene } from "../../course/format/cluster-setup/live-scene";
 import type { Lesson, Step } from "../../course/format/lesson";
 import type { Scene } from "../../course/format/setup";
 import { readBack } from "../../course/format/packaging/written-content";
@@ -77,9 +78,11 @@ class Replay {
 
     async run(): Promise<void> {
         const { events } = this.options.recording;
-        const { cluster, requires } = this.#lesson();
+        const { cluster, requires, ahead } = this.#lesson();
         // with a prebuilt checkpoint, the student could use the cluster before the lesson's setup had ended
-        if (cluster) await this.#set(setupOf(cluster, requires.images).scene, false);
+        if (cluster) await this.#set(liveScene(setupOf(cluster, requires.images)), false);
+        // the student's VM had this setup from its start, which a sandbox never has
+        if (ahead) await this.#prepare(LESSON_SCENE, false, undefined);
         for (const [place, event] of events.entries()) {
             if (this.#due.size === 0) return;
             this.vm.signal.throwIfAborted();

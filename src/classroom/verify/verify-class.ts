@@ -1,14 +1,20 @@
 /** Verifies the challenges of a class, several at a time. */
 import pLimit from "p-limit";
+import type { SandboxRouter, StartSandbox } from "../../authoring/solve/sandbox-router";
+import type { Lesson } from "../../course/format/lesson";
 import type { GradedStudent } from "../grades/grades";
-import { pointsOf, type Mark } from "../grades/marks";
+import { pointsOf, type Mark, type Verdicts } from "../grades/marks";
 import { readFrozen } from "../../image/headless/frozen/folder";
 import { withFrozenCourses } from "../../image/headless/frozen/scope";
 import type { SourceCatalog, SourceLesson } from "./catalog";
+import type { ReplayVm } from "./replay-vm";
 import type { VerdictFile } from "./verdict-file";
-import { verify, type VerifyOptions } from "./verify";
+import { verify, type VerifyOptions, type Work } from "./verify";
 
 export interface ClassOptions extends VerifyOptions {
+    openVm: (lesson: Lesson, signal: AbortSignal, startSandbox?: StartSandbox) => Promise<ReplayVm>;
+    /** Without it, every replay runs in the VM. */
+    sandboxes?: SandboxRouter | undefined;
     catalog: SourceCatalog;
     earlier: VerdictFile;
     /** Replay only these, whatever was found before; the others keep their earlier verdicts. */
@@ -35,7 +41,12 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
         }
     if (due.length === 0) return;
     await options.prepare([...new Set(due.map(({ lesson }) => lesson))]);
-    say(`Replaying ${due.length} ${due.length === 1 ? "challenge" : "challenges"}. Each takes a few minutes.`);
+    const count = `${due.length} ${due.length === 1 ? "challenge" : "challenges"}`;
+    say(
+        options.sandboxes
+            ? `Replaying ${count} on sandboxes, up to ${options.jobs} at a time.`
+            : `Replaying ${count}. Each takes a few minutes.`,
+    );
     const inTurn = pLimit(options.jobs);
     let done = 0;
     await Promise.all(
@@ -44,8 +55,11 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
                 const began = performance.now();
                 const { lessons, seed } = await mark.submission.open();
                 const handed = lessons.find(({ id }) => id === mark.handedAs)!;
+                const work = { handed, seed, progress: mark.progress, withSeed: lesson.withSeed };
                 mark.verdicts = await withFrozenCourses([await readFrozen(lesson.course)], () =>
-                    verify({ handed, seed, progress: mark.progress, withSeed: lesson.withSeed }, options),
+                    verifyRouted(work, options, why =>
+                        say(`${student.name}, ${lesson.id}: replaying in the VM. ${why}`),
+                    ),
                 );
                 earlier.set(key, mark.verdicts);
                 const { points, possible, label } = pointsOf(mark);
@@ -56,4 +70,16 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
             }),
         ),
     );
+}
+
+function verifyRouted(work: Work, options: ClassOptions, onVm: (why: string) => void): Promise<Verdicts> {
+    const { sandboxes, openVm, milliseconds } = options;
+    if (!sandboxes) return verify(work, options);
+    return sandboxes.run({
+        onSandboxes: start => verify(work, { milliseconds, openVm: (lesson, signal) => openVm(lesson, signal, start) }),
+        inVm(why) {
+            onVm(why);
+            return verify(work, options);
+        },
+    });
 }

@@ -1,11 +1,12 @@
 /**
- * The VM in which a student's work is replayed. Always the emulator: the commands are a stranger's, and run as root. Its
- * internet is the sandbox's, answered from the image's files, with a Docker Hub of its own in memory.
+ * The VM in which a student's work is replayed. The emulator or a sandbox on a server, never a native guest: the commands are
+ * a stranger's, and run as root. Its internet is answered from the image's files, with its own Docker Hub in memory.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { openShell } from "../../machine/agent/shell";
 import { preparedName } from "../../authoring/prebuilt/name";
+import type { StartSandbox } from "../../authoring/solve/sandbox-router";
 import { delay } from "../../shared/async/abort";
 import { DrydockError } from "../../shared/errors";
 import { Lifetime } from "../../shared/async/lifetime";
@@ -17,6 +18,7 @@ import { RunningCommands } from "../../course/runner/running-commands";
 import { setScene } from "../../course/runner/setup";
 import { createStepChecker } from "../../course/runner/step-checker";
 import { onHost, terminalsOn } from "../../machine/guest/cluster-access/on-host";
+import { isSandboxBusy } from "../../machine/guest/sandbox-busy";
 import { currentImage } from "../../image/store/current-image";
 import { openHeadless } from "../../image/headless/headless";
 import { memoryStorage, type HubStorage } from "../../sandbox/internet/hub/storage/storage";
@@ -25,7 +27,7 @@ import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import type { Lesson } from "../../course/format/lesson";
 import { createMemoryStorage } from "../../shared/storage/memory";
 import { isBusy } from "../../machine/busy";
-import { capability, preparedPath, startedFrom } from "../../machine/machine";
+import { preparedPath, startedFrom } from "../../machine/machine";
 import { createWorkspace } from "../../course/workspace/create-workspace";
 import type { ReplayVm } from "./replay-vm";
 
@@ -38,10 +40,10 @@ const WATCH_MILLISECONDS = 2_000;
 const tooMuch = (what: string, bytes: number) =>
     new DrydockError("verify.too-large", `The work ${what} more than ${bytes >> 20} MiB.`, "Review it by hand.");
 
-export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<ReplayVm> {
+export async function openVm(lesson: Lesson, outer: AbortSignal, startSandbox?: StartSandbox): Promise<ReplayVm> {
     const ended = new AbortController();
     const signal = AbortSignal.any([outer, ended.signal]);
-    const name = preparedName(lesson);
+    const name = startSandbox ? undefined : preparedName(lesson);
     const hasPrepared = name !== undefined && existsSync(join((await currentImage()).folder, preparedPath(name)));
     const workspace = await createWorkspace({
         lesson: lesson.id,
@@ -52,6 +54,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
     const checker = createStepChecker({ running: () => running.list() });
     const guest = await openHeadless({
         native: false,
+        sandbox: await startSandbox?.(lesson, signal),
         signal,
         hub: limitedHub(error => ended.abort(error)),
         standIns: lesson.requires.standIns,
@@ -59,7 +62,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
         prepared: hasPrepared ? preparedPath(name) : undefined,
     });
     const { agent, machine, docker } = guest;
-    const tuning = capability(machine, "tuning");
+    const { tuning } = machine;
     const lifetime = new Lifetime();
     lifetime.add(guest.close);
     const close = async () => {
@@ -69,6 +72,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
     };
     void agent.end.then(reason => ended.abort(reason));
     const watch = async () => {
+        if (!tuning) return; // a sandbox's disk has a fixed size
         while ((await tuning.statistics()).diskBytesWritten <= DISK_LIMIT) await delay(WATCH_MILLISECONDS, signal);
         throw tooMuch("writes", DISK_LIMIT);
     };
@@ -97,7 +101,7 @@ export async function openVm(lesson: Lesson, outer: AbortSignal): Promise<Replay
             setScene(scene, { agent, write: (path, content) => workspace.write(path, content) }, { signal, keepFiles }),
         check: (step, observed, readsOnly) =>
             checkInTime(checker.check, step, observed, { signal, stopAtFailure: false, readsOnly }),
-        isBusy: () => isBusy(tuning),
+        isBusy: () => (tuning ? isBusy(tuning) : isSandboxBusy(agent)),
         sleep: milliseconds => delay(milliseconds, signal),
         close,
     };

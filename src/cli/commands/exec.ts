@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { Readable, Writable } from "node:stream";
 import { DrydockError } from "../../shared/errors";
 import type { Command } from "../command";
+import { sandboxFlags, sandboxHelp, sandboxSettings, withSandboxMachines } from "../sandboxes";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { buildPack } from "../build/on-demand";
 import { readCourses } from "../../authoring/course-folder";
@@ -15,7 +16,8 @@ import { instructionsOf } from "../../machine/machine";
 export const exec: Command = {
     name: "exec",
     summary: "run a shell command in a fresh guest and exit with its status",
-    help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--course FOLDER]… [--mirror] [--json] -- <shell command>
+    help: `npm run drydock -- exec [--memory MB] [--native] [--stand-ins] [--course FOLDER]… [--mirror] [--sandboxes DRIVER] [--json]
+                        -- <shell command>
 
 Starts the VM from its snapshot, runs the command with bash in /workspace, streams its output and exits with its status.
 A pack that the command needs is built first.
@@ -29,6 +31,8 @@ A pack that the command needs is built first.
   --json        print one object {code, stdout, stderr, seconds, instructions} at the end instead of streaming
 
 ${mirrorHelp}
+
+${sandboxHelp}
 
   npm run drydock -- exec -- 'docker run --rm busybox echo hi'`,
 
@@ -45,57 +49,71 @@ ${mirrorHelp}
                 course: { type: "string", multiple: true },
                 json: { type: "boolean", default: false },
                 ...mirrorFlags,
+                ...sandboxFlags,
             },
         });
         const memory = values.memory === undefined ? undefined : Number(values.memory);
         if (memory !== undefined && !(Number.isInteger(memory) && memory >= 128 && memory <= 2000))
             throw usage("exec", "--memory takes a whole number of MB from 128 to 2000");
+        const sandboxes = sandboxSettings("exec", values);
+        if (sandboxes && values.native) throw usage("exec", "choose --native or --sandboxes");
+        if (sandboxes && memory !== undefined)
+            throw usage("exec", "with --sandboxes, use --sandbox-memory in place of --memory");
         const command = argv.slice(split + 1).join(" ");
 
         const frozen = await Promise.all((values.course ? await readCourses(values.course) : []).map(readFrozen));
-        const mirror = await openMirror(mirrorSettings("exec", values));
-        const guest = await withFrozenCourses(frozen, () =>
-            openHeadless({
-                memory,
-                native: values.native,
-                standIns: values["stand-ins"],
-                buildPack,
-                mirror,
-            }),
-        );
-        try {
-            await guest.engineReady();
-            const before = await instructionsOf(guest.machine);
-            const started = performance.now();
-            const child = await guest.agent.spawn(["bash", "-lc", command], { cwd: "/workspace" });
-            if (values.json) {
-                await child.stdin.close();
-                const [stdout, stderr, code] = await Promise.all([
-                    new Response(child.stdout).text(),
-                    new Response(child.stderr).text(),
-                    child.exit,
-                ]);
-                const seconds = Math.round(performance.now() - started) / 1000;
-                const instructions = (await instructionsOf(guest.machine)) - before;
-                console.log(JSON.stringify({ code, stdout, stderr, seconds, instructions }));
-                return code;
+        const mirrored = mirrorSettings("exec", values);
+        return withSandboxMachines(sandboxes, async machines => {
+            const mirror = await openMirror(mirrored);
+            const guest = await withFrozenCourses(frozen, () =>
+                openHeadless({
+                    memory,
+                    native: values.native,
+                    sandbox: machines?.create(),
+                    standIns: values["stand-ins"],
+                    buildPack,
+                    mirror,
+                }),
+            );
+            try {
+                return await runIn(guest, command, values.json);
+            } finally {
+                mirror?.close();
+                guest.close();
+                await guest.machine.stop();
+                process.stdin.destroy(); // an open pipe would keep the process alive
             }
-            if (process.stdin.isTTY) await child.stdin.close();
-            else passInput(child.stdin);
-            const [, , code] = await Promise.all([
-                passOutput(child.stdout, process.stdout),
-                passOutput(child.stderr, process.stderr),
-                child.exit,
-            ]);
-            return code;
-        } finally {
-            mirror?.close();
-            guest.close();
-            await guest.machine.stop();
-            process.stdin.destroy(); // an open pipe would keep the process alive
-        }
+        });
     },
 };
+
+/** Resolves to the exit status. */
+async function runIn(guest: Awaited<ReturnType<typeof openHeadless>>, command: string, json: boolean): Promise<number> {
+    await guest.engineReady();
+    const before = await instructionsOf(guest.machine);
+    const started = performance.now();
+    const child = await guest.agent.spawn(["bash", "-lc", command], { cwd: "/workspace" });
+    if (json) {
+        await child.stdin.close();
+        const [stdout, stderr, code] = await Promise.all([
+            new Response(child.stdout).text(),
+            new Response(child.stderr).text(),
+            child.exit,
+        ]);
+        const seconds = Math.round(performance.now() - started) / 1000;
+        const instructions = (await instructionsOf(guest.machine)) - before;
+        console.log(JSON.stringify({ code, stdout, stderr, seconds, instructions }));
+        return code;
+    }
+    if (process.stdin.isTTY) await child.stdin.close();
+    else passInput(child.stdin);
+    const [, , code] = await Promise.all([
+        passOutput(child.stdout, process.stdout),
+        passOutput(child.stderr, process.stderr),
+        child.exit,
+    ]);
+    return code;
+}
 
 function passInput(to: WritableStream<Uint8Array<ArrayBuffer>>): void {
     const from = Readable.toWeb(process.stdin) as unknown as ReadableStream<Uint8Array<ArrayBuffer>>;

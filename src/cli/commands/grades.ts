@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { packsOfFrozen } from "../../authoring/frozen/needs";
 import { packsOfLesson } from "../../authoring/lesson-packs";
+import { SANDBOX_JOBS, SandboxRouter } from "../../authoring/solve/sandbox-router";
 import { suggestion } from "../../shared/text/closest";
 import { asDrydockError, DrydockError } from "../../shared/errors";
 import { LATE_POLICIES } from "../../classroom/grades/adjustments";
@@ -24,6 +25,7 @@ import { readFrozen } from "../../image/headless/frozen/folder";
 import { usage } from "../../shared/node/usage";
 import { readCatalog, type SourceCatalog, type SourceLesson } from "../../classroom/verify/catalog";
 import type { Command } from "../command";
+import { sandboxFlags, sandboxHelp, sandboxSettings, withSandboxMachines } from "../sandboxes";
 
 const FILES = { grades: "grades.csv", report: "report.html", gradebook: "gradebook.csv", verdicts: "verdicts.json" };
 
@@ -31,7 +33,8 @@ export const grades: Command = {
     name: "grades",
     summary: "turn students' hand-ins into marks, a report and a filled-in gradebook",
     help: `npm run drydock -- grades FOLDER|ZIP [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
-                          [--late POLICY] [--output FOLDER] [--work] [--json] [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES]]
+                          [--late POLICY] [--output FOLDER] [--work] [--json]
+                          [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons. If a student handed in a lesson twice, the latest counts. A damaged file is named, and the
@@ -58,7 +61,12 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
                         Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is new, changed or not verified
   --student NAME        replay only this student, by name or ID, even if they were verified before; may be repeated
   --jobs N              how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as there is room for
-  --time-limit MINUTES  for one student's challenge (default 30)`,
+  --time-limit MINUTES  for one student's challenge (default 30)
+
+With --sandboxes, --verify replays on a server, ${SANDBOX_JOBS.usual} challenges at a time unless --jobs says otherwise (at most ${SANDBOX_JOBS.most}). A challenge that
+needs more than a sandbox has is replayed in the VM, with the reason. Use it if your students worked on sandboxes.
+
+${sandboxHelp}`,
 
     async run(argv) {
         const options = gradesOptions(argv);
@@ -93,7 +101,10 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
                 "Choose another --output.",
             );
         });
-        if (options.verify) await verifyAll(graded, catalog, output, options);
+        if (options.verify)
+            await withSandboxMachines(options.sandboxes, machines =>
+                verifyAll(graded, catalog, output, options, machines && new SandboxRouter(machines)),
+            );
 
         const gradebook = fillIn();
         const notes = gradebook?.notes ?? [];
@@ -133,6 +144,7 @@ function gradesOptions(argv: string[]) {
             student: { type: "string", multiple: true },
             jobs: { type: "string" },
             "time-limit": { type: "string" },
+            ...sandboxFlags,
         },
     });
     const [source] = positionals;
@@ -147,15 +159,17 @@ function gradesOptions(argv: string[]) {
         throw usage("grades", "--out-of takes a number above 0 with at most two decimals, such as 20 or 12.5");
     const late = LATE_POLICIES.find(policy => policy === values.late);
     if (late !== values.late) throw usage("grades", `--late takes one of ${LATE_POLICIES.join(", ")}`);
-    const stray = (["student", "jobs", "time-limit"] as const).find(name => values[name] !== undefined);
+    const stray = (["student", "jobs", "time-limit", "sandboxes"] as const).find(name => values[name] !== undefined);
     if (stray && !values.verify) throw usage("grades", `--${stray} needs --verify`);
     const whole = (name: "jobs" | "time-limit", otherwise: number, most: number): number => {
         const number = Number(values[name] ?? otherwise);
         if (Number.isInteger(number) && number >= 1 && number <= most) return number;
         throw usage("grades", `--${name} takes a whole number from 1 to ${most}`);
     };
-    const jobs = values.jobs === "auto" ? roomForMachines() : whole("jobs", 1, 16);
-    return { ...values, source, outOf, late, jobs, minutes: whole("time-limit", 30, 600) };
+    const sandboxes = sandboxSettings("grades", values);
+    const { usual, most } = sandboxes ? SANDBOX_JOBS : { usual: 1, most: 16 };
+    const jobs = values.jobs === "auto" ? roomForMachines() : whole("jobs", usual, most);
+    return { ...values, source, outOf, late, jobs, sandboxes, minutes: whole("time-limit", 30, 600) };
 }
 
 async function openRoster(named: string, output: string): Promise<Roster> {
@@ -207,6 +221,7 @@ async function verifyAll(
     catalog: SourceCatalog,
     output: string,
     options: ReturnType<typeof gradesOptions>,
+    sandboxes: SandboxRouter | undefined,
 ): Promise<void> {
     const only = options.student?.flatMap(word => studentsNamed(graded, word));
     if (!graded.lessons.some(({ challenge }) => challenge))
@@ -220,6 +235,7 @@ async function verifyAll(
         catalog,
         only,
         openVm,
+        sandboxes,
         earlier: new VerdictFile(join(output, FILES.verdicts)),
         jobs: options.jobs,
         milliseconds: options.minutes * 60_000,

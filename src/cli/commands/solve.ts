@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import pLimit from "p-limit";
 import type { Command } from "../command";
+import { sandboxFlags, sandboxHelp, sandboxSettings, withSandboxMachines } from "../sandboxes";
 import { ensurePacks, setUpUnlessFixed } from "../set-up";
 import { callerPath, writeOutput } from "../../shared/node/caller-path";
 import { usage } from "../../shared/node/usage";
@@ -18,6 +19,7 @@ import { usedBy } from "../../authoring/passes/used";
 import { followChanges } from "../../authoring/folder-changes";
 import { lessonsFolder } from "../../authoring/read-lessons";
 import { locate } from "../../authoring/course-folder";
+import { SANDBOX_JOBS, SandboxRouter } from "../../authoring/solve/sandbox-router";
 import { SolveWatch } from "../../authoring/solve/solve-watch";
 import { readFrozen } from "../../image/headless/frozen/folder";
 import { withFrozenCourses } from "../../image/headless/frozen/scope";
@@ -27,7 +29,12 @@ import { roomForMachines } from "../../shared/node/vm-capacity";
 import { withTrace, type Touched } from "../../image/trace/trace";
 import { chooseLessons, type ChosenLesson } from "../../authoring/solve/solve-choice";
 import { costsTable, keptSizes } from "../../authoring/solve/solve-costs";
-import { solveLesson, type SolvedLesson, type SolveNews } from "../../authoring/solve/solve-lesson";
+import {
+    solveLesson,
+    type SolvedLesson,
+    type SolveNews,
+    type SolvingOptions,
+} from "../../authoring/solve/solve-lesson";
 import { isOwnCourse, solveQuickly } from "../../authoring/solve/solve-quickly";
 import { createReporter, type Reporter, type StageReport } from "../../image/builder/stage-runner/reporter";
 
@@ -37,7 +44,7 @@ export const solve: Command = {
     name: "solve",
     summary: "type each lesson's solution into the VM; each step must fail before it and pass after it",
     help: `npm run drydock -- solve [--course FOLDER]… [--runs N] [--jobs N] [--watch] [--due] [--record] [--prose] [--pause SECONDS]
-                         [--native] [--quick] [--reloads] [--json] [--output FOLDER] [--verbose] [lesson…]
+                         [--native] [--quick] [--sandboxes DRIVER] [--reloads] [--json] [--output FOLDER] [--verbose] [lesson…]
 
 Starts a fresh VM with the lesson's files. For each step, its checks must fail; then the step's section of solve.sh is typed into a
 terminal; then its checks must pass. If the VM stops responding because this computer is too busy, the lesson is retried once. Each
@@ -73,10 +80,15 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
                     in the VM
   --reloads         after each step save a checkpoint and resume it in a new VM, as a reload of the page does. At the end it prints
                     the checkpoints' sizes. Not with --native
-  --json            print {lessons: [{lesson, seconds, steps, results, prose, copied, ranIn, nativeFailure}]}; results have the form
-                    of Exercism's results.json, version 3
+  --json            print {lessons: [{lesson, seconds, steps, results, prose, copied, ranIn, nativeFailure, notOnSandbox}]};
+                    results have the form of Exercism's results.json, version 3
   --output FOLDER   also write <lesson>.results.json there
-  --verbose         show what the terminal printed`,
+  --verbose         show what the terminal printed
+
+With --sandboxes, lessons run on a server, ${SANDBOX_JOBS.usual} sandboxes at a time unless --jobs says otherwise (at most ${SANDBOX_JOBS.most}). A lesson that needs more
+than a sandbox has is solved in the VM, with the reason. A pass on a sandbox does not prove the lesson in the VM, and cannot be recorded.
+
+${sandboxHelp}`,
 
     async run(argv) {
         const { courses, words, ...options } = solveOptions(argv);
@@ -88,7 +100,9 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
             say(`${formatProblems(problems)}\n\nA lesson with mistakes cannot be solved.\n`);
             return 1;
         }
-        const solved = await solveAll(lessons, options, { report, say });
+        const solved = await withSandboxMachines(options.sandboxes, machines =>
+            solveAll(lessons, options, { report, say }, machines && new SandboxRouter(machines)),
+        );
         say(`\n${costsTable(solved)}`);
         if (options.reloads) say(keptSizes(solved));
         if (options.output !== undefined) await writeResults(options.output, solved);
@@ -119,6 +133,7 @@ function solveOptions(argv: string[]) {
             json: { type: "boolean", default: false },
             output: { type: "string" },
             verbose: { type: "boolean", default: false },
+            ...sandboxFlags,
         },
     });
     const whole = (option: "runs" | "jobs" | "pause", value: string, most: number): number => {
@@ -140,11 +155,25 @@ function solveOptions(argv: string[]) {
     if (others.reloads && unreal)
         throw usage("solve", `only the VM has checkpoints: --reloads does not go with ${unreal}`);
     if (others.native && others.quick) throw usage("solve", "choose --native or --quick");
-    const wanted = others.jobs ?? (watches ? "auto" : "1");
-    const jobs = wanted === "auto" ? roomForMachines() : whole("jobs", wanted, 16);
+    const sandboxes = sandboxSettings("solve", values);
+    const conflicting = (["native", "quick", "reloads", "record", "due", "watch"] as const).find(name => values[name]);
+    if (sandboxes && conflicting) throw usage("solve", `--sandboxes does not go with --${conflicting}`);
+    const wanted = others.jobs ?? (watches ? "auto" : String(sandboxes ? SANDBOX_JOBS.usual : 1));
+    const jobs = wanted === "auto" ? roomForMachines() : whole("jobs", wanted, sandboxes ? SANDBOX_JOBS.most : 16);
     const pause = others.pause === undefined ? 0 : whole("pause", others.pause, LONGEST_PAUSE_SECONDS);
     const prose = others.prose || others.due || others.record || pause > 0;
-    return { ...others, prose, pause, watch: watches, courses, words: positionals, runs, allAlternatives, jobs };
+    return {
+        ...others,
+        prose,
+        pause,
+        watch: watches,
+        courses,
+        words: positionals,
+        runs,
+        allAlternatives,
+        jobs,
+        sandboxes,
+    };
 }
 
 /** To the person who waits: lines that stay, and what goes on. */
@@ -157,6 +186,7 @@ async function solveAll(
     lessons: readonly ChosenLesson[],
     options: Omit<SolveOptions, "courses" | "words" | "watch">,
     voice: Voice,
+    router: SandboxRouter | undefined,
 ): Promise<SolvedLesson[]> {
     const { jobs, due, record, prose, pause, native, reloads, verbose } = options;
     const records = due || record ? await PassRecords.open() : undefined;
@@ -174,20 +204,31 @@ async function solveAll(
         const touched: Touched[] = [];
         const runs = Math.max(options.runs, options.allAlternatives ? runsForAlternatives(lesson) : 1);
         const solved = await followed(lesson.id, voice, jobs > 1, news => {
-            const attempt = (natively: boolean): Promise<SolvedLesson> =>
+            const attempt = (natively: boolean, more?: SolvingOptions): Promise<SolvedLesson> =>
                 inItsCourse(chosen, () =>
                     solveLesson(lesson, { runs, prose, pause, native: natively, reloads, verbose }, news, {
                         inRoom,
                         variants,
                         classmate,
                         signal: stop.signal,
+                        ...more,
                     }),
                 );
+            if (router)
+                return router.run({
+                    onSandboxes: (startSandbox, unfit) =>
+                        attempt(false, { startSandbox, signal: AbortSignal.any([stop.signal, unfit]) }),
+                    async inVm(why) {
+                        voice.say(`${lesson.id}: solving in the VM. ${why}\n`);
+                        return { ...(await attempt(false, { inRoom: pLimit(1) })), notOnSandbox: why };
+                    },
+                });
             const solve = (): Promise<SolvedLesson> =>
                 quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
             return record ? withTrace(one => touched.push(one), solve) : solve();
         });
-        recorded?.(solved.passed ? { ...solved, used: await usedBy(touched) } : undefined);
+        const { passed, ranIn, seconds } = solved;
+        if (ranIn !== "sandbox") recorded?.(passed ? { ranIn, seconds, used: await usedBy(touched) } : undefined);
         return solved;
     };
     // otherwise each lesson's run by its text would wait behind all other lessons, and so would its record

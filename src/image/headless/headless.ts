@@ -8,7 +8,7 @@ import type { Internet } from "../../sandbox/internet/internet";
 import type { Mirror } from "../../sandbox/internet/mirror/mirror";
 import { withMirror } from "../../sandbox/internet/mirror/with-mirror";
 import { createNodeMachine } from "../../machine/emulator/node/start";
-import type { MachineOptions } from "../../machine/machine";
+import type { Machine, MachineOptions } from "../../machine/machine";
 import { currentImage, type BuiltImage } from "../store/current-image";
 import { createNodeInternet, type NodeInternetOptions } from "./headless-internet";
 import { frozenCoursesInScope } from "./frozen/scope";
@@ -23,6 +23,8 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<Nod
     hub?: HubStorage;
     /** Without the emulator: see native-machine.ts. The options of the machine do not apply then. */
     native?: boolean;
+    /** A sandbox on a server, in place of the VM. The options of the machine do not apply then. */
+    sandbox?: Machine | undefined;
     /** The current image when left out. */
     image?: BuiltImage;
     /** Answers for packages and images beyond the image's own. */
@@ -47,6 +49,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         standIns = false,
         hub = memoryStorage(),
         native = false,
+        sandbox,
         page,
         signal,
         buildPack,
@@ -68,9 +71,11 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         buildPack,
         courses: async () => courses,
     });
-    const machine = native
-        ? new NativeMachine({ image, disks: stagesFolder() })
-        : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } });
+    const machine =
+        sandbox ??
+        (native
+            ? new NativeMachine({ image, disks: stagesFolder() })
+            : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } }));
     try {
         const guest = await openGuest(machine, {
             internet: watch(withMirror(internet, mirror)),
@@ -78,7 +83,11 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             page,
             setClock,
         });
-        return tracedGuest(guest, { manifest: image.manifest, native, prepared: machineOptions.prepared });
+        return tracedGuest(guest, {
+            manifest: image.manifest,
+            native: native || sandbox !== undefined,
+            prepared: machineOptions.prepared,
+        });
     } catch (thrown) {
         await machine.stop();
         throw thrown;

@@ -79,7 +79,7 @@ export function solveOutcome(id: string, { code, text }: ProgramResult): SolveOu
     return {
         passed,
         failures,
-        ranIn: solved.ranIn,
+        ranIn: solved.ranIn === "sandbox" ? undefined : solved.ranIn,
         ownWork: prose.flatMap(({ step, ownWork }) => (ownWork ? [step] : [])),
         notes: forgiven ? [`${id} passed in the VM but failed natively: ${nativeFailure}`] : [],
     };

@@ -137,7 +137,7 @@ test("a cluster is started before the first command, which goes to its own termi
         const vm = fakeVm(signal);
         return {
             ...vm,
-            setUp: async ({ run }) => void happened.push(run[0]),
+            setUp: async ({ run }) => void happened.push(run.at(-1)),
             openShell: (size, terminal) => (happened.push(terminal), vm.openShell(size, terminal)),
         };
     };
