@@ -65,10 +65,12 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     else if (pointsFolder !== undefined && typeof boot === "object")
         machineOptions.prepared = preparedOf.get(pointsFolder);
     const courses = frozenCoursesInScope();
+    const architecture = sandbox && "amd64";
     const internet = createNodeInternet(image, {
         standIns: new Store(standIns),
         hub,
         buildPack,
+        architecture,
         courses: async () => courses,
     });
     const machine =
@@ -78,7 +80,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } }));
     try {
         const guest = await openGuest(machine, {
-            internet: watch(withMirror(internet, mirror)),
+            internet: watch(withMirror(internet, mirror, architecture)),
             signal,
             page,
             setClock,
