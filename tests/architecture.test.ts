@@ -266,6 +266,7 @@ const owners: Record<string, readonly string[]> = {
     ws: ["hosting/gateway", "hosting/sandboxes"],
     "@kubernetes/client-node": ["hosting/sandboxes"],
     "prom-client": ["hosting/sandboxes"],
+    "@e965/xlsx": ["classroom/grades"],
     re2js: ["course/checks"],
     "node-sqlite3-wasm": ["classroom/server"],
     yauzl: ["classroom/grades", "hosting/mirror"],

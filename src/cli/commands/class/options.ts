@@ -9,7 +9,7 @@ import { DrydockError, messageOf } from "../../../shared/errors";
 import type { ClassOptions } from "../../../classroom/server/start";
 import { personName } from "../../../classroom/api/fields";
 import { LIMITS } from "../../../classroom/api/limits";
-import { readRoster } from "../../../classroom/grades/roster/roster";
+import { describeRoster, readRoster } from "../../../classroom/grades/roster/roster";
 import { callerPath } from "../../../shared/node/caller-path";
 import { usage } from "../../../shared/node/usage";
 import type { Certificate } from "../../../hosting/server/listen";
@@ -31,7 +31,7 @@ export const classFlags = {
 
 export const classFlagsHelp = `  --data FOLDER     where the class is saved (default: drydock-class in your home folder). Use one folder for each class
   --title TEXT      the name that students see (default: as before, or the course's title)
-  --roster FILE     students choose their name from this list: a Moodle or Canvas gradebook export, or any CSV file with
+  --roster FILE     students choose their name from this list: an LMS's gradebook export, or any CSV, .xlsx or .ods file with
                     names. The class remembers it; give it again when it has changed
   --no-roster       forget the roster, so that students type their names
   --port N          default 5173, or the next free pair of ports
@@ -98,7 +98,7 @@ function roster(values: ClassValues): ClassOptions["roster"] {
     if (values.roster === undefined) return values["no-roster"] ? null : undefined;
     if (values["no-roster"]) throw usage("class", "give either --roster or --no-roster");
     const content = readNamed("--roster", values.roster);
-    readRoster(content); // refuses a bad one before the page is built
+    console.error(describeRoster(readRoster(content)).join("\n")); // refuses a bad one before the page is built
     return { name: basename(values.roster), content };
 }
 
