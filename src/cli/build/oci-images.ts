@@ -1,5 +1,6 @@
 /** The images that `image sandbox` builds from the current VM image. */
 import { sandboxImageStage } from "../../image/builder/oci/sandbox-image";
+import { serverImageStage } from "../../image/builder/oci/server-image";
 import type { Stage, Workshop } from "../../image/builder/stage-runner/stage";
 import { currentImage } from "../../image/store/current-image";
 import { projectVersion } from "../../shared/node/project";
@@ -12,9 +13,13 @@ export interface OciRequest {
 
 export async function planOciImages(
     workshop: Workshop,
-    { force }: OciRequest,
+    { dist, force }: OciRequest,
 ): Promise<{ ref: string; stage: Stage }[]> {
     const image = await currentImage();
-    const sandbox = `drydock/sandbox:${projectVersion()}`;
-    return [{ ref: sandbox, stage: await sandboxImageStage({ ...workshop, force }, image, sandbox) }];
+    const forced = { ...workshop, force };
+    const [sandbox, server] = [`drydock/sandbox:${projectVersion()}`, `drydock/server:${projectVersion()}`];
+    const planned = [{ ref: sandbox, stage: await sandboxImageStage(forced, image, sandbox) }];
+    if (dist !== undefined)
+        planned.push({ ref: server, stage: await serverImageStage(forced, { image, dist, ref: server }) });
+    return planned;
 }
