@@ -1,0 +1,11 @@
+// @slow
+// @packs alpine-like redis nginx
+import { test } from "vitest";
+import { useEngine } from "./engine";
+import { expectPasses, lessonsLike } from "./solve";
+
+const flags = useEngine();
+
+test("the lessons on Compose pass on sandboxes", async () => {
+    await expectPasses(await lessonsLike(/^compose\//), flags);
+});

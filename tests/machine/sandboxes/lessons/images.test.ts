@@ -1,0 +1,11 @@
+// @slow
+// @packs apt registry
+import { test } from "vitest";
+import { useEngine } from "./engine";
+import { expectPasses, lessonsLike } from "./solve";
+
+const flags = useEngine();
+
+test("the lessons on images pass on sandboxes", async () => {
+    await expectPasses(await lessonsLike(/^images\//), flags);
+});
