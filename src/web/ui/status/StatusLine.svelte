@@ -70,8 +70,11 @@
     {#if native && !placement}
         <div title="Commands run as root on the server's kernel, without the emulator.">Native guest</div>
     {:else if !native && usage && machine.kind === "ready"}
-        <div><span class="label memory">Memory</span> {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB</div>
-        <div><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
+        <div class="usage">
+            <span class="label memory">Memory</span>
+            {memory(usage.memoryUsed)} of {memory(usage.memoryTotal)} MB
+        </div>
+        <div class="usage"><span class="label">CPU</span> <span class="figure">{percent(usage.processor)}</span></div>
     {/if}
     {#if workbench.machine.warmUp === "running"}
         <div
@@ -145,7 +148,7 @@
     .figure {
         min-width: 3.2em;
     }
-    .machine.ready:not(.waiting) :global(svg) {
+    .machine.ready:not(.waiting, .stalled) :global(svg) {
         color: var(--pass);
     }
     .machine.failed {
@@ -214,6 +217,7 @@
         progress {
             width: 60px;
         }
+        .place ~ .usage,
         .memory,
         .when,
         .status > .hint {
