@@ -53,7 +53,7 @@ export async function openSandboxes(
     );
     for (const [name, words] of Object.entries(KERNEL_FEATURES))
         if (!service.offer.features.some(one => one === name))
-            console.error(`  The host lacks ${words}. Lessons that need it open in the tab.`);
+            console.error(`  They cannot use ${words}. Lessons that need it open in the tab.`);
     return service;
 }
 

@@ -1,6 +1,6 @@
 /** What a sandbox on a server can do. It shares its host's kernel, so that differs from server to server. */
 
-/** The VM has them all. vm-images/sandbox/guest/probe tries each in every new sandbox. */
+/** The VM has them all. vm-images/sandbox/guest/probe-kernel tries each in every new sandbox. */
 export const KERNEL_FEATURES = {
     cgroups: "delegated cgroups for memory, CPU and processes",
     cgroup2: "cgroup v2",
