@@ -8,16 +8,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { listen } from "../../src/hosting/server/listen";
-import { openDebian, SUITE } from "../../src/image/builder/pins/debian";
 import { run } from "../../src/image/builder/stage-runner/program";
-import { defineStage } from "../../src/image/builder/stage-runner/stage";
 import { until } from "../../src/shared/async/abort";
 import { root } from "../../src/shared/node/project";
 import { startEngine } from "./docker-engine";
 import { engineRoot, quietWorkshop } from "./image";
+import { unpackedDebianStage } from "../../src/image/builder/oci/unpacked-debian";
 
 /** The cloud flavour boots from NVMe without an initramfs. kmod loads liblzma without depending on it. */
-const PACKAGES = "linux-image-cloud-amd64,kmod,liblzma5,busybox";
+const PACKAGES = ["linux-image-cloud-amd64", "kmod", "liblzma5", "busybox"];
 
 /** $0: the kernel's root, $1: the engine's, $2: init. In the folder of an engine that has loaded the image natively. */
 const MAKE_DISK = `
@@ -27,16 +26,7 @@ mv ../data var/lib/docker && install "$2" init && chroot . /usr/sbin/depmod "$(l
 mke2fs -q -t ext4 -O ^has_journal -d . ../disk.img 24G`;
 
 export async function startQemuEngine() {
-    const kernel = await defineStage(quietWorkshop(), {
-        name: "debian-kernel",
-        code: [],
-        inputs: [SUITE, PACKAGES],
-        needs: [],
-        async run({ out, log }) {
-            const flags = ["--mode=root", "--variant=extract", "--architectures=amd64", `--include=${PACKAGES}`];
-            await run("mmdebstrap", [...flags, SUITE, join(out, "root"), (await openDebian({ log })).source], { log });
-        },
-    }).make();
+    const kernel = await unpackedDebianStage(quietWorkshop(), "debian-kernel", PACKAGES).make();
     const cwd = mkdtempSync(join(tmpdir(), "drydock-qemu-"));
     const log = join(root, "tests/output/qemu-engine.log");
     await (await startEngine(cwd)).stop();

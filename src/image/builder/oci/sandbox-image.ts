@@ -9,12 +9,12 @@ import { stagesFolder } from "../../../shared/node/cache";
 import { root } from "../../../shared/node/project";
 import type { BuiltImage } from "../../store/current-image";
 import { sandboxFingerprint } from "../../store/sandbox-fingerprint";
-import { openDebian, SUITE } from "../pins/debian";
 import { buildFlags, GO_TESTS } from "../stage-runner/go";
 import { ensureGo } from "../stage-runner/go-toolchain";
 import { run } from "../stage-runner/program";
 import { defineStage, hashPath, type Stage, type Workshop } from "../stage-runner/stage";
 import { writeImageArchive } from "./archive";
+import { unpackedDebianStage } from "./unpacked-debian";
 
 const SOURCE = join(root, "vm-images/sandbox");
 
@@ -30,28 +30,11 @@ const ENGINE = [
     "e2fsprogs",
 ];
 
-/**
- * The mirror's current versions, fetched once for each build of the VM image. The lock's cannot be asked for: Debian
- * numbers its rebuilds for each architecture. Output: root/, unpacked but not installed.
- */
-const engineStage = (workshop: Workshop, fingerprint: string): Stage =>
-    defineStage(workshop, {
-        name: "sandbox-engine",
-        code: [import.meta.filename],
-        inputs: [fingerprint],
-        needs: [],
-        async run({ out, log, signal }) {
-            const { source } = await openDebian({ log, signal });
-            const flags = ["--mode=root", "--variant=extract", "--architectures=amd64", `--include=${ENGINE.join()}`];
-            await run("mmdebstrap", [...flags, SUITE, join(out, "root"), source], { log, signal });
-            await rm(join(out, "root/dev"), { recursive: true, force: true });
-        },
-    });
-
 /** Needs root. Output: image.tar. */
 export async function sandboxImageStage(workshop: Workshop, image: BuiltImage, ref: string): Promise<Stage> {
     const fingerprint = sandboxFingerprint(image.manifest);
-    const engine = engineStage(workshop, fingerprint);
+    // not the lock's versions: Debian numbers its rebuilds for each architecture
+    const engine = unpackedDebianStage(workshop, "sandbox-engine", ENGINE, [fingerprint]);
     return defineStage(workshop, {
         name: "sandbox-image",
         code: [import.meta.filename],
