@@ -36,6 +36,13 @@ const limits = {
     classResult: { name: "class: a result to the board, 300 students, 95th percentile", unit: "ms", limit: 1_000 },
     classResultErrors: { name: "class: failed requests and missing results of those students", unit: "", limit: 0 },
     classLost: { name: "class: acknowledged saves lost in 100 kills", unit: "", limit: 0 },
+    warmPrompt: { name: "sandbox: navigation to the prompt, from the pool", unit: "s", limit: 2 },
+    coldPrompt: { name: "sandbox: the same without a pool", unit: "s", limit: 8 },
+    flaskOnServer: { name: "sandbox: Flask's build and first response / the tab's", unit: "%", limit: 12.5 },
+    expressOnServer: { name: "sandbox: an Express build / the tab's", unit: "%", limit: 5 },
+    wordCount: { name: "sandbox: Spark's first word count", unit: "s", limit: 15 },
+    idleSandbox: { name: "sandbox: memory when idle, mean of 40", unit: "MB", limit: 200 },
+    echo: { name: "sandbox: a key's echo, 40 students, 95th percentile", unit: "ms", limit: 100 },
 } as const;
 
 export interface Bar {

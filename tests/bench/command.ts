@@ -26,6 +26,7 @@ import { bar, type Bar } from "./bars";
 import { bars, comparison } from "./report";
 import { agentRunner, type Run } from "./runner";
 import { measureScene, sceneNeeds, scenes } from "./scenes";
+import { measureSandboxes } from "./sandboxes/measure-sandboxes";
 
 const DOCKER_RUN = "docker run --rm busybox true";
 
@@ -51,6 +52,7 @@ npm run drydock -- bench --lessons all [--against URL] [--reading SECONDS] [--no
 npm run drydock -- bench --clusters swarm,kubernetes [--runs N] [--against URL] [--reading SECONDS] [--json FILE]
 npm run drydock -- bench --download
 npm run drydock -- bench --class visits,results,kills
+npm run drydock -- bench --sandboxes prompts,builds,spark,room
 
 Measures, in one run on this machine:
   Chromium   navigation to prompt and to an answered \`docker ps\`, first visit and with a warm HTTP cache; bytes; \`docker run\`
@@ -72,6 +74,8 @@ Measures, in one run on this machine:
   --download       instead of all this: the bytes that a first visit to the Flask lesson takes from a plain static server
   --class NAMES    instead, the class server: 60 replays of a recorded first visit, the time from a result to the board with
                    300 students, 100 kills during writes; "all" for all. It only prints its figures
+  --sandboxes NAMES instead, sandboxes on a Docker engine of its own (root): the time to a prompt, Flask and Express beside the
+                   tab, Spark's word count, memory and echo with 40 students; "all" for all. It only prints its figures
   --json FILE      write all results there`,
 
     async run(argv) {
@@ -90,12 +94,18 @@ Measures, in one run on this machine:
                 "no-return": { type: "boolean" },
                 download: { type: "boolean" },
                 class: { type: "string" },
+                sandboxes: { type: "string" },
                 json: { type: "string" },
             },
         });
-        if (values.class !== undefined) {
-            if (Object.keys(values).length > 1) throw usage("bench", "--class takes no other option");
-            const measured = await measureClass(values.class);
+        for (const [flag, measure] of [
+            ["class", measureClass],
+            ["sandboxes", measureSandboxes],
+        ] as const) {
+            const names = values[flag];
+            if (names === undefined) continue;
+            if (Object.keys(values).length > 1) throw usage("bench", `--${flag} takes no other option`);
+            const measured = await measure(names);
             console.log(`\n${bars(measured)}\n`);
             return measured.every(bar => bar.value <= bar.limit) ? 0 : 1;
         }
