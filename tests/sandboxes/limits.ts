@@ -22,7 +22,9 @@ export async function expectDelegation({ sh, agent }: Student) {
     expect(await sh("docker run --rm -m 20m busybox dd if=/dev/zero of=/dev/null bs=100M count=1 || echo $?")).toMatch(
         /137$/,
     );
-    await sh("docker run --rm --init --read-only -v /workspace:/w:ro -v data:/d:ro -v /run/docker.sock:/s:ro busybox true");
+    await sh(
+        "docker run --rm --init --read-only -v /workspace:/w:ro -v data:/d:ro -v /run/docker.sock:/s:ro busybox true",
+    );
     await sh("docker run --rm --privileged busybox true; docker pause ticks");
 }
 

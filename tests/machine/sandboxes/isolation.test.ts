@@ -34,7 +34,11 @@ describe.runIf(canRunNatively())("a sandbox", () => {
             expect(await ada.sh(prefix + devices)).toBe(
                 "/dev/full /dev/null /dev/random /dev/tty /dev/urandom /dev/zero",
             );
-        expect(await ada.sh("find / /var/lib /usr/lib/drydock/var-lib -xdev -type b,c -exec stat -c %t:%T {} + | sed /^0:0/d")).toBe("");
+        expect(
+            await ada.sh(
+                "find / /var/lib /usr/lib/drydock/var-lib -xdev -type b,c -exec stat -c %t:%T {} + | sed /^0:0/d",
+            ),
+        ).toBe("");
         expect(await ada.sh("mknod /tmp/null c 1 3 || :")).toContain("not permitted");
         await ada.sh("[ ! -w /proc/sys/kernel/core_pattern ]; [ ! -e /work ]; grep -q 'Seccomp:.2' /proc/1/status");
         expect(await ada.sh("ps -eo comm; readlink /proc/[0-9]*/fd/* || :")).not.toMatch(/launcher|\/work\/|loop/);
