@@ -12,7 +12,7 @@ import { startEngine } from "../../sandboxes/docker-engine";
 import { startCli } from "../../sandboxes/server";
 
 /** The engine needs root. */
-export const test = anyTest.runIf(canRunNatively());
+export const test: ReturnType<typeof anyTest.runIf> = anyTest.runIf(canRunNatively());
 
 export const PATIENCE = { timeout: 120_000 };
 
