@@ -16,6 +16,14 @@ import { ADDRESSES_PATH } from "./protocol";
 /** Milliseconds for the second origin to respond. A refused connection or an unknown name fails at once. */
 const REACH_LIMIT = 10_000;
 
+/**
+ * Milliseconds after which the runner is loaded as a precaution. By the time the second origin has timed out, the server
+ * may be away, and a browser does not repeat an import that has failed.
+ */
+const PRELOAD_AFTER = 2_000;
+
+const loadRunner = () => Promise.all([import("./runner/preview"), import("virtual:drydock-preview-runner")]);
+
 /** The service worker on a second origin where that works; otherwise the runner, which needs nothing of the host. */
 export function openPreview(options: PreviewOptions): PreviewBridge {
     return whenChosen(choose(options));
@@ -25,6 +33,7 @@ async function choose(options: PreviewOptions): Promise<PreviewBridge> {
     const { origins } = options;
     if (origins.length > 0 && !origins.includes(location.origin) && canPreview()) {
         let bridge: PreviewBridge | undefined;
+        const preload = setTimeout(() => void loadRunner().catch(() => undefined), PRELOAD_AFTER); // reported below
         try {
             // Fails when the server has stopped, and in Safari, which does not resolve names below localhost itself
             // (https://bugs.webkit.org/show_bug.cgi?id=160504). This page cannot read the response; any will do.
@@ -38,13 +47,12 @@ async function choose(options: PreviewOptions): Promise<PreviewBridge> {
         } catch (thrown) {
             bridge?.close();
             console.warn(`The preview cannot use ${origins[0]}, so it runs pages in a sandboxed frame.`, thrown);
+        } finally {
+            clearTimeout(preload);
         }
     }
     try {
-        const [runner, script] = await Promise.all([
-            import("./runner/preview"),
-            import("virtual:drydock-preview-runner"),
-        ]);
+        const [runner, script] = await loadRunner();
         return runner.createRunnerPreview(options, script.default);
     } catch (cause) {
         throw new DrydockError(
