@@ -69,6 +69,7 @@ export class DockerDriver implements Driver {
     }
 
     async create(group: string, name: string, spec: SandboxSpec): Promise<boolean> {
+        if (spec.runtime !== undefined) await this.#requireRuntimeChoice();
         const memory = (spec.memory + LAUNCHER_MEMORY) * 2 ** 20;
         const reply = await this.#api.call("POST", `/containers/create?name=${name}`, [404, 409, 500], {
             Image: spec.image,
@@ -115,6 +116,16 @@ export class DockerDriver implements Driver {
 
     close(): void {
         // each request has a connection of its own
+    }
+
+    /** Podman accepts the field and ignores it, which would leave students without the isolation that was asked for. */
+    async #requireRuntimeChoice(): Promise<void> {
+        if (!(await this.#api.call("GET", "/version")).body.includes("Podman")) return;
+        throw new DrydockError(
+            "sandboxes.no-runtime",
+            "Podman's API cannot choose a runtime for a container.",
+            "Leave out --sandbox-runtime, and start the service with `podman --runtime NAME system service`.",
+        );
     }
 
     async #start(id: string): Promise<void> {
