@@ -1,0 +1,11 @@
+// @slow
+// @packs kubernetes etcd alpine-like nginx
+import { test } from "vitest";
+import { useEngine } from "./engine";
+import { expectPasses, lessonsLike } from "./solve";
+
+const flags = useEngine();
+
+test("the lessons on Kubernetes pass on sandboxes", async () => {
+    await expectPasses(await lessonsLike(/^orchestration\/(?!swarm)/), flags);
+});
