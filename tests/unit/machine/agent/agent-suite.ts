@@ -126,9 +126,13 @@ export function describeAgent(name: string, start: () => Promise<StartedAgent>, 
             });
 
             test("a flood that nobody reads waits at its source", async () => {
-                const program = await agent.spawn(["sh", "-c", "yes & echo $! >&2; wait"]);
+                const program = await agent.spawn(["sh", "-c", "echo $$ >&2; read _; exec yes"]);
                 const errors = program.stderr.getReader();
                 const pid = decodeText((await errors.read()).value!).trim();
+                // only now: both outputs share one stream, where the flood would hold up the id
+                await program.stdin.close();
+                const reader = program.stdout.getReader();
+                await reader.read();
                 // It is blocked in write(2) if it uses no more processor time from one look to a later one.
                 const ticks = async () =>
                     (await agent.exec(["sh", "-c", `cut -d' ' -f14,15 /proc/${pid}/stat`])).stdout;
@@ -141,7 +145,6 @@ export function describeAgent(name: string, start: () => Promise<StartedAgent>, 
                     { every: 50, timeout: 20_000, what: "the flood's halt" },
                 );
                 program.kill("KILL");
-                const reader = program.stdout.getReader();
                 let bytes = 0;
                 for (let part = await reader.read(); !part.done; part = await reader.read())
                     bytes += part.value.byteLength;
