@@ -18,6 +18,7 @@ async function loadMonaco(): Promise<typeof import("./surface")> {
         await breath();
     }
     const module = await import("./surface");
+    await module.loadGrammars();
     await breath();
     return module;
 }
@@ -79,7 +80,6 @@ export class Code {
             try {
                 return language && (await module.colourise(code, language));
             } catch (thrown) {
-                // a grammar is loaded when it is first needed, and the server may be away by then
                 console.warn("The code is shown without colours.", thrown);
                 return undefined;
             }

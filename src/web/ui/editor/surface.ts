@@ -281,3 +281,9 @@ export function showDifference(parent: HTMLElement, path: string, before: string
         modified.dispose();
     };
 }
+
+/** Monaco would fetch each when a file first needs it, and does not recover if the server is away by then. */
+export async function loadGrammars(): Promise<void> {
+    const languages: { id: string; loader?: () => Promise<unknown> }[] = monaco.languages.getLanguages();
+    await Promise.all(languages.map(async ({ loader }) => loader?.()));
+}

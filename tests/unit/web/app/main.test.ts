@@ -14,7 +14,7 @@ import type { StoredProgress } from "../../../../src/shared/storage/stores";
 import { remoteMachine } from "../../machine/v86/fake-worker";
 
 vi.mock("../../../../src/web/ui/editor/monaco-base", () => ({})); // the editor is tested in Chromium
-vi.mock("../../../../src/web/ui/editor/surface", () => ({ Surface: undefined }));
+vi.mock("../../../../src/web/ui/editor/surface", () => ({ Surface: undefined, loadGrammars: async () => undefined }));
 vi.mock("../../../../src/web/ui/terminal/screen", async () => {
     const { makeScreen } = await import("../ui/fakes");
     const made = await makeScreen(undefined as never);
