@@ -1,0 +1,38 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { ClassDatabase } from "../../../src/classroom/server/data/database";
+import { loadRecordings } from "../../../src/classroom/server/data/recordings";
+import { PORTS as lesson, REPAIR } from "../../class/small-site";
+import { base64, clientOf, resume } from "../../class/students";
+import { openClass, temporaryFolder } from "../classroom/server/test-class";
+import { fixture, releasesWith } from "./releases";
+
+type Expected = Record<"token" | "personalCode" | "secret" | "gradebook", string> &
+    Record<"board" | "work" | "recording", object>;
+
+describe.each(releasesWith("class"))("a class of %s", release => {
+    test.each(["stopped", "running"])("opens whole from the folder of a %s server", async state => {
+        const expected = JSON.parse(readFileSync(fixture(release, "class/expected.json"), "utf8")) as Expected;
+        const [from, data] = [fixture(release, `class/${state}`), temporaryFolder()];
+        for (const name of readdirSync(from))
+            writeFileSync(join(data, basename(name, ".gz")), gunzipSync(readFileSync(join(from, name))));
+        // the second start reads what the migrations wrote
+        const room = await (await openClass({ data })).restart({ addresses: ["http://lab.test/"] });
+
+        expect(await room.snapshot()).toMatchObject(expected.board);
+        const { content } = await clientOf(room, expected.secret).download("board/gradebook", {});
+        expect(String(Buffer.from(await content.arrayBuffer()))).toBe(expected.gradebook);
+        expect(await clientOf(room, expected.token).call("load", { lesson })).toEqual(expected.work);
+        const { client, view } = await resume(room, expected.personalCode);
+        expect((await client.call("files", { lesson, paths: ["notes.txt"] })).files).toMatchObject([
+            { content: base64("my notes") },
+        ]);
+        await room.close();
+        const db = await ClassDatabase.open(data);
+        const recordings = loadRecordings(db, { student: view.student, lesson: REPAIR });
+        await db.close();
+        expect(recordings).toEqual([expected.recording]);
+    });
+});
