@@ -63,16 +63,34 @@ async function guarded<T>(
     }
 }
 
+/** A proxy refuses with a page of its own. That concerns one request, so it must not look like an outage. */
+function tooLarge(body: string): DrydockError {
+    const own = v.safeParse(v.pipe(v.string(), v.parseJson(), refusalSchema), body);
+    if (own.success) return new DrydockError("class.too-large", own.output.message, own.output.advice);
+    return new DrydockError(
+        "class.too-large",
+        "The proxy in front of the class server refused an upload as too large.",
+        `Your work stays in this browser. Ask your instructor to allow requests of ${LIMITS.saveBytes >> 20} MB.`,
+    );
+}
+
 async function accepted(response: Response): Promise<Response> {
     if (response.ok) return response;
+    if (response.status === 413) throw tooLarge(await response.text());
     const { code, message, advice } = v.parse(refusalSchema, await response.json());
     throw new DrydockError(code, message, advice);
 }
 
-/** Sends nothing about the student. Rejects with "class.unreachable" or "class.other-release". */
-export function fetchAbout(site: string, signal?: AbortSignal, send: typeof fetch = fetch): Promise<About> {
+/** About the main class, unless the server has one with `classId`. Rejects with "class.unreachable" or "class.other-release". */
+export function fetchAbout(
+    site: string,
+    signal?: AbortSignal,
+    send: typeof fetch = fetch,
+    classId?: string,
+): Promise<About> {
+    const query = classId === undefined ? "" : `?class=${encodeURIComponent(classId)}`;
     return guarded(TIMEOUT_MS, signal, async signal => {
-        const response = await accepted(await send(`${site}${CLASS_PATH}about`, { signal, cache: "no-store" }));
+        const response = await accepted(await send(`${site}${CLASS_PATH}about${query}`, { signal, cache: "no-store" }));
         const about: unknown = await response.json();
         if (v.parse(v.pick(aboutSchema, ["protocol"]), about).protocol !== PROTOCOL)
             throw new DrydockError(

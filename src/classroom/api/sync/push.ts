@@ -41,6 +41,24 @@ function batches<T>(items: readonly T[], count: number, sizeOf: (item: T) => num
     return all;
 }
 
+/** A proxy may allow less than the server. Halves a batch that is too large, and skips an item that is too large alone. */
+async function sendEach<T>(
+    all: readonly T[][],
+    send: (batch: T[]) => Promise<void>,
+    skip: (error: DrydockError, item: T | undefined) => void,
+): Promise<void> {
+    for (const batch of all) {
+        try {
+            await send(batch);
+        } catch (thrown) {
+            if (!(thrown instanceof DrydockError) || thrown.code !== "class.too-large") throw thrown;
+            const half = batch.length >> 1;
+            if (half === 0) skip(thrown, batch[0]);
+            else await sendEach([batch.slice(0, half), batch.slice(half)], send, skip);
+        }
+    }
+}
+
 /** Rejects with an error that `stopsEverything`, a store's error or the signal's reason. */
 export async function push(exchange: Exchange): Promise<Pushed> {
     const agreed = await exchange.ledger.read(exchange.work.lesson);
@@ -76,7 +94,7 @@ async function pushResults({ client, ledger, work, signal }: Exchange, agreed: A
     const base = agreed.progress?.revision ?? null;
     let change = progress && digest !== agreed.progress?.digest ? { progress, base } : undefined;
     pushed.diverged ||= !change && agreed.progress?.revision === null;
-    for (const transcript of change || first.length > 0 ? [first, ...more] : []) {
+    const send = async (transcript: typeof entries): Promise<void> => {
         const { progress: saved } = await client.call("save", { lesson, progress: change, transcript }, signal);
         const isSame = saved !== null && progressDigest(saved.progress) === digest;
         await ledger.update(lesson, now => {
@@ -85,7 +103,8 @@ async function pushResults({ client, ledger, work, signal }: Exchange, agreed: A
         });
         pushed.diverged ||= saved !== null && !isSame;
         change = undefined;
-    }
+    };
+    if (change || first.length > 0) await sendEach([first, ...more], send, error => (pushed.refusal ??= error));
 }
 
 async function pushReports({ client, ledger, work, signal }: Exchange, { reports }: Agreed): Promise<void> {
@@ -109,7 +128,7 @@ async function pushFiles({ client, ledger, work, signal }: Exchange, agreed: Agr
     if (unnamable) pushed.refusal ??= fileRefused(unnamable.path, "Its path is too long.");
     const sizeOf = ({ path, bytes }: (typeof changes)[number]) => 200 + 6 * path.length + 1.34 * (bytes?.length ?? 0);
     const sendable = changes.filter(({ path }) => v.is(filePath, path));
-    for (const batch of batches(sendable, LIMITS.filesPerRequest, sizeOf)) {
+    const send = async (batch: typeof sendable): Promise<void> => {
         await ledger.update(lesson, ({ unconfirmed }) => {
             for (const { path, digest = "" } of batch)
                 unconfirmed.set(path, [...new Set(unconfirmed.get(path)).add(digest)].slice(-UNCONFIRMED_KEPT));
@@ -133,22 +152,28 @@ async function pushFiles({ client, ledger, work, signal }: Exchange, agreed: Agr
         pushed.diverged ||= outcomes.some(({ status }) => status === "conflict");
         const refused = outcomes.find(outcome => outcome.status === "refused");
         if (refused) pushed.refusal ??= fileRefused(refused.path, refused.reason);
-    }
+    };
+    await sendEach(batches(sendable, LIMITS.filesPerRequest, sizeOf), send, ({ message, advice }, file) => {
+        pushed.refusal ??= fileRefused(file!.path, message, advice);
+    });
 }
 
-async function pushRecordings({ client, ledger, work, signal }: Exchange, agreed: Agreed): Promise<void> {
+async function pushRecordings(
+    { client, ledger, work, signal }: Exchange,
+    agreed: Agreed,
+    pushed: Pushed,
+): Promise<void> {
     const { lesson } = work;
     for (const recording of await work.recordings()) {
         const key = [recording.events[0]?.at, recording.events.at(-1)?.at, recording.events.length].join(" ");
         if (agreed.recordings.has(key)) continue;
-        await client.call("recording", { lesson, recording: fitRecording(recording) }, signal);
-        await ledger.update(lesson, now => void now.recordings.add(key));
+        const send = async (): Promise<void> => {
+            await client.call("recording", { lesson, recording: fitRecording(recording) }, signal);
+            await ledger.update(lesson, now => void now.recordings.add(key));
+        };
+        await sendEach([[recording]], send, error => (pushed.refusal ??= error));
     }
 }
 
-const fileRefused = (path: string, reason: string) =>
-    new DrydockError(
-        "class.file-refused",
-        `The class server did not save "${path}". ${reason}`,
-        "The file stays in this browser.",
-    );
+const fileRefused = (path: string, reason: string, advice = "The file stays in this browser.") =>
+    new DrydockError("class.file-refused", `The class server did not save "${path}". ${reason}`, advice);
