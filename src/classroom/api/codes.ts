@@ -34,7 +34,8 @@ export const joinLink = (address: string, joinCode: string): string => `${addres
 export const joinCodeIn = (search: string): string | undefined => new URLSearchParams(search).get("join") ?? undefined;
 
 /** Browsers do not send the fragment, so the secret is in no log or Referer header. */
-export const boardLink = (address: string, secret: string): string => `${address}board.html#secret=${secret}`;
+export const boardLink = (address: string, secret: string, classId?: string): string =>
+    `${address}board.html#secret=${secret}${classId === undefined ? "" : `&class=${classId}`}`;
 
 /** `hash`: as `location.hash`. */
 export const secretIn = (hash: string): string | undefined =>

@@ -7,6 +7,14 @@ export const LIMITS = {
     /** Lessons with saved work, per student. */
     lessons: 300,
 
+    /** On one server. */
+    classes: 100,
+    /** Instructors and assistants of a class. */
+    staff: 200,
+    /** Per member of staff. A further link revokes the oldest. */
+    staffLinks: 20,
+    sectionsPerAssistant: 100,
+
     /** Characters. */
     name: 100,
     /** Characters in a raised hand's message, a report or an override's note. */
@@ -57,7 +65,7 @@ export const LIMITS = {
     /** A request's body must arrive within this time. */
     bodySeconds: 30,
     /** Open board feeds. A further one closes the oldest. */
-    feeds: 16,
+    feeds: 64,
 } as const;
 
 /** How often a joined page sends `presence`, besides whenever its step changes. */

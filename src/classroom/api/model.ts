@@ -97,6 +97,8 @@ export const boardStudentSchema = v.object({
     joinedAt: time,
     presence: presenceSchema,
     hand: v.nullable(handSchema),
+    section: v.exactOptional(v.string()),
+    extensions: v.exactOptional(v.array(v.object({ lesson: lessonId, due: time }))),
 });
 export type BoardStudent = v.InferOutput<typeof boardStudentSchema>;
 
@@ -127,6 +129,10 @@ export const stepResultSchema = v.object({
     failedChecks: count,
     lastFailure: v.exactOptional(failureSchema),
     override: v.exactOptional(overrideSchema),
+    /** From the server's replay of a challenge. A pass that "failed" earns nothing. */
+    verdict: v.exactOptional(
+        v.object({ status: v.picklist(["verified", "failed", "not-verified"]), why: v.exactOptional(v.string()) }),
+    ),
 });
 export type StepResult = v.InferOutput<typeof stepResultSchema>;
 
@@ -172,6 +178,24 @@ export const boardSandboxesSchema = v.object({
 });
 export type BoardSandboxes = v.InferOutput<typeof boardSandboxesSchema>;
 
+export const staffSchema = v.object({
+    name: v.string(),
+    role: v.picklist(["instructor", "assistant"]),
+    /** The only ones that an assistant sees; empty for the whole class. */
+    sections: v.array(v.string()),
+});
+export type StaffMember = v.InferOutput<typeof staffSchema>;
+
+export const verifyingSchema = v.object({
+    /** This class's part of the server's queue, first to last. */
+    queue: v.array(v.object({ student: studentId, lesson: lessonId, running: v.boolean() })),
+    /** Estimated, until the last of these is done; null before the server's first replay. */
+    minutes: v.nullable(count),
+    /** Why the last replay could not run. */
+    problem: v.nullable(v.string()),
+});
+export type Verifying = v.InferOutput<typeof verifyingSchema>;
+
 export const settingsSchema = v.object({
     about: aboutSchema,
     /** Formatted. */
@@ -185,6 +209,11 @@ export const settingsSchema = v.object({
     problem: v.nullable(v.string()),
     /** Only if the server offers them. */
     sandboxes: v.exactOptional(boardSandboxesSchema),
+    /** Only with `--verify`. */
+    verifying: v.exactOptional(verifyingSchema),
+    sectionDues: v.exactOptional(v.array(v.object({ section: v.string(), lesson: lessonId, due: time }))),
+    /** Whose board this is, unless the operator's. */
+    viewer: v.exactOptional(staffSchema),
 });
 export type Settings = v.InferOutput<typeof settingsSchema>;
 

@@ -10,6 +10,8 @@ export const REFUSALS = {
     "class.joining-closed": 403,
     /** The request came from another site's page, or by a host name that is not the server's. */
     "class.foreign": 403,
+    /** The link is valid, but its role or its sections do not allow this. */
+    "class.forbidden": 403,
     "class.not-found": 404,
     "class.too-slow": 408,
     /** Another class now runs at this address. Nothing was read or saved. */

@@ -1,8 +1,9 @@
 /**
  * The routes below /class/. A class server's config.json has `"class": true`.
  *
- * `GET /class/about` is public. Every route in the table is a POST with a JSON body, the class's id in `CLASS_HEADER`,
- * and, unless it is open to anyone, `Authorization: Bearer` with a student's token or the instructor's secret. There
+ * `GET /class/about[?class=ID]` and `GET /class/health` are public.
+ * Every route in the table is a POST with a JSON body, the class's id in `CLASS_HEADER`,
+ * and, unless it is open to anyone, `Authorization: Bearer` with a student's token or a board's secret. There
  * are no cookies. A write is on disk before its response is sent, and a student's requests are all idempotent: after
  * an error that `isTemporary`, send the same request again.
  *
@@ -14,6 +15,8 @@ import { recordingSchema } from "../hand-in/recording";
 import { code, lessonId, note, nothing, personName, revision, shortId, studentId, time, token } from "./fields";
 import { LIMITS } from "./limits";
 import { predictionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
+import { route } from "./route";
+import { termRoutes } from "./term-routes";
 import {
     checkResultsSchema,
     entrySchema,
@@ -33,14 +36,6 @@ export const CLASS_HEADER = "drydock-class";
 /** What the instructor should know about a download: a JSON array of sentences, percent-encoded. */
 export const NOTES_HEADER = "drydock-notes";
 
-export type Access = "anyone" | "student" | "instructor";
-
-const route = <A extends Access, In extends v.GenericSchema, Out extends v.GenericSchema | "stream">(
-    access: A,
-    request: In,
-    response: Out,
-) => ({ access, request, response });
-
 const personalCode = v.object({ personalCode: v.string() });
 
 const latePolicy = v.picklist(["count", "drop-late", "drop-received-late"]);
@@ -54,7 +49,7 @@ const gradebookRequest = v.object({
     outOf: v.optional(v.pipe(v.number(), v.minValue(0.01), v.maxValue(1e6))),
 });
 
-export const routes = {
+export const coreRoutes = {
     /** Verifies the join code, and lists the roster entries that nobody has claimed. */
     roster: route("anyone", v.object({ joinCode: code }), v.object({ entries: v.array(rosterChoiceSchema) })),
 
@@ -161,18 +156,18 @@ export const routes = {
     sandboxOwner: route("student", nothing, v.object({ owner: v.string() })),
 
     /** Lines of `FeedMessage`, until either side closes. The effects of the routes below arrive here. */
-    "board/feed": route("instructor", nothing, "stream"),
+    "board/feed": route("staff", nothing, "stream"),
 
     "board/predictions": route(
-        "instructor",
+        "staff",
         v.object({ lesson: lessonId }),
         v.object({ predictions: v.array(predictionSchema) }),
     ),
 
-    "board/load": route("instructor", v.object({ student: studentId, lesson: lessonId }), lessonWorkSchema),
+    "board/load": route("staff", v.object({ student: studentId, lesson: lessonId }), lessonWorkSchema),
 
     "board/files": route(
-        "instructor",
+        "staff",
         v.object({ student: studentId, lesson: lessonId, paths: wantedPaths }),
         loadedFilesSchema,
     ),
@@ -200,9 +195,9 @@ export const routes = {
 
     "board/unassign": route("instructor", v.object({ lesson: lessonId }), nothing),
 
-    "board/lower-hand": route("instructor", v.object({ student: studentId }), nothing),
+    "board/lower-hand": route("staff", v.object({ student: studentId }), nothing),
 
-    "board/resolve-report": route("instructor", v.object({ report: shortId, resolved: v.boolean() }), nothing),
+    "board/resolve-report": route("staff", v.object({ report: shortId, resolved: v.boolean() }), nothing),
 
     /** Makes a new personal code, and signs the student out everywhere. Their work stays. */
     "board/reset-code": route("instructor", v.object({ student: studentId }), personalCode),
@@ -213,7 +208,7 @@ export const routes = {
     "board/delete-student": route("instructor", v.object({ student: studentId }), nothing),
 
     /** Ends the student's sandbox. Their page starts a fresh one, with their files. */
-    "board/restart-sandbox": route("instructor", v.object({ student: studentId }), nothing),
+    "board/restart-sandbox": route("staff", v.object({ student: studentId }), nothing),
 
     /** Opens or closes the class to new students. `newCode` also replaces the join code. */
     "board/joining": route(
@@ -264,11 +259,16 @@ export const routes = {
     ),
 };
 
+export const routes = {
+    ...coreRoutes,
+    ...termRoutes,
+};
+
 type Routes = typeof routes;
 export type RouteName = keyof Routes;
 export type StreamRoute = { [R in RouteName]: Routes[R]["response"] extends "stream" ? R : never }[RouteName];
 export type JsonRoute = Exclude<RouteName, StreamRoute>;
-export type RouteFor<A extends Access> = { [R in RouteName]: Routes[R]["access"] extends A ? R : never }[RouteName];
+export type AccessOf<R extends RouteName> = Routes[R]["access"];
 
 /** As a page sends it. */
 export type RequestOf<R extends RouteName> = v.InferInput<Routes[R]["request"]>;

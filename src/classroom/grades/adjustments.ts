@@ -30,7 +30,7 @@ export type Adjustments = Omit<v.InferOutput<typeof fileSchema>, "format">;
 export const isDropped = ({ lateness }: Adjustment, policy: LatePolicy): boolean =>
     policy === "drop-received-late" ? lateness !== undefined : policy === "drop-late" && lateness === "late";
 
-/** An override stands however late the pass was: that is how an instructor grants an extension. */
+/** An override stands however late the pass was. */
 export const adjusted = (points: number, adjustment: Adjustment, policy: LatePolicy): number =>
     adjustment.override?.points ?? (isDropped(adjustment, policy) ? 0 : points);
 

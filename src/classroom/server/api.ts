@@ -3,18 +3,23 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { DrydockError, messageOf } from "../../shared/errors";
 import { LIMITS } from "../api/limits";
 import { REFUSALS, type RefusalCode } from "../api/refusals";
-import { CLASS_HEADER, CLASS_PATH, routes, type Access, type RouteName } from "../api/routes";
+import type { Access } from "../api/route";
+import { CLASS_HEADER, CLASS_PATH, routes, type RouteName } from "../api/routes";
 import { boardHandlers } from "./board/board-handlers";
+import { termHandlers } from "./board/term-handlers";
+import { requireVisible } from "./board/viewer";
+import type { Classes } from "./classes";
 import type { Classroom } from "./classroom";
-import { isInstructorSecret } from "./data/settings";
-import { studentByToken, type Student } from "./data/students";
 import type { Caller } from "./handlers";
 import { Allowances } from "./http/allowances";
+import { staffOf, studentOf } from "./http/authorize";
 import { bodySize, readBody } from "./http/body";
 import { CodeQueue } from "./http/code-queue";
 import { refuseForeign } from "./http/own-site";
 import { sendJson } from "./http/respond";
 import { joiningHandlers } from "./joining";
+import { sendHealth } from "./operations/health";
+import { idsIn, type Log, type LogFields } from "./operations/log";
 import { refusal } from "./refusal";
 import { studentHandlers } from "./student-handlers";
 
@@ -24,13 +29,16 @@ export interface ApiOptions {
     /** Default: `LIMITS.bodySeconds`. */
     bodySeconds?: number | undefined;
     tell(text: string): void;
+    log: Log;
 }
 
 /** The table's types tie each handler to its route; a lookup by a name from the network cannot keep that tie. */
-const handlers = { ...joiningHandlers, ...studentHandlers, ...boardHandlers } as Record<
-    RouteName,
-    (request: never, caller: never) => unknown
->;
+const handlers = {
+    ...joiningHandlers,
+    ...studentHandlers,
+    ...boardHandlers,
+    ...termHandlers,
+} as Record<RouteName, (request: never, caller: never) => unknown>;
 
 const call = (name: RouteName, request: unknown, caller: Caller<Access>): unknown =>
     handlers[name](request as never, caller as never);
@@ -38,13 +46,26 @@ const call = (name: RouteName, request: unknown, caller: Caller<Access>): unknow
 /** A refused body up to this size is read and dropped: closing during the upload would hide the refusal from a browser. */
 const DRAINED_BYTES = 4 * LIMITS.saveBytes;
 
+interface Exchange {
+    request: IncomingMessage;
+    response: ServerResponse;
+    /** For the log; filled in as the request is understood. */
+    entry: LogFields;
+}
+
+interface Routed extends Exchange {
+    name: RouteName;
+    room: Classroom;
+    credential: string;
+}
+
 export class ClassApi {
     readonly #allowances = new Allowances();
     readonly #codes = new CodeQueue();
     readonly #bodyMs: number;
 
     constructor(
-        private readonly room: Classroom,
+        private readonly classes: Classes,
         private readonly options: ApiOptions,
     ) {
         this.#bodyMs = (options.bodySeconds ?? LIMITS.bodySeconds) * 1_000;
@@ -54,11 +75,14 @@ export class ClassApi {
     async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
         response.setHeader("Cache-Control", "no-store");
         response.setHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; sandbox");
+        const entry: LogFields = {};
         try {
-            const result = await this.#route(request, response);
+            const result = await this.#route({ request, response, entry });
+            // a class's pages send dozens of requests a second
+            if (entry.route !== undefined && entry.by !== "student") this.options.log("request", entry);
             if (result !== undefined) sendJson(response, 200, result);
         } catch (thrown) {
-            this.#refuse(request, response, thrown);
+            this.#refuse({ request, response, entry }, thrown);
         }
     }
 
@@ -66,50 +90,48 @@ export class ClassApi {
         this.#codes.close();
     }
 
-    async #route(request: IncomingMessage, response: ServerResponse): Promise<unknown> {
+    async #route(exchange: Exchange): Promise<unknown> {
+        const { request, response, entry } = exchange;
+        const { classes } = this;
+        const [path = "", query] = request.url!.slice(`/${CLASS_PATH}`.length).split("?", 2);
+        // a monitor may use any host name
+        if (path === "health" && ["GET", "HEAD"].includes(request.method!)) return sendHealth(classes, response);
         refuseForeign(request, this.options.addresses);
-        const path = request.url!.split("?", 1)[0]!.slice(`/${CLASS_PATH}`.length);
-        const about = this.room.about();
-        if (path === "about" && request.method === "GET") return about;
+        if (path === "about" && request.method === "GET")
+            return (classes.byId(new URLSearchParams(query).get("class") ?? "") ?? classes.main).about();
         if (!Object.hasOwn(routes, path) || request.method !== "POST")
             throw refusal("class.not-found", "The class server has no such route.", "Reload the page.");
-        if (request.headers[CLASS_HEADER] !== about.id)
+        const name = (entry.route = path as RouteName);
+        const named = classes.byId(String(request.headers[CLASS_HEADER]));
+        if (!named)
             throw refusal(
                 "class.other-class",
-                `Another class now runs at this address: ${about.title}.`,
+                `Another class now runs at this address: ${classes.main.about().title}.`,
                 "Reload the page to join it, or wait until your own class is back.",
             );
-        const name = path as RouteName;
         const credential = /^Bearer (\S+)$/.exec(request.headers.authorization ?? "")?.[1] ?? "";
-        switch (routes[name].access) {
-            case "anyone":
-                return this.#asAnyone(name, request);
-            case "student":
-                return this.#asStudent(name, credential, request, response);
-            case "instructor":
-                return this.#asInstructor(name, credential, request, response);
-        }
+        // a further gateway knows only the main class
+        const room = name === "sandboxOwner" ? (classes.byToken(credential) ?? named) : named;
+        entry.class = room.id;
+        const routed = { ...exchange, name, room, credential };
+        if (routes[name].access === "anyone") return this.#asAnyone(routed);
+        return routes[name].access === "student" ? this.#asStudent(routed) : this.#asStaff(routed);
     }
 
-    async #asAnyone(name: RouteName, request: IncomingMessage): Promise<unknown> {
+    async #asAnyone({ name, room, request }: Routed): Promise<unknown> {
         bodySize(request, LIMITS.joinBytes);
         const body = await readBody(request, routes[name].request, this.#bodyMs);
-        return (await this.#codes.turn(request.socket)) ? call(name, body, { room: this.room }) : undefined;
+        return (await this.#codes.turn(request.socket)) ? call(name, body, { room }) : undefined;
     }
 
-    async #asStudent(
-        name: RouteName,
-        token: string,
-        request: IncomingMessage,
-        response: ServerResponse,
-    ): Promise<unknown> {
-        const { room } = this;
-        const { id } = this.#studentOf(token);
+    async #asStudent({ name, room, credential: token, request, response, entry }: Routed): Promise<unknown> {
+        const { id } = studentOf(room, token);
+        Object.assign(entry, { by: "student", student: id });
         const size = bodySize(
             request,
             name === "save" || name === "recording" ? LIMITS.saveBytes : LIMITS.requestBytes,
         );
-        const release = this.#allowances.admit(id, size, room.now());
+        const release = this.#allowances.admit(`${room.id} ${id}`, size, room.now());
         // A client that does not read its response would hold it in memory.
         const timer = setTimeout(() => request.socket.destroy(), 2 * LIMITS.bodySeconds * 1_000).unref();
         // A pipelined response never closes if its connection does before its turn.
@@ -124,43 +146,29 @@ export class ClassApi {
 
         const body = await readBody(request, routes[name].request, this.#bodyMs);
         // The instructor may have reset or deleted the student while the body arrived, or may before the write.
-        const student = this.#studentOf(token, id);
+        const student = studentOf(room, token, id);
         const write = <T>(change: () => T): Promise<T> =>
             room.db.write(() => {
-                this.#studentOf(token, id);
+                studentOf(room, token, id);
                 return change();
             });
         return call(name, body, { room, student, token, write });
     }
 
-    async #asInstructor(
-        name: RouteName,
-        secret: string,
-        request: IncomingMessage,
-        response: ServerResponse,
-    ): Promise<unknown> {
-        const { room } = this;
-        if (!isInstructorSecret(room.db, secret))
-            throw refusal(
-                "class.signed-out",
-                "This link does not open the board of this class.",
-                "Use the instructor's link that `drydock class` printed when it started.",
-            );
+    async #asStaff({ name, room, credential: secret, request, response, entry }: Routed): Promise<unknown> {
+        const { id, role } = staffOf(room, secret, "staff");
+        Object.assign(entry, id === null ? { by: "operator" } : { by: role, staff: id });
+        staffOf(room, secret, routes[name].access);
         bodySize(request, LIMITS.requestBytes);
-        return call(name, await readBody(request, routes[name].request, this.#bodyMs), { room, response });
+        const body: object = await readBody(request, routes[name].request, this.#bodyMs);
+        Object.assign(entry, idsIn(body));
+        // The link may have been revoked while the body arrived.
+        const staff = staffOf(room, secret, routes[name].access);
+        if ("student" in body && typeof body.student === "number") requireVisible(room.db, staff, body.student);
+        return call(name, body, { room, response, staff, secret });
     }
 
-    #studentOf(token: string, expected?: number): Student {
-        const student = studentByToken(this.room.db, token);
-        if (student && (expected === undefined || student.id === expected)) return student;
-        throw refusal(
-            "class.signed-out",
-            "This browser is no longer signed in to the class.",
-            "Enter your personal code, or ask your instructor for a new one.",
-        );
-    }
-
-    #refuse(request: IncomingMessage, response: ServerResponse, thrown: unknown): void {
+    #refuse({ request, response, entry }: Exchange, thrown: unknown): void {
         const isRefusal = thrown instanceof DrydockError && Object.hasOwn(REFUSALS, thrown.code);
         if (!isRefusal) this.options.tell(`${JSON.stringify(request.url)} failed: ${messageOf(thrown)}`);
         if (response.headersSent) return void response.destroy();
@@ -168,6 +176,7 @@ export class ClassApi {
             ? thrown
             : refusal("class.failed", "The class server failed.", "Its terminal says why. Try again.");
         const status = REFUSALS[code as RefusalCode];
+        this.options.log("refused", { ...entry, status, code });
         if (status === 429 || status === 503) response.setHeader("Retry-After", "1");
         if (!request.complete) {
             const { "content-length": size = "0", "transfer-encoding": chunked } = request.headers;

@@ -1,26 +1,48 @@
 /** A running class: its data, and what the pages are told of it. */
 import type { Stop } from "../../shared/async/lifetime";
+import { Signal } from "../../shared/state/store";
 import { formatCode } from "../api/codes";
 import { ALIVE_SECONDS } from "../api/limits";
-import { PROTOCOL, type About, type BoardStudent, type Settings, type StudentView } from "../api/model";
+import { PROTOCOL, type About, type BoardStudent, type Settings, type StudentView, type Verifying } from "../api/model";
 import type { LessonWork } from "../api/work";
 import { Feeds } from "./board/feeds";
 import { Presences } from "./board/presence";
 import { begunLessons, resultOf } from "./board/results";
+import type { Viewer } from "./board/viewer";
 import type { Catalog } from "./catalog";
 import type { ClassDatabase } from "./data/database";
+import { assignmentsOf, extensionsOf, sectionDues } from "./data/due-dates";
 import { listFiles } from "./data/files";
 import { handOf, placeInQueue } from "./data/hands";
 import { overridesOf } from "./data/overrides";
 import { loadProgress, type WorkKey } from "./data/progress";
 import { reportById, reportsOf } from "./data/reports";
-import { assignments, classRow } from "./data/settings";
+import { assignments, classRow, isInstructorSecret } from "./data/settings";
+import { OPERATOR, staffBySecret, type Staff } from "./data/staff";
 import { allStudents, studentById, type Student } from "./data/students";
 import { loadTranscript } from "./data/transcripts";
+import type { Backups } from "./operations/backups";
+import type { Log, LogFields } from "./operations/log";
 import type { ClassRoster } from "./roster";
 import type { ClassSandboxes } from "./sandboxes";
 
+/** What a class knows of its server; see classes.ts. */
+export interface ClassServer {
+    readonly main: Classroom;
+    readonly backups: Backups;
+    readonly verification: Verification | undefined;
+    all(): Classroom[];
+    byId(id: string): Classroom | undefined;
+}
+
+interface Verification {
+    consider(room: Classroom, key: WorkKey): void;
+    repeat(room: Classroom, key: WorkKey): void;
+    onBoard(room: Classroom): Verifying;
+}
+
 export interface ClassroomParts {
+    classes: ClassServer;
     db: ClassDatabase;
     catalog: Catalog;
     roster: ClassRoster | undefined;
@@ -31,19 +53,25 @@ export interface ClassroomParts {
     now(): number;
     /** For the instructor's terminal. */
     tell(text: string): void;
+    log: Log;
 }
 
 export class Classroom {
+    readonly id: string;
+    readonly classes: ClassServer;
     readonly db: ClassDatabase;
     readonly catalog: Catalog;
     readonly roster: ClassRoster | undefined;
     readonly sandboxes: ClassSandboxes | undefined;
     readonly presences = new Presences();
     readonly feeds = new Feeds();
+    readonly #results = new Signal<WorkKey>();
     /** The settings that change without a request, as the timer last sent them; "" if a board got others since. */
     #published = "";
 
     constructor(private readonly parts: ClassroomParts) {
+        this.id = classRow(parts.db).id;
+        this.classes = parts.classes;
         this.db = parts.db;
         this.catalog = parts.catalog;
         this.roster = parts.roster;
@@ -54,13 +82,40 @@ export class Classroom {
         return this.parts.now();
     }
 
+    get isMain(): boolean {
+        return this === this.classes.main;
+    }
+
+    get canVerify(): boolean {
+        return this.classes.verification !== undefined;
+    }
+
+    log(event: string, fields?: LogFields): void {
+        this.parts.log(event, { class: this.id, ...fields });
+    }
+
+    /** Whose link to the board this is. */
+    staffOf(secret: string): Staff | undefined {
+        return isInstructorSecret(this.classes.main.db, secret) ? OPERATOR : staffBySecret(this.db, secret, this.now());
+    }
+
+    /** Called whenever a student's points in a lesson may have changed. */
+    onResult(listener: (key: WorkKey) => void): Stop {
+        return this.#results.listen(listener);
+    }
+
     /** Starts what happens without a request. */
     start(): Stop {
         const timer = setInterval(() => {
             for (const student of this.presences.expire(this.now())) this.publishStudent(student);
             if (!this.feeds.isWatched) return;
             this.feeds.send(() => ({ kind: "alive", now: this.now() }));
-            const latest = JSON.stringify([this.parts.addresses(), this.sandboxes?.onBoard()]);
+            const latest = JSON.stringify([
+                this.parts.addresses(),
+                this.sandboxes?.onBoard(),
+                this.classes.verification?.onBoard(this),
+                this.classes.backups.problem,
+            ]);
             if (latest !== this.#published) this.publishSettings();
             this.#published = latest;
             void this.refreshLessons();
@@ -78,7 +133,8 @@ export class Classroom {
 
     /** A course's folder may be edited during the class. While it cannot be read, the last lessons stay. */
     async refreshLessons(): Promise<void> {
-        if (await this.catalog.refresh().catch(() => false)) this.feeds.dropAll();
+        if (await this.catalog.refresh().catch(() => false))
+            for (const room of this.classes.all()) room.feeds.dropAll();
     }
 
     about(): About {
@@ -92,7 +148,7 @@ export class Classroom {
             student: id,
             name,
             seed,
-            assignments: assignments(this.db),
+            assignments: assignmentsOf(this.db, id),
             overrides: overridesOf(this.db, id),
             hand: placeInQueue(this.db, id),
             now: this.now(),
@@ -105,7 +161,9 @@ export class Classroom {
     }
 
     settings(): Settings {
-        const problem = this.db.problem.state;
+        const { verification, backups } = this.classes;
+        const problem = this.db.problem.state ?? (this.isMain ? backups.problem : undefined);
+        const dues = sectionDues(this.db);
         return {
             about: this.about(),
             joinCode: formatCode(classRow(this.db).joinCode),
@@ -114,15 +172,17 @@ export class Classroom {
             roster: this.roster?.choices ?? [],
             problem: problem ? `${problem.message} ${problem.advice}` : null,
             ...(this.sandboxes && { sandboxes: this.sandboxes.onBoard() }),
+            ...(verification && { verifying: verification.onBoard(this) }),
+            ...(dues.length > 0 && { sectionDues: dues }),
         };
     }
 
     /** The feed's first message as JSON, a student at a time: a large class's has megabytes. */
-    *snapshot(): Generator<string> {
+    *snapshot(viewer: Viewer): Generator<string> {
         this.#published = "";
-        const students = allStudents(this.db);
+        const students = allStudents(this.db).filter(({ id }) => viewer.sees(id));
         const head = {
-            settings: this.settings(),
+            settings: viewer.settings(this.settings()),
             lessons: this.catalog.lessons,
             students: students.map(student => this.#onBoard(student)),
         };
@@ -152,6 +212,7 @@ export class Classroom {
             const lesson = studentById(this.db, student) && this.catalog.lesson(id);
             return lesson && { kind: "result", result: resultOf(this.db, student, lesson) };
         });
+        this.#results.emit({ student, lesson: id });
     }
 
     publishReport(id: string): void {
@@ -161,8 +222,18 @@ export class Classroom {
         });
     }
 
-    #onBoard({ id, name, entry, joinedAt }: Student): BoardStudent {
-        return { id, name, entry, joinedAt, presence: this.presences.of(id), hand: handOf(this.db, id) };
+    #onBoard({ id, name, entry, joinedAt, section }: Student): BoardStudent {
+        const extensions = extensionsOf(this.db, id);
+        return {
+            id,
+            name,
+            entry,
+            joinedAt,
+            presence: this.presences.of(id),
+            hand: handOf(this.db, id),
+            ...(section !== null && { section }),
+            ...(extensions.length > 0 && { extensions }),
+        };
     }
 }
 

@@ -1,8 +1,17 @@
 /** The shape of the routes' handlers. The API has authorized the caller and parsed the request before one runs. */
 import type { ServerResponse } from "node:http";
-import type { Access, ParsedRequest, ResponseOf, RouteFor, StreamRoute } from "../api/routes";
+import type { Access } from "../api/route";
+import type { AccessOf, coreRoutes, ParsedRequest, ResponseOf, RouteName, StreamRoute } from "../api/routes";
 import type { Classroom } from "./classroom";
+import type { Staff } from "./data/staff";
 import type { Student } from "./data/students";
+
+interface StaffCaller {
+    room: Classroom;
+    response: ServerResponse;
+    staff: Staff;
+    secret: string;
+}
 
 interface Callers {
     anyone: { room: Classroom };
@@ -13,15 +22,23 @@ interface Callers {
         /** As `ClassDatabase.write`, but only if the student is still signed in by then. */
         write<T>(change: () => T): Promise<T>;
     };
-    instructor: { room: Classroom; response: ServerResponse };
+    staff: StaffCaller;
+    instructor: StaffCaller;
+    operator: StaffCaller;
 }
 
 export type Caller<A extends Access> = Callers[A];
 
-/** One for each route with this access. A stream's handler writes the response itself. */
+/** A stream's handler writes the response itself. */
+type Handler<R extends RouteName> = (
+    request: ParsedRequest<R>,
+    caller: Caller<AccessOf<R>>,
+) => R extends StreamRoute ? Promise<void> : ResponseOf<R> | Promise<ResponseOf<R>>;
+
+/** One for each route in a part of the table. */
+export type HandlersOf<Table> = { [R in keyof Table & RouteName]: Handler<R> };
+
+/** One for each core route with this access. */
 export type Handlers<A extends Access> = {
-    [R in RouteFor<A>]: (
-        request: ParsedRequest<R>,
-        caller: Caller<A>,
-    ) => R extends StreamRoute ? Promise<void> : ResponseOf<R> | Promise<ResponseOf<R>>;
+    [R in keyof typeof coreRoutes as AccessOf<R> extends A ? R : never]: Handler<R>;
 };

@@ -2,7 +2,7 @@
 import { formatCode, normalizeCode } from "../api/codes";
 import type { Classroom } from "./classroom";
 import { classRow } from "./data/settings";
-import { addStudent, claimedEntries, signIn, studentByCode, studentByToken } from "./data/students";
+import { addStudent, claimedEntries, setSection, signIn, studentByCode, studentByToken } from "./data/students";
 import type { Handlers } from "./handlers";
 import { refusal } from "./refusal";
 import { firstPersonalCode, hashOf } from "./secrets";
@@ -54,6 +54,7 @@ export const joiningHandlers: Handlers<"anyone"> = {
                 throw refusal("class.signed-out", "This browser has joined before.", "Enter your personal code.");
             verifyJoinCode(room, joinCode);
             const student = addStudent(db, { ...identify(room, as), seed, code }, room.now());
+            setSection(db, student.id, room.roster?.sectionOf(student.entry) ?? null);
             signIn(db, student.id, token);
             return student;
         });

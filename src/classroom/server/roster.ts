@@ -9,8 +9,9 @@ import { idKey, nameKey } from "../grades/roster/names";
 import { readRoster, type Roster, type RosterStudent } from "../grades/roster/roster";
 import type { ClassDatabase } from "./data/database";
 import { rosterFile, rosterSalt, setRosterFile, type RosterFile } from "./data/settings";
-import { allStudents, claimedEntries, setEntries } from "./data/students";
+import { allStudents, claimedEntries, setEntries, setSection } from "./data/students";
 import { hashOf } from "./secrets";
+import { sectionIn } from "./sections";
 
 /** Classmates see it, so it is the shortest end of the id that is not a namesake's too. */
 function detailOf(student: RosterStudent, namesakes: readonly RosterStudent[]): string {
@@ -72,6 +73,11 @@ export class ClassRoster {
             return { entry, name, ...(namesakes.length > 1 && { detail: detailOf(student, namesakes) }) };
         });
     }
+
+    sectionOf(entry: string | null | undefined): string | null {
+        const student = this.students.get(entry ?? "");
+        return student ? sectionIn(this.list, student) : null;
+    }
 }
 
 /**
@@ -110,6 +116,11 @@ export function replaceRoster(db: ClassDatabase, file: RosterFile | null): strin
                 entries.set(id, entry);
     }
     setEntries(db, entries);
+    for (const { id, entry, section } of students) {
+        const listed = roster?.sectionOf(entries.get(id));
+        // a move on the board stands until the roster itself moves the student
+        if (listed && (section === null || listed !== before?.sectionOf(entry))) setSection(db, id, listed);
+    }
     return roster ? students.filter(({ id }) => !entries.has(id)).map(({ name }) => name) : [];
 }
 

@@ -1,20 +1,22 @@
 /** Starts a class: opens its data folder, and adds its routes to the one server. */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
-import { DrydockError, messageOf } from "../../shared/errors";
+import { DrydockError } from "../../shared/errors";
 import { CLASS_PATH } from "../api/routes";
 import type { SandboxService } from "../../hosting/sandboxes/service";
 import { startServer, type ServerOptions } from "../../hosting/server/server";
 import { studentAddresses } from "./addresses";
 import { ClassApi } from "./api";
 import { Catalog } from "./catalog";
-import { Classroom } from "./classroom";
+import { Classes } from "./classes";
 import { ClassDatabase } from "./data/database";
 import { addInstructorSecret, ensureClass, setTitle, type RosterFile } from "./data/settings";
-import { allStudents, eraseDeleted } from "./data/students";
+import { allStudents } from "./data/students";
+import type { Log } from "./operations/log";
 import { publishedLessons } from "./published-lessons";
-import { replaceRoster, storedRoster } from "./roster";
-import { ClassSandboxes, ownerOfToken } from "./sandboxes";
+import { replaceRoster } from "./roster";
+import { ownerOfToken } from "./sandboxes";
+import type { Verifier } from "./verification/queue";
 
 export interface ClassOptions {
     /** The data folder. It is made if it does not exist. */
@@ -31,6 +33,11 @@ export interface ClassOptions {
     revokeLinks?: boolean;
     /** Gives each signed-in student a sandbox. Closing the class closes it. */
     sandboxes?: SandboxService | undefined;
+    /** Replays challenges as their results arrive. */
+    verifier?: Verifier | undefined;
+    /** The folder for daily backups. */
+    backups?: string | undefined;
+    log?: Log | undefined;
     /** For the instructor's terminal. */
     tell(text: string): void;
     now?: () => number;
@@ -52,6 +59,7 @@ export interface RunningClass {
     students: number;
     /** Entries; 0 without a roster. */
     roster: number;
+    classes: Classes;
     close(): Promise<void>;
 }
 
@@ -60,7 +68,7 @@ const realPath = (path: string): string =>
         ? realpathSync.native(path)
         : join(realPath(dirname(path)), basename(path));
 
-function refuseServed({ data, server: { dist, image, site } }: ClassOptions): void {
+function refuseServed(data: string, flag: string, { dist, image, site }: ServerOptions): void {
     if (site) return; // only the files that it lists are served
     const inside = (folder: unknown) =>
         typeof folder === "string" && (realPath(resolve(data)) + sep).startsWith(realPath(resolve(folder)) + sep);
@@ -68,17 +76,20 @@ function refuseServed({ data, server: { dist, image, site } }: ClassOptions): vo
         throw new DrydockError(
             "class.data-folder",
             `${data} is among the files that are served, so any student could download it.`,
-            "Name another folder with --data.",
+            `Name another folder with ${flag}.`,
         );
 }
 
 /** Rejects as `ClassDatabase.open`, `Catalog.refresh`, `readRoster` and `startServer` do. */
 export async function startClass(options: ClassOptions): Promise<RunningClass> {
     const { tell, sandboxes: service, addresses: named = [], now = Date.now } = options;
-    refuseServed(options);
+    const { verifier, backups, log = () => undefined } = options;
+    refuseServed(options.data, "--data", options.server);
+    if (backups !== undefined) refuseServed(backups, "--backups", options.server);
     const catalog = new Catalog(publishedLessons(options.server));
     await catalog.refresh();
     const db = await ClassDatabase.open(options.data);
+    let opened: Classes | ClassDatabase = db;
     try {
         const secret = await db.write(() => {
             // the last course is the instructor's own, if they gave one
@@ -89,19 +100,14 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
                 tell(`These students have joined, but match no single entry of the roster: ${unlisted.join("; ")}.`);
             return addInstructorSecret(db, options.revokeLinks ?? false);
         });
-        try {
-            eraseDeleted(db);
-        } catch (thrown) {
-            tell(`A deleted student's data could not be erased from the database file yet. ${messageOf(thrown)}`);
-        }
-
         const host = options.server.host ?? "0.0.0.0";
         let url = undefined as string | undefined;
         const addresses = () =>
             named.length > 0 || url === undefined ? [...named] : studentAddresses(url, host, options.server.tls?.cert);
-        const sandboxes = service && new ClassSandboxes(service, db, tell);
-        const room = new Classroom({ db, catalog, roster: storedRoster(db), sandboxes, addresses, now, tell });
-        const api = new ClassApi(room, { addresses: named, bodySeconds: options.bodySeconds, tell });
+        const classes = new Classes(db, { catalog, service, verifier, backups, addresses, now, tell, log });
+        opened = classes;
+        await classes.load();
+        const api = new ClassApi(classes, { addresses: named, bodySeconds: options.bodySeconds, tell, log });
         const served: ServerOptions = {
             ...options.server,
             host,
@@ -111,13 +117,15 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             },
             config: { ...options.server.config, class: true },
         };
-        const ownerOf = async (token: string): Promise<string | undefined> => ownerOfToken(db, token);
+        const ownerOf = async (token: string): Promise<string | undefined> =>
+            ownerOfToken(classes.byToken(token)?.db ?? db, token);
         const server = await startServer(
             service?.serve(served, { kind: "class", ownerOf, addresses: named }) ?? served,
         );
         url = server.url;
-        const stop = room.start();
-        const { about, joinCode, roster } = room.settings();
+        classes.start();
+        log("started", { url, version: options.server.version, classes: classes.all().length });
+        const { about, joinCode, roster } = classes.main.settings();
         return {
             url,
             id: about.id,
@@ -128,16 +136,18 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             secret,
             students: allStudents(db).length,
             roster: roster.length,
+            classes,
             async close() {
-                stop();
+                await classes.stop();
                 api.close();
                 await service?.close();
                 await server.close();
-                await db.close();
+                await classes.close();
+                log("stopped");
             },
         };
     } catch (thrown) {
-        await db.close();
+        await opened.close();
         throw thrown;
     }
 }

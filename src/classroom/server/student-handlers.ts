@@ -51,6 +51,7 @@ export const studentHandlers: Handlers<"student"> = {
             ensureWork(room.db, key);
             saveRecording(room.db, key, recording);
         });
+        room.classes.verification?.consider(room, key);
         return {};
     },
 

@@ -72,7 +72,11 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
     );
 }
 
-function verifyRouted(work: Work, options: ClassOptions, onVm: (why: string) => void): Promise<Verdicts> {
+export function verifyRouted(
+    work: Work,
+    options: Pick<ClassOptions, "sandboxes" | "openVm" | "milliseconds">,
+    onVm: (why: string) => void,
+): Promise<Verdicts> {
     const { sandboxes, openVm, milliseconds } = options;
     if (!sandboxes) return verify(work, options);
     return sandboxes.run({

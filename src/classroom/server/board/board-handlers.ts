@@ -1,59 +1,25 @@
-/** The instructor's routes. */
+/** The board's routes. */
 import { DrydockError } from "../../../shared/errors";
 import { formatCode } from "../../api/codes";
 import { sumPoints } from "../../../course/runner/scoring/score";
-import type { CatalogLesson } from "../catalog";
-import type { Classroom } from "../classroom";
 import { loadFiles } from "../data/files";
 import { lowerHand } from "../data/hands";
 import { setOverride } from "../data/overrides";
-import { lessonsOf } from "../data/progress";
 import { reportById, resolveReport } from "../data/reports";
 import { assign, setJoining, unassign } from "../data/settings";
-import {
-    allStudents,
-    deleteStudent,
-    eraseDeleted,
-    rename,
-    resetCode,
-    studentById,
-    type Student,
-} from "../data/students";
+import { deleteStudent, eraseDeleted, rename, resetCode, studentById } from "../data/students";
 import { gradebookFile, rosterColumns, sendGradebook } from "../exports/gradebook";
 import { sendHandIns } from "../exports/hand-ins";
 import type { Handlers } from "../handlers";
 import { notFound, refusal } from "../refusal";
+import { changeStudent, lessonOf, publishAssignment, requireStudent } from "./targets";
+import { requireVisible, Viewer } from "./viewer";
 
-function lessonOf({ catalog }: Classroom, id: string): CatalogLesson {
-    const lesson = catalog.lesson(id);
-    if (!lesson) throw notFound("lesson");
-    return lesson;
-}
-
-function requireStudent({ db }: Classroom, id: number): Student {
-    const student = studentById(db, id);
-    if (!student) throw notFound("student");
-    return student;
-}
-
-function changeStudent<T>(room: Classroom, id: number, change: () => T): Promise<T> {
-    return room.db.write(() => {
-        requireStudent(room, id);
-        return change();
-    });
-}
-
-/** The due date decides whether each pass is late. */
-function publishAssignment(room: Classroom, lesson: string): void {
-    room.publishSettings();
-    for (const { id } of allStudents(room.db))
-        if (lessonsOf(room.db, id).includes(lesson)) room.publishResult({ student: id, lesson });
-}
-
-export const boardHandlers: Handlers<"instructor"> = {
-    async "board/feed"(_, { room, response }) {
+export const boardHandlers: Handlers<"staff" | "instructor"> = {
+    async "board/feed"(_, { room, response, staff, secret }) {
         await room.refreshLessons();
-        await room.feeds.open(response, room.snapshot());
+        const viewer = new Viewer(room.db, staff, () => room.staffOf(secret));
+        await room.feeds.open(response, viewer, room.snapshot(viewer));
     },
 
     "board/predictions": async ({ lesson }, { room }) => ({
@@ -101,8 +67,10 @@ export const boardHandlers: Handlers<"instructor"> = {
         return {};
     },
 
-    async "board/resolve-report"({ report, resolved }, { room }) {
-        if (!reportById(room.db, report)) throw notFound("report");
+    async "board/resolve-report"({ report, resolved }, { room, staff }) {
+        const found = reportById(room.db, report);
+        if (!found) throw notFound("report");
+        requireVisible(room.db, staff, found.student);
         await room.db.write(() => resolveReport(room.db, report, resolved));
         room.publishReport(report);
         return {};

@@ -3,12 +3,14 @@ import type { ServerResponse } from "node:http";
 import type { FeedMessage } from "../../api/feed";
 import { LIMITS } from "../../api/limits";
 import { writePieces } from "../http/respond";
+import type { Viewer } from "./viewer";
 
 /** Bytes that a board may lag behind. It is then disconnected, and gets a new snapshot when it returns. */
 const BACKLOG = 4 << 20;
 
 interface Feed {
     response: ServerResponse;
+    viewer: Viewer;
     /** Changes that wait for the snapshot's end; undefined after it. */
     held: string | undefined;
 }
@@ -21,10 +23,10 @@ export class Feeds {
     }
 
     /** `snapshot`: the pieces of the first line, made as they are sent. */
-    async open(response: ServerResponse, snapshot: Iterable<string>): Promise<void> {
+    async open(response: ServerResponse, viewer: Viewer, snapshot: Iterable<string>): Promise<void> {
         if (response.destroyed) return;
         if (this.#feeds.size >= LIMITS.feeds) this.#drop([...this.#feeds][0]!);
-        const feed: Feed = { response, held: "" };
+        const feed: Feed = { response, viewer, held: "" };
         this.#feeds.add(feed);
         response.once("close", () => this.#feeds.delete(feed));
         // The second header keeps nginx from buffering the feed.
@@ -38,9 +40,12 @@ export class Feeds {
     send(make: () => FeedMessage | undefined): void {
         const message = this.isWatched ? make() : undefined;
         if (!message) return;
-        const line = `${JSON.stringify(message)}\n`;
         for (const feed of this.#feeds) {
-            if ((feed.held?.length ?? feed.response.writableLength) > BACKLOG) this.#drop(feed);
+            const shown = feed.viewer.message(message);
+            if (!shown) continue;
+            const line = `${JSON.stringify(shown)}\n`;
+            if (!feed.viewer.isCurrent || (feed.held?.length ?? feed.response.writableLength) > BACKLOG)
+                this.#drop(feed);
             else if (feed.held === undefined) feed.response.write(line);
             else feed.held += line;
         }
@@ -49,6 +54,11 @@ export class Feeds {
     /** The boards reconnect, and start from a new snapshot. */
     dropAll(): void {
         for (const feed of this.#feeds) this.#drop(feed);
+    }
+
+    /** After students have changed sections. */
+    dropRestricted(): void {
+        for (const feed of this.#feeds) if (feed.viewer.isRestricted) this.#drop(feed);
     }
 
     #drop(feed: Feed): void {

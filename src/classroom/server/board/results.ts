@@ -6,10 +6,11 @@ import { hadHelp } from "../../../course/runner/scoring/help";
 import { scoreOf, sumPoints } from "../../../course/runner/scoring/score";
 import type { Catalog, CatalogLesson } from "../catalog";
 import type { ClassDatabase } from "../data/database";
+import { dueOf } from "../data/due-dates";
 import { overridesOf } from "../data/overrides";
 import { lessonsOf, loadRecord, passKey } from "../data/progress";
-import { dueOf } from "../data/settings";
 import { failuresOf } from "../data/transcripts";
+import { loadVerdicts } from "../data/verdicts";
 
 const WORST_FIRST: readonly Lateness[] = ["late", "reported-on-time", "on-time"];
 
@@ -26,7 +27,8 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
     const score = scoreOf(lesson, progress);
     const failures = failuresOf(db, key);
     const overrides = overridesOf(db, student).filter(one => one.lesson === lesson.id);
-    const due = dueOf(db, lesson.id);
+    const due = dueOf(db, key);
+    const verdicts = new Map(Object.entries(loadVerdicts(db, key, lesson.version)?.verdicts ?? {}));
 
     const steps: Record<string, StepResult> = {};
     for (const { id, points } of lesson.steps) {
@@ -38,6 +40,9 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
         if (passed) {
             const receivedAt = graded!.received[passKey(lesson.version, id)]!;
             step.pass = { at: passed.at, receivedAt, lateness: latenessOf(passed.at, receivedAt, due) };
+            const verdict = verdicts.get(id);
+            if (verdict) step.verdict = verdict;
+            if (verdict?.status === "failed") step.earned = 0;
         }
         const override = overrides.find(one => one.step === id);
         if (override) {

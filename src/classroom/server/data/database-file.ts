@@ -33,7 +33,7 @@ function sync(path: string, flags: string): void {
 }
 
 /** Makes new and renamed files outlast a power cut. */
-function syncFolder(folder: string): void {
+export function syncFolder(folder: string): void {
     try {
         sync(folder, "r");
     } catch {
@@ -124,6 +124,12 @@ export function openDatabaseFile(folder: string): Database {
         database.close();
         throw error;
     }
+}
+
+/** Writes what is committed into another folder. Throws a `writeError`. */
+export function copyDatabaseFile(database: Database, folder: string): void {
+    install(folder, draft => database.run("VACUUM INTO ?", draft), "");
+    syncFolder(folder);
 }
 
 /**

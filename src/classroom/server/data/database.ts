@@ -5,7 +5,7 @@ import type { Database, JSValue, Statement } from "node-sqlite3-wasm";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import { refusal } from "../refusal";
-import { openDatabaseFile, rewriteDatabaseFile } from "./database-file";
+import { copyDatabaseFile, openDatabaseFile, rewriteDatabaseFile } from "./database-file";
 import { lockFolder } from "./folder-lock";
 import { writeError } from "./write-error";
 
@@ -27,7 +27,7 @@ export class ClassDatabase {
     #isClosed = false;
 
     private constructor(
-        private readonly folder: string,
+        readonly folder: string,
         private readonly unlock: () => void,
     ) {
         this.#database = openDatabaseFile(folder);
@@ -92,6 +92,11 @@ export class ClassDatabase {
         } finally {
             if (!this.#database.isOpen) this.#database = openDatabaseFile(this.folder);
         }
+    }
+
+    /** It blocks for as long as the copy takes. Not inside a `write`. */
+    copyTo(folder: string): void {
+        copyDatabaseFile(this.#database, folder);
     }
 
     /** Moves the log into class.sqlite, which is then the only file. */

@@ -18,6 +18,9 @@ export const loadRecordings = (db: ClassDatabase, { student, lesson }: WorkKey):
         .all<{ recording: string }>(`SELECT recording ${OF_WORK} ORDER BY rowid`, student, lesson)
         .map(row => JSON.parse(row.recording) as Recording);
 
+export const recordingHashes = (db: ClassDatabase, { student, lesson }: WorkKey): string[] =>
+    db.all<{ hash: string }>(`SELECT hash ${OF_WORK} ORDER BY hash`, student, lesson).map(row => row.hash);
+
 /** Replaces the recording that this one continues. Throws "class.quota". */
 export function saveRecording(db: ClassDatabase, { student, lesson }: WorkKey, recording: Recording): void {
     const { length } = recording.events;

@@ -101,4 +101,32 @@ export const migrations: readonly string[] = [
     );
     CREATE INDEX reports_by_student ON reports (student);
     `,
+    `
+    ALTER TABLE students ADD COLUMN section TEXT;
+    CREATE TABLE staff (
+        id INTEGER PRIMARY KEY AUTOINCREMENT,
+        name TEXT NOT NULL,
+        role TEXT NOT NULL,
+        -- JSON.
+        sections TEXT NOT NULL
+    );
+    CREATE TABLE staff_links (
+        staff INTEGER NOT NULL REFERENCES staff ON DELETE CASCADE,
+        hash TEXT NOT NULL UNIQUE,
+        expires REAL
+    );
+    CREATE TABLE section_dues (section TEXT NOT NULL, lesson TEXT NOT NULL, due REAL NOT NULL, UNIQUE (section, lesson));
+    CREATE TABLE extensions (${ofStudent}, lesson TEXT NOT NULL, due REAL NOT NULL, UNIQUE (student, lesson));
+    CREATE TABLE verdicts (
+        ${ofStudent},
+        lesson TEXT NOT NULL,
+        version INTEGER NOT NULL,
+        -- Identifies the passes and recordings that were replayed; null once an instructor has asked for a new replay.
+        work TEXT,
+        -- JSON, by step.
+        verdicts TEXT NOT NULL,
+        milliseconds REAL NOT NULL,
+        UNIQUE (student, lesson)
+    );
+    `,
 ];

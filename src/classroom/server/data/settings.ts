@@ -19,12 +19,13 @@ export interface RosterFile {
 export const classRow = (db: ClassDatabase): ClassRow =>
     db.get<ClassRow>("SELECT id, title, join_code AS joinCode, is_open AS isOpen FROM class")!;
 
-export function ensureClass(db: ClassDatabase, title: string): void {
+export function ensureClass(db: ClassDatabase, title: string, { id = randomToken(), isOpen = true } = {}): void {
     db.run(
-        "INSERT INTO class (id, title, join_code, is_open, roster_salt) SELECT ?, ?, ?, 1, ? WHERE NOT EXISTS (SELECT 1 FROM class)",
-        randomToken(),
+        "INSERT INTO class (id, title, join_code, is_open, roster_salt) SELECT ?, ?, ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM class)",
+        id,
         title,
         randomCode(JOIN_CODE_LENGTH),
+        isOpen,
         randomToken(),
     );
 }
@@ -59,9 +60,6 @@ export const isInstructorSecret = (db: ClassDatabase, secret: string): boolean =
 /** The earliest due first. */
 export const assignments = (db: ClassDatabase): Assignment[] =>
     db.all<Assignment>("SELECT lesson, due FROM assignments ORDER BY due IS NULL, due, rowid");
-
-export const dueOf = (db: ClassDatabase, lesson: string): number | null =>
-    db.get<Assignment>("SELECT due FROM assignments WHERE lesson = ?", lesson)?.due ?? null;
 
 export const assign = (db: ClassDatabase, { lesson, due }: Assignment): void =>
     void db.run("INSERT INTO assignments VALUES (?1, ?2) ON CONFLICT DO UPDATE SET due = ?2", lesson, due);

@@ -11,9 +11,10 @@ export interface Student {
     entry: string | null;
     seed: string;
     joinedAt: number;
+    section: string | null;
 }
 
-const SELECT = "SELECT id, name, entry, seed, joined_at AS joinedAt FROM students";
+const SELECT = "SELECT id, name, entry, seed, joined_at AS joinedAt, section FROM students";
 
 export const allStudents = (db: ClassDatabase): Student[] => db.all<Student>(`${SELECT} ORDER BY id`);
 
@@ -82,6 +83,9 @@ export function resetCode(db: ClassDatabase, student: number): string {
 
 export const rename = (db: ClassDatabase, student: number, name: string): void =>
     void db.run("UPDATE students SET name = ? WHERE id = ?", name, student);
+
+export const setSection = (db: ClassDatabase, student: number, section: string | null): void =>
+    void db.run("UPDATE students SET section = ? WHERE id = ?", section, student);
 
 /** By student. Everyone else has none. */
 export function setEntries(db: ClassDatabase, entries: ReadonlyMap<number, string>): void {

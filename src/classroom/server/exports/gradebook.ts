@@ -6,7 +6,6 @@ import { versionsOf } from "../../../course/runner/progress/merge-progress";
 import type { Result } from "../../api/model";
 import { NOTES_HEADER, type ParsedRequest, type ResponseOf } from "../../api/routes";
 import { sumPoints } from "../../../course/runner/scoring/score";
-import { adjusted } from "../../grades/adjustments";
 import { headingOf, mayTakePoints, onlyColumn, statedMaximum } from "../../grades/grade-columns";
 import { exportMarks, writeCsv } from "../../grades/gradebook";
 import { describe } from "../../grades/roster/match";
@@ -18,9 +17,9 @@ import { loadRecord } from "../data/progress";
 import { assignments } from "../data/settings";
 import { allStudents, type Student } from "../data/students";
 import { beginDownload } from "../http/respond";
+import { isSelfReported, pointsOf } from "../marks";
 import { refusal } from "../refusal";
 import type { ClassRoster } from "../roster";
-import { adjustmentOf } from "./adjustments";
 
 type Options = Omit<ParsedRequest<"board/gradebook">, "lessons"> & { lessons: CatalogLesson[] | undefined };
 
@@ -36,8 +35,17 @@ const NOTES_LIMIT = 2_500;
 
 const possibleIn = (lesson: CatalogLesson): number => sumPoints(lesson.steps.map(step => step.points));
 
-const pointsOf = (result: Result, late: Options["late"]): number =>
-    sumPoints(Object.values(result.steps).map(step => adjusted(step.earned, adjustmentOf(step), late)));
+function basisOf(results: readonly Result[]): string {
+    const steps = results.flatMap(result => Object.values(result.steps));
+    if (steps.some(step => step.verdict?.status === "failed" && !step.override)) return "failed verification";
+    if (!steps.some(step => step.verdict?.status === "verified")) return "self-reported";
+    return steps.some(isSelfReported) ? "partly verified" : "verified";
+}
+
+const unverifiedNotes = (student: Student, lesson: CatalogLesson, { steps }: Result): string[] =>
+    lesson.challenge && Object.values(steps).some(isSelfReported)
+        ? [`${student.name} has steps in ${lesson.title} that are not verified. They count as reported.`]
+        : [];
 
 function defaultLessons({ db, catalog }: Classroom, students: readonly Student[]): CatalogLesson[] {
     const assigned = assignments(db).flatMap(({ lesson }) => catalog.lesson(lesson) ?? []);
@@ -81,7 +89,7 @@ function ownCsv(lessons: readonly CatalogLesson[], rows: readonly Row[], roster:
         where(results, result => result.lateness === "late"),
         where(results, result => result.lateness === "reported-on-time"),
         where(results, result => Object.values(result.steps).some(step => step.override)),
-        "self-reported",
+        basisOf(results),
     ]);
     const missing = absent.map(([, { name, ids }]) => [name, ids[0], ...header.slice(3).map(() => ""), "not joined"]);
     return writeCsv([header, ...joined, ...missing]);
@@ -156,8 +164,10 @@ export async function gradebookFile(
     const notes: string[] = [];
     for (const student of students) {
         const results = lessons.map(lesson => resultOf(db, student.id, lesson));
-        rows.push({ student, results, points: results.map(result => pointsOf(result, options.late)) });
+        rows.push({ student, results, points: results.map(result => pointsOf(result, options)) });
         notes.push(...lessons.flatMap(lesson => versionNotes(room, student, lesson)));
+        if (room.canVerify)
+            notes.push(...lessons.flatMap((lesson, at) => unverifiedNotes(student, lesson, results[at]!)));
         await nextTurn();
     }
     if (!roster) return { name: "gradebook.csv", bytes: ownCsv(lessons, rows, room.roster), notes };

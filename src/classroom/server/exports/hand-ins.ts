@@ -36,7 +36,7 @@ const fileName = (text: string): string =>
 /** Debian's unzip garbles the UTF-8 name of an entry that is marked as made on DOS, which is fflate's default. */
 const UNIX_FILE = { os: 3, attrs: 0o100644 * 2 ** 16 };
 
-function handedLesson(db: ClassDatabase, student: number, lesson: CatalogLesson): HandedLesson {
+export function handedLesson(db: ClassDatabase, student: number, lesson: CatalogLesson): HandedLesson {
     const key = { student, lesson: lesson.id };
     return {
         id: lesson.id,

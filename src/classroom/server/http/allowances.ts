@@ -11,11 +11,11 @@ interface Allowance {
 }
 
 export class Allowances {
-    readonly #students = new Map<number, Allowance>();
+    readonly #students = new Map<PropertyKey, Allowance>();
     #buffered = 0;
 
     /** Admits a request with a body of `bytes`; call the result when it ends. Throws "class.too-fast" or "class.busy". */
-    admit(student: number, bytes: number, now: number): Stop {
+    admit(student: PropertyKey, bytes: number, now: number): Stop {
         const one = this.#students.get(student) ?? { tokens: LIMITS.requestBurst, at: now, inFlight: 0 };
         this.#students.set(student, one);
         const refill = (Math.max(0, now - one.at) / 1_000) * LIMITS.requestsPerSecond;

@@ -3,11 +3,11 @@ import { renderUnicodeCompact } from "uqr";
 import type { RunningClass } from "../../../classroom/server/start";
 import { boardLink, joinLink } from "../../../classroom/api/codes";
 
-type Announced = Omit<RunningClass, "close">;
+type Announced = Omit<RunningClass, "close" | "classes">;
 
 /** Over plain http the secret must not cross the network. With a certificate, the link needs a name that it covers. */
 export const instructorLink = ({ url, addresses, secret }: Announced): string =>
-    boardLink(url.startsWith("https:") ? addresses[0]! : url, secret);
+    boardLink(addresses.find(address => address.startsWith("https:")) ?? url, secret);
 
 /** `colours`: draw white on black whatever the terminal's theme; an inverted code defeats some scanners. */
 function qrCode(text: string, colours: boolean): string[] {

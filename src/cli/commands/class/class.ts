@@ -1,7 +1,9 @@
 /** `npm run drydock -- class` */
 import { parseArgs } from "node:util";
 import { classFlags, classFlagsHelp, classSettings } from "./options";
+import { restore } from "./restore";
 import { saveMemory } from "./save-memory";
+import { verifierFor, verifyFlags, verifyHelp } from "./verifier";
 import type { Command } from "../../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings } from "../../mirror";
 import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../../sandboxes";
@@ -15,6 +17,7 @@ Serves Drydock to a room, and saves the progress and files of the students who j
 a join code, and a secret link to your board. It needs no internet; run \`image build --all\` beforehand if the room has none.
 
   --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated
+${verifyHelp}
 ${classFlagsHelp}
 
 ${mirrorHelp}
@@ -26,14 +29,17 @@ ${sandboxServerHelp}`,
             args: argv,
             options: {
                 ...classFlags,
+                ...verifyFlags,
                 ...mirrorFlags,
                 ...sandboxServerFlags,
                 course: { type: "string", multiple: true },
             },
         });
         const settings = classSettings(values);
+        if (values.restore !== undefined) return restore(values.restore, settings);
         const mirror = mirrorSettings("class", values);
         const sandboxes = sandboxSettings("class", values);
+        settings.verifier = verifierFor(values, sandboxes);
         if (!sandboxes) saveMemory(); // a gateway needs the speed
         const { runInPackage } = await import("./in-package");
         await runInPackage(settings, values.course, mirror, sandboxes);

@@ -3,6 +3,7 @@ import { parseArgs } from "node:util";
 import { siteServerOptions } from "../../../hosting/site/serve-folder";
 import type { Command } from "../../command";
 import { classFlags, classFlagsHelp, classSettings } from "./options";
+import { restore } from "./restore";
 import { saveMemory } from "./save-memory";
 
 export const classInSite = (folder: string): Command => ({
@@ -17,6 +18,7 @@ ${classFlagsHelp}`,
 
     async run(argv) {
         const { values } = parseArgs({ args: argv, options: classFlags });
+        if (values.restore !== undefined) return restore(values.restore, classSettings(values));
         saveMemory();
         const { runClass } = await import("./run");
         await runClass(classSettings(values), await siteServerOptions(folder));

@@ -6,6 +6,7 @@ import { createSecureContext } from "node:tls";
 import type { parseArgs } from "node:util";
 import * as v from "valibot";
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { jsonLog } from "../../../classroom/server/operations/log";
 import type { ClassOptions } from "../../../classroom/server/start";
 import { personName } from "../../../classroom/api/fields";
 import { LIMITS } from "../../../classroom/api/limits";
@@ -26,6 +27,9 @@ export const classFlags = {
     cert: { type: "string" },
     key: { type: "string" },
     "revoke-links": { type: "boolean" },
+    backups: { type: "string" },
+    restore: { type: "string" },
+    log: { type: "boolean" },
     json: { type: "boolean" },
 } as const;
 
@@ -40,10 +44,13 @@ export const classFlagsHelp = `  --data FOLDER     where the class is saved (def
   --cert FILE       serve https with this certificate chain, in PEM format
   --key FILE        the certificate's private key, in PEM format
   --revoke-links    invalidate the instructor's links of earlier starts
+  --backups FOLDER  write a backup there every day, while the server runs, and keep the last 14
+  --restore BACKUP  check this backup, copy it into the data folder, which must hold no class, and exit
+  --log             write sign-ins, staff's requests, refusals and backups to standard error, as lines of JSON
   --json            print {"url", "addresses", "joinCode", "board", "id", "data"} on one line
 
-To back up a class, stop the server and copy its data folder. Plain http is not encrypted: someone who can intercept the room's
-network can read students' work and take over their sign-ins. Open the board on this computer, or use --cert and --key.`;
+Plain http is not encrypted: someone who can intercept the room's network can read students' work and take over their sign-ins.
+Open the board on this computer, or use --cert and --key.`;
 
 export type ClassValues = ReturnType<typeof parseArgs<{ options: typeof classFlags }>>["values"];
 
@@ -113,6 +120,8 @@ export function classSettings(values: ClassValues): ClassSettings {
         roster: roster(values),
         addresses: values.address?.map(address) ?? [],
         revokeLinks: values["revoke-links"] ?? false,
+        backups: values.backups === undefined ? undefined : callerPath(values.backups),
+        log: values.log ? jsonLog(line => console.error(line)) : undefined,
         listen: { port: port("class", values.port, "--port"), host: values.host, tls: certificate(values) },
         json: values.json ?? false,
     };

@@ -10,7 +10,7 @@ export async function runClass({ listen, json, ...settings }: ClassSettings, ser
     const running = await startClass({
         ...settings,
         server: { ...served, ...listen },
-        tell: text => console.error(text),
+        tell: text => (settings.log ? settings.log("notice", { text }) : console.error(text)),
     });
     const stopped = interrupted();
     const { url, addresses, joinCode, id } = running;

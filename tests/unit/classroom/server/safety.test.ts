@@ -21,13 +21,14 @@ import { base64, clientOf, join, progressIn, resume, typed } from "../../../clas
 import { openClass, post, temporaryFolder } from "./test-class";
 
 const lesson = PORTS;
-const named = (access: string) =>
-    Object.entries(routes).flatMap(([name, route]) => (route.access === access ? [name] : []));
+const STAFF = ["staff", "instructor", "operator"];
+const named = (...access: string[]) =>
+    Object.entries(routes).flatMap(([name, route]) => (access.includes(route.access) ? [name] : []));
 
 describe("authorization", () => {
     test("only the three routes that take a code are open, and only the instructor has the board's", () => {
         expect(named("anyone")).toEqual(["roster", "join", "resume"]);
-        expect(named("instructor")).toEqual(Object.keys(routes).filter(name => name.startsWith("board/")));
+        expect(named(...STAFF)).toEqual(Object.keys(routes).filter(name => name.startsWith("board/")));
     });
 
     test("every other route refuses everyone but its own role", async () => {
@@ -43,10 +44,10 @@ describe("authorization", () => {
             other.secret,
         ];
         for (const [access, own, opposite] of [
-            ["instructor", room.secret, ada.token],
-            ["student", ada.token, room.secret],
+            [STAFF, room.secret, ada.token],
+            [["student"], ada.token, room.secret],
         ] as const)
-            for (const route of named(access)) {
+            for (const route of named(...access)) {
                 for (const credential of [...wrong, opposite])
                     expect(await post(room, route, { credential }), route).toMatchObject({ status: 401 });
                 // past the check, and no further

@@ -63,6 +63,14 @@ export async function openClass(options: Options = {}, clock = { now: START }): 
     };
 }
 
+/** A further class on the same server, open to its join code. */
+export async function addClass(main: RunningClass, title: string): Promise<ClassAccess> {
+    const room = await main.classes.create(title);
+    const access = { url: main.url, secret: main.secret, id: room.id, joinCode: room.settings().joinCode };
+    await clientOf(access, main.secret).call("board/joining", { open: true });
+    return access;
+}
+
 export interface RawResponse {
     status: number;
     headers: IncomingHttpHeaders;

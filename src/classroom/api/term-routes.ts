@@ -1,0 +1,52 @@
+/** The board's routes for a class that runs all term: sections, staff, due dates, verification and backups. */
+import * as v from "valibot";
+import { count, lessonId, nothing, personName, studentId, time } from "./fields";
+import { LIMITS } from "./limits";
+import { staffSchema } from "./model";
+import { route } from "./route";
+
+const section = personName;
+const member = v.object({
+    name: personName,
+    role: staffSchema.entries.role,
+    sections: v.pipe(v.array(section), v.maxLength(LIMITS.sectionsPerAssistant)),
+});
+
+export const termRoutes = {
+    /** A section exists while a student is in it. null takes them out of theirs. */
+    "board/section": route(
+        "instructor",
+        v.object({ students: v.pipe(v.array(studentId), v.maxLength(LIMITS.students)), section: v.nullable(section) }),
+        nothing,
+    ),
+
+    /** Replaces an assigned lesson's due date for a section; null returns to the class's. */
+    "board/section-due": route("instructor", v.object({ section, lesson: lessonId, due: v.nullable(time) }), nothing),
+
+    /** A later due date for one student; null removes it. */
+    "board/extension": route(
+        "instructor",
+        v.object({ student: studentId, lesson: lessonId, due: v.nullable(time) }),
+        nothing,
+    ),
+
+    "board/staff": route(
+        "instructor",
+        nothing,
+        v.object({ staff: v.array(v.object({ id: count, ...staffSchema.entries })) }),
+    ),
+
+    /** The server keeps only the secret's hash. */
+    "board/add-staff": route("instructor", member, v.object({ id: count, secret: v.string() })),
+
+    "board/change-staff": route("instructor", v.object({ id: count, ...member.entries }), nothing),
+
+    /** Their links stop working, and their open boards close. */
+    "board/remove-staff": route("instructor", v.object({ id: count }), nothing),
+
+    /** Queues a challenge again, for one student or for all. The old verdicts count until there are new ones. */
+    "board/verify-again": route("instructor", v.object({ lesson: lessonId, student: v.optional(studentId) }), nothing),
+
+    /** Copies all of the server's classes into a new folder on the server. */
+    "board/backup": route("operator", nothing, v.object({ folder: v.string() })),
+};

@@ -1,0 +1,15 @@
+/** `class --restore` */
+import { callerPath } from "../../../shared/node/caller-path";
+import type { ClassSettings } from "./options";
+
+/** Resolves to the exit status. */
+export async function restore(backup: string, { data, json }: ClassSettings): Promise<number> {
+    const { restoreBackup } = await import("../../../classroom/server/operations/backup-folder");
+    const classes = await restoreBackup(callerPath(backup), data);
+    if (json) console.log(JSON.stringify({ data, classes }));
+    else
+        console.log(
+            `Restored ${classes} ${classes === 1 ? "class" : "classes"} into ${data}. Start the server as usual.`,
+        );
+    return 0;
+}

@@ -1,0 +1,71 @@
+/** `class --verify`. Each replay has a process of its own, so that an emulator can neither stall nor crash the server. */
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import type { parseArgs } from "node:util";
+import type { Verdicts } from "../../../classroom/grades/marks";
+import type { Verifier } from "../../../classroom/server/verification/queue";
+import { callerPath } from "../../../shared/node/caller-path";
+import { root } from "../../../shared/node/project";
+import { usage } from "../../../shared/node/usage";
+import type { SandboxSettings } from "../../sandboxes";
+
+const MOST_JOBS = 32;
+
+export const verifyFlags = {
+    verify: { type: "boolean" },
+    jobs: { type: "string" },
+    "time-limit": { type: "string" },
+} as const;
+
+export const verifyHelp = `  --verify          replay students' challenges as their results arrive, as \`grades --verify\` does; with --sandboxes, on those
+  --jobs N          replays at a time (default 1, at most ${MOST_JOBS}). Without sandboxes, each needs a CPU core and about 1 GB
+  --time-limit MINUTES  for one replay (default 30)`;
+
+export interface ReplayRequest {
+    work: Parameters<Verifier["verify"]>[0];
+    courses: string[];
+    sandboxes: SandboxSettings | undefined;
+    milliseconds: number;
+}
+
+export type ReplayResponse = { verdicts: Verdicts } | { problem: string };
+
+/** Milliseconds that the process gets beyond the replay's own limit, to start and to stop. */
+const GRACE = 5 * 60_000;
+
+async function replay(request: ReplayRequest, signal: AbortSignal): Promise<Verdicts> {
+    const child = fork(join(root, "src/cli/commands/class/replay-main.ts"), {
+        cwd: root,
+        execArgv: ["--import", "tsx", "--disable-warning=ExperimentalWarning"],
+        serialization: "advanced",
+        stdio: ["ignore", "ignore", "inherit", "ipc"],
+        timeout: request.milliseconds + GRACE,
+        killSignal: "SIGKILL",
+    });
+    let response = undefined as ReplayResponse | undefined;
+    child.once("message", (message: ReplayResponse) => (response = message));
+    child.send(request, () => undefined); // if the process has died, its exit says more
+    signal.addEventListener("abort", () => child.kill(), { once: true });
+    const [status, killedBy] = (await once(child, "close")) as [number | null, string | null];
+    if (response && "verdicts" in response) return response.verdicts;
+    throw new Error(response?.problem ?? `The replay's process exited with ${killedBy ?? `status ${status}`}.`);
+}
+
+/** Throws "cli.usage". */
+export function verifierFor(
+    values: ReturnType<typeof parseArgs<{ options: typeof verifyFlags }>>["values"] & { course?: string[] },
+    sandboxes: SandboxSettings | undefined,
+): Verifier | undefined {
+    const whole = (name: "jobs" | "time-limit", otherwise: number, most: number): number => {
+        if (values[name] !== undefined && !values.verify) throw usage("class", `--${name} needs --verify`);
+        const number = Number(values[name] ?? otherwise);
+        if (Number.isInteger(number) && number >= 1 && number <= most) return number;
+        throw usage("class", `--${name} takes a whole number from 1 to ${most}`);
+    };
+    const jobs = whole("jobs", 1, MOST_JOBS);
+    const milliseconds = whole("time-limit", 30, 600) * 60_000;
+    if (!values.verify) return undefined;
+    const courses = (values.course ?? []).map(folder => callerPath(folder));
+    return { jobs, verify: (work, signal) => replay({ work, courses, sandboxes, milliseconds }, signal) };
+}
