@@ -10,6 +10,7 @@
     import ExportDialog from "./dialogs/ExportDialog.svelte";
     import JoinDialog from "./dialogs/JoinDialog.svelte";
     import GridPane from "./grid/GridPane.svelte";
+    import PeopleDialog from "./people/PeopleDialog.svelte";
     import SidePane from "./side/SidePane.svelte";
     import StudentDialog from "./student/StudentDialog.svelte";
 
@@ -18,7 +19,7 @@
     onMount(() => view.start());
     const { board, connection, dialog } = $derived(view);
     const narrow = new MediaQuery("(max-width: 899px)");
-    const hands = $derived(board?.students.filter(({ hand }) => hand).length ?? 0);
+    const hands = $derived(view.shown?.students.filter(({ hand }) => hand).length ?? 0);
     const tabs = $derived([
         ["grid", "Students"],
         ["side", `Hands (${hands}), reports, failures`],
@@ -47,7 +48,7 @@
                 <p>
                     {#if connection.error.code === "class.signed-out"}Open the instructor's link that <code
                             >drydock class</code
-                        > printed.
+                        > printed, ask an instructor for a new link, or open the board from your LMS again.
                     {:else}{connection.error.message} {connection.error.advice}{/if}
                 </p>
             </div>
@@ -55,14 +56,15 @@
         {:else if narrow.current}
             <div class="tabbed">
                 <Tabs label="Parts of the board" {tabs} bind:chosen={shown}>
-                    {#if shown === "grid"}<GridPane {board} />{:else}<SidePane {board} />{/if}
+                    {#if shown === "grid"}<GridPane {board} />{:else}<SidePane board={view.shown ?? board} />{/if}
                 </Tabs>
             </div>
-        {:else}<div class="panes"><GridPane {board} /><SidePane {board} /></div>{/if}
+        {:else}<div class="panes"><GridPane {board} /><SidePane board={view.shown ?? board} /></div>{/if}
     </main>
 </div>
 {#if board && dialog?.kind === "join"}<JoinDialog {board} {onclose} />
 {:else if board && dialog?.kind === "assignments"}<AssignmentsDialog {board} {onclose} />
+{:else if board && dialog?.kind === "people"}<PeopleDialog {board} {onclose} />
 {:else if board && dialog?.kind === "export"}<ExportDialog {board} {onclose} />
 {:else if board && dialog?.kind === "student" && student}
     <StudentDialog {board} {student} firstLesson={dialog.lesson} firstStep={dialog.step} {onclose} />

@@ -17,8 +17,13 @@
         <p>{board.students.length} joined · {online} online</p>
         <div class="tools">
             <button class="button" onclick={() => (view.dialog = { kind: "join" })}>Join code</button>
-            <button class="button" onclick={() => (view.dialog = { kind: "assignments" })}>Assignments</button>
-            <button class="button" onclick={() => (view.dialog = { kind: "export" })}>Export</button>
+            {#if view.isInstructor}
+                <button class="button" onclick={() => (view.dialog = { kind: "assignments" })}>Assignments</button>
+                <button class="button" onclick={() => (view.dialog = { kind: "export" })}>Export</button>
+                <button class="button" disabled={view.projector} onclick={() => (view.dialog = { kind: "people" })}
+                    >People</button
+                >
+            {/if}
             <button
                 class="button"
                 class:primary={view.projector}

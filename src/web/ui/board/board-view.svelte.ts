@@ -7,9 +7,10 @@ import { anonymous } from "./model/anonymous";
 import { arrange, type Filter, type Order } from "./model/arrange";
 import { gridOf, type Grid, type Row } from "./model/grid";
 import type { BoardClient, Connection, LiveBoard, LiveState } from "./model/live-board";
+import { inSection, sectionsOf } from "./model/sections";
 
 export type BoardDialog =
-    | { kind: "join" | "assignments" | "export" }
+    | { kind: "join" | "assignments" | "export" | "people" }
     | { kind: "student"; student: number; lesson: string | undefined; step?: string | undefined };
 
 export const [getBoardView, setBoardView] = createContext<BoardView>();
@@ -27,6 +28,8 @@ const LESSON = "drydock.board.lesson";
 export class BoardView {
     filter = $state<Filter>("all");
     search = $state("");
+    /** "" for all of them. */
+    section = $state("");
     order = $state.raw<Order>({ by: "name", reversed: false });
     dialog = $state.raw<BoardDialog>();
     /** The lesson in the grid; "" for all of them. */
@@ -40,10 +43,15 @@ export class BoardView {
     readonly board: Board | undefined = $derived(
         this.#source && this.#projector ? anonymous(this.#source) : this.#source,
     );
+    readonly sections: string[] = $derived(sectionsOf(this.board?.students ?? []));
+    /** With only the chosen section's students. */
+    readonly shown: Board | undefined = $derived(
+        this.board && this.sections.includes(this.section) ? inSection(this.board, this.section) : this.board,
+    );
     readonly lesson: BoardLesson | undefined = $derived(this.board?.lessons.find(({ id }) => id === this.#lessonId));
     /** By the server's clock. */
     readonly now: number = $derived(this.#clock + (this.#latest?.skew ?? 0));
-    readonly grid: Grid = $derived(this.board ? gridOf(this.board, this.lesson, this.now) : { columns: [], rows: [] });
+    readonly grid: Grid = $derived(this.shown ? gridOf(this.shown, this.lesson, this.now) : { columns: [], rows: [] });
     readonly rows: Row[] = $derived(arrange(this.grid.rows, this));
     readonly students: ReadonlyMap<number, BoardStudent> = $derived(
         new Map(this.board?.students.map(student => [student.id, student])),
@@ -84,6 +92,15 @@ export class BoardView {
     /** For the parts that are shown once there is a board. */
     get client(): BoardClient {
         return this.live.client!;
+    }
+
+    /** Assistants are shown nothing that the server would refuse them. */
+    get isInstructor(): boolean {
+        return this.board?.settings.viewer?.role !== "assistant";
+    }
+
+    get isOperator(): boolean {
+        return this.board?.settings.viewer === undefined;
     }
 
     get projector(): boolean {

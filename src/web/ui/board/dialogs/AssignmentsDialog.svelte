@@ -6,31 +6,45 @@
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
+    import DueField from "../DueField.svelte";
     import LessonSelect from "../LessonSelect.svelte";
     import { placeWords } from "../model/words";
 
     let { board, onclose }: { board: Board; onclose: () => void } = $props();
     const view = getBoardView();
     const submission = new Submission();
-    const { assignments } = $derived(board.settings);
+    const { assignments, sectionDues = [] } = $derived(board.settings);
+    const rows = $derived(
+        assignments.flatMap(one => [
+            { ...one, section: "" },
+            ...sectionDues.filter(other => other.lesson === one.lesson),
+        ]),
+    );
     let lesson = $state("");
-    /** As a datetime-local field has it, in this computer's time zone. */
-    let due = $state("");
-    let field: HTMLElement;
+    /** "" for the whole class. */
+    let section = $state("");
+    let due = $state<number | null>(null);
+    let field: { focus(): void };
+    const isAssigned = $derived(assignments.some(one => one.lesson === lesson));
 
-    function choose(id: string): void {
-        lesson = id;
-        const at = assignments.find(one => one.lesson === id)?.due;
-        if (typeof at === "number")
-            due = new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
-        else if (at === null) due = "";
+    function choose(id: string, inSection = ""): void {
+        [lesson, section] = [id, inSection];
+        const found = [...sectionDues.filter(one => one.section === section), ...assignments].find(
+            one => one.lesson === id,
+        );
+        if (found) due = found.due;
     }
     untrack(() => choose(view.lesson?.id ?? board.lessons[0]!.id));
 
-    const assign = () => view.client.call("board/assign", { lesson, due: due === "" ? null : new Date(due).getTime() });
+    const assign = () =>
+        section === ""
+            ? view.client.call("board/assign", { lesson, due })
+            : view.client.call("board/section-due", { section, lesson, due });
 
-    async function unassign(id: string): Promise<void> {
-        await view.client.call("board/unassign", { lesson: id });
+    async function unassign(id: string, inSection: string): Promise<void> {
+        if (inSection === "") await view.client.call("board/unassign", { lesson: id });
+        else await view.client.call("board/section-due", { section: inSection, lesson: id, due: null });
+        choose(lesson);
         field.focus();
     }
 </script>
@@ -42,22 +56,22 @@
             </p>
         {:else}
             <ul aria-label="Assigned lessons">
-                {#each assignments as one (one.lesson)}
-                    {@const title = placeWords(board, one.lesson, null)}
+                {#each rows as one (`${one.lesson} ${one.section}`)}
+                    {@const title = placeWords(board, one.lesson, null) + (one.section && `, ${one.section}`)}
                     <li class="form-row">
                         <span><b>{title}</b> · {dueWords(one.due, view.now)}</span>
                         <button
                             class="button"
                             aria-label="Edit: {title}"
                             onclick={() => {
-                                choose(one.lesson);
+                                choose(one.lesson, one.section);
                                 field.focus();
                             }}>Edit</button
                         >
                         <button
                             class="button"
                             aria-label="Remove: {title}"
-                            onclick={() => submission.run(() => unassign(one.lesson))}>Remove</button
+                            onclick={() => submission.run(() => unassign(one.lesson, one.section))}>Remove</button
                         >
                     </li>
                 {/each}
@@ -65,25 +79,22 @@
         {/if}
         <form class="form" onsubmit={submission.submit(assign)}>
             <LessonSelect lessons={board.lessons} value={lesson} onchange={choose} />
-            <label class="form-field">
-                Due (optional)
-                <input
-                    class="form-input"
-                    type="datetime-local"
-                    min="2000-01-01T00:00"
-                    max="2999-12-31T23:59"
-                    bind:this={field}
-                    bind:value={due}
-                />
-            </label>
+            {#if isAssigned && view.sections.length > 0}
+                <label class="form-field">
+                    For
+                    <select class="form-input" bind:value={() => section, chosen => choose(lesson, chosen)}>
+                        <option value="">The whole class</option>
+                        {#each view.sections as one (one)}<option>{one}</option>{/each}
+                    </select>
+                </label>
+            {/if}
+            <DueField label="Due (optional)" bind:this={field} bind:value={due} />
             <p class="form-note">
                 Steps passed later are marked as late. You decide whether they count when you export.
             </p>
             <Problem text={submission.problem} />
             <div>
-                <button class="button primary"
-                    >{assignments.some(one => one.lesson === lesson) ? "Save the due date" : "Assign"}</button
-                >
+                <button class="button primary">{isAssigned ? "Save the due date" : "Assign"}</button>
             </div>
         </form>
     </div>

@@ -10,6 +10,7 @@
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
     import { activeLessons } from "../model/grid";
+    import BackUp from "./BackUp.svelte";
     import RosterColumn from "./RosterColumn.svelte";
 
     let { board, onclose }: { board: Board; onclose: () => void } = $props();
@@ -102,14 +103,17 @@
                 {/if}
             </div>
             <p class="form-note">
-                Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges in
-                the hand-ins, and keeps your overrides and your choice for late steps.
+                {#if board.settings.verifying}Steps that failed verification earn no points in the gradebook. All others
+                    count as students' browsers report them.{:else}
+                    Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges
+                    in the hand-ins, and keeps your overrides and your choice for late steps.{/if}
                 {#if board.settings.roster.length === 0}
                     To get your LMS's gradebook export back filled in, start the class with <code>--roster</code>.
                 {/if}
             </p>
         </form>
     {/if}
+    {#if view.isOperator}<BackUp />{/if}
 </Modal>
 
 <style>

@@ -28,17 +28,19 @@
             </details>
         {/if}
         <Problem text={submission.problem} />
-        <div class="form-row">
-            <button class="button" onclick={() => change(!isOpen, false)}
-                >{isOpen ? "Close" : "Open"} to new students</button
-            >
-            <ConfirmButton
-                label="Replace the join code"
-                warning="The old code and QR code stop working. Students who have joined are not affected."
-                confirm="Replace it"
-                onconfirm={() => change(isOpen, true)}
-            />
-        </div>
+        {#if view.isInstructor}
+            <div class="form-row">
+                <button class="button" onclick={() => change(!isOpen, false)}
+                    >{isOpen ? "Close" : "Open"} to new students</button
+                >
+                <ConfirmButton
+                    label="Replace the join code"
+                    warning="The old code and QR code stop working. Students who have joined are not affected."
+                    confirm="Replace it"
+                    onconfirm={() => change(isOpen, true)}
+                />
+            </div>
+        {/if}
     </div>
 </Modal>
 

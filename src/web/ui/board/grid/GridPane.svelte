@@ -12,6 +12,9 @@
     let { board }: { board: Board } = $props();
     const view = getBoardView();
     const assignment = $derived(board.settings.assignments.find(({ lesson }) => lesson === view.lesson?.id));
+    const ofSection = $derived(
+        board.settings.sectionDues?.find(one => one.lesson === view.lesson?.id && one.section === view.section),
+    );
 </script>
 
 <section aria-label="Students">
@@ -22,6 +25,18 @@
             none="All lessons in use"
             onchange={id => view.chooseLesson(id)}
         />
+        {#if view.sections.length > 0}
+            <select
+                class="form-input"
+                aria-label="Section"
+                bind:value={
+                    () => (view.sections.includes(view.section) ? view.section : ""), value => (view.section = value)
+                }
+            >
+                <option value="">All sections</option>
+                {#each view.sections as section (section)}<option>{section}</option>{/each}
+            </select>
+        {/if}
         <select class="form-input" aria-label="Show" bind:value={view.filter}>
             {#each Object.entries(FILTERS) as [filter, { label, test }] (filter)}
                 <option value={filter}>{label} ({view.grid.rows.filter(test).length})</option>
@@ -37,7 +52,8 @@
                 bind:value={view.search}
             />
         {/if}
-        {#if assignment}<span class="form-note">Assigned · {dueWords(assignment.due, view.now)}</span>{/if}
+        {#if assignment}<span class="form-note">Assigned · {dueWords((ofSection ?? assignment).due, view.now)}</span
+            >{/if}
     </div>
     {#if board.students.length === 0}
         <div class="empty">
@@ -76,7 +92,7 @@
         padding: 8px 14px;
         border-bottom: 1px solid var(--line);
     }
-    .tools > :global(select:first-child) {
+    .tools > :global(select) {
         max-width: min(100%, 22em);
     }
     input {

@@ -27,12 +27,13 @@ export function anonymous(board: Board): Board {
     const withoutNames = nameRemover(board);
     const mapValues = <T>(record: Record<string, T>, change: (value: T) => T) =>
         Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
-    const step = ({ lastFailure, override, ...rest }: StepResult): StepResult => {
+    const step = ({ lastFailure, override, verdict, ...rest }: StepResult): StepResult => {
         const describes = withoutNames(lastFailure?.describes ?? "");
         return {
             ...rest,
             ...(lastFailure && { lastFailure: { ...lastFailure, describes, message: `Not met: ${describes}` } }),
             ...(override && { override: { ...override, note: "" } }),
+            ...(verdict && { verdict: { status: verdict.status } }),
         };
     };
     const result = (one: Result): Result => ({

@@ -35,6 +35,11 @@ const names = new Intl.Collator(undefined, { numeric: true, sensitivity: "base" 
 
 const folded = (text: string): string => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
+export const hasWords = (text: string, search: string): boolean =>
+    folded(search)
+        .split(/\s+/)
+        .every(word => folded(text).includes(word));
+
 const byName = ({ student: one }: Row, { student: other }: Row): number =>
     names.compare(one.name, other.name) || one.id - other.id;
 
@@ -48,8 +53,7 @@ function compare(one: Row, other: Row, by: Order["by"]): number {
 }
 
 export function arrange(rows: readonly Row[], { filter, search, order }: Arrangement): Row[] {
-    const words = folded(search).split(/\s+/).filter(Boolean);
     return rows
-        .filter(row => FILTERS[filter].test(row) && words.every(word => folded(row.student.name).includes(word)))
+        .filter(row => FILTERS[filter].test(row) && hasWords(row.student.name, search))
         .sort((one, other) => (order.reversed ? -1 : 1) * compare(one, other, order.by) || byName(one, other));
 }

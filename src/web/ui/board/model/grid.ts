@@ -11,7 +11,7 @@ import { sumPoints } from "../../../../course/runner/scoring/score";
 import { overrideWords } from "../../class/words";
 import { plural } from "../../common/format";
 import { helpWords } from "../../common/score-words";
-import { latenessWords, minutes } from "./words";
+import { latenessWords, minutes, verdictWords } from "./words";
 
 export type CellStatus = ReturnType<typeof stepStatus>;
 
@@ -76,11 +76,17 @@ export function stepCell(
     const spent = isOpen && time !== undefined && minutes(time);
     const lateness = step?.pass && latenessWords[step.pass.lateness];
     const help = step && helpWords(step.help);
-    const text = [step?.override && "override", !step?.override && lateness && "late", failed ? `${failed}×` : spent];
+    const verdict = step?.verdict && verdictWords[step.verdict.status];
+    const text = [
+        step?.override ? "override" : verdict,
+        !step?.override && lateness && "late",
+        failed ? `${failed}×` : spent,
+    ];
     const words = [
         status === "open" ? (step ? "not passed" : "not started") : status,
         step?.override && `overridden as ${overrideWords(step.override)}`,
         lateness,
+        verdict,
         spent && `${spent} on this step`,
         failed && plural(failed, "failed check"),
         help && `help used: ${help}`,

@@ -22,3 +22,5 @@ export function placeWords({ lessons }: Board, lessonId: string | null, stepId: 
     const step = lesson.steps.find(({ id }) => id === stepId);
     return step ? `${lesson.title}: ${step.title}` : lesson.title;
 }
+
+export const verdictWords = { verified: "verified", failed: "failed verification", "not-verified": "not verified" };

@@ -6,6 +6,7 @@
     import Predictions from "./Predictions.svelte";
     import Reports from "./Reports.svelte";
     import Sandboxes from "./Sandboxes.svelte";
+    import Verification from "./Verification.svelte";
 
     let { board }: { board: Board } = $props();
     const view = getBoardView();
@@ -17,6 +18,7 @@
     <Reports {board} />
     <CommonFailures {board} />
     {#if lesson}{#key lesson}<Predictions {board} {lesson} />{/key}{/if}
+    {#if board.settings.verifying}<Verification {board} verifying={board.settings.verifying} />{/if}
     {#if board.settings.sandboxes}<Sandboxes sandboxes={board.settings.sandboxes} />{/if}
 </div>
 

@@ -22,12 +22,12 @@
     const own = $derived(result?.steps[step.id]);
     const cell = $derived(stepCell(student, lesson.id, step.id, result, view.now));
     let isEditing = $state(false);
-    let button: HTMLElement;
+    let button = $state<HTMLElement>();
 
     async function ondone(): Promise<void> {
         isEditing = false;
         await tick();
-        button.focus();
+        button?.focus();
     }
 </script>
 
@@ -36,14 +36,16 @@
         <StatusMark status={cell.status} />
         <h3>{step.title}</h3>
         {#if step.points > 0}<span>{pointsWords(own?.earned ?? 0, step.points)}</span>{/if}
-        <button
-            class="button"
-            aria-label="Override: {step.title}"
-            aria-expanded={isEditing}
-            data-first={isFirst ? "" : undefined}
-            bind:this={button}
-            onclick={() => (isEditing = !isEditing)}>Override</button
-        >
+        {#if view.isInstructor}
+            <button
+                class="button"
+                aria-label="Override: {step.title}"
+                aria-expanded={isEditing}
+                data-first={isFirst ? "" : undefined}
+                bind:this={button}
+                onclick={() => (isEditing = !isEditing)}>Override</button
+            >
+        {/if}
     </div>
     <p class="typed form-note"><Sentence text={cell.words} /></p>
     {#if own?.pass}
@@ -51,7 +53,8 @@
             Passed {dateWords(own.pass.at)} by the student's clock, received {dateWords(own.pass.receivedAt)}
         </p>
     {/if}
-    {#if own?.override}<p class="typed">Your note of {dateWords(own.override.at)}: {own.override.note}</p>{/if}
+    {#if own?.verdict?.why}<p class="typed"><Sentence text={own.verdict.why} /></p>{/if}
+    {#if own?.override}<p class="typed">Note of {dateWords(own.override.at)}: {own.override.note}</p>{/if}
     {#if isEditing}<OverrideForm student={student.id} lesson={lesson.id} {step} before={own?.override} {ondone} />{/if}
 </li>
 

@@ -5,10 +5,12 @@
     import { pointsWords } from "../../common/score-words";
     import Modal from "../../forms/Modal.svelte";
     import Tabs from "../../forms/Tabs.svelte";
+    import { getBoardView } from "../board-view.svelte";
     import LessonSelect from "../LessonSelect.svelte";
     import { activeLessons } from "../model/grid";
     import { placeWords } from "../model/words";
     import Account from "./Account.svelte";
+    import Extension from "./Extension.svelte";
     import SavedWork from "./SavedWork.svelte";
     import StepResultRow from "./StepResultRow.svelte";
 
@@ -20,6 +22,7 @@
         onclose: () => void;
     }
     let { board, student, firstLesson, firstStep, onclose }: Props = $props();
+    const view = getBoardView();
     const { online, place } = $derived(student.presence);
     const tabs = [
         ["steps", "Steps"],
@@ -50,8 +53,13 @@
                     : "Offline"}</span
             >
         </div>
+        {#key lesson.id}<Extension settings={board.settings} {student} lesson={lesson.id} />{/key}
         <div class="parts">
-            <Tabs label="About the student" {tabs} bind:chosen={tab}>
+            <Tabs
+                label="About the student"
+                tabs={tabs.filter(([id]) => view.isInstructor || id !== "account")}
+                bind:chosen={tab}
+            >
                 {#key lesson.id}
                     {#if tab === "steps"}
                         <ol>

@@ -1,0 +1,68 @@
+<script lang="ts">
+    import type { Board } from "../../../../classroom/api/feed";
+    import type { Verifying } from "../../../../classroom/api/model";
+    import { plural } from "../../common/format";
+    import Problem from "../../forms/Problem.svelte";
+    import { Submission } from "../../forms/submission.svelte";
+    import { getBoardView } from "../board-view.svelte";
+    import ConfirmButton from "../ConfirmButton.svelte";
+    import { placeWords, verdictWords } from "../model/words";
+    import SideSection from "./SideSection.svelte";
+    import StudentLink from "./StudentLink.svelte";
+
+    let { board, verifying }: { board: Board; verifying: Verifying } = $props();
+    const view = getBoardView();
+    const submission = new Submission();
+    const { queue, minutes, problem } = $derived(verifying);
+    const toReview = $derived(
+        board.results.flatMap(({ student, lesson, steps }) => {
+            const step = Object.values(steps).find(
+                one => one.verdict && one.verdict.status !== "verified" && !one.override,
+            );
+            return step?.verdict ? { student, lesson, words: verdictWords[step.verdict.status] } : [];
+        }),
+    );
+    const items = $derived([
+        ...toReview,
+        ...queue.map(one => ({ ...one, words: one.running ? "running" : "waiting" })),
+    ]);
+    const again = (lesson: string, student?: number) =>
+        submission.run(() => view.client.call("board/verify-again", { lesson, student }));
+</script>
+
+<SideSection
+    title="Verification"
+    {items}
+    key={one => `${one.student} ${one.lesson} ${one.words}`}
+    count={items.length}
+    empty="Nothing is waiting."
+>
+    {#snippet item(one)}
+        {@const { student, lesson, words } = one}
+        <p><StudentLink {student} {lesson} step={null} /></p>
+        <p class="form-note">{placeWords(board, lesson, null)} · {words}</p>
+        {#if view.isInstructor && !("running" in one)}
+            <div><button class="button" onclick={() => again(lesson, student)}>Verify again</button></div>
+        {/if}
+    {/snippet}
+    {#if queue.length > 0}
+        <p class="form-note">
+            {queue.length} in the queue · {minutes === null
+                ? "no estimate until the first is done"
+                : `about ${plural(minutes, "minute")}`}
+        </p>
+    {/if}
+    {#if view.isInstructor && view.lesson?.challenge}
+        {@const { id } = view.lesson}
+        <ConfirmButton
+            label="Verify everyone again"
+            warning="Do this after you have corrected this challenge's checks. Marks may change."
+            confirm="Queue them"
+            onconfirm={() => again(id)}
+        />
+    {/if}
+    <Problem
+        text={submission.problem ??
+            (problem ? `The last replay could not run, and will be tried again. ${problem}` : undefined)}
+    />
+</SideSection>
