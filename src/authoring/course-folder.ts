@@ -94,6 +94,16 @@ export function refuseBroken({ shown, problems }: CourseFolder): void {
         );
 }
 
+/** Throws "course.exam". */
+export function refuseExam({ shown, about }: { shown: string; about: CourseAbout | undefined }): void {
+    if (about?.exam)
+        throw new DrydockError(
+            "course.exam",
+            `${shown} has "exam: true" in its course.yaml, so it is not published.`,
+            "Give it to `npm run drydock -- class --course`, or look at it with `preview`. Remove that line to publish it.",
+        );
+}
+
 /** Throws "course.no-lessons": a command that has looked at no lesson must not report success. */
 export function refuseEmpty({ shown, files }: CourseFolder): void {
     if (lessonFolders(files).size > 0) return;

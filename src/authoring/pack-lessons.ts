@@ -2,6 +2,8 @@
 import { checkKinds } from "../course/checks/registry";
 import { packCourse } from "../course/format/packaging/pack-course";
 import type { CourseStart } from "../course/format/lesson-address";
+import { readCourseFile } from "../course/format/parse/course-file";
+import { refuseExam } from "./course-folder";
 import { formatProblems } from "./lint/lint";
 import { preparedName } from "./prebuilt/name";
 import { readLessons } from "./read-lessons";
@@ -16,6 +18,8 @@ export interface PackedFolder {
 
 /** `folder`: a course; the project's own if left out. */
 export async function packLessons(folder?: string): Promise<PackedFolder> {
-    const { start, files, problems } = packCourse(await readLessons(folder), checkKinds, preparedName);
+    const read = await readLessons(folder);
+    refuseExam({ shown: folder ?? "lessons", about: readCourseFile(read, []) });
+    const { start, files, problems } = packCourse(read, checkKinds, preparedName);
     return { start, files, mistakes: formatProblems(problems) };
 }

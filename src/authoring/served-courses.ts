@@ -7,7 +7,15 @@ import { locate } from "../shared/node/file-serving/files";
 import { readFrozen } from "../image/headless/frozen/folder";
 import { partsOf, type FrozenPart } from "../sandbox/internet/frozen/lock";
 import { packCourse } from "../course/format/packaging/pack-course";
-import { inCourse, ownCourse, readCourse, refuseBroken, refuseTaken, type CourseFolder } from "./course-folder";
+import {
+    inCourse,
+    ownCourse,
+    readCourse,
+    refuseBroken,
+    refuseExam,
+    refuseTaken,
+    type CourseFolder,
+} from "./course-folder";
 import { stateOf } from "./folder-changes";
 import { formatProblems } from "./lint/lint";
 import { describePublication } from "./publication";
@@ -45,11 +53,21 @@ export class ServedCourses {
         for (const name of named) {
             const course = await readCourse(name);
             refuseBroken(course);
+            refuseExam(course);
             refuseTaken(course, read);
             await readFrozen(course);
             read.push(course);
         }
         return ServedCourses.#serve(read.slice(1), tell);
+    }
+
+    /** For an author's own eyes, so it may be for exams. Rejects as `open` does otherwise. */
+    static async forPreview(name: string): Promise<ServedCourses> {
+        const course = await readCourse(name);
+        refuseBroken(course);
+        refuseTaken(course, [await ownCourse()]);
+        await readFrozen(course);
+        return ServedCourses.#serve([course], () => undefined); // the page tells the mistakes
     }
 
     /** The course that comes with Drydock, as it is on disk now. */

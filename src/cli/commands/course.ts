@@ -65,6 +65,8 @@ course.yaml has "withholdSolutions: true". The file cannot hold frozen projects 
         const guessed = problems.filter(({ code }) => code === BAD_ENCODING);
         if (guessed.length > 0) console.error(formatProblems(guessed.map(problem => inCourse(read.shown, problem))));
         console.error(describePublication(read.shown, publication));
+        if (read.about.exam)
+            console.error("This course is for exams. Keep the file from students: it is not encrypted.");
         const packed = await writePackage(publication.files);
         const file = await writeOutput(values.output ?? `${read.about.id}${PACKAGE_ENDING}`, packed);
         console.log(

@@ -78,7 +78,7 @@ page. \`try-check\` tries one check in the page's VM.
         const link = new AuthorLink(async lesson =>
             lessonState(lesson, await read(), await withFrozenImages(images, course)),
         );
-        const courses = await ServedCourses.open(named, () => undefined); // the page tells the mistakes
+        const courses = values.course === undefined ? undefined : await ServedCourses.forPreview(values.course);
         const own = values.course === undefined ? await ServedCourses.own() : undefined;
         const server = await startServer({
             port: port("preview", values.port, "--port"),

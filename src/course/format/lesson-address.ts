@@ -48,6 +48,16 @@ export const isPlayground = (id: string): boolean =>
 /** The course of a lesson's id within the page; undefined for the page's own. */
 export const courseOf = (lesson: string): string | undefined => /^@([^/]+)\//.exec(lesson)?.[1];
 
+/** No course.yaml can have two hyphens in a row in its id. */
+const EXAM_SUFFIX = "--exam";
+
+/** A course's id within an exam. Work in a copy that was previewed, imported or once public has other ids, and does not count. */
+export const examCourseId = (course: string): string => course + EXAM_SUFFIX;
+
+export const isExamCourse = (course: string | undefined): boolean => course?.endsWith(EXAM_SUFFIX) ?? false;
+
+export const isExamLesson = (lesson: string): boolean => isExamCourse(courseOf(lesson));
+
 /** A course's frozen projects answer in its own lessons and in the playgrounds, never in another course. */
 export const usesFrozenOf = (lesson: string, course: string): boolean =>
     isPlayground(lesson) || courseOf(lesson) === course;

@@ -56,7 +56,7 @@ export function publishCourse(files: Files, { course, folders, bases }: ParsedCo
         const own = inFolders.get(folder)!;
         const base = bases.get(folder) ?? new Map<string, FileContent>();
         const withhold = withholdsAll || lesson.challenge === true;
-        const published = publishLesson(lesson, own, base, withhold);
+        const published = publishLesson(lesson, own, base, withhold, course.about?.exam);
         if (!published) {
             publication.problems.push(notSeparable(folder));
             continue;

@@ -32,6 +32,7 @@ export function publishLesson(
     files: Files,
     base: Files,
     withhold: boolean,
+    withoutHints: boolean = false,
 ): PublishedLesson | undefined {
     const source = textOf(files.get("lesson.md"));
     const headerText = parseDocument(source).header!.text;
@@ -46,6 +47,7 @@ export function publishLesson(
     const checks = YamlTemplate.read(textOf(files.get("checks.yaml")));
     if (withhold && !(header && checks)) return undefined;
 
+    if (withoutHints) checks?.remove(["*"], field => field === "hints");
     // a hint must not be empty
     checks?.editTexts(["*", "hints", "*"], hint => uncommented(hint).text.trim() || "<!---->");
     const solve = withoutRemarks(textOf(files.get("solve.sh")));

@@ -61,6 +61,12 @@ export const courseSchema = v.strictObject({
             "true: the page offers no solutions, and solve.sh, solution/, `wrong`, `accepts` and the commands and output in `observe` are not published. A challenge's never are.",
         ),
     ),
+    exam: v.pipe(
+        v.optional(v.boolean()),
+        v.description(
+            "true: the course holds challenges for timed exams. `class` gives them only to students who have started, without hints; `serve` and `site` refuse the course.",
+        ),
+    ),
     scoring: v.pipe(
         v.optional(scoringSchema),
         v.description(
