@@ -1,5 +1,6 @@
 /** What the server tells the pages about a class. Times are by the server's clock unless a comment says otherwise. */
 import * as v from "valibot";
+import { studentExamSchema } from "./exams/model";
 import { count, lessonId, shortId, studentId, time } from "./fields";
 import { STUCK_AFTER } from "./limits";
 import { checkResultsSchema } from "./work";
@@ -41,6 +42,8 @@ export const studentViewSchema = v.object({
     seed: v.string(),
     assignments: v.array(assignmentSchema),
     overrides: v.array(v.object({ lesson: lessonId, step: shortId, ...overrideSchema.entries })),
+    /** Left out if the class has none. */
+    exams: v.exactOptional(v.array(studentExamSchema)),
     /** Place in the queue of raised hands, from 1; null if the hand is down. */
     hand: v.nullable(count),
     now: time,

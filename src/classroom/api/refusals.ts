@@ -12,6 +12,8 @@ export const REFUSALS = {
     "class.foreign": 403,
     /** The link is valid, but its role or its sections do not allow this. */
     "class.forbidden": 403,
+    /** Outside the student's time in an exam, or before its results are released. */
+    "class.exam-closed": 403,
     "class.not-found": 404,
     "class.too-slow": 408,
     /** Another class now runs at this address. Nothing was read or saved. */

@@ -28,6 +28,7 @@ import {
     savedProgressSchema,
     wantedPaths,
 } from "./work";
+import { examRoutes } from "./exams/routes";
 
 /** Below the site. */
 export const CLASS_PATH = "class/";
@@ -262,6 +263,7 @@ export const coreRoutes = {
 export const routes = {
     ...coreRoutes,
     ...termRoutes,
+    ...examRoutes,
 };
 
 type Routes = typeof routes;

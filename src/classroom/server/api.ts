@@ -22,6 +22,7 @@ import { sendHealth } from "./operations/health";
 import { idsIn, type Log, type LogFields } from "./operations/log";
 import { refusal } from "./refusal";
 import { studentHandlers } from "./student-handlers";
+import { examHandlers } from "./exams/exam-handlers";
 
 export interface ApiOptions {
     /** The addresses that the instructor named. */
@@ -38,6 +39,7 @@ const handlers = {
     ...studentHandlers,
     ...boardHandlers,
     ...termHandlers,
+    ...examHandlers,
 } as Record<RouteName, (request: never, caller: never) => unknown>;
 
 const call = (name: RouteName, request: unknown, caller: Caller<Access>): unknown =>

@@ -5,7 +5,9 @@ import type { BoardLesson, Prediction } from "../api/model";
 import type { Scoring } from "../../course/format/schema/course-schema";
 import { inCourse, indexPath, lessonPath } from "../../course/format/lesson-address";
 import { unpackLesson } from "../../course/format/packaging/pack-course";
-import { readIndex, readPacked } from "../../course/format/packaging/packed-course";
+import { readIndex, readPacked, type CourseIndex } from "../../course/format/packaging/packed-course";
+import type { WrittenContent } from "../../course/format/packaging/written-content";
+import type { ExamCourse } from "./exams/exam-course";
 
 export interface PublishedLessons {
     /** Ids of the courses beside the page's own. */
@@ -21,8 +23,7 @@ export interface CatalogLesson extends BoardLesson {
 /** For a question's wording, in which values differ from one student to the next. */
 const EXAMPLE_SEED = "0".repeat(16);
 
-function lessonsIn(course: string | undefined, text: string): CatalogLesson[] {
-    const { course: about, parts } = readIndex(JSON.parse(text));
+function lessonsIn(course: string | undefined, { course: about, parts }: CourseIndex): CatalogLesson[] {
     return parts.flatMap(part =>
         part.lessons.map(lesson => ({
             id: inCourse(course, lesson.id),
@@ -41,7 +42,10 @@ export class Catalog {
     #lessons = new Map<string, CatalogLesson>();
     #source = "";
 
-    constructor(private readonly published: PublishedLessons) {}
+    constructor(
+        private readonly published: PublishedLessons,
+        private readonly exams: readonly ExamCourse[] = [],
+    ) {}
 
     get lessons(): CatalogLesson[] {
         return [...this.#lessons.values()];
@@ -51,6 +55,11 @@ export class Catalog {
         return this.#lessons.get(id);
     }
 
+    /** What a page needs to show these challenges of exams, by path below the site. */
+    examFiles(ids: readonly string[]): Record<string, WrittenContent> {
+        return Object.fromEntries(this.exams.flatMap(course => course.filesOf(ids)));
+    }
+
     /** Resolves to whether anything has changed. Rejects with "class.lessons-unreadable", and stays as it was. */
     async refresh(): Promise<boolean> {
         const courses = [undefined, ...this.published.courses];
@@ -58,7 +67,10 @@ export class Catalog {
             const texts = await Promise.all(courses.map(course => this.published.read(indexPath(course))));
             const source = JSON.stringify(texts);
             if (source === this.#source) return false;
-            const lessons = texts.flatMap((text, index) => (text === undefined ? [] : lessonsIn(courses[index], text)));
+            const lessons = texts.flatMap((text, index) =>
+                text === undefined ? [] : lessonsIn(courses[index], readIndex(JSON.parse(text))),
+            );
+            lessons.push(...this.exams.flatMap(({ id, index }) => lessonsIn(id, index)));
             if (lessons.length === 0) throw new Error("there are none");
             this.#lessons = new Map(lessons.map(lesson => [lesson.id, lesson]));
             this.#source = source;

@@ -1,4 +1,5 @@
 /** A running class: its data, and what the pages are told of it. */
+import { isExamLesson } from "../../course/format/lesson-address";
 import type { Stop } from "../../shared/async/lifetime";
 import { Signal } from "../../shared/state/store";
 import { formatCode } from "../api/codes";
@@ -22,6 +23,7 @@ import { OPERATOR, staffBySecret, type Staff } from "./data/staff";
 import { allStudents, studentById, type Student } from "./data/students";
 import { loadTranscript } from "./data/transcripts";
 import type { Backups } from "./operations/backups";
+import { isOnBoard, studentExams } from "./exams/access";
 import type { Log, LogFields } from "./operations/log";
 import type { ClassRoster } from "./roster";
 import type { ClassSandboxes } from "./sandboxes";
@@ -143,13 +145,16 @@ export class Classroom {
     }
 
     view({ id, name, seed }: Student): StudentView {
+        const exams = studentExams(this, id);
         return {
             about: this.about(),
             student: id,
             name,
             seed,
             assignments: assignmentsOf(this.db, id),
-            overrides: overridesOf(this.db, id),
+            // those in an exam come with its released results
+            overrides: overridesOf(this.db, id).filter(({ lesson }) => !isExamLesson(lesson)),
+            ...(exams.length > 0 && { exams }),
             hand: placeInQueue(this.db, id),
             now: this.now(),
         };
@@ -183,7 +188,7 @@ export class Classroom {
         const students = allStudents(this.db).filter(({ id }) => viewer.sees(id));
         const head = {
             settings: viewer.settings(this.settings()),
-            lessons: this.catalog.lessons,
+            lessons: this.catalog.lessons.filter(({ id }) => isOnBoard(this.db, id)),
             students: students.map(student => this.#onBoard(student)),
         };
         yield `{"kind":"snapshot","board":${JSON.stringify(head).slice(0, -1)},"results":`;

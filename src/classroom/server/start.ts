@@ -1,6 +1,8 @@
 /** Starts a class: opens its data folder, and adds its routes to the one server. */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { isExamLesson } from "../../course/format/lesson-address";
+import type { Stop } from "../../shared/async/lifetime";
 import { DrydockError } from "../../shared/errors";
 import { CLASS_PATH } from "../api/routes";
 import type { SandboxService } from "../../hosting/sandboxes/service";
@@ -12,6 +14,8 @@ import { Classes } from "./classes";
 import { ClassDatabase } from "./data/database";
 import { addInstructorSecret, ensureClass, setTitle, type RosterFile } from "./data/settings";
 import { allStudents } from "./data/students";
+import type { ExamCourse } from "./exams/exam-course";
+import { watchOutages } from "./exams/outages";
 import type { Log } from "./operations/log";
 import { publishedLessons } from "./published-lessons";
 import { replaceRoster } from "./roster";
@@ -23,6 +27,8 @@ export interface ClassOptions {
     data: string;
     /** What to serve, and where. `host` defaults to every address. */
     server: ServerOptions;
+    /** The courses for exams. They must not be among those of `server`. */
+    exams?: readonly ExamCourse[];
     /** Default: as before, or for a new class the title of its course. */
     title?: string | undefined;
     /** Default: as before. null removes it. */
@@ -86,14 +92,15 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
     const { verifier, backups, log = () => undefined } = options;
     refuseServed(options.data, "--data", options.server);
     if (backups !== undefined) refuseServed(backups, "--backups", options.server);
-    const catalog = new Catalog(publishedLessons(options.server));
+    const catalog = new Catalog(publishedLessons(options.server), options.exams);
     await catalog.refresh();
     const db = await ClassDatabase.open(options.data);
     let opened: Classes | ClassDatabase = db;
+    let stopOutages: Stop | undefined;
     try {
         const secret = await db.write(() => {
             // the last course is the instructor's own, if they gave one
-            ensureClass(db, catalog.lessons.at(-1)!.course);
+            ensureClass(db, catalog.lessons.findLast(({ id }) => !isExamLesson(id))?.course ?? "Class");
             if (options.title !== undefined) setTitle(db, options.title);
             const unlisted = options.roster === undefined ? [] : replaceRoster(db, options.roster);
             if (unlisted.length > 0)
@@ -107,6 +114,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         const classes = new Classes(db, { catalog, service, verifier, backups, addresses, now, tell, log });
         opened = classes;
         await classes.load();
+        stopOutages = classes.each(room => watchOutages({ db: room.db, now, tell }));
         const api = new ClassApi(classes, { addresses: named, bodySeconds: options.bodySeconds, tell, log });
         const served: ServerOptions = {
             ...options.server,
@@ -138,6 +146,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             roster: roster.length,
             classes,
             async close() {
+                stopOutages?.();
                 await classes.stop();
                 api.close();
                 await service?.close();
@@ -147,6 +156,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             },
         };
     } catch (thrown) {
+        stopOutages?.();
         await opened.close();
         throw thrown;
     }

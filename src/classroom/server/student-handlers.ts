@@ -6,6 +6,7 @@ import { saveRecording } from "./data/recordings";
 import { addReport } from "./data/reports";
 import { signOut } from "./data/students";
 import { addEntries } from "./data/transcripts";
+import { admitWork, mayWorkOn, openKey } from "./exams/access";
 import type { Handlers } from "./handlers";
 import { refusal } from "./refusal";
 import { sandboxOwner } from "./sandboxes";
@@ -22,11 +23,17 @@ export const studentHandlers: Handlers<"student"> = {
         return { view: room.view(student) };
     },
 
-    overview: (_, { room: { db }, student: { id } }) => ({ progress: allProgress(db, id), lessons: lessonsOf(db, id) }),
+    overview: (_, { room, student: { id: student } }) => ({
+        progress: allProgress(room.db, student).filter(({ progress: { lesson } }) =>
+            mayWorkOn(room, { student, lesson }),
+        ),
+        lessons: lessonsOf(room.db, student).filter(lesson => mayWorkOn(room, { student, lesson })),
+    }),
 
-    load: ({ lesson }, { room, student }) => room.work({ student: student.id, lesson }),
+    load: ({ lesson }, { room, student }) => room.work(openKey(room, { student: student.id, lesson })),
 
-    files: ({ lesson, paths }, { room, student }) => loadFiles(room.db, { student: student.id, lesson }, paths),
+    files: ({ lesson, paths }, { room, student }) =>
+        loadFiles(room.db, openKey(room, { student: student.id, lesson }), paths),
 
     async save({ lesson, progress, files, transcript }, { room, student, token, write }) {
         if (progress && progress.progress.lesson !== lesson)
@@ -34,6 +41,7 @@ export const studentHandlers: Handlers<"student"> = {
         const { db } = room;
         const key = { student: student.id, lesson };
         const saved = await write(() => {
+            admitWork(room, key);
             ensureWork(db, key);
             addEntries(db, key, transcript);
             return {
@@ -48,6 +56,7 @@ export const studentHandlers: Handlers<"student"> = {
     async recording({ lesson, recording }, { room, student, write }) {
         const key = { student: student.id, lesson };
         await write(() => {
+            admitWork(room, key);
             ensureWork(room.db, key);
             saveRecording(room.db, key, recording);
         });
@@ -65,7 +74,8 @@ export const studentHandlers: Handlers<"student"> = {
     sandboxOwner: (_, { room, student }) => ({ owner: sandboxOwner(room.about().id, student) }),
 
     async report(report, { room, student, write }) {
-        await write(() => addReport(room.db, { ...report, student: student.id, at: room.now() }));
+        const key = { student: student.id, lesson: report.lesson };
+        await write(() => addReport(room.db, { ...report, ...openKey(room, key), at: room.now() }));
         room.publishReport(report.id);
         return {};
     },

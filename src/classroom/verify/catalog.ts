@@ -14,7 +14,7 @@ import type { GradedLesson } from "../grades/marks";
 import type { CoursePlace } from "../../image/headless/frozen/folder";
 import { underRules } from "../../course/format/course-rules";
 import type { Lesson } from "../../course/format/lesson";
-import { courseOf, inCourse } from "../../course/format/lesson-address";
+import { courseOf, examCourseId, inCourse } from "../../course/format/lesson-address";
 import { parseCourse } from "../../course/format/parse/parse";
 import { parseLesson } from "../../course/format/parse/parse-lesson";
 
@@ -52,7 +52,8 @@ export async function readCatalog(folders: readonly string[]): Promise<SourceCat
             const course = courseOf(id);
             // without a course in front, it is of whichever course the site had as its own
             const fits = (one: SourceLesson) =>
-                id === (course === undefined ? one.localId : inCourse(one.courseId, one.localId));
+                id === (course === undefined ? one.localId : inCourse(one.courseId, one.localId)) ||
+                id === inCourse(examCourseId(one.courseId), one.localId);
             return first.find(fits) ?? withOwn().find(fits);
         },
     };

@@ -165,7 +165,8 @@ export class Sync extends Store<SyncState> {
             const refusal = await this.#turnOf(lesson)(() => this.#exchange(lesson)).catch(asProblem);
             if (this.#stopped.signal.aborted) return this.#blocked;
             if (refusal && stopsEverything(refusal)) return refusal;
-            if (refusal) this.#refusals.set(lesson, refusal);
+            // work outside an exam's time stays here without a warning on every page; `sendAll` offers it again
+            if (refusal && refusal.code !== "class.exam-closed") this.#refusals.set(lesson, refusal);
             else this.#refusals.delete(lesson);
             if (this.#due.get(lesson) === change) this.#due.delete(lesson);
         }

@@ -1,4 +1,5 @@
 /** The board's routes. */
+import { isExamLesson } from "../../../course/format/lesson-address";
 import { DrydockError } from "../../../shared/errors";
 import { formatCode } from "../../api/codes";
 import { sumPoints } from "../../../course/runner/scoring/score";
@@ -50,6 +51,8 @@ export const boardHandlers: Handlers<"staff" | "instructor"> = {
     },
 
     async "board/assign"({ lesson, due }, { room }) {
+        if (isExamLesson(lesson))
+            throw refusal("class.bad-request", "This challenge belongs to an exam.", "Set its times under Exams.");
         await room.db.write(() => assign(room.db, { lesson: lessonOf(room, lesson).id, due }));
         publishAssignment(room, lesson);
         return {};

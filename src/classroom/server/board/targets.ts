@@ -3,11 +3,12 @@ import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import { lessonsOf } from "../data/progress";
 import { allStudents, studentById, type Student } from "../data/students";
+import { isOnBoard } from "../exams/access";
 import { notFound } from "../refusal";
 
-export function lessonOf({ catalog }: Classroom, id: string): CatalogLesson {
+export function lessonOf({ catalog, db }: Classroom, id: string): CatalogLesson {
     const lesson = catalog.lesson(id);
-    if (!lesson) throw notFound("lesson");
+    if (!lesson || !isOnBoard(db, id)) throw notFound("lesson");
     return lesson;
 }
 

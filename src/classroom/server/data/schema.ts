@@ -1,4 +1,5 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
+import { examTables } from "../exams/tables";
 
 /** "Dock", as the file's `application_id`. */
 export const APPLICATION_ID = 0x446f636b;
@@ -129,4 +130,5 @@ export const migrations: readonly string[] = [
         UNIQUE (student, lesson)
     );
     `,
+    examTables,
 ];

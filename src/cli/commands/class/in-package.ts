@@ -11,6 +11,7 @@ import { Builder } from "../../build/builder";
 import { warnOfMissingPacks } from "../../build/fixed-image";
 import { openServedImage } from "../../build/served-image";
 import { openMirror, type MirrorSettings } from "../../mirror";
+import { separateExams } from "./exam-folders";
 import type { ClassSettings } from "./options";
 import { runClass } from "./run";
 import type { SandboxService } from "../../../hosting/sandboxes/service";
@@ -24,7 +25,8 @@ export async function runInPackage(
     mirroring: MirrorSettings | undefined,
     sandboxing?: SandboxSettings,
 ): Promise<void> {
-    const courses = await ServedCourses.open(folders ?? [], text => console.error(text));
+    const { published, exams } = await separateExams(folders ?? []);
+    const courses = await ServedCourses.open(published, text => console.error(text));
     const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
     const mirror = await openMirror(mirroring);
     const image = await openServedImage(new Builder());
@@ -35,7 +37,7 @@ export async function runInPackage(
         );
         sandboxes = await openSandboxes(sandboxing, { courses: folders ?? [], mirror, packs: image.options.packs });
         await runClass(
-            { ...settings, sandboxes },
+            { ...settings, sandboxes, exams },
             {
                 ...image.options,
                 ...servedMirror(mirror),

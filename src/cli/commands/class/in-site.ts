@@ -14,14 +14,19 @@ export const classInSite = (folder: string): Command => ({
 Serves the site in this folder to a room, and saves the progress and files of the students who join. It prints their address with
 a QR code and a join code, and a secret link to your board. The class's start files run this command, and pass their options on.
 
+  --exam FILE       a packed course with "exam: true", for the exams that you schedule on the board; may be repeated
 ${classFlagsHelp}`,
 
     async run(argv) {
-        const { values } = parseArgs({ args: argv, options: classFlags });
+        const { values } = parseArgs({
+            args: argv,
+            options: { ...classFlags, exam: { type: "string", multiple: true } },
+        });
         if (values.restore !== undefined) return restore(values.restore, classSettings(values));
         saveMemory();
         const { runClass } = await import("./run");
-        await runClass(classSettings(values), await siteServerOptions(folder));
+        const exams = await (await import("./exam-files")).readExamFiles(values.exam ?? []);
+        await runClass({ ...classSettings(values), exams }, await siteServerOptions(folder));
         return 0;
     },
 });

@@ -1,0 +1,148 @@
+import { phaseOf, type ExamResult } from "../../api/exams/model";
+import type { examRoutes } from "../../api/exams/routes";
+import { begunLessons } from "../board/results";
+import { requireStudent } from "../board/targets";
+import { isVisible } from "../board/viewer";
+import type { Classroom } from "../classroom";
+import { overridesOf } from "../data/overrides";
+import { allStudents } from "../data/students";
+import type { HandlersOf } from "../handlers";
+import { markOf } from "../marks";
+import { refusal } from "../refusal";
+import { notRunning } from "./access";
+import { ownExam, ownExams, runningAt, updateAttempt, type OwnExam } from "./attempts";
+import { deleteExam, examsOf, requireExam, saveExam, setReleased } from "./exam-list";
+import { noteAlive } from "./outages";
+import { challengesFor, checkPlan, refuseStarted } from "./planning";
+
+function requireOwn(room: Classroom, exam: string, student: number): OwnExam {
+    return ownExam(room.db, requireExam(room.db, exam), requireStudent(room, student).id);
+}
+
+function requireChallenges({ catalog }: Classroom, lessons: readonly string[]): void {
+    if (!lessons.every(id => catalog.lesson(id)))
+        throw refusal("class.not-found", "The server was started without this exam's course.", "Tell your instructor.");
+}
+
+const changeExam = (room: Classroom, change: () => void): Promise<void> =>
+    room.db.write(() => {
+        change();
+        noteAlive(room.db, room.now());
+    });
+
+function resultIn(room: Classroom, student: number, id: string): ExamResult {
+    const { title, steps } = room.catalog.lesson(id)!;
+    const { earned, possible } = markOf(room, student, [id], { late: "count" });
+    const { isPending } = markOf(room, student, [id], { late: "count", verifiedOnly: room.canVerify });
+    const overrides = overridesOf(room.db, student).filter(({ lesson }) => lesson === id);
+    const notes = steps.flatMap(step =>
+        overrides.filter(one => one.step === step.id).map(({ note }) => ({ step: step.title, note })),
+    );
+    return { title, earned, possible, isPending, notes };
+}
+
+export const examHandlers: HandlersOf<typeof examRoutes> = {
+    async "exam/start"({ exam }, { room, student, write }) {
+        await write(() => {
+            const [own, now] = [requireOwn(room, exam, student.id), room.now()];
+            if (own.attempt) return;
+            if (phaseOf(own, now) !== "open")
+                throw refusal(
+                    "class.exam-closed",
+                    "This exam is not open.",
+                    "Check its times, or ask your instructor.",
+                );
+            requireChallenges(room, own.lessons);
+            updateAttempt(room.db, own, "started_at", now);
+            noteAlive(room.db, now);
+        });
+        room.log("exam-start", { exam, student: student.id });
+        return { view: room.view(student) };
+    },
+
+    "exam/files"(_, { room, student }) {
+        const lessons = examsOf(room.db)
+            .filter(exam => phaseOf(ownExam(room.db, exam, student.id), room.now()) === "running")
+            .flatMap(exam => exam.lessons);
+        if (lessons.length === 0) throw notRunning();
+        requireChallenges(room, lessons);
+        return { files: room.catalog.examFiles(lessons) };
+    },
+
+    async "exam/finish"({ exam }, { room, student, write }) {
+        await write(() => {
+            const [own, now] = [requireOwn(room, exam, student.id), room.now()];
+            if (!own.attempt) throw notRunning();
+            if (phaseOf(own, now) === "running") updateAttempt(room.db, own, "finished_at", now);
+        });
+        return { view: room.view(student) };
+    },
+
+    "exam/results"({ exam }, { room, student }) {
+        const { released, attempt, lessons } = requireOwn(room, exam, student.id);
+        if (!released)
+            throw refusal("class.exam-closed", "The results are not released yet.", "Wait for your instructor.");
+        requireChallenges(room, lessons);
+        // a student who missed the exam may still take it later
+        return { results: attempt ? lessons.map(id => resultIn(room, student.id, id)) : [] };
+    },
+
+    "board/exams"(_, { room, staff }) {
+        const offered = staff.role === "instructor" ? challengesFor(room, staff) : [];
+        return {
+            exams: examsOf(room.db).map(exam => ({
+                ...exam,
+                students: ownExams(room.db, exam)
+                    .filter(({ student }) => isVisible(room.db, staff, student))
+                    .map(({ student, extraMinutes, attempt }) => ({ student, extraMinutes, attempt })),
+            })),
+            challenges: offered.map(({ id, title, course }) => ({ id, title, course })),
+        };
+    },
+
+    async "board/save-exam"(plan, { room, staff }) {
+        await changeExam(room, () => {
+            checkPlan(room, plan, challengesFor(room, staff));
+            saveExam(room.db, plan);
+        });
+        room.feeds.dropAll(); // the board's lessons may have changed
+        return {};
+    },
+
+    async "board/delete-exam"({ exam }, { room }) {
+        await changeExam(room, () => {
+            refuseStarted(room, requireExam(room.db, exam));
+            deleteExam(room.db, exam);
+        });
+        room.feeds.dropAll();
+        return {};
+    },
+
+    async "board/extra-time"({ exam, student, minutes }, { room }) {
+        await changeExam(room, () => updateAttempt(room.db, requireOwn(room, exam, student), "extra_minutes", minutes));
+        return {};
+    },
+
+    async "board/reopen-exam"({ exam, student }, { room }) {
+        await changeExam(room, () => updateAttempt(room.db, requireOwn(room, exam, student), "finished_at", null));
+        return {};
+    },
+
+    async "board/release-exam"({ exam: id, released }, { room }) {
+        await changeExam(room, () => {
+            if (released && runningAt(room.db, requireExam(room.db, id), room.now()).length > 0)
+                throw refusal(
+                    "class.bad-request",
+                    "A student is still working on this exam.",
+                    "Release the results after the last deadline.",
+                );
+            setReleased(room.db, id, released);
+        });
+        const { lessons } = requireExam(room.db, id);
+        // an LMS gets these marks only now
+        for (const { id: student } of allStudents(room.db))
+            for (const { id: lesson } of begunLessons(room.db, room.catalog, student))
+                if (lessons.includes(lesson)) room.publishResult({ student, lesson });
+        return {};
+    },
+};
