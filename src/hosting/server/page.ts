@@ -3,16 +3,23 @@ import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { constants, setPriority } from "node:os";
+import { constants, setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { DrydockError } from "../../shared/errors";
 import { handBack } from "../../shared/node/as-root";
 import { PACKING, packFolder } from "../../shared/node/file-serving/packed-files";
 import { isCheckout, root } from "../../shared/node/project";
+import { delay } from "../../shared/async/abort";
+import { folderId, tryLock, type ProcessLock } from "../../shared/process-locks/process-lock";
 
 const sources = ["src", "lessons", "static", "vite.config.ts", "package-lock.json"];
 const mark = join(root, "dist", ".built-from");
+
+/** Milliseconds between attempts to take the lock. */
+const POLL = 200;
+/** A holder that only compares the fingerprint is done sooner. */
+const SILENT_ATTEMPTS = 25;
 
 function fingerprint(): string {
     const hash = createHash("sha256");
@@ -36,7 +43,7 @@ interface PageOptions {
  * Builds `dist/` unless it was built from exactly these sources, or came with the installed package. Rejects with
  * "page.build-failed" or "page.missing".
  */
-export async function ensurePage({ lowPriority, signal }: PageOptions = {}): Promise<string> {
+export async function ensurePage(options: PageOptions = {}): Promise<string> {
     const folder = join(root, "dist");
     if (!isCheckout) {
         if (existsSync(mark)) return folder;
@@ -46,8 +53,28 @@ export async function ensurePage({ lowPriority, signal }: PageOptions = {}): Pro
             "Pack or install it again without --ignore-scripts: its `prepare` script builds the page.",
         );
     }
-    const wanted = fingerprint();
-    if (existsSync(mark) && readFileSync(mark, "utf8") === wanted) return folder;
+    // Vite empties the folder first, so a second build would delete the files of the first.
+    const lock = await lockPage(options.signal);
+    try {
+        const wanted = fingerprint();
+        if (!existsSync(mark) || readFileSync(mark, "utf8") !== wanted) await build(folder, wanted, options);
+        return folder;
+    } finally {
+        lock.close();
+    }
+}
+
+async function lockPage(signal: AbortSignal | undefined): Promise<ProcessLock> {
+    const name = `page-${await folderId(root)}`;
+    for (let attempt = 1; ; attempt++) {
+        const lock = await tryLock(name, join(tmpdir(), `drydock-${name}.lock`));
+        if (lock) return lock;
+        if (attempt === SILENT_ATTEMPTS) console.error("Waiting for another build of the page ...");
+        await delay(POLL, signal);
+    }
+}
+
+async function build(folder: string, wanted: string, { lowPriority, signal }: PageOptions): Promise<void> {
     console.error("Building the page ...");
     // Vitest's variables would turn this into a build for tests, with Svelte's server half, which cannot mount
     // anything.
@@ -75,5 +102,4 @@ export async function ensurePage({ lowPriority, signal }: PageOptions = {}): Pro
     await packFolder(folder, PACKING.page);
     writeFileSync(mark, wanted);
     await handBack(folder);
-    return folder;
 }
