@@ -2,7 +2,7 @@
 import { open, readFile, rename, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { Zip, ZipDeflate, ZipPassThrough } from "fflate";
+import { Zip, ZipDeflate } from "fflate";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
 import { indexPath } from "../../../course/format/lesson-address";
@@ -93,8 +93,9 @@ async function writeZip(path: string, files: ReadonlyMap<string, Content>): Prom
         });
         const flush = (): Promise<void> => out.appendFile(Buffer.concat(pieces.splice(0)));
         for (const [name, content] of files) {
-            // the VM's files are compressed already
-            const entry = name.startsWith(`${SITE}vm/`) ? new ZipPassThrough(name) : new ZipDeflate(name);
+            // The VM's files are compressed already. They are not "stored" entries, though: fflate writes sizes after the
+            // data, and Java's ZipInputStream accepts that only for deflated ones.
+            const entry = new ZipDeflate(name, name.startsWith(`${SITE}vm/`) ? { level: 0 } : {});
             zip.add(entry);
             entry.push(await bytesOf(content), true);
             await flush();
