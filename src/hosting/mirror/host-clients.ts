@@ -46,12 +46,15 @@ export const hostClients: HostClients = {
 
     async go() {
         const names = ["GOPROXY", "GOSUMDB", "GOPRIVATE", "GONOPROXY", "GONOSUMDB"];
-        const settings = await ask(findHostProgram("go") ?? "go", "env", ...names);
+        const go = findHostProgram("go") ?? "go";
+        const settings = await ask(go, "env", ...names);
         const [proxies = "", database = "", ...patterns] = settings.split(/\r?\n/);
         const [key = "", address] = database.split(" ");
         const name = key.replace(/\+.*/, "");
+        const url = firstProxy(proxies);
         return {
-            url: proxies.split(/[,|]/)[0]!,
+            url,
+            ...(url === (await defaultProxy(go)) && { redirectsArchives: true }),
             private: patterns.flatMap(list => list.split(",").map(one => one.trim())).filter(one => one !== ""),
             checksums: name === "off" ? undefined : { name, url: (address ?? `https://${name}`).replace(/\/?$/, "/") },
         };
@@ -81,6 +84,13 @@ export const hostClients: HostClients = {
         throw new Error("Docker has no registry mirror");
     },
 };
+
+const firstProxy = (list: string): string => list.trim().split(/[,|]/)[0]!;
+
+async function defaultProxy(go: string): Promise<string> {
+    const options = { cwd: homedir(), timeout: PATIENCE, env: { ...process.env, GOENV: "off", GOPROXY: "", GOTOOLCHAIN: "local" } };
+    return firstProxy((await promisify(execFile)(go, ["env", "GOPROXY"], options)).stdout);
+}
 
 /** The texts of the children of each element with this tag. */
 function records(xml: string, tag: string): ((child: string) => string)[] {

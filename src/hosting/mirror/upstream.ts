@@ -14,6 +14,8 @@ export interface Upstream {
     url: string;
     /** Further origins, to which its redirects and its lists may lead. */
     origins?: readonly string[];
+    /** Go only: it is Go's default proxy, which redirects large archives to a storage host that no setting names. */
+    redirectsArchives?: boolean | undefined;
     /** Names that the host treats as private: npm scopes, or Go's patterns. */
     private?: readonly string[];
     /** Go only: the checksum database. Its `url` ends in a slash. */
@@ -62,18 +64,21 @@ export class UpstreamClient {
     async get(address: string, accept = "*/*"): Promise<Fetched> {
         let url = new URL(address, this.upstream.url);
         let token: { origin: string; value: string } | undefined;
+        let isStorage = false;
         for (let redirects = 0; redirects <= MOST_REDIRECTS;) {
             const { response, body } = await this.#request(url, {
                 Accept: accept,
                 ...(token?.origin === url.origin && { Authorization: `Bearer ${token.value}` }),
-            });
+            }, isStorage);
             if (response.ok) return { url, body };
             await response.body?.cancel();
             const { status, headers } = response;
             const location = headers.get("Location");
             const challenge = status === 401 ? headers.get("WWW-Authenticate") : null;
             if (status >= 300 && status < 400 && location !== null && URL.canParse(location, url.href)) {
-                url = new URL(location, url);
+                const next = new URL(location, url);
+                isStorage = this.#leadsToStorage(url, next);
+                url = next;
                 redirects++;
             } else if (this.kind === "images" && !token && challenge?.startsWith("Bearer "))
                 token = { origin: url.origin, value: await this.#anonymousToken(challenge) };
@@ -102,6 +107,13 @@ export class UpstreamClient {
         );
     }
 
+    /** One hop, chosen by the upstream itself, and never from https to http. */
+    #leadsToStorage(from: URL, to: URL): boolean {
+        const { url, redirectsArchives = false } = this.upstream;
+        const isArchive = from.origin === originOf(url) && from.pathname.endsWith(".zip");
+        return redirectsArchives && isArchive && to.protocol === from.protocol && !to.username && !to.password;
+    }
+
     async #textOf(body: Fetched["body"]): Promise<string> {
         const chunks: Uint8Array[] = [];
         let bytes = 0;
@@ -126,8 +138,8 @@ export class UpstreamClient {
         return token;
     }
 
-    async #request(url: URL, headers: Record<string, string>): Promise<{ response: Response; body: Fetched["body"] }> {
-        if (!this.allows(url))
+    async #request(url: URL, headers: Record<string, string>, isStorage = false): Promise<{ response: Response; body: Fetched["body"] }> {
+        if (!isStorage && !this.allows(url))
             throw new DrydockError(
                 "mirror.other-host",
                 `The mirror's ${this.kind} upstream has this file on another host, which the mirror may not contact.`,

@@ -27,7 +27,8 @@ export async function chooseUpstreams(
         const url = new URL(address).href.replace(/\/?$/, "/");
         const isConfigured = configured?.url.replace(/\/?$/, "/") === url;
         const origins = [...((isConfigured && configured.origins) || []), ...allow];
-        upstreams[kind] = { ...configured, url, origins };
+        const redirectsArchives = isConfigured ? configured.redirectsArchives : undefined;
+        upstreams[kind] = { ...configured, url, origins, redirectsArchives };
         return url;
     };
     const lines = await Promise.all(KINDS.map(async kind => `${kind.padEnd(6)}  ${await choose(kind)}`));
