@@ -6,6 +6,7 @@ import { startServer } from "../../hosting/server/server";
 import { siteServerOptions } from "../../hosting/site/serve-folder";
 import type { Command } from "../command";
 import { port } from "../port";
+import { isBehindWslNat, wslAdvice } from "../../shared/node/wsl";
 
 const EVERY_ADDRESS = "0.0.0.0";
 const DEFAULT_PORT = 5173;
@@ -53,6 +54,7 @@ pass their options on.
 /** `addresses`: undefined if it listens on one address only. `taken`: the port that it could not have. */
 export function announcement(url: string, addresses: readonly string[] | undefined, taken?: number): string {
     const [first, ...others] = addresses ?? [];
+    const noNetwork = isBehindWslNat() ? wslAdvice(url) : ["This computer is on no network. Connect it and start Drydock again."];
     return [
         "",
         "Drydock is running. Keep this window open; Ctrl-C stops it.",
@@ -61,7 +63,7 @@ export function announcement(url: string, addresses: readonly string[] | undefin
         ...others.map(address => `  or               ${address}`),
         addresses ? `On this computer   ${url}` : `Open   ${url}`,
         "",
-        ...(addresses?.length === 0 ? ["This computer is on no network. Connect it and start Drydock again."] : []),
+        ...(addresses?.length === 0 ? noNetwork : []),
         ...(first === undefined ? [] : ["If students cannot connect, allow Node.js through this computer's firewall."]),
         ...(taken === undefined
             ? []

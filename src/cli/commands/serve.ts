@@ -23,6 +23,7 @@ import { linkAccess } from "../../hosting/sandboxes/gateway/link-access";
 import type { Access, SandboxService } from "../../hosting/sandboxes/service";
 import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../sandboxes";
 import { linkSecret, openSandboxes } from "../served-sandboxes";
+import { wslAdvice } from "../../shared/node/wsl";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
     [--page-origin URL --preview-origin URL… [--allow-same-site]] [--sandboxes docker|kubernetes]
@@ -148,6 +149,8 @@ export async function serveUntilInterrupted(
         };
         const server = await startServer(sandboxes?.serve(served, admission!.access) ?? served);
         announce(server, options.json, options.secondOrigin, admission?.secret);
+        if (options.host === "0.0.0.0" || options.host === "::")
+            for (const line of wslAdvice(server.url)) console.error(`  ${line}`);
         if (image.options.isImagePending?.() && !image.hasFailed())
             console.error("  You can read the lessons now. The page starts the VM when its image is built.\n");
         if (background) void image.buildInBackground(background);
