@@ -9,6 +9,7 @@ import { pageFiles } from "./page-files";
 import { SiteFolder } from "./site-folder";
 import type { Content, SiteOptions, WrittenSite } from "./site-options";
 import { updateSite } from "./update";
+import { escapePlus } from "../../shared/domain/plus-in-paths";
 
 const NOTICES = "NOTICES.txt";
 
@@ -42,7 +43,7 @@ async function inFolder<T>(out: string, work: (folder: SiteFolder) => Promise<T>
 async function write(folder: SiteFolder, options: SiteOptions): Promise<WrittenSite> {
     const { version, signal } = options;
     const image = await imageFiles(options);
-    const page = await pageFiles(options, image.id);
+    const page = await pageFiles({ ...options, config: { ...options.config, escapedPlus: true } }, image.id);
     if (!options.extra?.has(NOTICES))
         page.files.set(
             NOTICES,
@@ -66,7 +67,7 @@ async function write(folder: SiteFolder, options: SiteOptions): Promise<WrittenS
 }
 
 const inVm = (files: ReadonlyMap<string, Content>): [string, Content][] =>
-    [...files].map(([path, content]) => [`vm/${path}`, content]);
+    [...files].map(([path, content]) => [`vm/${escapePlus(path)}`, content]);
 
 async function forEarlierBases(
     { path, previous }: SiteFolder,

@@ -130,7 +130,9 @@ function asJson(
 const amount = ({ files, bytes }: Amount): string =>
     `${(bytes / 1e6).toFixed(1)} MB in ${files.toLocaleString("en")} file${files === 1 ? "" : "s"}`;
 
-function describeSite(out: string, written: WrittenSite): string[] {
+const GITHUB_PAGES_BYTES = 1e9;
+
+export function describeSite(out: string, written: WrittenSite): string[] {
     const { site, total, earlier, pruned, leftAlone, incompleteBases } = written;
     const unless = (isEmpty: boolean, line: string): string[] => (isEmpty ? [] : [line]);
     return [
@@ -149,6 +151,10 @@ function describeSite(out: string, written: WrittenSite): string[] {
         ...incompleteBases.map(
             id =>
                 `Warning: this computer no longer has the earlier base ${id}. Large images of the new packs will not run in a VM that resumes on it; a fresh VM has them.`,
+        ),
+        ...unless(
+            total.bytes <= GITHUB_PAGES_BYTES,
+            "Warning: GitHub Pages allows a site 1 GB. For that host, make it smaller with --only, fewer packs or --prune.",
         ),
         "Upload the folder with its hidden files. To try it, run this in the folder: python3 -m http.server",
     ];

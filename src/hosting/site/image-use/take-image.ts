@@ -20,6 +20,7 @@ import { parseManifest } from "../../../machine/image/manifest";
 import { parseSiteFile, SITE_FILE, type SiteFile, type StoredFile } from "../site-file";
 import { Download, readWhole } from "./download";
 import type { SiteSource } from "./source";
+import { unescapePlus } from "../../../shared/domain/plus-in-paths";
 
 const IMAGE = "vm/";
 const MANIFEST = "image.json";
@@ -58,10 +59,11 @@ export async function takeImage(source: SiteSource, taking: Taking): Promise<{ i
         const saved = new Map<string, Fingerprint>();
         const running: Promise<unknown>[] = [];
         let done = 0;
-        const save = async ([path, file]: [string, StoredFile]): Promise<void> => {
+        const save = async ([stored, file]: [string, StoredFile]): Promise<void> => {
             taking.signal.throwIfAborted();
+            const path = unescapePlus(stored);
             const copies = others.map(other => join(other, path));
-            saved.set(path, await download.save(IMAGE + path, file, join(staging, path), copies));
+            saved.set(path, await download.save(IMAGE + stored, file, join(staging, path), copies));
             taking.progress?.((done += sizeOf(file)), total);
         };
         try {

@@ -13,6 +13,7 @@ import type { BuildPack } from "../../../sandbox/internet/packs/unbuilt";
 import { usesFrozenOf } from "../../../course/format/lesson-address";
 import type { Config } from "../startup/config";
 import { explainBundle } from "../offline/not-downloaded";
+import { escapePlus } from "../../../shared/domain/plus-in-paths";
 
 interface PageInternetParts {
     /** Address of the image's folder, ending in "/". */
@@ -27,7 +28,10 @@ interface PageInternetParts {
 }
 
 export function createPageInternet(parts: PageInternetParts): Internet {
-    const { base, bundle, config, buildPack, standIns, presentId, tell } = parts;
+    const { base, config, buildPack, standIns, presentId, tell } = parts;
+    const bundle: Bundle = {
+        open: (path, signal) => parts.bundle.open(config.escapedPlus ? escapePlus(path) : path, signal),
+    };
     const internet = createInternet(explainBundle(bundle, tell), {
         buildPack,
         hubStorage: () => hubStorage(() => tell(pushesNotKept), tell),

@@ -26,6 +26,8 @@ const configSchema = v.object({
     imagePending: v.optional(v.boolean()),
     /** The server is a pull-through cache, and /mirror/ responds. */
     mirror: v.optional(v.boolean()),
+    /** The image's files are stored as `escapePlus` names them. */
+    escapedPlus: v.optional(v.boolean()),
     /** The server offers sandboxes, and /gateway responds. */
     sandboxes: v.optional(v.object({ access: v.picklist(["class", "link"]), offer: offerSchema })),
 });
