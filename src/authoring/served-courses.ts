@@ -20,6 +20,7 @@ import { stateOf } from "./folder-changes";
 import { formatProblems } from "./lint/lint";
 import { describePublication } from "./publication";
 import { readLessons } from "./read-lessons";
+import type { IsSelected } from "./selection";
 
 interface Packed {
     files: ReadonlyMap<string, string | Uint8Array>;
@@ -34,6 +35,7 @@ interface Course {
     /** What the folder was like when it was packed. */
     state: string;
     packed: Promise<Packed>;
+    isSelected: IsSelected | undefined;
 }
 
 export class ServedCourses {
@@ -47,7 +49,7 @@ export class ServedCourses {
     }
 
     /** Rejects as `readCourse` and `readFrozen` do, and with "course.broken" or "course.duplicate-id". `tell` gets mistakes, and what is published. */
-    static async open(named: readonly string[], tell: (text: string) => void): Promise<ServedCourses> {
+    static async open(named: readonly string[], tell: (text: string) => void, isSelected?: IsSelected): Promise<ServedCourses> {
         if (named.length === 0) return new ServedCourses([], tell);
         const read: CourseFolder[] = [await ownCourse()];
         for (const name of named) {
@@ -58,7 +60,7 @@ export class ServedCourses {
             await readFrozen(course);
             read.push(course);
         }
-        return ServedCourses.#serve(read.slice(1), tell);
+        return ServedCourses.#serve(read.slice(1), tell, isSelected);
     }
 
     /** For an author's own eyes, so it may be for exams. Rejects as `open` does otherwise. */
@@ -75,7 +77,7 @@ export class ServedCourses {
         return ServedCourses.#serve([await ownCourse()], () => undefined);
     }
 
-    static async #serve(read: readonly CourseFolder[], tell: (text: string) => void): Promise<ServedCourses> {
+    static async #serve(read: readonly CourseFolder[], tell: (text: string) => void, isSelected?: IsSelected): Promise<ServedCourses> {
         return new ServedCourses(
             await Promise.all(
                 read.map(async ({ about, shown, folder, files }) => ({
@@ -83,7 +85,8 @@ export class ServedCourses {
                     shown,
                     folder,
                     state: await stateOf(folder),
-                    packed: Promise.resolve(pack(files, shown, tell)),
+                    packed: Promise.resolve(pack(files, { id: about.id, shown, isSelected }, tell)),
+isSelected,
                 })),
             ),
             tell,
@@ -132,7 +135,7 @@ export class ServedCourses {
             course.state = state;
             const { published } = await course.packed;
             const packed = readLessons(course.folder, course.shown).then(files =>
-                pack(files, course.shown, this.tell, published),
+                pack(files, course, this.tell, published),
             );
             packed.catch(() => undefined); // awaited below
             await packed;
@@ -144,8 +147,8 @@ export class ServedCourses {
 }
 
 /** `told`: as `Packed.published`, of the version before; it is not repeated. */
-function pack(files: CourseFolder["files"], shown: string, tell: (text: string) => void, told?: string): Packed {
-    const { files: packed, problems, publication } = packCourse(files, checkKinds);
+function pack(files: CourseFolder["files"], { id, shown, isSelected }: Pick<Course, "id" | "shown" | "isSelected">, tell: (text: string) => void, told?: string): Packed {
+    const { files: packed, problems, publication } = packCourse(files, checkKinds, undefined, isSelected?.bind(undefined, id));
     const published = describePublication(shown, publication);
     if (published !== told) tell(published);
     if (problems.length > 0)

@@ -14,6 +14,7 @@ import { buildLargeCheckpoint, hasLargeCheckpoint, usesLargeCheckpoint } from ".
 import { ownLessons } from "./own-lessons";
 import { PackQueue, type PackWork } from "./pack-queue";
 import type { WatchedBuild } from "./watched-build";
+import type { Lesson } from "../../course/format/lesson";
 
 const kindOfCheckpoint = (name: string): LargeKind | undefined =>
     LARGE_KINDS.find(kind => checkpointPack(kind) === name);
@@ -75,7 +76,7 @@ export class PackBuilds implements ServedPacks {
     }
 
     /** Builds these packs, a base with their layers and the lessons' checkpoints; then Kubernetes, if it is among them. */
-    async inBackground(names: readonly string[]): Promise<void> {
+    async inBackground(names: readonly string[], lessons?: readonly Lesson[]): Promise<void> {
         const image = await currentImage();
         const lacking = missingPacks(image, names).filter(name => name !== "kubernetes");
         const last = names.includes("kubernetes") ? [checkpointPack("kubernetes")] : [];
@@ -88,7 +89,7 @@ export class PackBuilds implements ServedPacks {
                     "  `npm run drydock -- status` lists it.",
             );
         await this.#packs.start(lacking);
-        await this.#speedUp();
+        await this.#speedUp(lessons);
         for (const name of last) await this.want(name);
     }
 
@@ -119,14 +120,15 @@ export class PackBuilds implements ServedPacks {
         }
     }
 
-    async #speedUp(): Promise<void> {
+    /** `lessons`: all of Drydock's own if undefined. */
+    async #speedUp(lessons: readonly Lesson[] | undefined): Promise<void> {
         if (this.#isStopped) return;
         try {
             const shown = { title: "the lessons' checkpoints", seconds: speedUpSeconds(await currentImage()) };
             await this.view.watch(shown, async report => {
                 await this.builder.image({ packs: [] }, { report, background: true });
-                const quick = (await ownLessons()).filter(lesson => !usesLargeCheckpoint(lesson)).map(({ id }) => id);
-                if (!this.#isStopped) await this.builder.checkpoints(quick, { report, background: true });
+                const quick = (lessons ?? (await ownLessons())).filter(lesson => !usesLargeCheckpoint(lesson)).map(({ id }) => id);
+                if (!this.#isStopped && quick.length > 0) await this.builder.checkpoints(quick, { report, background: true });
             });
         } catch (thrown) {
             if (!this.#isStopped) this.view.say(`  ✗ Pulls and lesson setups stay slower: ${causeOf(thrown)}`);

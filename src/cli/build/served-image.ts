@@ -9,11 +9,12 @@ import { BuildView } from "./build-view";
 import { canAddPacks, type Builder } from "./builder";
 import { CoreBuild, type InstallTools } from "./core-build";
 import { isServedPack, PackBuilds } from "./pack-builds";
+import type { Lesson } from "../../course/format/lesson";
 
 export interface ServedImage {
     options: Pick<ServerOptions, "image" | "earlier" | "packs" | "notices" | "isImagePending">;
     /** Once the image is there, builds these packs at low priority, as `PackBuilds.inBackground` does. */
-    buildInBackground(names: readonly string[]): Promise<void>;
+    buildInBackground(names: readonly string[], lessons?: readonly Lesson[]): Promise<void>;
     /** Whether the image's own build has failed. */
     hasFailed(): boolean;
     close(): Promise<void>;
@@ -54,9 +55,9 @@ export async function openServedImage(
             packs: canBuild ? packs : undefined,
             isImagePending: isPending,
         },
-        async buildInBackground(names) {
+        async buildInBackground(names, lessons) {
             await core?.ready;
-            await builds.inBackground(names);
+            await builds.inBackground(names, lessons);
         },
         hasFailed: () => core?.state === "failed",
         async close() {

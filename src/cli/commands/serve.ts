@@ -1,14 +1,10 @@
 /** `npm run drydock -- serve` */
 import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../../shared/errors";
-import { ownCourse, readCourses } from "../../authoring/course-folder";
-import { lessonsOf } from "../../authoring/lesson-packs";
-import { ServedCourses } from "../../authoring/served-courses";
 import type { Command } from "../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { port } from "../port";
 import { Builder } from "../build/builder";
-import { warnOfMissingPacks } from "../build/fixed-image";
 import { openServedImage, type ServedImage } from "../build/served-image";
 import { servedMirror } from "../../hosting/mirror/route";
 import type { Origins } from "../../hosting/server/security/headers";
@@ -17,16 +13,19 @@ import { projectVersion, requireCheckout } from "../../shared/node/project";
 import { interrupted } from "../../shared/node/interrupted";
 import { usage } from "../../shared/node/usage";
 import { secondOriginFlags, secondOriginOf } from "../../hosting/server/security/second-origin";
-import { type RunningServer, type ServerOptions, startServer } from "../../hosting/server/server";
+import { type RunningServer, startServer } from "../../hosting/server/server";
 import { classAccessAt } from "../../classroom/server/remote-access";
 import { linkAccess } from "../../hosting/sandboxes/gateway/link-access";
 import type { Access, SandboxService } from "../../hosting/sandboxes/service";
 import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../sandboxes";
 import { linkSecret, openSandboxes } from "../served-sandboxes";
 import { wslAdvice } from "../../shared/node/wsl";
+import { publishFlags, publishHelp, publishSettings } from "../publishing/options";
+import { openPublished } from "../publishing/served";
+import type { Lesson } from "../../course/format/lesson";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
-    [--page-origin URL --preview-origin URL… [--allow-same-site]] [--sandboxes docker|kubernetes]
+    [--only ID]… [--page-origin URL --preview-origin URL… [--allow-same-site]] [--sandboxes docker|kubernetes]
 
 Serves the page and the current VM image, and the earlier bases on which students' checkpoints resume. If the image was built here, a
 pack that it lacks is built when a lesson or a pull needs it.
@@ -37,6 +36,7 @@ cookies and WebSockets, but without workers, IndexedDB or a tab of its own. A se
 
   --course FOLDER   serve the course in this folder (anywhere, laid out like lessons/) beside Drydock's own; may be repeated.
                     What its author changes is there when the page is loaded again
+${publishHelp}
   --port N          the page's port (default 5173, or the next free pair)
   --preview-port N  the preview's port (default: the page's plus one)
   --host ADDRESS    where to listen (default localhost; 0.0.0.0 for a classroom)
@@ -71,7 +71,8 @@ export function serveOptions(argv: string[]) {
                 dev: { type: "boolean" },
                 json: { type: "boolean" },
                 ...secondOriginFlags,
-                ...mirrorFlags,
+...publishFlags,
+...mirrorFlags,
                 ...sandboxServerFlags,
                 "sandbox-class": { type: "string" },
             },
@@ -82,8 +83,10 @@ export function serveOptions(argv: string[]) {
             !(values.sandboxes && /^https?:/.test(sandboxClass) && URL.canParse(sandboxClass))
         )
             throw usage("serve", "--sandbox-class takes the URL of a class server, and needs --sandboxes");
+        if (values.dev && values.only) throw usage("serve", "--only needs the built page, so leave out --dev");
         return {
             courses: values.course ?? [],
+publish: publishSettings(values),
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
@@ -106,14 +109,14 @@ export const serve: Command = {
     run: async argv => serveUntilInterrupted(serveOptions(argv), () => openServedImage(new Builder())),
 };
 
-/** `background`: packs to build once the address is printed. */
+/** `background`: the packs, and the lessons whose checkpoints, to build once the address is printed. */
 export async function serveUntilInterrupted(
     options: ReturnType<typeof serveOptions>,
     openImage: () => Promise<ServedImage>,
-    background?: readonly string[],
+    background?: { packs: readonly string[]; lessons: readonly Lesson[] },
 ): Promise<number> {
     if (options.dev) requireCheckout("--dev");
-    const courses = await ServedCourses.open(options.courses, text => console.error(text));
+    const published = await openPublished(options.courses, options.publish);
     const ended = new AbortController();
     const page = options.dev ? undefined : ensurePage({ signal: ended.signal });
     page?.catch(() => undefined); // it is awaited below, unless something else fails first
@@ -121,11 +124,6 @@ export async function serveUntilInterrupted(
     let sandboxes: SandboxService | undefined;
     try {
         image = await openImage();
-        await warnOfMissingPacks(async () =>
-            [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()].flatMap(
-                lessonsOf,
-            ),
-        );
         const development = options.dev ? await (await import("../../hosting/server/develop")).develop() : undefined;
         const dist = development?.dist ?? (await page!);
         const mirror = await openMirror(options.mirror);
@@ -135,7 +133,7 @@ export async function serveUntilInterrupted(
             mirror,
             packs: image.options.packs,
         });
-        const served: ServerOptions = {
+        const served = await published({
             ...image.options,
             ...servedMirror(mirror),
             port: options.port,
@@ -143,17 +141,16 @@ export async function serveUntilInterrupted(
             secondOrigin: options.secondOrigin,
             host: options.host,
             dist,
-            courses,
             version: projectVersion(),
             middleware: development?.middleware,
-        };
+        });
         const server = await startServer(sandboxes?.serve(served, admission!.access) ?? served);
         announce(server, options.json, options.secondOrigin, admission?.secret);
         if (options.host === "0.0.0.0" || options.host === "::")
             for (const line of wslAdvice(server.url)) console.error(`  ${line}`);
         if (image.options.isImagePending?.() && !image.hasFailed())
             console.error("  You can read the lessons now. The page starts the VM when its image is built.\n");
-        if (background) void image.buildInBackground(background);
+        if (background) void image.buildInBackground(background.packs, background.lessons);
         await interrupted();
         mirror?.close();
         const status = image.hasFailed() ? 1 : 0;

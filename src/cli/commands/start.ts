@@ -1,7 +1,6 @@
 /** `npm start`: from a clone to an address. */
 import type { Command } from "../command";
-import { ownCourse, readCourses } from "../../authoring/course-folder";
-import { lessonsOf } from "../../authoring/lesson-packs";
+import { readSelection } from "../../authoring/selection";
 import { aptCommands, installWhileServing } from "../../shared/node/debian-packages";
 import { imageHostPackages } from "../../image/builder/stage-runner/host-packages";
 import { Builder, withBuilder } from "../build/builder";
@@ -40,7 +39,7 @@ In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`;
     async run(argv) {
         const options = serveOptions(argv);
         // a misspelt folder is told before the long build
-        const courses = [...(options.courses.length > 0 ? await readCourses(options.courses) : []), await ownCourse()];
+        const { own, others } = await readSelection(options.courses, options.publish.only);
         const builder = new Builder();
         if (await fixedImage()) return serveUntilInterrupted(options, () => openServedImage(builder));
         // these throw at once on a computer that cannot build, or cannot get the tools
@@ -49,7 +48,7 @@ In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`;
         // a script takes the printed address for a server whose VM starts, and sandboxes are checked against the image
         if (options.json || options.sandboxes)
             await withBuilder((own, building) => own.image({ packs: [], anyBase: true }, building));
-        const background = backgroundPacks(courses.flatMap(lessonsOf));
+        const background = { packs: backgroundPacks([...others, ...own]), lessons: own };
         return serveUntilInterrupted(options, () => openServedImage(builder, installTools), background);
     },
 };

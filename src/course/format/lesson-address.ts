@@ -58,6 +58,8 @@ export const isExamCourse = (course: string | undefined): boolean => course?.end
 
 export const isExamLesson = (lesson: string): boolean => isExamCourse(courseOf(lesson));
 
+export const hasOwnCourse = ({ first }: CourseStart): boolean => first !== undefined && courseOf(first) === undefined;
+
 /** A course's frozen projects answer in its own lessons and in the playgrounds, never in another course. */
 export const usesFrozenOf = (lesson: string, course: string): boolean =>
     isPlayground(lesson) || courseOf(lesson) === course;

@@ -1,6 +1,7 @@
 /** The web server: the page on one port, the preview's own origin on the next. */
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { join } from "node:path";
+import { unescape } from "node:querystring";
 import { DrydockError, messageOf } from "../../shared/errors";
 import { FROZEN_LOCK } from "../../shared/domain/frozen-paths";
 import { locate, sendFile } from "../../shared/node/file-serving/files";
@@ -59,6 +60,8 @@ export interface ServerOptions extends ServedImages {
     notices?: (dist: string) => Promise<string>;
     /** A file of the page's own course, by its path below /lessons/, in place of the built one. */
     lessons?: (path: string) => Promise<string | Uint8Array | undefined>;
+    /** Files and routes that get a 404. `path`: as in site.json. */
+    isLeftOut?: (path: string) => boolean;
     /** Answers everything below /author/, for an author's preview. */
     author?: (request: IncomingMessage, response: ServerResponse) => Promise<void>;
     /** Further handlers by path prefix, such as "/class/". They get every method. */
@@ -176,6 +179,10 @@ function refused(request: IncomingMessage, response: ServerResponse): boolean {
 
 const pathOf = (request: IncomingMessage): string => (request.url ?? "/").split("?", 1)[0]!;
 
+/** One spelling for all the paths that `locate` may resolve to a file or to its compressed copy, on any file system. */
+const canonical = (path: string): string =>
+    unescape(path).split("/").filter(Boolean).join("/").toLowerCase().replace(/\.br$/, "");
+
 async function servePage(
     request: IncomingMessage,
     response: ServerResponse,
@@ -193,6 +200,7 @@ async function servePage(
             .writeHead(200, { "Content-Type": "text/html; charset=utf-8", "Cache-Control": "no-store" })
             .end(tab);
     }
+    if (options.isLeftOut?.(canonical(path))) return plain(response, 404, "There is no such page.");
     for (const [prefix, handler] of Object.entries(options.routes ?? {}))
         if (path.startsWith(prefix)) return handler(request, response);
     if (options.author && path.startsWith("/author/")) return options.author(request, response);
@@ -213,7 +221,7 @@ async function servePage(
     const [, id, rest] = /^\/courses\/([a-z0-9-]+)\/([\w./-]+)$/.exec(path) ?? [];
     if (path.startsWith("/courses/"))
         return sendCourseFile(response, rest, async name => options.courses?.file(id!, name));
-    if (options.lessons && path.startsWith("/lessons/"))
+    if (options.lessons && canonical(path).startsWith("lessons/"))
         return sendCourseFile(response, path.slice("/lessons/".length), options.lessons);
     if (path.startsWith("/vm/")) {
         // an author's lessons change while they are shown: their scenes are set as they are now

@@ -14,6 +14,8 @@ import type { ServedImages } from "./vm-files";
 export interface ListedSite extends ServedImages {
     dist: string;
     version?: string;
+    lessons?: (path: string) => Promise<string | Uint8Array | undefined>;
+    isLeftOut?: (path: string) => boolean;
     courses?: {
         readonly ids: readonly string[];
         files?(id: string): Promise<ReadonlyMap<string, string | Uint8Array>>;
@@ -58,6 +60,16 @@ async function listFolder(folder: string, prefix: string, keep: (path: string) =
     return inParallel(8, paths.sort(), async path => [prefix + path, await describe(join(folder, path))]);
 }
 
+async function listPage({ dist, lessons, isLeftOut }: ListedSite): Promise<Listed[]> {
+    const built = await listFolder(dist, "", path => !/^preview\/|\.map$/.test(path) && !isLeftOut?.(path));
+    const served = await inParallel(8, built, async ([path, file]): Promise<Listed[]> => {
+        if (!lessons || !path.startsWith("lessons/")) return [[path, file]];
+        const content = await lessons(path.slice("lessons/".length));
+        return content === undefined ? [] : [[path, { bytes: Buffer.byteLength(content), sha256: sha256Of(content) }]];
+    });
+    return served.flat();
+}
+
 async function listCourses({ courses }: ListedSite): Promise<Listed[]> {
     const listed: Listed[] = [];
     for (const id of courses?.ids ?? []) {
@@ -86,9 +98,9 @@ async function listBases(site: ListedSite, bases: readonly string[]): Promise<Li
 export async function listSite(site: ListedSite, bases: readonly string[]): Promise<object> {
     const folder = typeof site.image === "string" ? site.image : await site.image();
     const files = Object.fromEntries([
-        ...(await listFolder(site.dist, "", path => !path.startsWith("preview/") && !path.endsWith(".map"))),
+        ...(await listPage(site)),
         ...(await listCourses(site)),
-        ...(await listFolder(folder, "vm/", () => true)),
+        ...(await listFolder(folder, "vm/", path => !site.isLeftOut?.(`vm/${path}`))),
     ]);
     const current = await namesOfBase(folder);
     const earlier = await listBases(

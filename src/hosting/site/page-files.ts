@@ -7,7 +7,7 @@ import { filesBelow } from "./files-below";
 import { hostFiles } from "./host-files";
 import { inertSvg } from "./picture";
 import type { Content, SiteOptions } from "./site-options";
-import { removeLessons } from "./without-lessons";
+import { removeLessons, WEBCONTAINER_PAGE } from "./without-lessons";
 
 /** Source maps, what only Drydock's own server can use, and the files of the preview's second origin. */
 const NOT_PUBLISHED = /\.(map|br)$|^\.|^preview\//;
@@ -17,16 +17,17 @@ const COURSE_FILE = /\.(json|svg|png|jpe?g|webp|pdf)$/i;
 
 type Options = Pick<
     SiteOptions,
-    "dist" | "courses" | "withoutLessons" | "version" | "config" | "previewOrigins" | "scorm"
+    "dist" | "courses" | "withoutLessons" | "version" | "config" | "previewOrigins" | "scorm" | "webContainers"
 >;
 
 /** `image`: the id in vm/image.json. `optional`: paths of the files for hosts. */
 export async function pageFiles(
-    { dist, courses = new Map(), withoutLessons = [], version, config, previewOrigins: previews = [], scorm }: Options,
+    { dist, courses = new Map(), withoutLessons = [], version, config, previewOrigins: previews = [], scorm, webContainers = true }: Options,
     image: string,
 ): Promise<{ files: Map<string, Content>; optional: string[] }> {
     const files = new Map<string, Content>([...(await filesBelow(dist))].filter(([path]) => !NOT_PUBLISHED.test(path)));
     await removeLessons(files, withoutLessons);
+    if (!webContainers) files.delete(WEBCONTAINER_PAGE);
     for (const [id, packed] of courses)
         for (const [path, content] of packed) files.set(`courses/${id}/${path}`, content);
     for (const [path, content] of files) {
@@ -42,7 +43,8 @@ export async function pageFiles(
     }
     const settings = { previewOrigins: previews, previewTabs: false, version, image, courses: [...courses.keys()] };
     const frozen = settings.courses.filter(id => files.has(`courses/${id}/${FROZEN_LOCK}`));
-    files.set("config.json", `${JSON.stringify({ ...settings, ...(frozen.length > 0 && { frozen }), ...config })}\n`);
+    const optional = { ...(frozen.length > 0 && { frozen }), ...(!webContainers && { webContainers }) };
+    files.set("config.json", `${JSON.stringify({ ...settings, ...optional, ...config })}\n`);
 
     const forHosts = hostFiles([...documents, ...[...files.keys()].filter(isOnlineWorker)], previews, scorm);
     return { files: new Map([...files, ...forHosts]), optional: [...forHosts.keys()] };

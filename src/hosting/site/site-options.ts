@@ -21,6 +21,10 @@ export interface SiteOptions {
     withoutWheels?: readonly string[];
     /** Ids of lessons of Drydock's own course to leave out. */
     withoutLessons?: readonly string[];
+    /** Prebuilt checkpoints to leave out, by their names without the hash. */
+    withoutCheckpoints?: readonly string[];
+    /** false leaves out the tab that loads StackBlitz's Node.js. */
+    webContainers?: boolean;
     /** Courses beside Drydock's own: by id, their files by path below courses/<id>/. */
     courses?: ReadonlyMap<string, ReadonlyMap<string, Content>>;
     version: string;

@@ -1,10 +1,16 @@
-/** Takes lessons out of the page's own course, for a site that lacks their pack. */
+/** Takes lessons out of the page's own course, for a site that does not publish them. */
 import { decodeText } from "../../shared/bytes/bytes";
 import { INDEX_PATH, lessonPath, picturePath, SEARCH_PATH } from "../../course/format/lesson-address";
 import { readIndex, readPacked } from "../../course/format/packaging/packed-course";
 import { readSearchTexts } from "../../course/format/search-texts";
 import { bytesOf } from "./content";
 import type { Content } from "./site-options";
+
+export const WEBCONTAINER_PAGE = "laptop.html";
+
+/** `name`: a path in the folder of prebuilt checkpoints. `stems`: their names without the hash. */
+export const isOfCheckpoints = (name: string, stems: readonly string[]): boolean =>
+    stems.includes(/^([^./]+)-[0-9a-f]+\./.exec(name)?.[1] ?? "");
 
 /** `files`: those of the built page, which are changed in place. */
 export async function removeLessons(files: Map<string, Content>, ids: readonly string[]): Promise<void> {

@@ -2,15 +2,15 @@
  * The page's first script, kept small: the machine takes longest, so its thread and download start before the interface
  * is even loaded. The address says which lesson is opened, and so which machine it needs, without a look at the course.
  */
-import start from "virtual:drydock-course";
+import built from "virtual:drydock-course";
 import { siteUrl } from "../../shared/browser/site";
-import { courseOf, isPlayground, lessonPath, type MachineNeeds } from "../../course/format/lesson-address";
+import { courseOf, hasOwnCourse, isPlayground, lessonPath, type MachineNeeds } from "../../course/format/lesson-address";
 import { createBrowserMachine } from "../../machine/emulator/browser";
 import { parseAddress } from "../ui/routes/address";
 import { preparedPath, type StartFrom } from "../../machine/machine";
 import { isFramed, offerOwnTab } from "./startup/framed";
 import { lastPoint } from "./checkpoints/last-checkpoint";
-import { keptCourseIds, wantsStartPage } from "./startup/first-page";
+import { firstPublished, keptCourseIds, wantsStartPage } from "./startup/first-page";
 import { startMachine } from "./startup/starting";
 import { lessonMayBeFree } from "./tabs/tab";
 import { missingFeatures } from "./startup/browser-features";
@@ -33,13 +33,14 @@ const fetchFile = (path: string) => fetch(siteUrl(path), { cache: "no-cache" });
 
 const config = fetch(siteUrl("config.json"), { cache: "no-store" });
 config.catch(() => undefined); // whoever reads it reports the error
+const start = firstPublished(config).then(first => ({ ...built, first: first ?? built.first }));
 const nativeSecret = secretIn(location.search);
 const asked = parseAddress(location.hash);
 
 /** undefined: the student chooses on the start page, or there is none. */
 async function lessonToOpen(): Promise<string | undefined> {
     if (asked) return asked.lesson;
-    return (await wantsStartPage(location.hash, config)) ? undefined : start.first;
+    return (await wantsStartPage(location.hash, config)) ? undefined : (await start).first;
 }
 
 /** undefined: another tab may hold the lesson, and the machine waits until this tab has it. */
@@ -62,9 +63,9 @@ const main = missing.length === 0 ? import("./main") : undefined;
 void lessonToOpen().then(async lesson => {
     if (isFramed()) return offerOwnTab();
     // what a lesson of another course needs is in its own file; most need the usual machine
-    const needs = (lesson !== undefined && start.machines[lesson]) || {};
+    const needs = (lesson !== undefined && built.machines[lesson]) || {};
     if (!main)
-        return (await import("./startup/reader")).read({ missing, own: start.first !== undefined, config, fetchFile });
+        return (await import("./startup/reader")).read({ missing, own: hasOwnCourse(await start), config, fetchFile });
     const first = nativeSecret === undefined && !wantsServer() ? begin(lesson, needs) : Promise.resolve(undefined);
     const content = request(lesson);
     (await main).open({
@@ -74,7 +75,7 @@ void lessonToOpen().then(async lesson => {
         openPoints,
         first,
         needs,
-        start,
+        start: await start,
         lesson,
         content,
         step: asked?.step,

@@ -252,6 +252,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         course,
         sandbox: session,
         placement: config.sandboxes && placement,
+        webContainers: config.webContainers,
         kept: keeper,
         terminals: recalledTerminals(loaded.lesson.id, memory),
         settings,

@@ -21,6 +21,8 @@ export interface WorkbenchOptions {
     sandbox: Sandbox;
     /** Only where the server offers sandboxes. */
     placement?: Placement | undefined;
+    /** false: lessons do not offer StackBlitz's Node.js. */
+    webContainers?: boolean | undefined;
     settings: Settings;
     /** Opens another lesson, or a step. */
     navigate(lesson: string, step?: string): void;

@@ -124,7 +124,7 @@ export class Workbench {
         this.proseActions = {
             run: (command, options) => void this.run(command, options),
             placeOf: terminal => placeOfTerminal(this.lesson.lesson.cluster, terminal),
-            runInBrowser: command => void this.#runInBrowser(command),
+            runInBrowser: options.webContainers === false ? undefined : command => void this.#runInBrowser(command),
             save: (path, text) => void this.editor.propose(path, text),
             copy: text => this.#copy(text),
             openFile: (path, line) => void this.editor.show(path, { line }),

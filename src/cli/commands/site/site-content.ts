@@ -1,8 +1,8 @@
 /** Which courses and packs go into a site. */
 import { join } from "node:path";
-import { readCourses } from "../../../authoring/course-folder";
+import { ownCourse, readCourses } from "../../../authoring/course-folder";
 import { packsOfFrozen } from "../../../authoring/frozen/needs";
-import { lessonsOf, packsOfLesson } from "../../../authoring/lesson-packs";
+import { packsOfLesson } from "../../../authoring/lesson-packs";
 import { ServedCourses } from "../../../authoring/served-courses";
 import { readFrozen, verifyFrozen } from "../../../image/headless/frozen/folder";
 import { CORE, packs as allPacks, PIP, withNeeds } from "../../../image/builder/packs/list";
@@ -11,7 +11,8 @@ import { isPlayground } from "../../../course/format/lesson-address";
 import { debsNamedBy } from "../../../course/format/requirements/uses-packages";
 import { packOfImage } from "../../../hosting/site/image/hub-part";
 import type { Content, SiteOptions } from "../../../hosting/site/site-options";
-import { ownLessons } from "../../build/own-lessons";
+import { selectionConfig } from "../../publishing/options";
+import { select, unusedCheckpoints } from "../../../authoring/selection";
 
 const APT = "apt";
 
@@ -33,7 +34,7 @@ export const LARGE_WHEELS: readonly string[] = [
 
 export interface SiteContent extends Pick<
     SiteOptions,
-    "packs" | "debs" | "withoutWheels" | "withoutLessons" | "courses"
+    "packs" | "debs" | "withoutWheels" | "withoutLessons" | "withoutCheckpoints" | "courses" | "config"
 > {
     /** Ids of the lessons of Drydock's own course and of the playgrounds, for which checkpoints are prebuilt. */
     ownLessons: string[];
@@ -44,11 +45,14 @@ export async function siteContent(
     folders: readonly string[],
     asked: readonly string[],
     tell: (text: string) => void,
+    only: readonly string[] = [],
 ): Promise<SiteContent> {
     const further = withNeeds(asked.includes("all") ? allPacks.map(({ name }) => name) : asked);
-    const served = await ServedCourses.open(folders, tell);
     const read = folders.length > 0 ? await readCourses(folders) : [];
-    const others = read.flatMap(lessonsOf);
+    const selection = select(await ownCourse(), read, only);
+    const served = await ServedCourses.open(folders, tell, selection.isSelected);
+    for (const warning of selection.warnings) tell(warning);
+    const { others } = selection;
     const courses = new Map<string, Map<string, Content>>();
     const ofFrozen: string[] = [];
     for (const course of read) {
@@ -61,9 +65,11 @@ export async function siteContent(
             files.set(path, { file: join(course.folder, path) });
         courses.set(course.about.id, files);
     }
-    const beyondOwn = withNeeds([...further, ...others.flatMap(packsOfLesson), ...ofFrozen]);
-    let own = await ownLessons();
-    const withoutLessons: string[] = [];
+    let { own } = selection;
+    // a large cluster that --only selects needs no --pack
+    const selected = only.length > 0 ? LARGE_KINDS.filter(kind => own.some(({ cluster }) => cluster?.[kind])) : [];
+    const beyondOwn = withNeeds([...further, ...selected, ...others.flatMap(packsOfLesson), ...ofFrozen]);
+    const withoutLessons = selection.leftOut.map(({ id }) => id).filter(id => !isPlayground(id));
     for (const kind of LARGE_KINDS.filter(one => !beyondOwn.includes(one))) {
         const ids = own.filter(({ id, cluster }) => cluster?.[kind] && !isPlayground(id)).map(({ id }) => id);
         if (ids.length > 0) tell(`These lessons are left out; --pack ${kind} adds them: ${ids.join(", ")}.`);
@@ -79,6 +85,8 @@ export async function siteContent(
         withoutWheels: wholeCore ? undefined : LARGE_WHEELS,
         courses,
         withoutLessons,
+        withoutCheckpoints: unusedCheckpoints(selection),
+        config: selectionConfig({ own, others }),
         ownLessons: own
             .filter(({ cluster }) => !cluster || beyondOwn.includes(packWithCheckpoint(kindOf(cluster))))
             .map(({ id }) => id),

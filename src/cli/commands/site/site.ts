@@ -19,8 +19,9 @@ import { siteContent } from "./site-content";
 import { describeScorm, scormHelp, scormOptions, scormRequest } from "./site-scorm";
 import { portableHelp, portableOptions, preparePortable } from "./site-portable";
 import { previewHelp, previewOptions, sitePreview } from "./site-preview";
+import { publishFlags, publishHelp, publishSettings } from "../../publishing/options";
 
-const help = `npm run drydock -- site OUT [--course FOLDER]… [--pack NAME]… [--prune DAYS] [--no-build] [--json]
+const help = `npm run drydock -- site OUT [--course FOLDER]… [--only ID]… [--pack NAME]… [--prune DAYS] [--no-build] [--json]
     [--portable [--systems LIST] [--runtime FILE]…] [--page-origin URL --preview-origin URL…]
 
 Writes Drydock into the folder OUT, which any static web server can serve, under any path and without special headers. The site has
@@ -30,6 +31,7 @@ Run it again, with the same options, to update the site. It copies what has chan
 served meanwhile, and an interrupted run does no harm. Earlier files stay for open tabs and for students' checkpoints.
 
   --course FOLDER   publish the course in this folder beside Drydock's own; may be repeated
+${publishHelp}
   --pack NAME       add a pack that no lesson needs, or "all"; may be repeated. \`image packs\` lists them. Of apt the site has
                     only a few packages, unless you name it here or a course of yours uses it. The largest Python packages
                     come with "core" or any --course. "kubernetes" adds the Kubernetes lessons and playground, which are
@@ -53,6 +55,7 @@ const options = {
     prune: { type: "string" },
     "no-build": { type: "boolean" },
     json: { type: "boolean" },
+    ...publishFlags,
     ...portableOptions,
     ...previewOptions,
     ...scormOptions,
@@ -77,7 +80,8 @@ export const site: Command = {
         const preview = sitePreview(values, out);
         const scorm = scormRequest(values, out);
 
-        const { ownLessons, ...content } = await siteContent(folders, pack, text => console.error(text));
+        const { only, webContainers } = publishSettings(values);
+        const { ownLessons, ...content } = await siteContent(folders, pack, text => console.error(text), only);
         await checkSiteFolder(out);
         const makePortable = await preparePortable(values);
         if (!values["no-build"])
@@ -91,6 +95,7 @@ export const site: Command = {
             out,
             dist,
             version,
+            webContainers,
             previewOrigins: preview.origins,
             scorm: scorm !== undefined,
             image: await currentImage(),

@@ -46,6 +46,7 @@ export function packCourse(
     saved: ReadonlyMap<string, FileContent>,
     kinds: ExpectationParser,
     prepared: (lesson: Lesson) => string | undefined = () => undefined,
+    isSelected: (part: string, lesson: string) => boolean = () => true,
 ): PackedCourse {
     const files = CourseFiles.from(saved);
     const parsed = parseCourse(files, kinds);
@@ -53,10 +54,11 @@ export function packCourse(
     const publication = publishCourse(files, parsed);
     const { published, withheld } = publication.solutions;
     const { about } = course;
-    const parts = course.parts.map(part => ({
-        ...part,
-        lessons: part.lessons.filter(({ id }) => published.includes(id) || withheld.includes(id)),
-    }));
+    const parts = course.parts.flatMap(part => {
+        const selected = part.lessons.filter(({ id }) => isSelected(part.id, id));
+        if (selected.length === 0 && part.lessons.length > 0) return [];
+        return { ...part, lessons: selected.filter(({ id }) => published.includes(id) || withheld.includes(id)) };
+    });
     const lessons = parts.flatMap(part => part.lessons.map(lesson => ({ part, lesson })));
     const packed = new Map<string, string | Uint8Array>();
     const machines: Record<string, MachineNeeds> = {};

@@ -30,3 +30,7 @@ export const clusterPlaygrounds: readonly Lesson[] = CLUSTER_KINDS.flatMap(kind 
 export const playgrounds: readonly Lesson[] = [playground, ...clusterPlaygrounds];
 
 export const playgroundOf = (id: string): Lesson | undefined => playgrounds.find(one => one.id === id);
+
+/** `ids`: of those with a cluster that the site has; all if undefined. */
+export const publishedPlaygrounds = (ids: readonly string[] | undefined): Lesson[] =>
+    clusterPlaygrounds.filter(({ id }) => ids?.includes(id) ?? true);

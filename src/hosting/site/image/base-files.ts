@@ -12,6 +12,7 @@ import type { BaseManifest, ImageFile, ImageManifest, WasmFile } from "../../../
 import { PREPARED_FOLDER } from "../../../machine/machine";
 import { filesBelow } from "../files-below";
 import type { Content } from "../site-options";
+import { isOfCheckpoints } from "../without-lessons";
 import { rangesOf, unusedChunks } from "./left-out-layers";
 import { chunksNamedBy } from "../../../machine/emulator/node/checkpoint-files";
 
@@ -36,11 +37,12 @@ export async function baseFiles(
     manifest: ImageManifest,
     layers: ReadonlySet<string>,
     packs: ReadonlySet<string>,
+    withoutCheckpoints: readonly string[] = [],
 ): Promise<{ bases: Base & Pick<ImageManifest, "bareBase">; files: Map<string, Content> }> {
     const { precompiled, bareBase } = manifest;
     const code = precompiled ? [precompiled.keys, ...precompiled.modules].map(({ path }) => path) : [];
     const names = [...(await filesBelow(join(folder, PREPARED_FOLDER))).keys()];
-    const prebuilt = names.filter(name => !isLeftOut(name, packs)).map(name => `${PREPARED_FOLDER}/${name}`);
+    const prebuilt = names.filter(name => !isLeftOut(name, packs) && !isOfCheckpoints(name, withoutCheckpoints)).map(name => `${PREPARED_FOLDER}/${name}`);
     const checkpoints = prebuilt.filter(path => path.endsWith(".point"));
     const onBare = bareBase ? checkpoints.filter(isClusterCheckpoint) : [];
     const onMain = checkpoints.filter(path => !onBare.includes(path));

@@ -31,7 +31,7 @@ const json = (value: object): string => `${JSON.stringify(value)}\n`;
 
 /** Rejects with "pack.unknown" or "site.pack-missing". */
 export async function imageFiles(
-    options: Pick<SiteOptions, "image" | "packs" | "debs" | "withoutWheels">,
+    options: Pick<SiteOptions, "image" | "packs" | "debs" | "withoutWheels" | "withoutCheckpoints">,
 ): Promise<SiteImage> {
     const { folder, manifest } = options.image;
     const packs = new Set(withNeeds(options.packs));
@@ -45,7 +45,7 @@ export async function imageFiles(
         );
 
     const hub = await hubPart(folder, packs);
-    const { bases, files } = await baseFiles(folder, manifest, hub.layers, packs);
+    const { bases, files } = await baseFiles(folder, manifest, hub.layers, packs, options.withoutCheckpoints);
     for (const digest of Object.keys(hub.catalogue.blobs))
         files.set(blobPath(digest), { file: join(folder, blobPath(digest)) });
     files.set(manifest.internet.hub.path, json(hub.catalogue));

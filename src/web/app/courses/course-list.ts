@@ -21,6 +21,7 @@ export interface CourseListOptions {
     served: readonly string[];
     /** Whether the page's own course has a lesson. */
     own: boolean;
+    playgrounds?: CourseList["playgrounds"];
     handIns?: HandIns;
 }
 
@@ -31,6 +32,10 @@ export class Courses extends Store<CourseListState> implements CourseList {
 
     get handIns(): HandIns | undefined {
         return this.options.handIns;
+    }
+
+    get playgrounds(): CourseList["playgrounds"] {
+        return this.options.playgrounds;
     }
 
     load(): Promise<void> {

@@ -31,6 +31,8 @@ export class Lessons {
         /** Identifies the student, for values that differ from one to the next. */
         private readonly seed: string,
         private readonly fetchFile: FetchFile,
+        /** As in config.json. */
+        private readonly playgrounds?: readonly string[],
     ) {}
 
     /**
@@ -68,6 +70,7 @@ export class Lessons {
      */
     async load(id: string, response?: Promise<Response>): Promise<LoadedLesson> {
         const playground = playgroundOf(id);
+        if (playground?.cluster && this.playgrounds?.includes(id) === false) throw missing(`The playground "${id}"`);
         if (playground) return { lesson: playground, part: undefined, previous: undefined, next: undefined };
         const path = lessonPath(id);
         return this.#read(path, response ?? this.fetchFile(path), `The lesson "${id}"`, value => {

@@ -18,6 +18,10 @@ const configSchema = v.object({
     courses: v.optional(v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+$/))), []),
     /** Those of them that have frozen projects. */
     frozen: v.optional(v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+$/)))),
+    /** Ids of the playgrounds with a cluster that the site has; all if left out. */
+    playgrounds: v.optional(v.array(v.string())),
+    /** false: lessons do not offer StackBlitz's Node.js. */
+    webContainers: v.optional(v.boolean()),
     /** The page is an author's preview, and /author/ answers. */
     author: v.optional(v.boolean(), false),
     /** The server runs a class, and /class/ responds. */

@@ -34,12 +34,21 @@ export function noteKeptCourses(ids: readonly string[]): void {
  */
 export async function wantsStartPage(hash: string, config: Promise<Response>): Promise<boolean> {
     if (parsePageAddress(hash) || keptCourseIds().length > 0 || lastLesson() !== undefined) return true;
+    const { courses } = await peek(config);
+    return Array.isArray(courses) && courses.length > 0;
+}
+
+/** The first lesson of a site that publishes only some. It is in another course if the page's own has none. */
+export async function firstPublished(config: Promise<Response>): Promise<string | undefined> {
+    const { first } = await peek(config);
+    return typeof first === "string" ? first : undefined;
+}
+
+async function peek(config: Promise<Response>): Promise<Record<string, unknown>> {
     try {
         const response = await config;
-        if (!response.ok) return false;
-        const { courses } = (await response.clone().json()) as { courses?: unknown };
-        return Array.isArray(courses) && courses.length > 0;
+        return response.ok ? { ...((await response.clone().json()) as object) } : {};
     } catch {
-        return false; // whoever reads the configuration reports it
+        return {}; // whoever reads the configuration reports it
     }
 }

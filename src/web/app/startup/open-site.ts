@@ -1,7 +1,7 @@
 /** The parts of the page that need no open lesson and no VM: courses, storage, the LMS or class, and offline use. */
 import type { DrydockError } from "../../../shared/errors";
 import { profileOfLms } from "../../../shared/browser/profile";
-import { courseOf } from "../../../course/format/lesson-address";
+import { courseOf, hasOwnCourse } from "../../../course/format/lesson-address";
 import { keptCourses } from "../../../shared/storage/saved-courses";
 import type { KeptValues } from "../../../shared/storage/saved-values";
 import { openStorage } from "../../../shared/storage/open";
@@ -41,7 +41,8 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         ? await (await import("../offline/restore-backup")).restoreHeld(kept, fetchLesson)
         : undefined;
     const lms = profileOfLms() ? await (await import("../scorm/open-lms")).openLms(kept, tell) : undefined;
-    const lessons = new Lessons(studentSeed(kept, lms?.seed), fetchLesson);
+    const { playgrounds } = await configured;
+    const lessons = new Lessons(studentSeed(kept, lms?.seed), fetchLesson, playgrounds);
     const tab = tabName(() => sessionStorage);
     const [config, stores, read] = await Promise.all([
         configured,
@@ -50,7 +51,7 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
             ? undefined
             : firstLesson(lessons, await requested(opening, opened), start.first, tell),
     ]);
-    const own = start.first !== undefined;
+    const own = hasOwnCourse(start);
     if (!own && config.courses.length === 0 && keptCourseIds().length === 0) return undefined;
     const storage = (await lms?.follow(stores, lessons, studentSeed(kept))) ?? stores;
     if (storage.notice) tell(storage.notice);
@@ -69,7 +70,7 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
               })
             : undefined;
     const progress = inClass?.classroom.progress ?? storage.progress;
-    const courses = new Courses({ lessons, opened, progress, served: config.courses, own, handIns });
+    const courses = new Courses({ lessons, opened, progress, served: config.courses, own, playgrounds, handIns });
     const outside = { list: courses, search: new LessonSearch(courses) };
     const offline = new PageOffline({
         development: import.meta.env.DEV || config.author,

@@ -2,11 +2,13 @@
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import { kindOf } from "../../../course/format/cluster-setup/registry";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
-    import { clusterPlaygrounds } from "../../../course/format/playground/playground";
+    import { publishedPlaygrounds } from "../../../course/format/playground/playground";
     import { addressOf } from "../routes/address";
     import ClusterNeeds from "./ClusterNeeds.svelte";
 
     /** Leads to the machine without a lesson. */
+    let { published }: { published: readonly string[] | undefined } = $props();
+    const clusters = $derived(publishedPlaygrounds(published));
 </script>
 
 <section aria-labelledby="playground">
@@ -19,14 +21,16 @@
         </p>
     </div>
     <a class="button" href={addressOf(PLAYGROUND)}>Open the playground</a>
-    <ul>
-        {#each clusterPlaygrounds as { id, title, cluster, requires } (id)}
+{#if clusters.length > 0}
+<ul>
+        {#each clusters as { id, title, cluster, requires } (id)}
             <li>
                 <a href={addressOf(id)}>{title}</a>
                 {#if cluster}<ClusterNeeds kind={kindOf(cluster)} memory={requires.memory} />{/if}
             </li>
         {/each}
     </ul>
+{/if}
 </section>
 
 <style>

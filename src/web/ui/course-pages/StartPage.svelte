@@ -71,7 +71,7 @@
     {:else}
         {#if loading}<p class="loading" role="status">Loading the courses…</p>{/if}
     {/each}
-    <PlaygroundRow />
+    <PlaygroundRow published={list.playgrounds} />
     <section class="open" class:dragging aria-label="Open a course">
         <input
             bind:this={chooser}

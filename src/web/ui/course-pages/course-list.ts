@@ -75,6 +75,8 @@ export interface CourseListState {
 
 export interface CourseList extends Readable<CourseListState> {
     readonly handIns?: HandIns | undefined;
+    /** Ids of the playgrounds with a cluster that the site has; all if undefined. */
+    readonly playgrounds?: readonly string[] | undefined;
     /** Loads all courses and how far the student is; never rejects. Call it when the page is shown. */
     load(): Promise<void>;
     /** Opens a packed course and keeps it. Never rejects; `troubles` says what is wrong with the file. */

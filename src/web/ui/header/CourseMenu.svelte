@@ -9,11 +9,12 @@
     import Search from "@lucide/svelte/icons/search";
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
-    import { clusterPlaygrounds } from "../../../course/format/playground/playground";
+    import { publishedPlaygrounds } from "../../../course/format/playground/playground";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { getWorkbench } from "../context";
 
     const workbench = getWorkbench();
+    const clusterPlaygrounds = publishedPlaygrounds(workbench.startPage?.list.playgrounds);
     const current = $derived(workbench.lesson.lesson);
     const part = $derived(workbench.part?.title);
 

@@ -10,8 +10,8 @@ export interface ProseActions {
     run(command: string, options: { terminal: number | undefined; interrupt: boolean }): void;
     /** The host that a terminal is on, or "VM"; undefined in a lesson without hosts. */
     placeOf(terminal: number): string | undefined;
-    /** With the browser's own Node.js, if the student agrees. */
-    runInBrowser(command: string): void;
+    /** With the browser's own Node.js, if the student agrees. undefined: the site has turned that off. */
+    runInBrowser: ((command: string) => void) | undefined;
     save(path: string, text: string): void;
     /** Resolves to whether the text is on the clipboard; if not, the student has been told why. */
     copy(text: string): Promise<boolean>;
@@ -92,7 +92,7 @@ function furnish(figure: HTMLElement, actions: ProseActions): void {
             : fence === "run"
               ? (actions.placeOf(inTerminal ?? 1) ?? (inTerminal ? `Terminal ${inTerminal}` : "Terminal"))
               : fence === "browser"
-                ? "This browser's own Node.js"
+                ? actions.runInBrowser ? "This browser's own Node.js" : "Turned off on this site"
                 : language === "bash"
                   ? "Terminal"
                   : (language ?? "");
@@ -103,9 +103,9 @@ function furnish(figure: HTMLElement, actions: ProseActions): void {
                 actions.run(code, { terminal: inTerminal, interrupt: interrupt === "true" }),
             ),
         );
-    else if (fence === "browser")
+    else if (fence === "browser" && actions.runInBrowser)
         head.append(
-            button("Run …", `Run ${code} in this browser's own Node.js`, false, () => actions.runInBrowser(code)),
+            button("Run …", `Run ${code} in this browser's own Node.js`, false, () => actions.runInBrowser?.(code)),
         );
     else if (fence === "save" && path)
         head.append(button("Save", `Save as ${path}`, true, () => actions.save(path, `${code}\n`)));

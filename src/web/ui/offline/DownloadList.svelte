@@ -1,7 +1,7 @@
 <script lang="ts">
     import { untrack } from "svelte";
     import { asDrydockError, type DrydockError } from "../../../shared/errors";
-    import { playgrounds } from "../../../course/format/playground/playground";
+    import { playground, publishedPlaygrounds } from "../../../course/format/playground/playground";
     import type { Plan } from "../../offline/plan";
     import { Watched } from "../common/watched.svelte";
     import type { CourseOnShow } from "../course-pages/course-list";
@@ -12,11 +12,14 @@
     interface Props {
         downloads: DownloadActions;
         courses: readonly CourseOnShow[];
+        /** As `CourseList.playgrounds`. */
+        clusters?: readonly string[] | undefined;
         /** The lesson that is open. */
         here: string | undefined;
         onadd: () => void;
     }
-    let { downloads, courses, here, onadd }: Props = $props();
+    let { downloads, courses, clusters, here, onadd }: Props = $props();
+    const playgrounds = $derived([playground, ...publishedPlaygrounds(clusters)]);
     const watched = untrack(() => new Watched(downloads));
     // apart from the progress, which changes far more often
     const wanted = $derived(watched.state.wanted);
