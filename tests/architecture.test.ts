@@ -114,6 +114,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared/node",
         "shared",
     ],
+    "hosting/prefetch": ["hosting/site", "hosting/server", "image/builder", "image/store", "sandbox/internet", "machine", "shared"],
     "hosting/portable": ["shared/node", "shared"],
     "classroom/hand-in": [
         "course/runner",
@@ -231,6 +232,7 @@ const allowed: Record<string, readonly string[]> = {
         "classroom/api",
         "classroom/hand-in",
         "hosting/portable",
+        "hosting/prefetch",
         "hosting/site",
         "hosting/mirror",
         "hosting/sandboxes",

@@ -7,6 +7,8 @@ import { siteServerOptions } from "../../hosting/site/serve-folder";
 import type { Command } from "../command";
 import { port } from "../port";
 import { isBehindWslNat, wslAdvice } from "../../shared/node/wsl";
+import { prefetchFlags, prefetchHelp, prefetchRate } from "../prefetch";
+import { withPrefetch } from "../../hosting/prefetch/route";
 
 const EVERY_ADDRESS = "0.0.0.0";
 const DEFAULT_PORT = 5173;
@@ -21,7 +23,8 @@ pass their options on.
 
   --port N        the port (default ${DEFAULT_PORT}, or the next free pair)
   --host ADDRESS  where to listen (default ${EVERY_ADDRESS}; localhost for this computer only)
-  --json          print {"url", "addresses"} on one line`,
+  --json          print {"url", "addresses"} on one line
+${prefetchHelp}`,
 
     async run(argv) {
         const { values } = parseArgs({
@@ -30,11 +33,13 @@ pass their options on.
                 port: { type: "string" },
                 host: { type: "string", default: EVERY_ADDRESS },
                 json: { type: "boolean", default: false },
+...prefetchFlags,
             },
         });
         const { host } = values;
         const wanted = port("serve", values.port, "--port") ?? DEFAULT_PORT;
-        const server = await startServer({ ...(await siteServerOptions(folder)), host, port: wanted });
+        const served = withPrefetch(await siteServerOptions(folder), prefetchRate("serve", values));
+const server = await startServer({ ...served, host, port: wanted });
         const { url } = server;
         const hosts = host === EVERY_ADDRESS || host === "::" ? networkHosts() : undefined;
         const addresses = hosts?.map(hostname => Object.assign(new URL(url), { hostname }).href);

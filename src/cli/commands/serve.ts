@@ -23,6 +23,8 @@ import { wslAdvice } from "../../shared/node/wsl";
 import { publishFlags, publishHelp, publishSettings } from "../publishing/options";
 import { openPublished } from "../publishing/served";
 import type { Lesson } from "../../course/format/lesson";
+import { prefetchFlags, prefetchHelp, prefetchRate } from "../prefetch";
+import { withPrefetch } from "../../hosting/prefetch/route";
 
 const help = `npm run drydock -- serve [--course FOLDER]… [--port N] [--preview-port N] [--host ADDRESS] [--mirror] [--dev] [--json]
     [--only ID]… [--page-origin URL --preview-origin URL… [--allow-same-site]] [--sandboxes docker|kubernetes]
@@ -40,6 +42,7 @@ ${publishHelp}
   --port N          the page's port (default 5173, or the next free pair)
   --preview-port N  the preview's port (default: the page's plus one)
   --host ADDRESS    where to listen (default localhost; 0.0.0.0 for a classroom)
+${prefetchHelp}
   --dev             Vite's development server instead of the built page
   --json            print {"url", "previewUrl"} on one line
 
@@ -72,6 +75,7 @@ export function serveOptions(argv: string[]) {
                 json: { type: "boolean" },
                 ...secondOriginFlags,
 ...publishFlags,
+...prefetchFlags,
 ...mirrorFlags,
                 ...sandboxServerFlags,
                 "sandbox-class": { type: "string" },
@@ -87,6 +91,7 @@ export function serveOptions(argv: string[]) {
         return {
             courses: values.course ?? [],
 publish: publishSettings(values),
+prefetch: values.dev ? 0 : prefetchRate("serve", values),
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
@@ -144,7 +149,7 @@ export async function serveUntilInterrupted(
             version: projectVersion(),
             middleware: development?.middleware,
         });
-        const server = await startServer(sandboxes?.serve(served, admission!.access) ?? served);
+        const server = await startServer(withPrefetch(sandboxes?.serve(served, admission!.access) ?? served, options.prefetch));
         announce(server, options.json, options.secondOrigin, admission?.secret);
         if (options.host === "0.0.0.0" || options.host === "::")
             for (const line of wslAdvice(server.url)) console.error(`  ${line}`);

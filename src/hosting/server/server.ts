@@ -66,6 +66,8 @@ export interface ServerOptions extends ServedImages {
     author?: (request: IncomingMessage, response: ServerResponse) => Promise<void>;
     /** Further handlers by path prefix, such as "/class/". They get every method. */
     routes?: Record<string, (request: IncomingMessage, response: ServerResponse) => Promise<void>>;
+    /** A request on the page's port waits for it. */
+    admit?: (request: IncomingMessage, response: ServerResponse) => Promise<void>;
     /** Takes the WebSockets on the page's port. Its owner closes them. */
     upgrade?: UpgradeListener;
     /** Further fields of config.json. */
@@ -189,6 +191,7 @@ async function servePage(
     origins: Origins,
     options: ServerOptions,
 ): Promise<void> {
+    if (options.admit) await options.admit(request, response);
     const path = pathOf(request);
     const development = options.middleware !== undefined;
     for (const [name, value] of Object.entries(headersFor(path, origins, development))) response.setHeader(name, value);

@@ -5,12 +5,12 @@ import { isContentAddressed } from "../../shared/domain/content-addressed";
 import { joinParts } from "../../shared/bytes/split-file";
 import type { Bundle } from "./internet";
 
-/** `base` is the address of the folder that holds image.json, ending in "/". */
-export function createHttpBundle(base: string): Bundle {
+/** `base` is the address of the folder that holds image.json, ending in "/". `init`: for every request. */
+export function createHttpBundle(base: string, init: RequestInit = {}): Bundle {
     return {
         async open(path, signal) {
-            const stored = await request(base, path, signal);
-            const part = async (path: string) => (await request(base, path, signal)).body;
+            const stored = await request(base, path, { ...init, signal });
+            const part = async (path: string) => (await request(base, path, { ...init, signal })).body;
             const { body, split } = await joinParts(path, stored.body, part);
             const bytes = split?.bytes ?? stored.bytes;
             if (bytes !== undefined) return { bytes, body };
@@ -24,13 +24,13 @@ export function createHttpBundle(base: string): Bundle {
 async function request(
     base: string,
     path: string,
-    signal: AbortSignal | undefined,
+    init: RequestInit,
 ): Promise<{ bytes: number | undefined; body: ReadableStream<Bytes> }> {
     let response: Response;
     try {
         // release 318b8ed served fixed names as immutable, and browsers hold those copies for a year
         const cache = isContentAddressed(path) ? "default" : "no-cache";
-        response = await fetch(new URL(path, base).href, { cache, signal } as RequestInit);
+        response = await fetch(new URL(path, base).href, { cache, ...init } as RequestInit);
     } catch (thrown) {
         if (isAbort(thrown)) throw thrown;
         throw new DrydockError(

@@ -54,6 +54,7 @@ import { StandInChoice } from "./session/stand-ins";
 import { goneBases } from "./checkpoints/site-image";
 import { startMachine, type Starting } from "./startup/starting";
 import { followTheme } from "./theme";
+import { HeldFiles } from "./prefetch/held-files";
 
 /**
  * The editor comes last, since evaluating it takes one of the two cores on which a machine starts: when that is done, when the
@@ -150,7 +151,8 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
     noteLastLesson(loaded.lesson.id);
     // so that a reload and a bookmark lead here, and not to the list of courses
     if (location.hash.length < 2) history.replaceState(history.state, "", addressOf(loaded.lesson.id));
-    const bundle = createHttpBundle(base);
+    const held = new HeldFiles();
+    const bundle = held.backing(createHttpBundle(base), "vm/");
     const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init), config.imagePending);
     const remote =
         nativeSecret === undefined
@@ -162,6 +164,7 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
             createPageInternet({
                 base,
                 bundle,
+                held,
                 config,
                 buildPack: packs.build,
                 standIns: standIns.on,
@@ -315,6 +318,11 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         .start(recalled(starting, present, memory, tell))
         .then(() => course.load().catch((thrown: unknown) => console.warn(thrown)));
     void Promise.race([session.calm, delay(OFFLINE_MILLISECONDS)]).then(() => offline.start());
+    if (config.prefetch && !remote)
+        session.calm
+            .then(() => import("./prefetch/follow-lessons"))
+            .then(({ prefetchLessons }) => prefetchLessons({ session, packs, config, held }))
+            .catch((thrown: unknown) => console.warn("Lessons are not prefetched.", thrown));
     await Promise.race([session.calm, workbench.code.wanted, delay(EDITOR_MILLISECONDS)]);
     await workbench.code.load();
     mark("editor");

@@ -10,7 +10,7 @@ import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
 import type { Content } from "../site-options";
 
 const PLACE = `dists/${SUITE}`;
-const PACKAGES = `${PLACE}/main/binary-${ARCHITECTURE}/Packages`;
+export const PACKAGES = `${PLACE}/main/binary-${ARCHITECTURE}/Packages`;
 
 /** As src/sandbox/internet/package-indexes/debian-lab.ts reads it. */
 interface Index {

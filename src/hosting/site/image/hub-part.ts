@@ -29,6 +29,9 @@ export interface HubPart {
 
 const configSchema = v.object({ rootfs: v.object({ diff_ids: v.array(v.string()) }) });
 
+/** Of the layers that an image's configuration names. */
+export const diffIdsOf = (config: string): string[] => v.parse(configSchema, JSON.parse(config)).rootfs.diff_ids;
+
 /** `folder` holds image.json. */
 export async function hubPart(folder: string, packs: ReadonlySet<string>): Promise<HubPart> {
     const whole = parseCatalogue(await readFile(join(folder, "internet/hub/catalogue.json"), "utf8"));
@@ -46,8 +49,7 @@ export async function hubPart(folder: string, packs: ReadonlySet<string>): Promi
         for (const child of manifest.manifests) await add(child.digest, child.mediaType, manifests);
         const [config] = manifest.blobs;
         if (config === undefined) return;
-        const { rootfs } = v.parse(configSchema, JSON.parse(String(await read(config))));
-        for (const layer of rootfs.diff_ids) part.layers.add(layer);
+        for (const layer of diffIdsOf(String(await read(config)))) part.layers.add(layer);
     }
 
     for (const { name, description, tags, manifests } of whole.repositories) {

@@ -17,6 +17,8 @@ export interface UnusedChunks {
     chunks: number[];
     /** The content of `LeftOutChunks.blocks`. */
     blocks: Uint8Array;
+    /** By the diff id of each other layer, all chunks that hold a part of it. */
+    byLayer: Map<string, Set<number>>;
 }
 
 /** `layers`: the diff ids of the layers that stay. `pinned`: chunks that stay whatever they hold. */
@@ -25,7 +27,7 @@ export async function unusedChunks(
     layers: ReadonlySet<string>,
     pinned: ReadonlySet<number> = new Set(),
 ): Promise<UnusedChunks> {
-    const { files, folders } = await blocksOfOtherLayers(disk, layers);
+    const { files, folders, byLayer } = await blocksOfOtherLayers(disk, layers);
     const perChunk = disk.table.chunkBytes / BLOCK_BYTES;
     const candidates = [...new Set([...files].map(block => Math.floor(block / perChunk)))].sort((a, b) => a - b);
     const chunks: number[] = [];
@@ -45,30 +47,36 @@ export async function unusedChunks(
             saved.push(header, content);
         }
     }
-    return { chunks, blocks: deflateRawSync(Buffer.concat(saved)) };
+    return { chunks, blocks: deflateRawSync(Buffer.concat(saved)), byLayer };
 }
 
 /** Numbers of the blocks that hold the files, and the folders, of the layers in the engine's store other than these. */
 async function blocksOfOtherLayers(disk: Disk, layers: ReadonlySet<string>) {
-    const blocks = { files: new Set<number>(), folders: new Set<number>() };
+    const blocks = { files: new Set<number>(), folders: new Set<number>(), byLayer: new Map<string, Set<number>>() };
     const fs = await fileSystemOf(disk);
     const records = await fs?.find(LAYER_RECORDS);
     if (!fs || records === undefined) return blocks;
-    const add = (to: Set<number>, extents: readonly Extent[]): void => {
+    const add = (to: Set<number>, chunks: Set<number>, extents: readonly Extent[]): void => {
         for (const { offset, length } of extents)
-            for (let at = Math.ceil(offset / BLOCK_BYTES); (at + 1) * BLOCK_BYTES <= offset + length; at++) to.add(at);
+            for (let at = Math.ceil(offset / BLOCK_BYTES); (at + 1) * BLOCK_BYTES <= offset + length; at++) {
+to.add(at);
+chunks.add(Math.floor((at * BLOCK_BYTES) / disk.table.chunkBytes));
+}
     };
-    const walk = async (folder: number): Promise<void> => {
-        add(blocks.folders, await fs.extents(folder));
+    const walk = async (folder: number, chunks: Set<number>): Promise<void> => {
+        add(blocks.folders, chunks, await fs.extents(folder));
         for (const { inode, kind } of await fs.list(folder))
-            if (kind === "folder") await walk(inode);
-            else if (kind === "file") add(blocks.files, await fs.extents(inode));
+            if (kind === "folder") await walk(inode, chunks);
+            else if (kind === "file") add(blocks.files, chunks, await fs.extents(inode));
     };
     for (const record of await fs.list(records)) {
         const [diff, cacheId] = [await fs.file("diff", record.inode), await fs.file("cache-id", record.inode)];
         if (diff === undefined || cacheId === undefined || layers.has(String(diff))) continue;
         const folder = await fs.find(`${LAYER_FOLDERS}/${String(cacheId)}/diff`);
-        if (folder !== undefined) await walk(folder);
+        if (folder === undefined) continue;
+        const chunks = blocks.byLayer.get(String(diff)) ?? new Set<number>();
+        blocks.byLayer.set(String(diff), chunks);
+        await walk(folder, chunks);
     }
     return blocks;
 }

@@ -14,6 +14,9 @@ export interface Disk {
     chunk: (number: number) => Promise<Buffer>;
 }
 
+/** 16 MB. A class server reads the disk too, and must stay small. */
+const CACHED_CHUNKS = 64;
+
 /** The disk of the image in `folder`, which may itself come from a site. */
 export async function openDisk(folder: string, { disk }: Pick<ImageManifest, "disk">): Promise<Disk> {
     const read = (path: string) => readFile(join(folder, path)) as Promise<Bytes>;
@@ -29,8 +32,11 @@ export async function openDisk(folder: string, { disk }: Pick<ImageManifest, "di
     return {
         table,
         async chunk(number) {
-            if (!decoded.has(number)) decoded.set(number, Buffer.from(await decode(number)));
-            return decoded.get(number)!;
+            const content = decoded.get(number) ?? Buffer.from(await decode(number));
+            decoded.delete(number); // a Map keeps its order, so the first is the least recently used
+            decoded.set(number, content);
+            if (decoded.size > CACHED_CHUNKS) decoded.delete(decoded.keys().next().value!);
+            return content;
         },
     };
 }

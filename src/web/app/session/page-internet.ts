@@ -14,11 +14,13 @@ import { usesFrozenOf } from "../../../course/format/lesson-address";
 import type { Config } from "../startup/config";
 import { explainBundle } from "../offline/not-downloaded";
 import { escapePlus } from "../../../shared/domain/plus-in-paths";
+import type { HeldFiles } from "../prefetch/held-files";
 
 interface PageInternetParts {
     /** Address of the image's folder, ending in "/". */
     base: string;
     bundle: Bundle;
+    held: HeldFiles;
     config: Config;
     buildPack: BuildPack;
     standIns: Readable<boolean>;
@@ -28,7 +30,7 @@ interface PageInternetParts {
 }
 
 export function createPageInternet(parts: PageInternetParts): Internet {
-    const { base, config, buildPack, standIns, presentId, tell } = parts;
+    const { base, held, config, buildPack, standIns, presentId, tell } = parts;
     const bundle: Bundle = {
         open: (path, signal) => parts.bundle.open(config.escapedPlus ? escapePlus(path) : path, signal),
     };
@@ -39,7 +41,7 @@ export function createPageInternet(parts: PageInternetParts): Internet {
         report: tell,
     });
     const frozenFor = frozenCourses(config.frozen ?? [], usesFrozenOf, folder =>
-        explainBundle(createHttpBundle(new URL(`../${folder}`, base).href), tell),
+        explainBundle(held.backing(createHttpBundle(new URL(`../${folder}`, base).href), folder), tell),
     );
     return withMirror(
         withFrozen(internet, { courses: () => frozenFor(presentId()), bundle, standIns, report: tell }),

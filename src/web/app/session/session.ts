@@ -36,6 +36,7 @@ import { newLife, type MachineLife } from "./machine-life";
 import { SessionShells, type ShellOpeners, type ShellPlace } from "./session-shells";
 import { startMachine, type Starting } from "../startup/starting";
 import { WarmUpRounds } from "../../../machine/guest/warm-up/rounds";
+import type { Lesson } from "../../../course/format/lesson";
 
 export interface SessionOptions extends ShellOpeners {
     /** Creates a fresh machine, not started. */
@@ -98,6 +99,8 @@ export class Session implements Sandbox {
     readonly inputHold = new InputHold();
     /** Another machine takes the place of the last one. */
     readonly renewed = new Signal<void>();
+    /** The open lesson and its VM's base, as `prefetchListPath` takes it; undefined while a machine starts. */
+    readonly inUse = new Store<{ lesson: Lesson; base: string } | undefined>(undefined);
     #end: Stop = () => undefined;
 
     constructor(options: SessionOptions) {
@@ -171,7 +174,7 @@ export class Session implements Sandbox {
     }
 
     /** Follows a machine until it is ready. Never rejects; the state says how it ended. */
-    async start({ machine, started, life }: Starting): Promise<void> {
+    async start({ machine, started, life, point }: Starting): Promise<void> {
         const lifetime = new Lifetime();
         const abort = new AbortController();
         this.#lull = new Lull();
@@ -210,6 +213,10 @@ export class Session implements Sandbox {
             await this.#lull.reached(LULL_MILLISECONDS, abort.signal);
             this.#calm.resolve();
             machine.tuning?.prefetch();
+            const fresh = this.#needs.cluster && startedFrom(machine, "prepared") ? "bare" : "main";
+            const base = point && isResumed(machine) ? point.image : fresh;
+            this.inUse.set({ lesson: this.#lesson.lesson.engine.state.lesson, base });
+            lifetime.add(() => this.inUse.set(undefined));
             lifetime.add(this.#watch.start(guest));
             await abortable(this.#lesson.lesson.scenes.calm(abort.signal), abort.signal);
             this.#watch.readCluster(); // the lesson's setup may have published ports
@@ -238,6 +245,7 @@ export class Session implements Sandbox {
     /** Changes to another lesson on the same machine. Resolves when its files are in the guest, if there is one. */
     async change(lesson: GuestLesson): Promise<void> {
         await this.#lesson.change(lesson);
+        if (this.inUse.state) this.inUse.set({ ...this.inUse.state, lesson: lesson.engine.state.lesson });
         lesson.engine.checkSoon();
     }
 

@@ -32,6 +32,8 @@ const configSchema = v.object({
     mirror: v.optional(v.boolean()),
     /** The image's files are stored as `escapePlus` names them. */
     escapedPlus: v.optional(v.boolean()),
+    /** /prefetch/ responds. */
+    prefetch: v.optional(v.boolean()),
     /** The server offers sandboxes, and /gateway responds. */
     sandboxes: v.optional(v.object({ access: v.picklist(["class", "link"]), offer: offerSchema })),
 });
