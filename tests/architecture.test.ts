@@ -114,7 +114,15 @@ const allowed: Record<string, readonly string[]> = {
         "shared/node",
         "shared",
     ],
-    "hosting/prefetch": ["hosting/site", "hosting/server", "image/builder", "image/store", "sandbox/internet", "machine", "shared"],
+    "hosting/prefetch": [
+        "hosting/site",
+        "hosting/server",
+        "image/builder",
+        "image/store",
+        "sandbox/internet",
+        "machine",
+        "shared",
+    ],
     "hosting/portable": ["shared/node", "shared"],
     "classroom/hand-in": [
         "course/runner",

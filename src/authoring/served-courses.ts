@@ -49,7 +49,11 @@ export class ServedCourses {
     }
 
     /** Rejects as `readCourse` and `readFrozen` do, and with "course.broken" or "course.duplicate-id". `tell` gets mistakes, and what is published. */
-    static async open(named: readonly string[], tell: (text: string) => void, isSelected?: IsSelected): Promise<ServedCourses> {
+    static async open(
+        named: readonly string[],
+        tell: (text: string) => void,
+        isSelected?: IsSelected,
+    ): Promise<ServedCourses> {
         if (named.length === 0) return new ServedCourses([], tell);
         const read: CourseFolder[] = [await ownCourse()];
         for (const name of named) {
@@ -77,7 +81,11 @@ export class ServedCourses {
         return ServedCourses.#serve([await ownCourse()], () => undefined);
     }
 
-    static async #serve(read: readonly CourseFolder[], tell: (text: string) => void, isSelected?: IsSelected): Promise<ServedCourses> {
+    static async #serve(
+        read: readonly CourseFolder[],
+        tell: (text: string) => void,
+        isSelected?: IsSelected,
+    ): Promise<ServedCourses> {
         return new ServedCourses(
             await Promise.all(
                 read.map(async ({ about, shown, folder, files }) => ({
@@ -86,7 +94,7 @@ export class ServedCourses {
                     folder,
                     state: await stateOf(folder),
                     packed: Promise.resolve(pack(files, { id: about.id, shown, isSelected }, tell)),
-isSelected,
+                    isSelected,
                 })),
             ),
             tell,
@@ -147,8 +155,17 @@ isSelected,
 }
 
 /** `told`: as `Packed.published`, of the version before; it is not repeated. */
-function pack(files: CourseFolder["files"], { id, shown, isSelected }: Pick<Course, "id" | "shown" | "isSelected">, tell: (text: string) => void, told?: string): Packed {
-    const { files: packed, problems, publication } = packCourse(files, checkKinds, undefined, isSelected?.bind(undefined, id));
+function pack(
+    files: CourseFolder["files"],
+    { id, shown, isSelected }: Pick<Course, "id" | "shown" | "isSelected">,
+    tell: (text: string) => void,
+    told?: string,
+): Packed {
+    const {
+        files: packed,
+        problems,
+        publication,
+    } = packCourse(files, checkKinds, undefined, isSelected?.bind(undefined, id));
     const published = describePublication(shown, publication);
     if (published !== told) tell(published);
     if (problems.length > 0)

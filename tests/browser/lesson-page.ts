@@ -68,7 +68,7 @@ export class LessonPage {
     /** The guest's page. The runner shows it one frame deeper, inside its host document. */
     async previewed(): Promise<FrameLocator> {
         const pane = this.page.locator('section[aria-label="Preview"] iframe[src]');
-        const isRunner = (await pane.getAttribute("src", { timeout: SLOW }))?.endsWith("/preview-runner.html");
+        const isRunner = (await pane.getAttribute("src", { timeout: SLOW }))?.includes("/preview-runner.html");
         return isRunner ? pane.contentFrame().frameLocator("iframe") : pane.contentFrame();
     }
 

@@ -127,8 +127,11 @@ export class PackBuilds implements ServedPacks {
             const shown = { title: "the lessons' checkpoints", seconds: speedUpSeconds(await currentImage()) };
             await this.view.watch(shown, async report => {
                 await this.builder.image({ packs: [] }, { report, background: true });
-                const quick = (lessons ?? (await ownLessons())).filter(lesson => !usesLargeCheckpoint(lesson)).map(({ id }) => id);
-                if (!this.#isStopped && quick.length > 0) await this.builder.checkpoints(quick, { report, background: true });
+                const quick = (lessons ?? (await ownLessons()))
+                    .filter(lesson => !usesLargeCheckpoint(lesson))
+                    .map(({ id }) => id);
+                if (!this.#isStopped && quick.length > 0)
+                    await this.builder.checkpoints(quick, { report, background: true });
             });
         } catch (thrown) {
             if (!this.#isStopped) this.view.say(`  ✗ Pulls and lesson setups stay slower: ${causeOf(thrown)}`);

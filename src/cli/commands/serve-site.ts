@@ -33,13 +33,13 @@ ${prefetchHelp}`,
                 port: { type: "string" },
                 host: { type: "string", default: EVERY_ADDRESS },
                 json: { type: "boolean", default: false },
-...prefetchFlags,
+                ...prefetchFlags,
             },
         });
         const { host } = values;
         const wanted = port("serve", values.port, "--port") ?? DEFAULT_PORT;
         const served = withPrefetch(await siteServerOptions(folder), prefetchRate("serve", values));
-const server = await startServer({ ...served, host, port: wanted });
+        const server = await startServer({ ...served, host, port: wanted });
         const { url } = server;
         const hosts = host === EVERY_ADDRESS || host === "::" ? networkHosts() : undefined;
         const addresses = hosts?.map(hostname => Object.assign(new URL(url), { hostname }).href);
@@ -59,7 +59,9 @@ const server = await startServer({ ...served, host, port: wanted });
 /** `addresses`: undefined if it listens on one address only. `taken`: the port that it could not have. */
 export function announcement(url: string, addresses: readonly string[] | undefined, taken?: number): string {
     const [first, ...others] = addresses ?? [];
-    const noNetwork = isBehindWslNat() ? wslAdvice(url) : ["This computer is on no network. Connect it and start Drydock again."];
+    const noNetwork = isBehindWslNat()
+        ? wslAdvice(url)
+        : ["This computer is on no network. Connect it and start Drydock again."];
     return [
         "",
         "Drydock is running. Keep this window open; Ctrl-C stops it.",

@@ -74,9 +74,9 @@ export function serveOptions(argv: string[]) {
                 dev: { type: "boolean" },
                 json: { type: "boolean" },
                 ...secondOriginFlags,
-...publishFlags,
-...prefetchFlags,
-...mirrorFlags,
+                ...publishFlags,
+                ...prefetchFlags,
+                ...mirrorFlags,
                 ...sandboxServerFlags,
                 "sandbox-class": { type: "string" },
             },
@@ -90,8 +90,8 @@ export function serveOptions(argv: string[]) {
         if (values.dev && values.only) throw usage("serve", "--only needs the built page, so leave out --dev");
         return {
             courses: values.course ?? [],
-publish: publishSettings(values),
-prefetch: values.dev ? 0 : prefetchRate("serve", values),
+            publish: publishSettings(values),
+            prefetch: values.dev ? 0 : prefetchRate("serve", values),
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
@@ -149,7 +149,9 @@ export async function serveUntilInterrupted(
             version: projectVersion(),
             middleware: development?.middleware,
         });
-        const server = await startServer(withPrefetch(sandboxes?.serve(served, admission!.access) ?? served, options.prefetch));
+        const server = await startServer(
+            withPrefetch(sandboxes?.serve(served, admission!.access) ?? served, options.prefetch),
+        );
         announce(server, options.json, options.secondOrigin, admission?.secret);
         if (options.host === "0.0.0.0" || options.host === "::")
             for (const line of wslAdvice(server.url)) console.error(`  ${line}`);

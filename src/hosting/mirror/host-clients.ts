@@ -88,7 +88,11 @@ export const hostClients: HostClients = {
 const firstProxy = (list: string): string => list.trim().split(/[,|]/)[0]!;
 
 async function defaultProxy(go: string): Promise<string> {
-    const options = { cwd: homedir(), timeout: PATIENCE, env: { ...process.env, GOENV: "off", GOPROXY: "", GOTOOLCHAIN: "local" } };
+    const options = {
+        cwd: homedir(),
+        timeout: PATIENCE,
+        env: { ...process.env, GOENV: "off", GOPROXY: "", GOTOOLCHAIN: "local" },
+    };
     return firstProxy((await promisify(execFile)(go, ["env", "GOPROXY"], options)).stdout);
 }
 

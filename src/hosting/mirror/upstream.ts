@@ -66,10 +66,14 @@ export class UpstreamClient {
         let token: { origin: string; value: string } | undefined;
         let isStorage = false;
         for (let redirects = 0; redirects <= MOST_REDIRECTS;) {
-            const { response, body } = await this.#request(url, {
-                Accept: accept,
-                ...(token?.origin === url.origin && { Authorization: `Bearer ${token.value}` }),
-            }, isStorage);
+            const { response, body } = await this.#request(
+                url,
+                {
+                    Accept: accept,
+                    ...(token?.origin === url.origin && { Authorization: `Bearer ${token.value}` }),
+                },
+                isStorage,
+            );
             if (response.ok) return { url, body };
             await response.body?.cancel();
             const { status, headers } = response;
@@ -138,7 +142,11 @@ export class UpstreamClient {
         return token;
     }
 
-    async #request(url: URL, headers: Record<string, string>, isStorage = false): Promise<{ response: Response; body: Fetched["body"] }> {
+    async #request(
+        url: URL,
+        headers: Record<string, string>,
+        isStorage = false,
+    ): Promise<{ response: Response; body: Fetched["body"] }> {
         if (!isStorage && !this.allows(url))
             throw new DrydockError(
                 "mirror.other-host",

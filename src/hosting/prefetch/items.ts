@@ -8,7 +8,12 @@ import { parseCatalogue } from "../../sandbox/internet/hub/catalogue";
 import { parseManifest } from "../../sandbox/internet/hub/manifest";
 import { GO_FOLDER } from "../../sandbox/internet/package-indexes/go-index";
 import { NODE_FOLDER, readNodeIndex } from "../../sandbox/internet/package-indexes/node-index";
-import { normalizedName, PIP_FOLDER, PYTHON_FOLDER, readPythonIndex } from "../../sandbox/internet/package-indexes/python-index";
+import {
+    normalizedName,
+    PIP_FOLDER,
+    PYTHON_FOLDER,
+    readPythonIndex,
+} from "../../sandbox/internet/package-indexes/python-index";
 import type { Bytes } from "../../shared/bytes/bytes";
 import type { PrefetchItems } from "../../shared/domain/prefetch-list";
 import { filesBelow } from "../site/files-below";
@@ -28,7 +33,8 @@ export async function imageItems(folder: string, onDisk: DiskFiles["layers"]): P
     const items: PrefetchItems = {};
     for (const [id, files] of onDisk) items[`layer ${id}`] = { files, needs: [] };
     for (const { name, tags, manifests } of catalogue.repositories) {
-        for (const [tag, digest] of Object.entries(tags)) items[`image ${name}:${tag}`] = { files: [], needs: [digest] };
+        for (const [tag, digest] of Object.entries(tags))
+            items[`image ${name}:${tag}`] = { files: [], needs: [digest] };
         for (const [digest, type] of Object.entries(manifests)) {
             const manifest = parseManifest(await read(digest), type);
             const [config, ...layers] = manifest.blobs;
@@ -79,7 +85,9 @@ async function nodeItems(folder: string): Promise<PrefetchItems> {
     const items: PrefetchItems = {};
     for (const [name, versions] of await readNodeIndex(createFileBundle(folder))) {
         const needed = versions.flatMap(({ manifest }) =>
-            ["dependencies", "optionalDependencies", "peerDependencies"].flatMap(field => Object.keys(manifest[field] ?? {})),
+            ["dependencies", "optionalDependencies", "peerDependencies"].flatMap(field =>
+                Object.keys(manifest[field] ?? {}),
+            ),
         );
         items[`node ${name}`] = {
             files: versions.flatMap(({ file }) => (file ? `vm/${NODE_FOLDER}${file}` : [])),

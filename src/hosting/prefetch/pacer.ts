@@ -10,7 +10,9 @@ const LANES = 4;
 const LONGEST_TURN = 10_000;
 
 /** The result resolves when a request may be answered. */
-export function createPacer(bytesPerSecond: number): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
+export function createPacer(
+    bytesPerSecond: number,
+): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
     const inLane = pLimit(LANES);
     async function takeTurn({ socket }: IncomingMessage, response: ServerResponse, admit: () => void): Promise<void> {
         const [before, began] = [socket.bytesWritten, performance.now()];

@@ -43,7 +43,10 @@ export function withPrefetch(server: ServerOptions, megabits: number): ServerOpt
         response.setHeader("Cache-Control", "no-store");
         if (!list) return void response.writeHead(404).end();
         const takesGzip = /\bgzip\b/.test(request.headers["accept-encoding"] ?? "");
-        response.writeHead(200, { "Content-Type": "application/json", ...(takesGzip && { "Content-Encoding": "gzip" }) });
+        response.writeHead(200, {
+            "Content-Type": "application/json",
+            ...(takesGzip && { "Content-Encoding": "gzip" }),
+        });
         response.end(takesGzip ? list : await promisify(gunzip)(list));
     }
     return {

@@ -19,7 +19,7 @@ import {
     tabPolicy,
 } from "./security/headers";
 import { answerPack, type ServedPacks } from "./pack-routes";
-import { configuredEmbedders, configuredOrigins } from "./security/preview-policy";
+import { configuredEmbedders, configuredOrigins, RUNNER_FILE } from "./security/preview-policy";
 import { previewTab } from "./preview-tab";
 import { isPublished, type ServedSite } from "./served-site";
 import { sendSiteList } from "./site-list";
@@ -238,7 +238,8 @@ async function servePage(
         ? undefined
         : await locate(options.dist, path === "/" ? "/index.html" : path);
     if (!file) return plain(response, 404, "There is no such page.");
-    return sendFile(request, response, file, { cache: path.startsWith("/assets/") ? "forever" : "revalidate" });
+    const isVersioned = path.startsWith("/assets/") || request.url?.startsWith(`/${RUNNER_FILE}?visit=`);
+    return sendFile(request, response, file, { cache: isVersioned ? "forever" : "revalidate" });
 }
 
 async function servePreview(

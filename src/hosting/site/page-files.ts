@@ -22,7 +22,16 @@ type Options = Pick<
 
 /** `image`: the id in vm/image.json. `optional`: paths of the files for hosts. */
 export async function pageFiles(
-    { dist, courses = new Map(), withoutLessons = [], version, config, previewOrigins: previews = [], scorm, webContainers = true }: Options,
+    {
+        dist,
+        courses = new Map(),
+        withoutLessons = [],
+        version,
+        config,
+        previewOrigins: previews = [],
+        scorm,
+        webContainers = true,
+    }: Options,
     image: string,
 ): Promise<{ files: Map<string, Content>; optional: string[] }> {
     const files = new Map<string, Content>([...(await filesBelow(dist))].filter(([path]) => !NOT_PUBLISHED.test(path)));

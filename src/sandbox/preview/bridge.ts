@@ -82,6 +82,8 @@ export interface PreviewOptions extends GuestPorts {
     origins: readonly string[];
     /** Whether the host serves the page that shows a preview in a tab of its own; a static host does not. */
     tabs: boolean;
+    /** Whether to load the runner's host document into the HTTP cache, for when the server is away. */
+    prefetch?: boolean | undefined;
 }
 
 /**

@@ -4,7 +4,13 @@
  */
 import built from "virtual:drydock-course";
 import { siteUrl } from "../../shared/browser/site";
-import { courseOf, hasOwnCourse, isPlayground, lessonPath, type MachineNeeds } from "../../course/format/lesson-address";
+import {
+    courseOf,
+    hasOwnCourse,
+    isPlayground,
+    lessonPath,
+    type MachineNeeds,
+} from "../../course/format/lesson-address";
 import { createBrowserMachine } from "../../machine/emulator/browser";
 import { parseAddress } from "../ui/routes/address";
 import { preparedPath, type StartFrom } from "../../machine/machine";

@@ -217,7 +217,13 @@ async function compose(opening: Opening, target: HTMLElement): Promise<void> {
         lesson: present,
         network,
         running,
-        openPreview: ports => openPreview({ ...ports, origins: config.previewOrigins, tabs: config.previewTabs }),
+        openPreview: ports =>
+            openPreview({
+                ...ports,
+                origins: config.previewOrigins,
+                tabs: config.previewTabs,
+                prefetch: config.prefetch,
+            }),
         ...handIns.shells,
     });
     const machine = begun?.machine ?? machineFor(needs, point && { point: point.id });

@@ -137,7 +137,7 @@ const amount = ({ files, bytes }: Amount): string =>
 
 const GITHUB_PAGES_BYTES = 1e9;
 
-export function describeSite(out: string, written: WrittenSite): string[] {
+function describeSite(out: string, written: WrittenSite): string[] {
     const { site, total, earlier, pruned, leftAlone, incompleteBases } = written;
     const unless = (isEmpty: boolean, line: string): string[] => (isEmpty ? [] : [line]);
     return [

@@ -42,7 +42,9 @@ export async function baseFiles(
     const { precompiled, bareBase } = manifest;
     const code = precompiled ? [precompiled.keys, ...precompiled.modules].map(({ path }) => path) : [];
     const names = [...(await filesBelow(join(folder, PREPARED_FOLDER))).keys()];
-    const prebuilt = names.filter(name => !isLeftOut(name, packs) && !isOfCheckpoints(name, withoutCheckpoints)).map(name => `${PREPARED_FOLDER}/${name}`);
+    const prebuilt = names
+        .filter(name => !isLeftOut(name, packs) && !isOfCheckpoints(name, withoutCheckpoints))
+        .map(name => `${PREPARED_FOLDER}/${name}`);
     const checkpoints = prebuilt.filter(path => path.endsWith(".point"));
     const onBare = bareBase ? checkpoints.filter(isClusterCheckpoint) : [];
     const onMain = checkpoints.filter(path => !onBare.includes(path));

@@ -59,9 +59,9 @@ async function blocksOfOtherLayers(disk: Disk, layers: ReadonlySet<string>) {
     const add = (to: Set<number>, chunks: Set<number>, extents: readonly Extent[]): void => {
         for (const { offset, length } of extents)
             for (let at = Math.ceil(offset / BLOCK_BYTES); (at + 1) * BLOCK_BYTES <= offset + length; at++) {
-to.add(at);
-chunks.add(Math.floor((at * BLOCK_BYTES) / disk.table.chunkBytes));
-}
+                to.add(at);
+                chunks.add(Math.floor((at * BLOCK_BYTES) / disk.table.chunkBytes));
+            }
     };
     const walk = async (folder: number, chunks: Set<number>): Promise<void> => {
         add(blocks.folders, chunks, await fs.extents(folder));

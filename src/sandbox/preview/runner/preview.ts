@@ -10,7 +10,7 @@
  */
 import { siteUrl } from "../../../shared/browser/site";
 import type { GuestPorts } from "../ask";
-import type { PreviewBridge } from "../bridge";
+import type { PreviewBridge, PreviewOptions } from "../bridge";
 import { CookieJar } from "../cookies";
 import { DocumentLinks } from "../document-links";
 import { pageHtml, pages } from "../error-pages/pages";
@@ -24,8 +24,24 @@ export const HOST_DOCUMENT = "preview-runner.html";
 
 const colorScheme = (): string => getComputedStyle(document.documentElement).colorScheme;
 
+/**
+ * An address of the host document that the server lets browsers cache. It is new at each visit, so the policy is never
+ * stale. A frame loads it, because Chromium does not give a frame what `fetch` has cached.
+ */
+function cachedHost(): string {
+    const src = siteUrl(`${HOST_DOCUMENT}?visit=${Date.now()}`).href;
+    const frame = Object.assign(document.createElement("iframe"), { src, hidden: true });
+    frame.addEventListener("load", () => frame.remove());
+    document.body.append(frame);
+    return src;
+}
+
 /** `script`: the runner's source. */
-export function createRunnerPreview({ http, dial, publisher }: GuestPorts, script: string): PreviewBridge {
+export function createRunnerPreview(
+    { http, dial, publisher, prefetch }: GuestPorts & Pick<PreviewOptions, "prefetch">,
+    script: string,
+): PreviewBridge {
+    const hostUrl = prefetch ? cachedHost() : siteUrl(HOST_DOCUMENT).href;
     const jar = new CookieJar();
     const { userAgent } = navigator;
     const links = new DocumentLinks({ dial, jar, userAgent });
@@ -75,7 +91,7 @@ export function createRunnerPreview({ http, dial, publisher }: GuestPorts, scrip
         failed = false;
         // With a sandbox attribute the request would bypass the site's service worker, and fail offline.
         pane.removeAttribute("sandbox");
-        pane.src = siteUrl(HOST_DOCUMENT).href;
+        pane.src = hostUrl;
         pane.removeAttribute("srcdoc");
     };
     const onLoad = () => {

@@ -12,7 +12,11 @@ import { normalizedName } from "../../../sandbox/internet/package-indexes/python
 export const hasLargeCluster = ({ cluster }: Lesson): boolean => cluster !== undefined && isLargeKind(kindOf(cluster));
 
 /** In the order in which to fetch them. `images`: those that it needs besides its own. */
-export function lessonFiles({ page, disk, items }: PrefetchList, lesson: Lesson, images: readonly string[] = []): string[] {
+export function lessonFiles(
+    { page, disk, items }: PrefetchList,
+    lesson: Lesson,
+    images: readonly string[] = [],
+): string[] {
     if (hasLargeCluster(lesson)) return page;
     const text = lessonText(lesson);
     const frontend = /# ?syntax ?=/.test(text) ? ["docker/dockerfile:1"] : [];
@@ -45,6 +49,9 @@ function packageKeys(lesson: Lesson, text: string): string[] {
     const usesPip = /\bpip3?\b|requirements\.txt/.test(text);
     return [
         ...(usesPip ? words.map(word => `python ${normalizedName(word)}`) : []),
-        ...indexesUsedBy(lesson).flatMap(index => [index, ...(index === "debian" ? debs : words).map(word => `${index} ${word}`)]),
+        ...indexesUsedBy(lesson).flatMap(index => [
+            index,
+            ...(index === "debian" ? debs : words).map(word => `${index} ${word}`),
+        ]),
     ];
 }

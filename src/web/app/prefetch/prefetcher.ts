@@ -37,7 +37,11 @@ export class Prefetcher {
         private readonly config: Pick<Config, "frozen" | "escapedPlus">,
         private readonly held: HeldFiles,
     ) {
-        this.#files = createHttpBundle(site, { cache: "default", priority: "low", headers: { [PREFETCH_HEADER]: "1" } });
+        this.#files = createHttpBundle(site, {
+            cache: "default",
+            priority: "low",
+            headers: { [PREFETCH_HEADER]: "1" },
+        });
     }
 
     /** Waits out a server that is away. `base`: as `prefetchListPath` takes it. Rejects if the server has no list for it. */

@@ -21,16 +21,16 @@
         </p>
     </div>
     <a class="button" href={addressOf(PLAYGROUND)}>Open the playground</a>
-{#if clusters.length > 0}
-<ul>
-        {#each clusters as { id, title, cluster, requires } (id)}
-            <li>
-                <a href={addressOf(id)}>{title}</a>
-                {#if cluster}<ClusterNeeds kind={kindOf(cluster)} memory={requires.memory} />{/if}
-            </li>
-        {/each}
-    </ul>
-{/if}
+    {#if clusters.length > 0}
+        <ul>
+            {#each clusters as { id, title, cluster, requires } (id)}
+                <li>
+                    <a href={addressOf(id)}>{title}</a>
+                    {#if cluster}<ClusterNeeds kind={kindOf(cluster)} memory={requires.memory} />{/if}
+                </li>
+            {/each}
+        </ul>
+    {/if}
 </section>
 
 <style>

@@ -92,7 +92,9 @@ function furnish(figure: HTMLElement, actions: ProseActions): void {
             : fence === "run"
               ? (actions.placeOf(inTerminal ?? 1) ?? (inTerminal ? `Terminal ${inTerminal}` : "Terminal"))
               : fence === "browser"
-                ? actions.runInBrowser ? "This browser's own Node.js" : "Turned off on this site"
+                ? actions.runInBrowser
+                    ? "This browser's own Node.js"
+                    : "Turned off on this site"
                 : language === "bash"
                   ? "Terminal"
                   : (language ?? "");

@@ -59,7 +59,7 @@
                     <DownloadList
                         downloads={tools.downloads}
                         courses={list.state.courses}
-clusters={tools.courses.playgrounds}
+                        clusters={tools.courses.playgrounds}
                         {here}
                         onadd={() => void readRisk(true)}
                     />

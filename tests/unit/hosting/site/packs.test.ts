@@ -12,7 +12,8 @@ const content = (...asked: string[]) => siteContent([], asked, () => undefined);
 
 describe("the packs of a site", () => {
     test("are those that its lessons need, with a part of apt", async () => {
-        const { packs, debs, withoutWheels } = await content();
+        const { packs, debs, withoutWheels, config } = await content();
+        expect(config?.playgrounds).toEqual(["playground/swarm"]);
         expect(packs).toEqual(expect.arrayContaining(["core", "apt", "labstore", "etcd", "redis"]));
         expect(packs).not.toContain("postgres");
         expect(packs).not.toContain("kubernetes");

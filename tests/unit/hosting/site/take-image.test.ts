@@ -56,6 +56,7 @@ afterEach(() => {
 });
 
 interface Changes {
+    packageAt?: string;
     manifest?: (manifest: ImageManifest) => void;
     list?: (site: SiteFile) => void;
 }
@@ -93,7 +94,7 @@ function publish(id: string, changes: Changes = {}): string {
         packs: [{ name: "core", id: "1", bytes: 1 }],
     };
     changes.manifest?.(manifest);
-    file(PACKAGE);
+    file(changes.packageAt ?? PACKAGE, PACKAGE);
     file("bases/old.json");
     file("image.json", JSON.stringify(manifest));
     put("index.html", Buffer.from("the page"));
@@ -292,4 +293,9 @@ test.each([
         code: "image.needs-linux",
         advice: expect.stringContaining("image use FOLDER|URL") as string,
     });
+});
+
+test("a package that the site stores without + gets its name back", async () => {
+    const { image } = await take(publish(FIRST, { packageAt: "internet/debian/pool/g__2B__2B_1~2 #3%.deb" }));
+    expect(readFileSync(join(image.folder, PACKAGE), "utf8")).toBe(PACKAGE);
 });
