@@ -42,7 +42,7 @@ ${publishHelp}
   --port N          the page's port (default 5173, or the next free pair)
   --preview-port N  the preview's port (default: the page's plus one)
   --host ADDRESS    where to listen (default localhost; 0.0.0.0 for a classroom)
-${prefetchHelp}
+${prefetchHelp}, as is the default without --host
   --dev             Vite's development server instead of the built page
   --json            print {"url", "previewUrl"} on one line
 
@@ -91,7 +91,8 @@ export function serveOptions(argv: string[]) {
         return {
             courses: values.course ?? [],
             publish: publishSettings(values),
-            prefetch: values.dev ? 0 : prefetchRate("serve", values),
+            // without --host, the browser is on this computer
+            prefetch: values.dev || (values.host ?? values.prefetch) === undefined ? 0 : prefetchRate("serve", values),
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),

@@ -2,7 +2,7 @@
 import { fileSystemOf, openDisk, type Disk } from "../../image/store/disk/image-disk";
 import { chunkPath } from "../../machine/image/chunk-table";
 import type { BaseManifest } from "../../machine/image/image";
-import { diffIdsOf } from "../site/image/hub-part";
+import { diffIdsOf } from "../site/image/hub-blobs";
 import { unusedChunks } from "../site/image/left-out-layers";
 
 const IMAGE_CONFIGS = "var/lib/docker/image/overlay2/imagedb/content/sha256";

@@ -17,8 +17,8 @@ import {
 import type { Bytes } from "../../shared/bytes/bytes";
 import type { PrefetchItems } from "../../shared/domain/prefetch-list";
 import { filesBelow } from "../site/files-below";
-import { PACKAGES, withDependencies } from "../site/image/debian-part";
-import { blobPath, diffIdsOf } from "../site/image/hub-part";
+import { withDependencies } from "../site/image/debian-dependencies";
+import { blobPath, diffIdsOf } from "../site/image/hub-blobs";
 import type { DiskFiles } from "./disk-files";
 
 const DEBIAN_FOLDER = "internet/debian/";
@@ -98,7 +98,11 @@ async function nodeItems(folder: string): Promise<PrefetchItems> {
 }
 
 async function debianItems(folder: string): Promise<PrefetchItems> {
-    const paragraphs = (await textIfAny(join(folder, DEBIAN_FOLDER, PACKAGES))).split("\n\n");
+    const lists = [...(await filesBelow(join(folder, DEBIAN_FOLDER, "dists")))].filter(([path]) =>
+        path.endsWith("/Packages"),
+    );
+    const texts = await Promise.all(lists.map(([, { file }]) => readFile(file, "utf8")));
+    const paragraphs = texts.flatMap(text => text.split("\n\n"));
     const all = paragraphs.filter(text => text.trim()).map(fieldsOf);
     const items: PrefetchItems = {};
     for (const fields of all) {

@@ -88,5 +88,5 @@ async function scriptsOf({ dist, site }: ServerOptions): Promise<string[]> {
     const paths = site
         ? Object.keys(parseSiteFile(await readFile(join(dist, SITE_FILE), "utf8")).files)
         : (await readdir(join(dist, "assets"))).map(name => `assets/${name}`);
-    return paths.filter(path => /^assets\/.+\.(js|css)$/.test(path));
+    return paths.filter(path => /^assets\/.+\.(js|css|ttf|woff2)$/.test(path));
 }

@@ -8,9 +8,10 @@ import { fieldsOf, releaseFile, sha256 } from "../../../image/builder/formats/de
 import { SIGNED_AT, withKeyring } from "../../../image/builder/formats/openpgp";
 import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
 import type { Content } from "../site-options";
+import { withDependencies } from "./debian-dependencies";
 
 const PLACE = `dists/${SUITE}`;
-export const PACKAGES = `${PLACE}/main/binary-${ARCHITECTURE}/Packages`;
+const PACKAGES = `${PLACE}/main/binary-${ARCHITECTURE}/Packages`;
 
 /** As src/sandbox/internet/package-indexes/debian-lab.ts reads it. */
 interface Index {
@@ -58,23 +59,6 @@ export function packageList(paragraphs: readonly string[], leftOut: readonly str
     return paragraphs
         .map((text, at) => `${text.trimEnd()}\n${at === carrier ? `Enhances: ${ambiguous.join(", ")}\n` : ""}`)
         .join("\n");
-}
-
-/** A dependency that the repository does not have is part of every Debian system. Of alternatives, apt takes the first. */
-export function withDependencies(all: readonly ReadonlyMap<string, string>[], wanted: readonly string[]): Set<string> {
-    const listed = (fields: ReadonlyMap<string, string>, field: string): string[][] =>
-        (fields.get(field)?.split(",") ?? []).map(one => one.split("|").map(name => /[a-z0-9.+-]+/.exec(name)![0]));
-    const find = (name: string) =>
-        all.find(fields => fields.get("Package") === name) ??
-        all.find(fields => listed(fields, "Provides").flat().includes(name));
-    const found = new Set(wanted.flatMap(name => find(name) ?? []));
-    // the loop also visits what it adds
-    for (const fields of found)
-        for (const alternatives of [...listed(fields, "Pre-Depends"), ...listed(fields, "Depends")]) {
-            const first = alternatives.map(find).find(Boolean);
-            if (first) found.add(first);
-        }
-    return new Set([...found].map(fields => fields.get("Package")!));
 }
 
 /** The signatures of `release` by path, made with the key that signed the repository in `folder`, if the cache has it. */

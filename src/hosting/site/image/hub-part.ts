@@ -1,7 +1,6 @@
 /** The part of an image's Docker Hub that some packs make up. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import * as v from "valibot";
 import { parseImage } from "../../../shared/domain/image-reference";
 import { ADDED_IMAGES, CORE, packsOfImages } from "../../../image/builder/packs/list";
 import { offeredImages, repositoryOf } from "../../../image/builder/stages/container-images";
@@ -9,8 +8,7 @@ import { parseCatalogue, type Catalogue } from "../../../sandbox/internet/hub/ca
 import { parseManifest } from "../../../sandbox/internet/hub/manifest";
 import type { UnbuiltPack } from "../../../sandbox/internet/packs/unbuilt";
 import type { Bytes } from "../../../shared/bytes/bytes";
-
-export const blobPath = (digest: string): string => `internet/hub/blobs/${digest.replace(":", "/")}`;
+import { blobPath, diffIdsOf } from "./hub-blobs";
 
 /** A tag that `bundle add` gave to one of Drydock's own repositories goes with that repository. */
 export function packOfImage(ref: string): string {
@@ -26,11 +24,6 @@ export interface HubPart {
     /** What the other packs have, by pack. */
     others: Map<string, UnbuiltPack["repositories"]>;
 }
-
-const configSchema = v.object({ rootfs: v.object({ diff_ids: v.array(v.string()) }) });
-
-/** Of the layers that an image's configuration names. */
-export const diffIdsOf = (config: string): string[] => v.parse(configSchema, JSON.parse(config)).rootfs.diff_ids;
 
 /** `folder` holds image.json. */
 export async function hubPart(folder: string, packs: ReadonlySet<string>): Promise<HubPart> {

@@ -15,7 +15,8 @@ import { filesBelow } from "../files-below";
 import type { Content, SiteOptions } from "../site-options";
 import { baseFiles } from "./base-files";
 import { debianPart } from "./debian-part";
-import { blobPath, hubPart, type HubPart } from "./hub-part";
+import { blobPath } from "./hub-blobs";
+import { hubPart, type HubPart } from "./hub-part";
 import { pipPackages, pythonPart } from "./python-part";
 
 export interface SiteImage {

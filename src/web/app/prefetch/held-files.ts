@@ -12,12 +12,16 @@ const LIMIT = 64e6;
 /** Milliseconds to wait for a newer index: a dead Wi-Fi never refuses a connection. */
 const PATIENCE = 4_000;
 
+/** Milliseconds for which the server is then not asked: one `pip install` reads an index dozens of times. */
+const SILENT_FOR = 20_000;
+
 /** These change when the server builds a pack. A package has its version in its name. */
 const isIndex = (path: string): boolean => /\.json$|\/dists\//.test(path);
 
 /** Paths are below the site. */
 export class HeldFiles {
     readonly #files = new Map<string, Blob>();
+    #silentUntil = 0;
 
     hasRoomFor(bytes: number): boolean {
         return [...this.#files.values()].reduce((sum, { size }) => sum + size, bytes) <= LIMIT;
@@ -45,10 +49,12 @@ export class HeldFiles {
                 const request = new AbortController();
                 const either = AbortSignal.any([request.signal, ...(signal ? [signal] : [])]);
                 try {
-                    if (isIndex(path)) return await within(bundle.open(path, either), PATIENCE, path);
+                    if (isIndex(path) && performance.now() >= this.#silentUntil)
+                        return await within(bundle.open(path, either), PATIENCE, path);
                 } catch (thrown) {
                     request.abort();
                     if (!(thrown instanceof DrydockError) || thrown.code === "internet.missing") throw thrown;
+                    if (thrown.code === "base.timeout") this.#silentUntil = performance.now() + SILENT_FOR;
                 }
                 return { bytes: held.size, body: held.stream() };
             },

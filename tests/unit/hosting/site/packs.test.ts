@@ -5,8 +5,9 @@ import { ownLessons } from "../../../../src/cli/build/own-lessons";
 import { LARGE_WHEELS, siteContent } from "../../../../src/cli/commands/site/site-content";
 import { fieldsOf } from "../../../../src/image/builder/formats/deb-repository";
 import { packs } from "../../../../src/image/builder/packs/list";
-import { packageList, withDependencies } from "../../../../src/hosting/site/image/debian-part";
+import { packageList } from "../../../../src/hosting/site/image/debian-part";
 import { packOfImage } from "../../../../src/hosting/site/image/hub-part";
+import { withDependencies } from "../../../../src/hosting/site/image/debian-dependencies";
 
 const content = (...asked: string[]) => siteContent([], asked, () => undefined);
 

@@ -84,6 +84,6 @@ test.each([
     const bundle = held.backing(createHttpBundle(base), "vm/");
     const parts = { buildPack: vi.fn(), standIns: new Store(false), presentId: () => "a/b", tell: vi.fn() };
     const internet = createPageInternet({ ...parts, base, bundle, held, config });
-    const response = await skippingPauses(internet.fetch(new Request("http://debian.lab/debian/jq%2b1.deb")));
+    const response = await skippingPauses(internet(new Request("http://debian.lab/debian/jq%2b1.deb")));
     expect(await response.text()).toBe("42");
 });
