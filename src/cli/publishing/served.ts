@@ -1,8 +1,8 @@
 /** What `serve` and `class` publish, as options of the server. */
-import { packsOfLesson } from "../../authoring/lesson-packs";
+import { lessonsOf, packsOfLesson } from "../../authoring/lesson-packs";
 import { readSelection, unusedCheckpoints, type Selection } from "../../authoring/selection";
 import { ServedCourses } from "../../authoring/served-courses";
-import { LARGE_KINDS } from "../../course/format/cluster-setup/registry";
+import { kindOf, LARGE_KINDS } from "../../course/format/cluster-setup/registry";
 import { isPlayground, playgroundId } from "../../course/format/lesson-address";
 import type { ServerOptions } from "../../hosting/server/server";
 import { bytesOf } from "../../hosting/site/content";
@@ -12,15 +12,27 @@ import { isOfCheckpoints, removeLessons, WEBCONTAINER_PAGE } from "../../hosting
 import { checkpointPack, packPath } from "../../shared/domain/pack-status";
 import { fixedImage, missingPacks, warnOfMissingPacks } from "../build/fixed-image";
 import { selectionConfig, type PublishSettings } from "./options";
+import { readCourses } from "../../authoring/course-folder";
 
-/** Resolves to what adds the courses and their limits to a server. Rejects as `readSelection` and `ServedCourses.open` do. */
+/**
+ * Resolves to what adds the courses and their limits to a server. `examFolders` are not published, but need packs and
+ * clusters too. Rejects as `readSelection` and `ServedCourses.open` do.
+ */
 export async function openPublished(
     folders: readonly string[],
     { only, webContainers }: PublishSettings,
+    examFolders: readonly string[] = [],
 ): Promise<(server: ServerOptions) => Promise<ServerOptions>> {
     const fixed = await fixedImage();
     // parsing every lesson takes seconds, which the usual start is spared
-    const selection = only.length > 0 || fixed ? await readSelection(folders, only) : undefined;
+    const isLimited = only.length > 0 || fixed !== undefined;
+    const exams = isLimited && examFolders.length > 0 ? (await readCourses(examFolders)).flatMap(lessonsOf) : [];
+    const clusters = exams
+        .flatMap(({ cluster }) => (cluster ? playgroundId(kindOf(cluster)) : []))
+        .filter(isPlayground);
+    const selection = isLimited
+        ? await readSelection(folders, only.length > 0 ? [...only, ...clusters] : [])
+        : undefined;
     const courses = await ServedCourses.open(folders, text => console.error(text), selection?.isSelected);
     const config: Record<string, unknown> = webContainers ? {} : { webContainers };
     if (selection) {
@@ -29,7 +41,7 @@ export async function openPublished(
             one => !fixed || !isPlayground(one.id) || missingPacks(fixed, packsOfLesson(one)).length === 0,
         );
         for (const warning of warnings) console.error(warning);
-        await warnOfMissingPacks(async () => [...others, ...own]);
+        await warnOfMissingPacks(async () => [...exams, ...others, ...own]);
         Object.assign(config, selectionConfig({ own, others }));
     }
     const leftOut = selection?.leftOut.map(({ id }) => id) ?? [];

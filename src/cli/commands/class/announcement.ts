@@ -2,6 +2,7 @@
 import { renderUnicodeCompact } from "uqr";
 import type { RunningClass } from "../../../classroom/server/start";
 import { boardLink, joinLink } from "../../../classroom/api/codes";
+import { wslAdvice } from "../../../shared/node/wsl";
 
 type Announced = Omit<RunningClass, "close" | "classes">;
 
@@ -34,7 +35,9 @@ export function announcement(running: Announced, data: string, colours: boolean)
         "                Keep this link secret, and this window off the projector.",
         "",
         `The class is saved in ${data}`,
-        ...(isLocal(address) ? ["Other computers cannot reach this address. Check the network, and --host."] : []),
+        ...(isLocal(address)
+            ? ["Other computers cannot reach this address. Check the network, and --host.", ...wslAdvice(address)]
+            : []),
         ...(address.startsWith("http:") ? ["Plain http is not encrypted; --help says what that means."] : []),
         "Press Ctrl-C to stop.",
     ];

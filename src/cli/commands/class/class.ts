@@ -7,6 +7,7 @@ import { verifierFor, verifyFlags, verifyHelp } from "./verifier";
 import type { Command } from "../../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings } from "../../mirror";
 import { sandboxServerFlags, sandboxServerHelp, sandboxSettings } from "../../sandboxes";
+import { publishFlags, publishHelp, publishSettings } from "../../publishing/options";
 
 export const classCommand: Command = {
     name: "class",
@@ -18,6 +19,7 @@ a join code, and a secret link to your board. It needs no internet; run \`image 
 
   --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated. One with "exam: true" in its
                     course.yaml stays hidden until a student starts an exam that you schedule on the board
+${publishHelp}
 ${verifyHelp}
 ${classFlagsHelp}
 
@@ -31,6 +33,7 @@ ${sandboxServerHelp}`,
             options: {
                 ...classFlags,
                 ...verifyFlags,
+                ...publishFlags,
                 ...mirrorFlags,
                 ...sandboxServerFlags,
                 course: { type: "string", multiple: true },
@@ -43,7 +46,7 @@ ${sandboxServerHelp}`,
         settings.verifier = verifierFor(values, sandboxes);
         if (!sandboxes) saveMemory(); // a gateway needs the speed
         const { runInPackage } = await import("./in-package");
-        await runInPackage(settings, values.course, mirror, sandboxes);
+        await runInPackage(settings, values.course, publishSettings(values), mirror, sandboxes);
         return 0;
     },
 };

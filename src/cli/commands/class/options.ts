@@ -15,6 +15,7 @@ import { callerPath } from "../../../shared/node/caller-path";
 import { usage } from "../../../shared/node/usage";
 import type { Certificate } from "../../../hosting/server/listen";
 import { port } from "../../port";
+import { prefetchFlags, prefetchHelp, prefetchRate } from "../../prefetch";
 
 export const classFlags = {
     data: { type: "string" },
@@ -31,6 +32,7 @@ export const classFlags = {
     restore: { type: "string" },
     log: { type: "boolean" },
     json: { type: "boolean" },
+    ...prefetchFlags,
 } as const;
 
 export const classFlagsHelp = `  --data FOLDER     where the class is saved (default: drydock-class in your home folder). Use one folder for each class
@@ -47,6 +49,7 @@ export const classFlagsHelp = `  --data FOLDER     where the class is saved (def
   --backups FOLDER  write a backup there every day, while the server runs, and keep the last 14
   --restore BACKUP  check this backup, copy it into the data folder, which must hold no class, and exit
   --log             write sign-ins, staff's requests, refusals and backups to standard error, as lines of JSON
+${prefetchHelp}
   --json            print {"url", "addresses", "joinCode", "board", "id", "data"} on one line
 
 Plain http is not encrypted: someone who can intercept the room's network can read students' work and take over their sign-ins.
@@ -57,6 +60,8 @@ export type ClassValues = ReturnType<typeof parseArgs<{ options: typeof classFla
 export interface ClassSettings extends Omit<ClassOptions, "server" | "tell"> {
     listen: { port: number | undefined; host: string | undefined; tls: Certificate | undefined };
     json: boolean;
+    /** Mbit/s. */
+    prefetch: number;
 }
 
 /** Larger than any roster or certificate. */
@@ -123,6 +128,7 @@ export function classSettings(values: ClassValues): ClassSettings {
         backups: values.backups === undefined ? undefined : callerPath(values.backups),
         log: values.log ? jsonLog(line => console.error(line)) : undefined,
         listen: { port: port("class", values.port, "--port"), host: values.host, tls: certificate(values) },
+        prefetch: prefetchRate("class", values),
         json: values.json ?? false,
     };
 }

@@ -4,12 +4,16 @@ import { interrupted } from "../../../shared/node/interrupted";
 import type { ServerOptions } from "../../../hosting/server/server";
 import { announcement, instructorLink } from "./announcement";
 import type { ClassSettings } from "./options";
+import { withPrefetch } from "../../../hosting/prefetch/route";
 
 /** `served`: the page, the image and the courses. */
-export async function runClass({ listen, json, ...settings }: ClassSettings, served: ServerOptions): Promise<void> {
+export async function runClass(
+    { listen, json, prefetch, ...settings }: ClassSettings,
+    served: ServerOptions,
+): Promise<void> {
     const running = await startClass({
         ...settings,
-        server: { ...served, ...listen },
+        server: { ...withPrefetch(served, prefetch), ...listen },
         tell: text => (settings.log ? settings.log("notice", { text }) : console.error(text)),
     });
     const stopped = interrupted();
