@@ -71,6 +71,7 @@ describe("staff", () => {
             if ((await post(room, name, { credential: tam.secret, body: "0" })).status !== 403)
                 allowed.push(name.slice(6));
         expect(allowed.sort()).toEqual([
+            "exams",
             "feed",
             "files",
             "load",
