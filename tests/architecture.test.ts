@@ -151,7 +151,9 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "classroom/scorm": ["course/runner", "shared/storage", "shared"],
     "classroom/grades": ["classroom/hand-in", "course/runner", "course/format", "shared/storage", "shared"],
+    "classroom/lti": ["classroom/api", "shared"],
     "classroom/server": [
+        "classroom/lti",
         "classroom/grades",
         "classroom/api",
         "classroom/hand-in",
@@ -277,6 +279,7 @@ const owners: Record<string, readonly string[]> = {
     "@kubernetes/client-node": ["hosting/sandboxes"],
     "prom-client": ["hosting/sandboxes"],
     "@e965/xlsx": ["classroom/grades"],
+    jose: ["classroom/lti"],
     re2js: ["course/checks"],
     "node-sqlite3-wasm": ["classroom/server"],
     yauzl: ["classroom/grades", "hosting/mirror"],

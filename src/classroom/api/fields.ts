@@ -48,4 +48,6 @@ export const note = v.pipe(
     v.maxLength(LIMITS.note, `must have at most ${LIMITS.note} characters`),
 );
 
+export const latePolicy = v.picklist(["count", "drop-late", "drop-received-late"]);
+
 export const nothing = v.object({});
