@@ -212,6 +212,8 @@ export const settingsSchema = v.object({
     problem: v.nullable(v.string()),
     /** Only if the server offers them. */
     sandboxes: v.exactOptional(boardSandboxesSchema),
+    /** Only for a course of an LMS, which signs its students in. */
+    lms: v.exactOptional(v.object({ failedGrades: count })),
     /** Only with `--verify`. */
     verifying: v.exactOptional(verifyingSchema),
     sectionDues: v.exactOptional(v.array(v.object({ section: v.string(), lesson: lessonId, due: time }))),

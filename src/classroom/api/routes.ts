@@ -12,8 +12,21 @@
  */
 import * as v from "valibot";
 import { recordingSchema } from "../hand-in/recording";
-import { code, lessonId, note, nothing, personName, revision, shortId, studentId, time, token } from "./fields";
+import {
+    code,
+    latePolicy,
+    lessonId,
+    note,
+    nothing,
+    personName,
+    revision,
+    shortId,
+    studentId,
+    time,
+    token,
+} from "./fields";
 import { LIMITS } from "./limits";
+import { ltiRoutes } from "./lti";
 import { predictionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
 import { route } from "./route";
 import { termRoutes } from "./term-routes";
@@ -38,8 +51,6 @@ export const CLASS_HEADER = "drydock-class";
 export const NOTES_HEADER = "drydock-notes";
 
 const personalCode = v.object({ personalCode: v.string() });
-
-const latePolicy = v.picklist(["count", "drop-late", "drop-received-late"]);
 
 const gradebookRequest = v.object({
     format: v.optional(v.picklist(["csv", "roster"]), "csv"),
@@ -262,6 +273,7 @@ export const coreRoutes = {
 
 export const routes = {
     ...coreRoutes,
+    ...ltiRoutes,
     ...termRoutes,
     ...examRoutes,
 };

@@ -18,6 +18,8 @@ import { CodeQueue } from "./http/code-queue";
 import { refuseForeign } from "./http/own-site";
 import { sendJson } from "./http/respond";
 import { joiningHandlers } from "./joining";
+import { ltiHandlers } from "./lti/handlers";
+import type { LtiService } from "./lti/service";
 import { sendHealth } from "./operations/health";
 import { idsIn, type Log, type LogFields } from "./operations/log";
 import { refusal } from "./refusal";
@@ -31,19 +33,16 @@ export interface ApiOptions {
     bodySeconds?: number | undefined;
     tell(text: string): void;
     log: Log;
+    lti: LtiService;
 }
 
-/** The table's types tie each handler to its route; a lookup by a name from the network cannot keep that tie. */
 const handlers = {
     ...joiningHandlers,
     ...studentHandlers,
     ...boardHandlers,
     ...termHandlers,
     ...examHandlers,
-} as Record<RouteName, (request: never, caller: never) => unknown>;
-
-const call = (name: RouteName, request: unknown, caller: Caller<Access>): unknown =>
-    handlers[name](request as never, caller as never);
+};
 
 /** A refused body up to this size is read and dropped: closing during the upload would hide the refusal from a browser. */
 const DRAINED_BYTES = 4 * LIMITS.saveBytes;
@@ -65,11 +64,14 @@ export class ClassApi {
     readonly #allowances = new Allowances();
     readonly #codes = new CodeQueue();
     readonly #bodyMs: number;
+    /** The table's types tie each handler to its route; a lookup by a name from the network cannot keep that tie. */
+    readonly #handlers: Record<RouteName, (request: never, caller: never) => unknown>;
 
     constructor(
         private readonly classes: Classes,
         private readonly options: ApiOptions,
     ) {
+        this.#handlers = { ...handlers, ...ltiHandlers(options.lti) };
         this.#bodyMs = (options.bodySeconds ?? LIMITS.bodySeconds) * 1_000;
     }
 
@@ -123,7 +125,7 @@ export class ClassApi {
     async #asAnyone({ name, room, request }: Routed): Promise<unknown> {
         bodySize(request, LIMITS.joinBytes);
         const body = await readBody(request, routes[name].request, this.#bodyMs);
-        return (await this.#codes.turn(request.socket)) ? call(name, body, { room }) : undefined;
+        return (await this.#codes.turn(request.socket)) ? this.#call(name, body, { room }) : undefined;
     }
 
     async #asStudent({ name, room, credential: token, request, response, entry }: Routed): Promise<unknown> {
@@ -154,7 +156,7 @@ export class ClassApi {
                 studentOf(room, token, id);
                 return change();
             });
-        return call(name, body, { room, student, token, write });
+        return this.#call(name, body, { room, student, token, write });
     }
 
     async #asStaff({ name, room, credential: secret, request, response, entry }: Routed): Promise<unknown> {
@@ -167,7 +169,11 @@ export class ClassApi {
         // The link may have been revoked while the body arrived.
         const staff = staffOf(room, secret, routes[name].access);
         if ("student" in body && typeof body.student === "number") requireVisible(room.db, staff, body.student);
-        return call(name, body, { room, response, staff, secret });
+        return this.#call(name, body, { room, response, staff, secret });
+    }
+
+    #call(name: RouteName, request: unknown, caller: Caller<Access>): unknown {
+        return this.#handlers[name](request as never, caller as never);
     }
 
     #refuse({ request, response, entry }: Exchange, thrown: unknown): void {

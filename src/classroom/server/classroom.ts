@@ -22,6 +22,8 @@ import { assignments, classRow, isInstructorSecret } from "./data/settings";
 import { OPERATOR, staffBySecret, type Staff } from "./data/staff";
 import { allStudents, studentById, type Student } from "./data/students";
 import { loadTranscript } from "./data/transcripts";
+import { courseOf } from "./lti/data/course";
+import { countFailed } from "./lti/data/grades";
 import type { Backups } from "./operations/backups";
 import { isOnBoard, studentExams } from "./exams/access";
 import type { Log, LogFields } from "./operations/log";
@@ -177,6 +179,7 @@ export class Classroom {
             roster: this.roster?.choices ?? [],
             problem: problem ? `${problem.message} ${problem.advice}` : null,
             ...(this.sandboxes && { sandboxes: this.sandboxes.onBoard() }),
+            ...(courseOf(this.db) && { lms: { failedGrades: countFailed(this.db) } }),
             ...(verification && { verifying: verification.onBoard(this) }),
             ...(dues.length > 0 && { sectionDues: dues }),
         };

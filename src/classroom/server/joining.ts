@@ -62,10 +62,13 @@ export const joiningHandlers: Handlers<"anyone"> = {
         return { view: room.view(student), personalCode: formatCode(code) };
     },
 
-    async resume({ personalCode, token }, { room }) {
+    async resume({ personalCode, token }, { room: named }) {
+        const code = normalizeCode(personalCode);
+        // a page in which nobody is signed in knows only the main class
+        const room = (named.isMain && named.classes.all().find(({ db }) => studentByCode(db, code))) || named;
         const { db } = room;
         const student = await db.write(() => {
-            const student = studentByCode(db, normalizeCode(personalCode));
+            const student = studentByCode(db, code);
             if (!student)
                 throw refusal(
                     "class.wrong-code",

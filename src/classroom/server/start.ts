@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve, sep } from "node:path";
 import { isExamLesson } from "../../course/format/lesson-address";
 import type { Stop } from "../../shared/async/lifetime";
 import { DrydockError } from "../../shared/errors";
+import { LTI_PATH } from "../api/lti";
 import { CLASS_PATH } from "../api/routes";
 import type { SandboxService } from "../../hosting/sandboxes/service";
 import { startServer, type ServerOptions } from "../../hosting/server/server";
@@ -16,6 +17,7 @@ import { addInstructorSecret, ensureClass, setTitle, type RosterFile } from "./d
 import { allStudents } from "./data/students";
 import type { ExamCourse } from "./exams/exam-course";
 import { watchOutages } from "./exams/outages";
+import { LtiService } from "./lti/service";
 import type { Log } from "./operations/log";
 import { publishedLessons } from "./published-lessons";
 import { replaceRoster } from "./roster";
@@ -115,13 +117,15 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         opened = classes;
         await classes.load();
         stopOutages = classes.each(room => watchOutages({ db: room.db, now, tell }));
-        const api = new ClassApi(classes, { addresses: named, bodySeconds: options.bodySeconds, tell, log });
+        const lti = new LtiService(classes, () => addresses()[0]!, tell);
+        const api = new ClassApi(classes, { addresses: named, bodySeconds: options.bodySeconds, tell, log, lti });
         const served: ServerOptions = {
             ...options.server,
             host,
             routes: {
                 ...options.server.routes,
                 [`/${CLASS_PATH}`]: (request, response) => api.handle(request, response),
+                [`/${LTI_PATH}`]: (request, response) => lti.handle(request, response),
             },
             config: { ...options.server.config, class: true },
         };
@@ -132,6 +136,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         );
         url = server.url;
         classes.start();
+        lti.start();
         log("started", { url, version: options.server.version, classes: classes.all().length });
         const { about, joinCode, roster } = classes.main.settings();
         return {
@@ -148,6 +153,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             async close() {
                 stopOutages?.();
                 await classes.stop();
+                await lti.close();
                 api.close();
                 await service?.close();
                 await server.close();

@@ -12,25 +12,36 @@ import { Settings } from "../ui/common/settings.svelte";
 import { followTheme } from "./theme";
 
 const SECRET = "drydock.board.secret";
+const CLASS = "drydock.board.class";
 
 /** Gone with the tab, so that a lectern's computer does not keep the secret. */
 const tabValues = new KeptValues(() => siteStorage(sessionStorage));
 
-/** The secret leaves the address bar, which the room may see. */
-function takeSecret(): string | undefined {
+/**
+ * The secret leaves the address bar, which the room may see. A link with only a class keeps this tab's secret, since the
+ * operator's opens every class. False if the address has neither.
+ */
+function takeLink(): boolean {
     const secret = secretIn(location.hash);
-    if (secret === undefined) return undefined;
-    tabValues.write(SECRET, secret);
+    const classId = new URLSearchParams(location.hash.slice(1)).get("class");
+    if (secret === undefined && classId === null) return false;
+    if (secret !== undefined) tabValues.write(SECRET, secret);
+    tabValues.write(CLASS, classId ?? "");
     history.replaceState(null, "", location.pathname);
-    return secret;
+    return true;
 }
 
-const credential = takeSecret() ?? tabValues.read(SECRET, "link", text => text);
+takeLink();
+const credential = tabValues.read(SECRET, "link", text => text);
+const wanted = tabValues.read(CLASS, "class", text => text) || undefined;
 // a link that is pasted into this tab changes only the fragment
-addEventListener("hashchange", () => takeSecret() && location.reload());
+addEventListener("hashchange", () => takeLink() && location.reload());
 
 const site = siteUrl("").href;
-const live = new LiveBoard(async () => new ClassClient({ site, classId: (await fetchAbout(site)).id, credential }));
+const live = new LiveBoard(async () => {
+    const { id } = await fetchAbout(site, undefined, fetch, wanted);
+    return new ClassClient({ site, classId: id, credential });
+});
 const settings = new Settings(new KeptValues(() => siteStorage()));
 followTheme(settings);
 mount(Board, { target: document.getElementById("app")!, props: { view: new BoardView(live, tabValues), settings } });

@@ -1,5 +1,6 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
 import { examTables } from "../exams/tables";
+import { ltiTables } from "../lti/data/tables";
 
 /** "Dock", as the file's `application_id`. */
 export const APPLICATION_ID = 0x446f636b;
@@ -131,4 +132,5 @@ export const migrations: readonly string[] = [
     );
     `,
     examTables,
+    ltiTables,
 ];

@@ -16,7 +16,8 @@ export function bodySize({ headers }: IncomingMessage, limit: number): number {
     return size;
 }
 
-function receive(request: IncomingMessage, milliseconds: number): Promise<Buffer> {
+/** The caller limits the size. Rejects with "class.too-slow". */
+export function receive(request: IncomingMessage, milliseconds: number): Promise<Buffer> {
     return new Promise((resolve, reject) => {
         const chunks: Buffer[] = [];
         const giveUp = () => {

@@ -5,7 +5,7 @@ import { DrydockError } from "../../../shared/errors";
 import { chosenProfile, isProfile, PROFILE_KEY } from "../../../shared/browser/profile";
 import { siteStorage } from "../../../shared/browser/site";
 import { randomToken } from "../../../classroom/api/codes";
-import type { StudentView } from "../../../classroom/api/model";
+import type { About, StudentView } from "../../../classroom/api/model";
 
 export const ACCOUNTS_KEY = "drydock.class";
 
@@ -20,7 +20,7 @@ const accountSchema = v.object({
     profile: profileId,
     /** After signing out, it stays until all of the work has been sent. */
     token: v.nullable(v.string()),
-    /** Only while signed in. */
+    /** Only while signed in. Who signed in through an LMS has an empty personal code. */
     session: v.nullable(
         v.object({ name: v.string(), seed: v.string(), personalCode: v.string(), codeSaved: v.boolean() }),
     ),
@@ -40,7 +40,7 @@ export type SignedIn = Account & { token: string; session: NonNullable<Account["
 type AccountsRecord = v.InferOutput<typeof recordSchema>;
 
 export interface SignIn {
-    view: StudentView;
+    view: Pick<StudentView, "student" | "seed"> & { about: Pick<About, "id"> };
     token: string;
     session: SignedIn["session"];
     /** The work in the guest profile is this student's. */

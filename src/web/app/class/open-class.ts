@@ -18,6 +18,7 @@ import type { LessonChanges } from "../lesson/lesson-changes";
 import type { MachineKeeper } from "../checkpoints/checkpoint-saver";
 import type { SandboxGuest } from "../server-guest/sandbox-guest";
 import { ACCOUNTS_KEY } from "./accounts";
+import { acceptLaunch } from "./launch";
 import { PageClassroom } from "./page-classroom";
 import { memoryLedger, storedLedger } from "../../../classroom/api/sync/ledger";
 
@@ -88,6 +89,7 @@ export async function openClass({
                 `The other computer's version is now in "${copy}". Compare them, then delete that file.`,
             ),
     });
+    acceptLaunch();
     if (!classroom.followAccounts()) await new Promise(() => reload(false));
     const follow = () => classroom.followAccounts() || reload(true);
     const keys = [PROFILE_KEY, ACCOUNTS_KEY].map(key => storageName(key));

@@ -118,7 +118,7 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
     }
 
     async loadAbout(): Promise<About> {
-        const about = await fetchAbout(this.parts.site);
+        const about = await fetchAbout(this.parts.site, undefined, fetch, this.#account?.classId);
         this.set({ ...this.state, about });
         return about;
     }

@@ -3,6 +3,7 @@
     import Mark from "../header/Mark.svelte";
     import ThemeButton from "../header/ThemeButton.svelte";
     import { getBoardView } from "./board-view.svelte";
+    import LmsButton from "./lms/LmsButton.svelte";
 
     let { settings }: { settings: Settings } = $props();
     const view = getBoardView();
@@ -16,13 +17,16 @@
     {#if board}
         <p>{board.students.length} joined · {online} online</p>
         <div class="tools">
-            <button class="button" onclick={() => (view.dialog = { kind: "join" })}>Join code</button>
+            {#if !board.settings.lms}
+                <button class="button" onclick={() => (view.dialog = { kind: "join" })}>Join code</button>
+            {/if}
             {#if view.isInstructor}
                 <button class="button" onclick={() => (view.dialog = { kind: "assignments" })}>Assignments</button>
                 <button class="button" onclick={() => (view.dialog = { kind: "export" })}>Export</button>
                 <button class="button" disabled={view.projector} onclick={() => (view.dialog = { kind: "people" })}
                     >People</button
                 >
+                <LmsButton {board} />
             {/if}
             <button
                 class="button"

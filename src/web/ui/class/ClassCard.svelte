@@ -21,7 +21,11 @@
             {/if}
         </div>
         <button class="button" class:primary={!member} onclick={() => view.open()}
-            >{member ? "Personal code and sign-out" : "Join or sign in"}</button
+            >{!member
+                ? "Join or sign in"
+                : member.personalCode
+                  ? "Personal code and sign-out"
+                  : "Class and sign-out"}</button
         >
     </div>
     {#if view.assigned.length > 0}<Assignments />{/if}

@@ -49,8 +49,10 @@
     <section>
         <h3>Leaving this computer?</h3>
         <p class="form-note">
-            Sign out, so that the next person neither sees your work nor adds to it. You need your personal code to sign
-            in again.
+            Sign out, so that the next person neither sees your work nor adds to it.
+            {member.personalCode
+                ? "You need your personal code to sign in again."
+                : "A link in your LMS signs you in again."}
             {#if status.kind === "away" && status.unsent}
                 <b>Some of your work has not been sent.</b> It stays on this computer, and is sent under your name when this
                 site is next open here and the server is back.
@@ -65,7 +67,7 @@
                 onclick={() => leaving.run(() => view.classroom.signOut())}
                 >{leaving.busy ? "Signing out…" : "Sign out"}</button
             >
-            {#if !isRevoked}
+            {#if !isRevoked && member.personalCode}
                 <button class="button" onclick={() => (isCodeShown = !isCodeShown)}
                     >{isCodeShown ? "Hide" : "Show"} my personal code</button
                 >

@@ -36,7 +36,7 @@ export function statusWords(status: SyncStatus): { short: string; long: string }
                 long:
                     status.error.code === "class.other-class"
                         ? "Another class now runs at this address. Your work stays in this browser. Sign out to join that class."
-                        : "Your instructor has reset your personal code or removed you from the class. Your work stays in this browser, and is sent when you enter your new code.",
+                        : "Your instructor has reset your personal code or removed you from the class. Your work stays in this browser, and is sent when you enter your new code or open the class from your LMS again.",
             };
     }
 }

@@ -9,6 +9,7 @@
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
+    import LateSelect from "../LateSelect.svelte";
     import { activeLessons } from "../model/grid";
     import BackUp from "./BackUp.svelte";
     import RosterColumn from "./RosterColumn.svelte";
@@ -61,14 +62,7 @@
                     <label class="form-choice"><input type="checkbox" value={id} bind:group={chosen} />{title}</label>
                 {/each}
             </fieldset>
-            <label class="form-field">
-                Steps passed after the due date
-                <select class="form-input" bind:value={late}>
-                    <option value="count">Count them</option>
-                    <option value="drop-late">No points, unless on time by the student's clock</option>
-                    <option value="drop-received-late">No points, by the server's clock alone</option>
-                </select>
-            </label>
+            <LateSelect bind:late />
             {#if board.settings.roster.length > 0}<RosterColumn bind:column bind:outOf />{/if}
             <div class="form-row">
                 <button

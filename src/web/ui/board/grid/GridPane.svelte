@@ -58,7 +58,8 @@
     {#if board.students.length === 0}
         <div class="empty">
             <h2>Nobody has joined yet</h2>
-            <JoinInfo settings={board.settings} />
+            {#if board.settings.lms}<p>Students join by opening a Drydock link in the LMS.</p>
+            {:else}<JoinInfo settings={board.settings} />{/if}
         </div>
     {:else}
         <StudentGrid />

@@ -1,0 +1,155 @@
+/**
+ * Sends one class's grades to its LMS.
+ *
+ * None is lost: the queue is derived from the saved results, at each start in full, and a grade counts as sent only
+ * after the LMS's response. None overtakes another: one loop both queues and sends, only the latest mark is kept, and
+ * each attempt's timestamp is later than the last and on disk before it leaves.
+ */
+import { delay } from "../../../../shared/async/abort";
+import { DrydockError, messageOf } from "../../../../shared/errors";
+import type { GradeState } from "../../../api/lti";
+import { StatusError } from "../../../lti/request";
+import { ensureLineItem, sendScore } from "../../../lti/scores";
+import type { Classroom } from "../../classroom";
+import { allStudents } from "../../data/students";
+import { courseOf, linksOf, setLineItem, type Link } from "../data/course";
+import { countFailed, nextDue, requeue, setOutcome, setTried, type DueGrade, type Outcome } from "../data/grades";
+import type { Platforms } from "../platforms";
+import { problemText } from "../problems";
+import { planOf, queueMarks, type Plan } from "./plan";
+
+/** Milliseconds between looks for due retries and changed lessons. */
+const IDLE = 2_000;
+/** Milliseconds between attempts: doubling, up to the last. */
+const FIRST_RETRY = 1_000;
+const LAST_RETRY = 600_000;
+/** Milliseconds between the timestamps of one grade: some platforms compare whole seconds. */
+const TIMESTAMP_STEP = 1_000;
+
+/** Client errors that a later attempt can overcome. 409 is about the timestamp, and the next has a later one. */
+const TEMPORARY = [401, 408, 409, 425, 429];
+/** These are about the whole platform, so all grades pause. */
+const OVERLOADED = [429, 502, 503, 504];
+
+const backoff = (failures: number, least: number): number =>
+    Math.min(LAST_RETRY, Math.max(least, FIRST_RETRY * 2 ** failures));
+
+export class GradeQueue {
+    /** The lessons with new results, by student. */
+    readonly #changed = new Map<number, Set<string>>();
+    /** The plan by which all students' marks were last queued, as JSON. */
+    #applied = "";
+    #outage = { failures: 0, until: 0 };
+    #idle = new AbortController();
+    #failedOnBoard: number | undefined;
+
+    constructor(
+        private readonly room: Classroom,
+        private readonly platforms: Platforms,
+        private readonly tell: (text: string) => void,
+    ) {}
+
+    /** Resolves when the server stops. */
+    async run(): Promise<void> {
+        const { signal } = this.platforms;
+        const stop = this.room.onResult(({ student, lesson }) => {
+            this.#changed.set(student, (this.#changed.get(student) ?? new Set<string>()).add(lesson));
+            this.wake();
+        });
+        let told = "";
+        while (!signal.aborted) {
+            this.#idle = new AbortController();
+            try {
+                if (await this.#turn()) continue;
+                this.#publishFailed();
+            } catch (thrown) {
+                this.#applied = "";
+                const text = `Grades for the LMS could not be queued, and are tried again. ${messageOf(thrown)}`;
+                if (!signal.aborted && text !== told) this.tell(text);
+                told = text;
+            }
+            await Promise.allSettled([delay(IDLE, this.#idle.signal)]);
+        }
+        stop();
+    }
+
+    wake(): void {
+        this.#idle.abort();
+    }
+
+    async resend(states: readonly GradeState[]): Promise<void> {
+        await this.room.db.write(() => requeue(this.room.db, states));
+        this.#outage = { failures: 0, until: 0 };
+        this.wake();
+    }
+
+    /** Resolves to whether there may be more to do at once. */
+    async #turn(): Promise<boolean> {
+        const { room } = this;
+        const { db } = room;
+        const plan = planOf(room);
+        if (JSON.stringify(plan) !== this.#applied) {
+            // a write each, so that requests are served in between
+            for (const { id } of allStudents(db)) await db.write(() => queueMarks(room, id, plan));
+            await db.write(() => requeue(db, ["waiting"]));
+            this.#applied = JSON.stringify(plan);
+            return true;
+        }
+        if (this.#changed.size > 0) await db.write(() => this.#queueChanged(plan));
+        const grade = room.now() >= this.#outage.until && nextDue(db, room.now());
+        if (grade) await this.#send(grade);
+        return !!grade;
+    }
+
+    #publishFailed(): void {
+        const failed = this.room.feeds.isWatched ? countFailed(this.room.db) : undefined;
+        if (failed !== this.#failedOnBoard) this.room.publishSettings();
+        this.#failedOnBoard = failed;
+    }
+
+    #queueChanged({ policy, links }: Plan): void {
+        for (const [student, lessons] of this.#changed) {
+            const affected = links.filter(link => link.lessons.some(id => lessons.has(id)));
+            queueMarks(this.room, student, { policy, links: affected });
+        }
+        this.#changed.clear();
+    }
+
+    async #send(grade: DueGrade): Promise<void> {
+        const { db } = this.room;
+        const link = (): Link => linksOf(db).find(({ id }) => id === grade.link)!;
+        const at = Math.max(this.room.now(), (grade.triedAt ?? 0) + TIMESTAMP_STEP);
+        await db.write(() => setTried(db, grade, at));
+        let { lineItem } = link();
+        let outcome: Outcome = { state: "sent", reason: null, failures: 0, retryAt: 0 };
+        try {
+            const client = this.platforms.client(courseOf(db)!);
+            if (lineItem === null) {
+                const created = await ensureLineItem(client, link().lineItems!, link(), grade.possible);
+                await db.write(() => setLineItem(db, grade.link, created));
+                lineItem = created;
+            }
+            await sendScore(client, lineItem, { ...grade, isComplete: grade.complete === 1, at });
+            this.#outage = { failures: 0, until: 0 };
+        } catch (thrown) {
+            this.platforms.signal.throwIfAborted();
+            outcome = this.#failed(grade, thrown);
+        }
+        this.room.log("lti-grade", { student: grade.student, link: grade.link, state: outcome.state });
+        // If a launch has moved the link to another column meanwhile, the grade still waits.
+        await db.write(() => link().lineItem === lineItem && setOutcome(db, grade, outcome));
+    }
+
+    #failed({ failures }: DueGrade, thrown: unknown): Outcome {
+        const now = this.room.now();
+        const { status, retryAfter } = thrown instanceof StatusError ? thrown : { status: 0, retryAfter: 0 };
+        if (OVERLOADED.includes(status) || (thrown instanceof DrydockError && thrown.code === "lti.unavailable"))
+            this.#outage.until = now + backoff(this.#outage.failures++, retryAfter);
+        return {
+            state: status >= 400 && status < 500 && !TEMPORARY.includes(status) ? "refused" : "waiting",
+            reason: problemText(thrown),
+            failures: failures + 1,
+            retryAt: now + backoff(failures, retryAfter),
+        };
+    }
+}
