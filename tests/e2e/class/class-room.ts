@@ -62,7 +62,7 @@ copy:
         "## step: write\necho hello > note.txt\n## step: predict\n#: answer listed = Yes\n## step: copy\ncp note.txt copy.txt\n",
 };
 
-const course = packCourse(
+export const course = packCourse(
     new Map(Object.entries(sources).map(([path, text]) => [`lessons/${path}`, text])),
     checkKinds,
 );
