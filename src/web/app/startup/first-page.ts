@@ -29,13 +29,13 @@ export function noteKeptCourses(ids: readonly string[]): void {
 
 /**
  * Whether an address that names no lesson means a page outside the lessons: always if it names one, and any other if there
- * are several courses or the student has been here before. A newcomer gets the first lesson at once. `config`: the
- * server's config.json.
+ * are several courses, the server runs a class or the student has been here before. Otherwise a newcomer gets the first
+ * lesson at once. `config`: the server's config.json.
  */
 export async function wantsStartPage(hash: string, config: Promise<Response>): Promise<boolean> {
     if (parsePageAddress(hash) || keptCourseIds().length > 0 || lastLesson() !== undefined) return true;
-    const { courses } = await peek(config);
-    return Array.isArray(courses) && courses.length > 0;
+    const { courses, class: isClass } = await peek(config);
+    return isClass === true || (Array.isArray(courses) && courses.length > 0);
 }
 
 /** The first lesson of a site that publishes only some. It is in another course if the page's own has none. */
