@@ -7,6 +7,7 @@ import { siteUrl } from "../../shared/browser/site";
 import {
     courseOf,
     hasOwnCourse,
+    isExamLesson,
     isPlayground,
     lessonPath,
     type MachineNeeds,
@@ -72,8 +73,10 @@ void lessonToOpen().then(async lesson => {
     const needs = (lesson !== undefined && built.machines[lesson]) || {};
     if (!main)
         return (await import("./startup/reader")).read({ missing, own: hasOwnCourse(await start), config, fetchFile });
-    const first = nativeSecret === undefined && !wantsServer() ? begin(lesson, needs) : Promise.resolve(undefined);
-    const content = request(lesson);
+    // only the class server knows whether an exam's challenge may open
+    const early = lesson !== undefined && isExamLesson(lesson) ? undefined : lesson;
+    const first = nativeSecret === undefined && !wantsServer() ? begin(early, needs) : Promise.resolve(undefined);
+    const content = request(early);
     (await main).open({
         base,
         nativeSecret,

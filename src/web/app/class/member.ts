@@ -3,7 +3,8 @@ import { Store } from "../../../shared/state/store";
 import { mergeProgress } from "../../../course/runner/progress/merge-progress";
 import type { StudentView } from "../../../classroom/api/model";
 import type { StoredProgress } from "../../../shared/storage/stores";
-import type { SyncStatus } from "../../ui/class/classroom";
+import type { ExamActions, SyncStatus } from "../../ui/class/classroom";
+import { examActions, type ExamParts } from "./exam-actions";
 import { Presence, type PresenceState } from "./presence";
 import { storedWork } from "../../../classroom/api/sync/local-work";
 import { Sync, type SyncParts, type SyncState } from "../../../classroom/api/sync/sync";
@@ -20,15 +21,16 @@ export function statusOf({ unsent, blocked, refusal }: SyncState, { error }: Pic
     return { kind: unsent ? "sending" : "saved" };
 }
 
-export class Member extends Store<{ view: StudentView | undefined; status: SyncStatus }> {
+export class Member extends Store<{ view: StudentView | undefined; status: SyncStatus; exams: ExamActions }> {
     readonly sync: Sync;
     readonly presence: Presence;
     #overview: Promise<Map<string, StoredProgress>>;
 
-    constructor(private readonly parts: SyncParts) {
-        super({ view: undefined, status: { kind: "sending" } });
-        this.sync = new Sync(parts);
-        this.presence = new Presence(parts.client);
+    constructor(private readonly parts: SyncParts & ExamParts) {
+        const [sync, presence] = [new Sync(parts), new Presence(parts.client)];
+        super({ view: undefined, status: { kind: "sending" }, exams: examActions(parts, sync, presence) });
+        this.sync = sync;
+        this.presence = presence;
         this.sync.subscribe(() => this.#publish());
         this.presence.subscribe(() => this.#publish());
         this.presence.returned.listen(() => {
@@ -68,6 +70,6 @@ export class Member extends Store<{ view: StudentView | undefined; status: SyncS
         const status = statusOf(this.sync.state, this.presence.state);
         // a revoked token never works again, whereas this class may return to its address
         if (status.kind === "ended" && status.error.code === "class.signed-out") this.stop();
-        this.set({ view: this.presence.state.view, status });
+        this.set({ ...this.state, view: this.presence.state.view, status });
     }
 }

@@ -52,6 +52,11 @@ export class Presence extends Store<PresenceState> {
     async hand(message: string | null): Promise<void> {
         const { lesson = null, step = null } = this.#place ?? {};
         const { view } = await this.client.call("hand", { hand: message === null ? null : { lesson, step, message } });
+        this.adopt(view);
+    }
+
+    /** Takes the view from another route's response, over that of a request still under way. */
+    adopt(view: StudentView): void {
         this.#take(view);
         this.#requests++;
         this.#schedule(PRESENCE_SECONDS * 1_000);

@@ -3,7 +3,14 @@ import { DrydockError, messageOf } from "../../../shared/errors";
 import { checkKinds } from "../../../course/checks/registry";
 import type { Lesson } from "../../../course/format/lesson";
 import { unpackLesson } from "../../../course/format/packaging/pack-course";
-import { courseOf, inCourse, indexPath, lessonPath, searchPath } from "../../../course/format/lesson-address";
+import {
+    courseOf,
+    inCourse,
+    indexPath,
+    isExamCourse,
+    lessonPath,
+    searchPath,
+} from "../../../course/format/lesson-address";
 import { playgroundOf } from "../../../course/format/playground/playground";
 import {
     readIndex,
@@ -42,7 +49,8 @@ export class Lessons {
      */
     loadIndex(course: string | undefined): Promise<CourseIndex> {
         const known = this.#indexes.get(course);
-        if (known) return known;
+        // each exam shows another share of its course
+        if (known && !isExamCourse(course)) return known;
         const path = indexPath(course);
         const what = course === undefined ? "The list of lessons" : `The course "${course}"`;
         const loading = this.#read(path, this.fetchFile(path), what, value => withIds(course, readIndex(value)));

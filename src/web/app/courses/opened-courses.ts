@@ -4,6 +4,7 @@ import { DrydockError } from "../../../shared/errors";
 import { checkKinds } from "../../../course/checks/registry";
 import { newerCourse, readPackage } from "../../../course/format/packaging/course-package";
 import { NEWER_FORMAT } from "../../../course/format/format";
+import { isExamCourse } from "../../../course/format/lesson-address";
 import { packCourse } from "../../../course/format/packaging/pack-course";
 import { PACKED_FORMAT } from "../../../course/format/packaging/packed-course";
 import type { KeptCourses } from "../../../shared/storage/saved-courses";
@@ -16,6 +17,8 @@ export interface OpenedCoursesOptions {
     kept: KeptCourses;
     /** Ids of courses that the server has; a file cannot take their place. */
     served: Promise<readonly string[]>;
+    /** Those of the student's running exams, by path below the site. They are served in the same way, but never stored. */
+    examFiles?(): Promise<Files>;
     /** A kept course could not be read. */
     tell(error: DrydockError): void;
 }
@@ -30,6 +33,8 @@ export class OpenedCourses {
     readonly #handouts = new Map<string, Map<string, string>>();
     /** Ids of stored courses that this version cannot read. */
     readonly #unreadable = new Set<string>();
+    /** All at once, so that every challenge of an exam opens while the server is away. */
+    #examFiles: Files | undefined;
     #reading: Promise<void> | undefined;
 
     constructor(options: OpenedCoursesOptions) {
@@ -88,7 +93,7 @@ export class OpenedCourses {
 
     /** A picture as a data: address or a handout as a blob: address, if it is one of a lesson of an opened course that the page has asked for. */
     picture(path: string): string | undefined {
-        const content = this.#pictures.get(path);
+        const content = this.#pictures.get(path) ?? this.#examFiles?.get(path);
         if (content === undefined) return undefined;
         const bytes = typeof content === "string" ? new TextEncoder().encode(content) : content;
         if (!/\.pdf$/i.test(path)) return `data:${pictureType(path)};base64,${toBase64(bytes)}`;
@@ -107,6 +112,10 @@ export class OpenedCourses {
     async #find(path: string): Promise<string | Uint8Array | undefined> {
         const [, id, rest] = parts(path);
         if (id === undefined || rest === undefined) return undefined;
+        if (isExamCourse(id)) {
+            if (!this.#examFiles?.has(path)) this.#examFiles = await this.#options.examFiles?.();
+            return this.#examFiles?.get(path);
+        }
         await this.read();
         if (!this.#courses.has(id)) return undefined;
         const start = `lessons/${rest.replace(/\.json$/, "")}`;

@@ -35,7 +35,12 @@ interface SiteParts {
 export async function openSite(opening: Opening, { kept, notices, tell, save }: SiteParts) {
     const { openPoints, start, fetchFile } = opening;
     const configured = readConfig(opening.config);
-    const opened = new OpenedCourses({ kept: keptCourses(), served: configured.then(one => one.courses), tell });
+    const opened = new OpenedCourses({
+        kept: keptCourses(),
+        served: configured.then(one => one.courses),
+        examFiles: async () => (await import("../class/exam-files")).fetchExamFiles(),
+        tell,
+    });
     const fetchLesson = opened.fetchFrom(path => explainLesson(fetchFile(path)));
     const restored = takeRestoreNote()
         ? await (await import("../offline/restore-backup")).restoreHeld(kept, fetchLesson)

@@ -9,6 +9,7 @@
     import AssignmentsDialog from "./dialogs/AssignmentsDialog.svelte";
     import ExportDialog from "./dialogs/ExportDialog.svelte";
     import JoinDialog from "./dialogs/JoinDialog.svelte";
+    import ExamsDialog from "./exams/ExamsDialog.svelte";
     import GridPane from "./grid/GridPane.svelte";
     import PeopleDialog from "./people/PeopleDialog.svelte";
     import SidePane from "./side/SidePane.svelte";
@@ -65,6 +66,7 @@
 {#if board && dialog?.kind === "join"}<JoinDialog {board} {onclose} />
 {:else if board && dialog?.kind === "assignments"}<AssignmentsDialog {board} {onclose} />
 {:else if board && dialog?.kind === "people"}<PeopleDialog {board} {onclose} />
+{:else if board && dialog?.kind === "exams"}<ExamsDialog {board} {onclose} />
 {:else if board && dialog?.kind === "export"}<ExportDialog {board} {onclose} />
 {:else if board && dialog?.kind === "student" && student}
     <StudentDialog {board} {student} firstLesson={dialog.lesson} firstStep={dialog.step} {onclose} />

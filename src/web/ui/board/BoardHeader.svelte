@@ -20,6 +20,7 @@
             {#if !board.settings.lms}
                 <button class="button" onclick={() => (view.dialog = { kind: "join" })}>Join code</button>
             {/if}
+            <button class="button" onclick={() => (view.dialog = { kind: "exams" })}>Exams</button>
             {#if view.isInstructor}
                 <button class="button" onclick={() => (view.dialog = { kind: "assignments" })}>Assignments</button>
                 <button class="button" onclick={() => (view.dialog = { kind: "export" })}>Export</button>

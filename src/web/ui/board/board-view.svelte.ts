@@ -10,7 +10,7 @@ import type { BoardClient, Connection, LiveBoard, LiveState } from "./model/live
 import { inSection, sectionsOf } from "./model/sections";
 
 export type BoardDialog =
-    | { kind: "join" | "assignments" | "export" | "people" }
+    | { kind: "join" | "assignments" | "exams" | "export" | "people" }
     | { kind: "student"; student: number; lesson: string | undefined; step?: string | undefined };
 
 export const [getBoardView, setBoardView] = createContext<BoardView>();

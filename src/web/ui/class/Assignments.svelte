@@ -1,7 +1,8 @@
 <script lang="ts">
-    import { addressOf } from "../routes/address";
+    import { addressOf, addressOfExam } from "../routes/address";
     import { plural } from "../common/format";
     import { getClassView } from "./class-view.svelte";
+    import { examStatus } from "./exams/words";
     import { dueWords } from "./words";
 
     const view = getClassView();
@@ -9,6 +10,12 @@
 </script>
 
 <ul aria-label="Assigned lessons">
+    {#each view.exams.all as exam (exam.id)}
+        <li>
+            <a href={addressOfExam(exam.id)} onclick={() => view.close()}>Exam: <bdi>{exam.title}</bdi></a>
+            <span>{examStatus(exam, view.exams.now)}</span>
+        </li>
+    {/each}
     {#each view.assigned as { lesson, title, due, steps } (lesson)}
         {@const isDone = steps !== undefined && steps.passed === steps.all}
         <li>
@@ -34,6 +41,7 @@
     }
     a {
         flex: 1 1 200px;
+        overflow-wrap: anywhere;
         font-weight: 500;
     }
     span {

@@ -28,7 +28,7 @@
                   : "Class and sign-out"}</button
         >
     </div>
-    {#if view.assigned.length > 0}<Assignments />{/if}
+    {#if view.hasAssignments}<Assignments />{:else if member?.view}<p>Nothing is assigned yet.</p>{/if}
 </section>
 
 <style>

@@ -1,6 +1,7 @@
 <script lang="ts">
     import Modal from "../forms/Modal.svelte";
     import { getClassView } from "./class-view.svelte";
+    import ExamWatch from "./exams/ExamWatch.svelte";
     import HandForm from "./HandForm.svelte";
     import MemberPanel from "./MemberPanel.svelte";
     import PersonalCode from "./PersonalCode.svelte";
@@ -12,6 +13,7 @@
     const onclose = () => view.close();
 </script>
 
+<ExamWatch />
 {#if dialog && !member}
     <Modal title={about ? `Join ${about.title}` : "Join the class"} {onclose}><SignInPanel /></Modal>
 {:else if dialog?.kind === "hand"}

@@ -3,6 +3,7 @@
     import Hand from "@lucide/svelte/icons/hand";
     import Users from "@lucide/svelte/icons/users";
     import { getClassView } from "./class-view.svelte";
+    import Countdown from "./exams/Countdown.svelte";
 
     const view = getClassView();
     const { member } = $derived(view);
@@ -11,6 +12,7 @@
 </script>
 
 {#if member}
+    <Countdown />
     <button
         class="button quiet hand"
         class:raised={place !== null}
@@ -18,7 +20,13 @@
         title={place === null ? "Raise hand" : `Hand raised: number ${place} in the queue`}
         onclick={() => (view.dialog = { kind: "hand" })}><Hand size={16} aria-hidden="true" />{place}</button
     >
-    <button class="button quiet" aria-label="Class: {member.name}" title="Your class" onclick={() => view.open()}>
+    <button
+        class="button quiet"
+        class:in-exam={view.exams.running}
+        aria-label="Class: {member.name}"
+        title="Your class"
+        onclick={() => view.open()}
+    >
         {#if isConnected}<Users size={16} aria-hidden="true" />{:else}<CloudOff size={16} aria-hidden="true" />{/if}
         <bdi class="words">{member.name}</bdi>
     </button>
@@ -47,6 +55,12 @@
     }
     @media (max-width: 799px) {
         .words {
+            display: none;
+        }
+    }
+    /* the countdown needs the room, and the start page has the same button */
+    @media (max-width: 479px) {
+        .in-exam {
             display: none;
         }
     }

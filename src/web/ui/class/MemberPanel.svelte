@@ -22,7 +22,7 @@
 <div class="form">
     <p>Signed in as <b><bdi>{member.name}</bdi></b>. {statusWords(status).long}</p>
     {#if isRevoked}<ResumeForm hasWork={false} />{/if}
-    {#if view.assigned.length > 0}
+    {#if view.hasAssignments}
         <section>
             <h3>Assigned lessons</h3>
             <Assignments />

@@ -3,6 +3,7 @@ import ClassNotes from "./ClassNotes.svelte";
 import ClassStatus from "./ClassStatus.svelte";
 import ClassTools from "./ClassTools.svelte";
 import { CLASS_VIEW, type ClassView } from "./class-view.svelte";
+import ExamPage from "./exams/ExamPage.svelte";
 import { CLASS_SLOTS, type ClassSlots } from "./slots";
 
 /** For Svelte's `mount`: it fills the page's slots. */
@@ -12,6 +13,7 @@ export function classContext(view: ClassView): Map<unknown, unknown> {
         Status: ClassStatus,
         Card: ClassCard,
         Notes: ClassNotes,
+        Exam: ExamPage,
         get name() {
             return view.member?.name;
         },

@@ -4,6 +4,7 @@ import { Watched } from "../common/watched.svelte";
 import type { CourseList, CourseListState, LessonOnShow } from "../course-pages/course-list";
 import { lessonsOf } from "../course-pages/way";
 import type { CheckReport, Classroom, ClassState, Membership } from "./classroom";
+import { ExamClock } from "./exams/exam-clock.svelte";
 
 export type ClassDialog =
     { kind: "class" } | { kind: "hand" } | { kind: "report"; check: Omit<CheckReport, "message"> };
@@ -21,6 +22,7 @@ export const getClassView = (): ClassView => getContext<ClassView>(CLASS_VIEW);
 /** The state of everything that the student's page shows of a class. */
 export class ClassView {
     dialog = $state.raw<ClassDialog>();
+    readonly exams = new ExamClock();
     readonly #state: Watched<ClassState>;
     readonly #courses: Watched<CourseListState>;
 
@@ -60,6 +62,10 @@ export class ClassView {
                 return { ...assignment, title: lesson?.title ?? assignment.lesson, steps };
             })
             .sort((one, other) => (one.due ?? Number.MAX_VALUE) - (other.due ?? Number.MAX_VALUE));
+    }
+
+    get hasAssignments(): boolean {
+        return this.assigned.length > 0 || this.exams.all.length > 0;
     }
 
     lesson(id: string): LessonOnShow | undefined {

@@ -2,6 +2,7 @@
 import type { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
 import type { ExpectationResult } from "../../../course/checks/check";
+import type { ExamResult } from "../../../classroom/api/exams/model";
 import type { About, RosterChoice, StudentView } from "../../../classroom/api/model";
 
 export type SyncStatus =
@@ -13,6 +14,16 @@ export type SyncStatus =
     /** The student's code was reset, they were deleted, or another class runs at this address. */
     | { kind: "ended"; error: DrydockError };
 
+/** They reject with a DrydockError. */
+export interface ExamActions {
+    start(exam: string): Promise<void>;
+    /** Sends the student's work now, including what is only in the editor. */
+    send(): Promise<void>;
+    /** Sends the work first, and leaves the exam running if the server cannot take it. */
+    finish(exam: string): Promise<void>;
+    results(exam: string): Promise<ExamResult[]>;
+}
+
 export interface Membership {
     name: string;
     personalCode: string;
@@ -21,6 +32,7 @@ export interface Membership {
     /** undefined until the server has responded. */
     view: StudentView | undefined;
     status: SyncStatus;
+    exams: ExamActions;
 }
 
 export interface ClassState {

@@ -11,6 +11,8 @@ export interface ClassSlots {
     readonly Card: Component;
     /** Below a lesson's title, or with `step` in that step. */
     readonly Notes: Component<{ lesson: string; step?: string }>;
+    /** The page of one exam. */
+    readonly Exam: Component<{ id: string }>;
     /** The signed-in student's; undefined before joining. */
     readonly name: string | undefined;
     /** Opens the form that reports a check to the instructor. */

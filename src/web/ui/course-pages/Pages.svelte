@@ -1,6 +1,7 @@
 <script lang="ts">
     import { onMount, untrack } from "svelte";
     import { parsePageAddress, type PageAddress } from "../routes/address";
+    import { getClassSlots } from "../class/slots";
     import type { Settings } from "../common/settings.svelte";
     import { Watched } from "../common/watched.svelte";
     import type { LessonSearch } from "../search/lesson-search.svelte";
@@ -12,9 +13,10 @@
 
     /** The pages outside the lessons, by the page's address. Their links lead to lessons by the address, too. */
     let { list, search, settings }: { list: CourseList; search: LessonSearch; settings: Settings } = $props();
+    const inClass = getClassSlots();
     const watched = untrack(() => new Watched(list));
     let address = $state.raw<PageAddress>(parsePageAddress(location.hash) ?? { page: "start" });
-    const wanted = $derived(address.page === "start" ? undefined : address);
+    const wanted = $derived("course" in address ? address : undefined);
     const course = $derived(wanted && watched.state.courses.find(({ id }) => id === wanted.course));
     const title = $derived(
         !wanted ? "Courses" : wanted.page === "course" ? (course?.title ?? "Course") : "What you have passed",
@@ -28,7 +30,7 @@
     }
     onMount(() => void list.load());
     $effect(() => {
-        document.title = `${title} · Drydock`;
+        document.title = `${address.page === "exam" ? "Exam" : title} · Drydock`;
     });
 </script>
 
@@ -36,7 +38,8 @@
 
 <PageFrame {search} {settings} inCourse={wanted && course}>
     {#key address}
-        {#if !wanted}<StartPage {list} onchange={() => search.forget()} />
+        {#if inClass && address.page === "exam"}<inClass.Exam id={address.exam} />
+        {:else if !wanted}<StartPage {list} onchange={() => search.forget()} />
         {:else if course && wanted.page === "course"}<CoursePage {course} last={watched.state.last} />
         {:else if course}<RecordPage {course} handIns={list.handIns} />
         {:else if watched.state.loading}<p class="note" role="status">Loading the course…</p>

@@ -4,6 +4,7 @@
     import Download from "@lucide/svelte/icons/download";
     import FileText from "@lucide/svelte/icons/file-text";
     import Printer from "@lucide/svelte/icons/printer";
+    import { isExamLesson } from "../../../course/format/lesson-address";
     import { getWorkbench } from "../context";
     import { HandInView, lessonSubject } from "../hand-in/hand-in-view.svelte";
     import HandInDialog from "../hand-in/HandInDialog.svelte";
@@ -73,7 +74,7 @@
             >
                 <FileText size={18} /><span>Transcript<small>Commands, answers and checks, to pass on</small></span>
             </DropdownMenu.Item>
-            {#if handIn}
+            {#if handIn && !isExamLesson(view.lesson.id)}
                 <DropdownMenu.Item
                     class="menu-item"
                     onSelect={() => {

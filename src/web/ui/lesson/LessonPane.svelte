@@ -1,6 +1,7 @@
 <script lang="ts">
     import { onMount, untrack } from "svelte";
     import { getWorkbench } from "../context";
+    import { isExamLesson } from "../../../course/format/lesson-address";
     import { LESSON_SCENE } from "../../../course/runner/lesson-setups";
     import { getClassSlots } from "../class/slots";
     import ChallengeTag from "../common/ChallengeTag.svelte";
@@ -26,12 +27,17 @@
     });
     const view = workbench.lesson;
     const lesson = $derived(view.lesson);
+    const isExam = $derived(isExamLesson(lesson.id));
     const help = $derived(helpWords(view.state.score.help));
     const points = $derived(pointsWords(view.state.points.earned, view.state.points.possible));
     const facts = $derived([
         `${lesson.minutes} minutes`,
         lesson.difficulty,
-        lesson.practice ? "practice" : view.passed > 0 ? points : plural(view.state.points.possible, "point"),
+        lesson.practice
+            ? "practice"
+            : view.passed > 0 && !isExam
+              ? points
+              : plural(view.state.points.possible, "point"),
         ...(help ? [help] : []),
     ]);
     $effect(() => {
@@ -74,7 +80,7 @@
             </p>
         {/if}
         <Prose markdown={lesson.introduction} />
-        {#if lesson.objectives.length > 0}
+        {#if lesson.objectives.length > 0 && !isExam}
             <details open={begins}>
                 <summary>What you will learn</summary>
                 <ul lang={lesson.language}>
@@ -89,7 +95,12 @@
             <StepSection {step} number={index + 1} />
         {/each}
     </div>
-    {#if view.state.finished}
+    {#if view.state.finished && isExam}
+        <footer>
+            <h2 id="lesson-end" tabindex="-1">Challenge done</h2>
+            <button class="button" onclick={() => workbench.startPage?.open("course")}>Exam overview</button>
+        </footer>
+    {:else if view.state.finished}
         <footer>
             <h2 id="lesson-end" tabindex="-1">Lesson done</h2>
             <p>

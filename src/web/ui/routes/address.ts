@@ -10,6 +10,7 @@ export interface LessonAddress {
 /** `course` undefined: the page's own. */
 export type PageAddress =
     | { page: "start" }
+    | { page: "exam"; exam: string }
     | { page: "course"; course: string | undefined }
     /** What the student has passed in a course. */
     | { page: "record"; course: string | undefined };
@@ -28,8 +29,14 @@ export const addressOf = (lesson: string, step?: string): string =>
 export const addressOfPage = (page: "course" | "record", course: string | undefined): string =>
     `#/${course === undefined ? "" : `@${course}/`}${page}`;
 
+export const addressOfExam = (exam: string): string => `#/exam/${exam}`;
+
+/** By the form of its id, since a course may have a part named "exam". */
+const examIn = (hash: string): string | undefined => /^#\/exam\/([0-9a-f]{16})\/?$/.exec(hash)?.[1];
+
 /** undefined if the hash names no lesson. */
 export function parseAddress(hash: string): LessonAddress | undefined {
+    if (examIn(hash) !== undefined) return undefined;
     if (hash === addressOf(PLAYGROUND)) return { lesson: PLAYGROUND, step: undefined };
     const [, lesson, step] = /^#\/((?:@[a-z0-9-]+\/)?[a-z0-9-]+\/[a-z0-9-]+)(?:\/([a-z0-9-]+))?\/?$/.exec(hash) ?? [];
     return lesson === undefined ? undefined : { lesson, step };
@@ -38,6 +45,8 @@ export function parseAddress(hash: string): LessonAddress | undefined {
 /** undefined if the hash names none of these pages. */
 export function parsePageAddress(hash: string): PageAddress | undefined {
     if (hash === START_ADDRESS) return { page: "start" };
+    const exam = examIn(hash);
+    if (exam !== undefined) return { page: "exam", exam };
     const [, course, page] = /^#\/(?:@([a-z0-9-]+)\/)?(course|record)\/?$/.exec(hash) ?? [];
     return page === undefined ? undefined : { page: page as "course" | "record", course };
 }

@@ -1,4 +1,5 @@
 /** A lesson's transcript as text: Markdown for people, results.json for programs. */
+import { isExamLesson } from "../../../course/format/lesson-address";
 import { toResultsFile, type ResultsFile } from "../../../course/checks/runner/results";
 import type { EarlierResult } from "../../../course/runner/earlier-results";
 import type { ExpectationResult, LessonState } from "../../../course/runner/runner";
@@ -70,7 +71,7 @@ export function transcriptMarkdown(
         `# ${lesson.title}`,
         "",
         `Lesson \`${lesson.id}\`, version ${lesson.version}. ${passed} of ${lesson.steps.length} steps passed${
-            lesson.practice ? "" : `, ${points.earned} of ${points.possible} points`
+            lesson.practice || isExamLesson(lesson.id) ? "" : `, ${points.earned} of ${points.possible} points`
         }${helpAside(score.help)}.`,
         "",
         "## Steps",

@@ -5,7 +5,8 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { randomToken } from "../../../../../src/classroom/api/codes";
 import { CLASS_HEADER } from "../../../../../src/classroom/api/routes";
 import { FIRST, midterm, MINUTE, scheduleExam } from "../../../../class/exam-course";
-import { base64, clientOf, join, resume, typed, type Joined } from "../../../../class/students";
+import { base64, clientOf, join, progressIn, resume, typed, type Joined } from "../../../../class/students";
+import { Computer } from "../../api/computer";
 import { openClass, START, temporaryFolder } from "../test-class";
 import { examClass, examOf, pass, refused } from "./exam-class";
 
@@ -120,6 +121,19 @@ test("the window limits the start and the deadline, and extra time moves both", 
         await pass(one, "write");
         expect((await examOf(one)).attempt?.deadline).toBe(START + 135 * MINUTE);
     }
+});
+
+test("work that missed the deadline stays in the browser, and is sent with extra time", async () => {
+    const { room, exam, ada } = await examClass();
+    await ada.client.call("exam/start", { exam });
+    const lab = new Computer(room, ada.token);
+    await lab.stores.progress.save(progressIn(FIRST, { write: START }));
+    room.clock.now += 61 * MINUTE;
+    await lab.settle();
+    expect((await room.snapshot()).results).toEqual([]);
+    await room.instructor.call("board/extra-time", { exam, student: ada.view.student, minutes: 2 });
+    await lab.settle();
+    expect((await room.snapshot()).results).toMatchObject([{ earned: 2 }]);
 });
 
 test.for([

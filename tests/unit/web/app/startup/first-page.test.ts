@@ -1,7 +1,13 @@
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { noteLastLesson } from "../../../../../src/web/app/startup/last-lesson";
 import { wantsStartPage } from "../../../../../src/web/app/startup/first-page";
-import { addressOf, addressOfPage, parseAddress, parsePageAddress } from "../../../../../src/web/ui/routes/address";
+import {
+    addressOf,
+    addressOfExam,
+    addressOfPage,
+    parseAddress,
+    parsePageAddress,
+} from "../../../../../src/web/ui/routes/address";
 
 const config = (courses?: string[]) => Promise.resolve(new Response(JSON.stringify({ courses })));
 
@@ -21,6 +27,10 @@ describe("an address that names no lesson", () => {
         expect(await wantsStartPage("", config())).toBe(true);
     });
 
+    test("means the start page on a class server, also for a newcomer", async () => {
+        expect(await wantsStartPage("", Promise.resolve(Response.json({ class: true })))).toBe(true);
+    });
+
     test("means the list of courses where there are several, and the page that it names", async () => {
         expect(await wantsStartPage("", config(["mine"]))).toBe(true);
         for (const hash of ["#/", "#/course", "#/@mine/record"])
@@ -35,6 +45,10 @@ test("addresses of lessons and of pages outside them are told apart, in any cour
             expect(parsePageAddress(hash)).toEqual({ page, course });
             expect(parseAddress(hash)).toBeUndefined();
         }
+    const exam = "0123456789abcdef";
+    expect(parsePageAddress(addressOfExam(exam))).toEqual({ page: "exam", exam });
+    expect(parseAddress(addressOfExam(exam))).toBeUndefined();
+    expect(parseAddress(addressOf("exam/first"))?.lesson).toBe("exam/first");
     const lesson = addressOf("@mine/images/flask", "build");
     expect(parseAddress(lesson)).toEqual({ lesson: "@mine/images/flask", step: "build" });
     expect(parsePageAddress(lesson)).toBeUndefined();
