@@ -13,6 +13,7 @@ import { nativeAddress } from "../../../src/machine/remote/address";
 import { openBrowser } from "../../browser/chromium";
 import { step } from "../../browser/step";
 import { Student } from "../../browser/student";
+import { midterm, scheduleExam, SECRET } from "../../class/exam-course";
 import { TestGateway } from "../../gateway/test-gateway";
 import { addLink, enter, pass, visit } from "../../lti/browser";
 import { startPlatform, type OutsidePlatform } from "../../lti/outside-platform";
@@ -34,6 +35,7 @@ async function setUp(more: Partial<ServerOptions> = {}): Promise<Setting> {
     const server = await openClass({
         now: Date.now,
         addresses: [site],
+        exams: [midterm],
         server: { dist: await ensurePage(), courses, ...more },
     });
     const lms = await startPlatform("lti1p3platform", site);
@@ -168,6 +170,16 @@ test("a student's two courses stay apart in one browser, and the operator reache
         await page.getByRole("heading", { name, level: 1 }).waitFor();
         await shows(page, "1 joined");
     }
+});
+
+test("a link to an exam opens it in the course's class", async () => {
+    const { lms, page } = await setUpLinked();
+    const teacher = await enter(lms.url("start", { user: "Teacher", link: "0" }));
+    await addLink(lms.url("start", { user: "Teacher" }), `exam:${await scheduleExam(teacher.client, Date.now())}`);
+    await page.goto(lms.url("course", { user: "Ada", link: "1" }));
+    const exam = await opens(page, "Open Drydock");
+    await press(exam, "Start the exam");
+    await shows(exam, `The ${SECRET} wants`);
 });
 
 test("a frame without any storage uses the platform's, or else a new window; another browser's launch is refused", async () => {
