@@ -7,6 +7,8 @@ type Entry = Record<string, unknown>;
 
 const entry = (value: unknown): Entry => (typeof value === "object" && value !== null ? (value as Entry) : {});
 const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+/** Compose rejects an empty list once a script adds an override file. */
+const optionalList = (value: unknown): unknown[] | undefined => (list(value).length > 0 ? list(value) : undefined);
 const entries = (section: unknown): [string, Entry][] =>
     Object.entries(entry(section)).map(([key, value]) => [key, entry(value)]);
 const each = (section: unknown, change: (one: Entry, key: string) => Entry): Entry =>
@@ -69,8 +71,8 @@ function scratchService(service: Entry, all: readonly [string, Entry][]): Entry 
             alias === undefined || service["networks"] === undefined
                 ? service["networks"]
                 : each(service["networks"], network => ({ ...network, aliases: [...list(network["aliases"]), alias] })),
-        volumes: list(service["volumes"]).map(mount => scratchMount(entry(mount))),
-        volumes_from: list(service["volumes_from"]).map(source => {
+        volumes: optionalList(service["volumes"])?.map(mount => scratchMount(entry(mount))),
+        volumes_from: optionalList(service["volumes_from"])?.map(source => {
             const [, container, access = ""] = /^(container:[^:]+)(:.*)?$/.exec(String(source)) ?? [];
             if (container === undefined) return source;
             const other = serviceOf(container);

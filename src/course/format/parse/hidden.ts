@@ -6,6 +6,7 @@ import type { Lesson, Problem, Step } from "../lesson";
 import { parseExpectations } from "./parse-step";
 import { parseWrong } from "./parse-wrong";
 import { stepSchema, type LessonHeader } from "../schema/schema";
+import type { ScriptFiles } from "./script-files";
 import type { YamlFile } from "../yaml/yaml-file";
 import { isFields } from "../yaml/yaml-shape";
 
@@ -18,6 +19,7 @@ interface HiddenContext {
     header: LessonHeader | undefined;
     stepIds: readonly string[];
     kinds: ExpectationParser;
+    scriptFiles: ScriptFiles;
     solution: ReadonlyMap<string, unknown>;
 }
 
@@ -25,7 +27,7 @@ interface HiddenContext {
 export function addHidden(
     yaml: YamlFile,
     steps: Step[],
-    { header, stepIds, kinds, solution }: HiddenContext,
+    { header, stepIds, kinds, scriptFiles, solution }: HiddenContext,
 ): Problem[] {
     if (header && !header.challenge)
         yaml.note(
@@ -46,7 +48,7 @@ export function addHidden(
         const fields = yaml.check(hiddenSchema, [id], value);
         const step = steps.find(one => one.id === id);
         if (!fields || !step) continue;
-        const expect = parseExpectations(fields, { id, stepIds, kinds, yaml });
+        const expect = parseExpectations(fields, { id, stepIds, kinds, scriptFiles, yaml });
         const codes = [...step.expect, ...expect].flatMap(({ kind }) => Object.keys(kinds.get(kind)?.failures ?? {}));
         const questions = step.questions.map(question => question.id);
         const wrong = parseWrong(fields.wrong, { id, yaml, codes, questions, solution: [...solution.keys()] });

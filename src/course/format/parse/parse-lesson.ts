@@ -25,6 +25,7 @@ import { parseAccepts, parseWrong } from "./parse-wrong";
 import { checkMarkdown, type LessonFiles, type LessonReference } from "../markdown/check-references";
 import { parseScene, unusedSources, type SceneContext } from "./parse-setup";
 import { checkAnswers, readSolve } from "./parse-solve";
+import { ScriptFiles } from "./script-files";
 import { LIMITS } from "../read/limits";
 import { checksSchema, headerSchema, stepSchema, type LessonHeader, type StepFields } from "../schema/schema";
 import { savedPaths } from "../solve-script";
@@ -100,6 +101,7 @@ export function parseLesson(
             );
     const solution = below(files, "solution/", variables);
     const sources = below(files, "prepare/", variables);
+    const scriptFiles = new ScriptFiles(sources);
     const sceneIn = (yaml: YamlFile, path: SceneContext["path"]): SceneContext => ({ sources, variables, yaml, path });
     const stepIds = checkHeadings(at("lesson.md"), document, problems);
 
@@ -127,7 +129,7 @@ export function parseLesson(
     for (const [place, { id, title, prose, after }] of document.steps.entries()) {
         const step = id === undefined ? undefined : fields.get(id);
         if (id === undefined) continue;
-        const context = { id, stepIds, kinds, yaml: checks };
+        const context = { id, stepIds, kinds, scriptFiles, yaml: checks };
         if (!step) {
             parseExpectations(readableChecks(isFields(checks.value) ? checks.value[id] : undefined), context);
             continue;
@@ -178,16 +180,6 @@ export function parseLesson(
         checkAnswers(at("solve.sh"), solve?.get(id), Object.keys(step.questions), problems);
     }
     const scene = header && headerYaml && parseScene(header.prepare, sceneIn(headerYaml, ["prepare"]));
-    if (header)
-        for (const path of unusedSources(sources, [header.prepare, ...[...fields.values()].map(step => step.prepare)]))
-            problems.push({
-                file: at(`prepare/${path}`),
-                line: 1,
-                code: "lesson.unused-file",
-                message: "No setup puts this file anywhere.",
-                advice: 'Name it in "files" of a "prepare", or remove it.',
-                note: true,
-            });
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
     const hidden = text(HIDDEN_FILE);
     if (hidden !== undefined)
@@ -196,9 +188,21 @@ export function parseLesson(
                 header,
                 stepIds,
                 kinds,
+                scriptFiles,
                 solution,
             }),
         );
+    if (header)
+        for (const path of unusedSources(sources, [header.prepare, ...[...fields.values()].map(step => step.prepare)]))
+            if (!scriptFiles.used.has(path))
+                problems.push({
+                    file: at(`prepare/${path}`),
+                    line: 1,
+                    code: "lesson.unused-file",
+                    message: "No setup puts this file anywhere.",
+                    advice: 'Name it in "files" of a "prepare", or remove it.',
+                    note: true,
+                });
     checkHeldBefore(steps, checks);
     if (header && headerYaml) problems.push(...checkChallenge(header, steps, { header: headerYaml, checks, document }));
     const circle = findCircle(new Map(steps.map(step => [step.id, step.needs])));

@@ -5,6 +5,7 @@ import { checkChoices } from "./choices";
 import { placeField } from "../cluster-setup/cluster";
 import type { Expectation, Question, Step } from "../lesson";
 import type { StepFields } from "../schema/schema";
+import type { ScriptFields, ScriptFiles } from "./script-files";
 import type { YamlFile } from "../yaml/yaml-file";
 import { isFields, outdented } from "../yaml/yaml-shape";
 
@@ -12,6 +13,7 @@ export interface StepContext {
     id: string;
     stepIds: readonly string[];
     kinds: ExpectationParser;
+    scriptFiles: ScriptFiles;
     yaml: YamlFile;
 }
 
@@ -29,7 +31,7 @@ export function readableChecks(step: unknown): Pick<StepFields, "expect"> {
 
 export function parseExpectations(
     fields: Pick<StepFields, "expect"> & Partial<Pick<StepFields, "questions">>,
-    { id, kinds, yaml }: StepContext,
+    { id, kinds, scriptFiles, yaml }: StepContext,
 ): Expectation[] {
     const expectations: Expectation[] = [];
     fields.expect.forEach((check, index) => {
@@ -50,7 +52,10 @@ export function parseExpectations(
         const place = on === undefined ? undefined : yaml.check(placeField, [id, "expect", index, kind, "on"], on);
         const parsed = yaml.check(known.schema, [id, "expect", index, kind], spec);
         if (yaml.problems.length > before) return;
-        expectations.push({ kind, spec: parsed, ...(place && { on: place }) });
+        const complete =
+            kind === "script" ? scriptFiles.inline(parsed as ScriptFields, [id, "expect", index, kind], yaml) : parsed;
+        if (yaml.problems.length > before) return;
+        expectations.push({ kind, spec: complete, ...(place && { on: place }) });
         if (kind === "answer") checkChoices(parsed, fields.questions ?? {}, [id, "expect", index, kind], yaml);
         for (const { path, ...remark } of known.remarks?.(spec, parsed) ?? [])
             yaml.remark([id, "expect", index, kind, ...path], remark);

@@ -28,7 +28,12 @@ export function namedFiles(
         .flatMap(action => (action?.kind === "save" ? [action.from] : []));
     const links = documents.flatMap(document => document.links.map(({ address }) => parseLink(address)));
     const linked = links.flatMap(link => (link?.kind === "file" ? [link.path] : []));
-    const sources = [...header.textsAt(["prepare", "files", "*"]), ...checks.textsAt(["*", "prepare", "files", "*"])];
+    const sources = [
+        ...header.textsAt(["prepare", "files", "*"]),
+        ...checks.textsAt(["*", "prepare", "files", "*"]),
+        ...checks.textsAt(["*", "expect", "*", "script", "helpers"]),
+        ...checks.textsAt(["*", "expect", "*", "script", "texts", "*"]),
+    ];
     const patterns = [
         ...documents.flatMap(({ pictures }) => pictures.map(({ path }) => path)),
         ...links.flatMap(link => (link?.kind === "handout" ? [link.path] : [])),

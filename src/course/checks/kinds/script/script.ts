@@ -24,6 +24,22 @@ const fields = v.strictObject({
     run: text(
         "The script, for `sh`. It runs in the workspace folder, or in the container's own working folder. Exit code 0 passes. With any other, the last line that it prints (of its output, or of its error output if there is no other) is the reason that the student reads, and the lines before that are shown below it.",
     ),
+    helpers: v.optional(
+        text(
+            "A shell file in prepare/ that runs before the script, in the same shell. It is sent with the check, so the student cannot change it.",
+        ),
+    ),
+    texts: v.optional(
+        v.pipe(
+            v.record(
+                v.pipe(v.string(), v.regex(/^[a-z][a-z0-9_]*$/, "must be a shell variable's name in lower case")),
+                text(""),
+            ),
+            v.description(
+                "Shell variables, each holding the text of a file in prepare/: `{ original: app.py }`. They are sent with the check too.",
+            ),
+        ),
+    ),
     in: v.optional(
         text("The container to run it in: its name, or the image of a running one. Default: the VM itself."),
     ),
@@ -88,6 +104,13 @@ export const script: CheckKind<ScriptSpec> = {
 };
 
 async function run(spec: ScriptSpec, context: CheckContext): Promise<CheckResult> {
+    // a lesson's parser has moved these files into `run`; a check that is piped into try-check has no lesson
+    if ((spec.helpers ?? spec.texts) !== undefined)
+        throw new DrydockError(
+            "checks.no-lesson",
+            "`helpers` and `texts` work only in a lesson's checks.",
+            "Add the check to a step, and try that step.",
+        );
     if (spec.scratch === undefined) return runScript(spec, { cwd: "/workspace" }, context);
     return inScratch(spec.scratch, context, {
         run: place => runScript(spec, place, context),
