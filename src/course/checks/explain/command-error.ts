@@ -165,6 +165,6 @@ async function portTaken([, one, other]: RegExpExecArray, _record: CommandRecord
     const port = Number(one ?? other);
     const holder = await holderOf(context, port);
     return holder
-        ? `Port ${port} of the VM belongs to the container ${callOf(holder)}. Remove that one with \`docker rm -f ${callOf(holder)}\`, or choose another port; then run the command again.`
-        : `Port ${port} of the VM was in use. Run the command again; if it fails once more, choose another port.`;
+        ? `Port ${port} of the machine belongs to the container ${callOf(holder)}. Remove that one with \`docker rm -f ${callOf(holder)}\`, or choose another port; then run the command again.`
+        : `Port ${port} of the machine was in use. Run the command again; if it fails once more, choose another port.`;
 }

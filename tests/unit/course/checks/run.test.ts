@@ -231,7 +231,7 @@ describe("the registry", () => {
             }
             expect(fieldsOf(kind.schema)).not.toEqual([]);
         }
-        expect(page).toContain("| `publishes` |  | map to number | Ports of the VM");
+        expect(page).toContain("| `publishes` |  | map to number | Ports of the machine");
         expect(page).not.toContain("undefined");
     });
 });

@@ -41,7 +41,7 @@ export const composeFailures = {
     "compose.wrong-network": "A container is not in one of the networks.",
     "compose.wrong-address": "A container has another address in a network.",
     "compose.not-mounted": "A volume is not mounted.",
-    "compose.not-published": "A port of the VM does not lead to the service.",
+    "compose.not-published": "A port of the machine does not lead to the service.",
     "compose.no-restart": "The service has no restart policy.",
     "compose.wrong-environment": "An environment variable is missing or different.",
     "compose.no-network": "The project has no such network.",

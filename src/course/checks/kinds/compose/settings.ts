@@ -136,7 +136,7 @@ async function portProblem(
                 ? ` Port ${outside} belongs to the container ${callOf(holder)} now; remove that first.`
                 : "";
         return fail("compose.not-published", {
-            message: `Port ${outside} of the VM does not lead to port ${inside} of the service ${service}: ${published.length === 0 ? "it publishes no port" : `it publishes ${found}`}.${swapped && inside !== Number(outside) ? " The VM's port comes first." : ""}${held} ${remedy(project, service, { ports: [`${outside}:${inside}`] }, `Write \`"${outside}:${inside}"\` under its \`ports\``)}`,
+            message: `Port ${outside} of the machine does not lead to port ${inside} of the service ${service}: ${published.length === 0 ? "it publishes no port" : `it publishes ${found}`}.${swapped && inside !== Number(outside) ? " The VM's port comes first." : ""}${held} ${remedy(project, service, { ports: [`${outside}:${inside}`] }, `Write \`"${outside}:${inside}"\` under its \`ports\``)}`,
             expected: `${outside}:${inside}`,
             found,
         });

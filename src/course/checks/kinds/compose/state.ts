@@ -71,7 +71,7 @@ const sentences: { [code in Code]?: (service: string, details: ContainerDetails,
     "compose.paused": service =>
         `The service ${service} is paused. Resume it with \`docker compose unpause ${service}\`.`,
     "compose.port-taken": (service, _details, { message }) => {
-        const taken = /: (port \d+ of the VM is already in use .*?), or choose/.exec(message)?.[1];
+        const taken = /: (port \d+ of the machine is already in use .*?), or choose/.exec(message)?.[1];
         return `The service ${service} could not start${taken === undefined ? "" : `: ${taken}`}, or choose another port in the compose file. Then run \`docker compose up -d\` again.`;
     },
     "compose.program-missing": service =>

@@ -25,7 +25,7 @@ export const containerFailures = {
     "container.wrong-state": "It is in another state.",
     "container.wrong-exit-code": "It exited with a different code.",
     "container.not-published": "It is running, but publishes no port.",
-    "container.published-elsewhere": "It is running, but publishes another port of the VM.",
+    "container.published-elsewhere": "It is running, but publishes another port of the machine.",
     "container.wrong-inside-port": "The VM's port leads to the wrong port in the container.",
     "container.port-held-by-another": "Another container publishes that port.",
     "container.wrong-command": "It runs a different program, or with different arguments.",

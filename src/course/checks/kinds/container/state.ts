@@ -208,7 +208,7 @@ async function notStarted(details: ContainerDetails, context: CheckContext): Pro
             ? `by the container ${callOf(holder)}. Remove that container with \`docker rm -f ${callOf(holder)}\``
             : "by another process. Stop that process";
         return fail("container.port-taken", {
-            message: `The container ${name} could not start: port ${port} of the VM is already in use ${by}, or choose another port. Then remove ${name} and run it again.`,
+            message: `The container ${name} could not start: port ${port} of the machine is already in use ${by}, or choose another port. Then remove ${name} and run it again.`,
             expected,
             found: "not started",
             excerpt: error,

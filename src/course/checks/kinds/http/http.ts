@@ -13,7 +13,7 @@ import { toPattern } from "../../patterns/patterns";
 
 export const http: CheckKind<HttpSpec> = {
     name: "http",
-    summary: "The response of a web app on a port of the VM: status, text, headers.",
+    summary: "The response of a web app on a port of the machine: status, text, headers.",
     schema,
     failures: httpFailures,
     describe: spec =>

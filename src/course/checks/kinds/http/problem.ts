@@ -51,14 +51,14 @@ export async function connectionProblem(
     const others = heard?.filter(one => one.port !== inside && !one.local).map(one => one.port) ?? [];
     if (others.length > 0 && !heard!.some(one => one.port === inside))
         return fail("http.other-port", {
-            message: `Port ${spec.port} of the VM leads to port ${inside} in the container ${name}, but the process in it listens on ${spoken(others)}. Run it with \`-p ${spec.port}:${others[0]}\`, or make the app listen on ${inside}.`,
+            message: `Port ${spec.port} of the machine leads to port ${inside} in the container ${name}, but the process in it listens on ${spoken(others)}. Run it with \`-p ${spec.port}:${others[0]}\`, or make the app listen on ${inside}.`,
             expected: `a process listening on port ${inside} in the container`,
             found: `port ${spoken(others)}`,
             excerpt: await logOf(context, behind.id),
         });
     if (mayWait) return undefined;
     return fail("http.no-answer", {
-        message: `Port ${spec.port} of the VM leads to the container ${name}, but no process in it responds on port ${inside}. Its last lines of output are below: if they say that it is starting, check again in a moment; otherwise fix what they name.`,
+        message: `Port ${spec.port} of the machine leads to the container ${name}, but no process in it responds on port ${inside}. Its last lines of output are below: if they say that it is starting, check again in a moment; otherwise fix what they name.`,
         expected,
         found: answer.words,
         excerpt: await logOf(context, behind.id),
@@ -96,7 +96,7 @@ async function nobody(
           ? `The published ports are ${spoken(elsewhere)}. Remove the container and run it with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`
           : `No container publishes it. Run one with \`-p ${spec.port}:PORT\`, where PORT is the one that the app listens on.`;
     return fail("http.refused", {
-        message: `Nothing listens on port ${spec.port} of the VM. ${hint}`,
+        message: `Nothing listens on port ${spec.port} of the machine. ${hint}`,
         expected,
         found: answer.problem === "refused" ? "connection refused" : answer.words,
     });

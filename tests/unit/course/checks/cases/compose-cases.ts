@@ -333,7 +333,7 @@ export const composeFailing: [code: string, fields: object, world: World, said: 
         "compose.port-taken",
         { services: { web: {} } },
         changed(web, { state: "created", error: "Bind for 0.0.0.0:8000 failed: port is already allocated" }),
-        "The service web could not start: port 8000 of the VM is already in use by another process. Stop that process, or choose another port in the compose file.",
+        "The service web could not start: port 8000 of the machine is already in use by another process. Stop that process, or choose another port in the compose file.",
     ],
     [
         "compose.program-missing",

@@ -92,7 +92,7 @@ describe("container", () => {
             "it publishes nothing",
             world({ name: "web", ports: [port(undefined, 5000)] }),
             "container.not-published",
-            "publishes no port, so port 5000 of the VM does not lead to it. EXPOSE alone does not open a port of the VM.",
+            "publishes no port, so port 5000 of the machine does not lead to it. EXPOSE alone does not open a port of the machine.",
         ],
         [
             "it publishes elsewhere",
