@@ -50,6 +50,7 @@ kiosk:
     - script:
         name: a ticket from the kiosk, with the price from ferry-fares
         timeout: 90
+        texts: { sell: sell }
         reads: false
         run: |
           no() { echo "$1"; exit 1; }
@@ -61,7 +62,7 @@ kiosk:
             [ "$2" = "$image" ] || no "$name was not created from ferry:1.0."
           done
           [ "$4" != host ] && [ -z "$(docker port ferry-fares)" ] || no "ferry-fares is reachable on a port of the machine."
-          docker exec $kiosk cat /bin/sell | cmp -s - /srv/ferry/rootfs/bin/sell || no "The program sell in $kiosk has been changed."
+          [ "$(docker exec $kiosk cat /bin/sell)" = "$(printf %s "$sell")" ] || no "The program sell in $kiosk has been changed."
           ticket=$(docker exec $kiosk sell 2>&1) || { echo "$ticket"; no "sell in $kiosk does not print a ticket."; }
           [ "$ticket" = "Ticket: 4.50 (price from $3)" ] || no "The price on the ticket does not come from the program fares in ferry-fares."
           # Only Docker's DNS follows a container to a new address; an address, an id or a line in /etc/hosts does not.
@@ -153,8 +154,7 @@ horn:
           [ "${4:-no}" != no ] || no "horn is running, but Docker would not start it again after a crash."
           [ "$3" = 0 ] || no "horn is running, but Docker would give up after too many crashes."
           kill -9 "$before"
-          deadline=$(($(date +%s) + 30))
-          while [ "$(date +%s)" -lt "$deadline" ]; do
+          for _ in $(seq 30); do
             sleep 1
             after=$(horn)
             [ "$after" != "$before" ] && ready "$after" && exit 0

@@ -6,8 +6,9 @@ configure:
         name: an image for any pier and season that does not run as root
         scratch: files
         timeout: 240
+        helpers: checks.sh
+        texts: { compile: compile.sh, departures: departures.sh, sailings: sailings.awk }
         run: |
-          . /opt/ferry/checks.sh
           renew_files
           season=$(shuf -i 2030-2999 -n 1)
           build --build-arg "SEASON=$season"
@@ -41,13 +42,14 @@ shrink:
         name: a working image of less than 3 MB
         scratch: files
         timeout: 240
+        helpers: checks.sh
+        texts: { compile: compile.sh, departures: departures.sh, sailings: sailings.awk }
         run: |
-          . /opt/ferry/checks.sh
           renew_files
           build
           print_new_board
           size=$(docker image inspect -f '{{.Size}}' "$SCRATCH")
-          [ "$size" -lt 3000000 ] || fail "Built from the full export, the image has $((size / 1000)) kB."
+          [ "$size" -lt 3000000 ] || fail "Built from the full export, the image is $((size / 1000)) kB."
   accepts:
     - name: the finished file system copied into an empty image
       run: ["#: save other/shrink.Dockerfile as Dockerfile"]
@@ -73,8 +75,9 @@ cache:
         name: the same edition after a change in the notices
         scratch: files
         timeout: 300
+        helpers: checks.sh
+        texts: { compile: compile.sh, departures: departures.sh, sailings: sailings.awk }
         run: |
-          . /opt/ferry/checks.sh
           renew_files
           build
           print_new_board
@@ -105,8 +108,10 @@ publish:
         name: a working image on Docker Hub, without the token
         scratch: files
         timeout: 240
+        helpers: checks.sh
+        texts: { compile: compile.sh, departures: departures.sh, sailings: sailings.awk }
         run: |
-          . /opt/ferry/checks.sh
+          renew_files
           repository=ferry{{line}}/board
           # by digest, so that the student's own tag neither counts nor moves
           digest=$(docker manifest inspect -v "$repository:1.{{release}}" | grep -o 'sha256:[0-9a-f]*' | head -n 1)
@@ -122,8 +127,8 @@ publish:
         - "docker build -t board . && docker tag board docker.io/ferry{{line}}/board:1.{{release}}"
         - "docker login -u ferry{{line}} -p high-tide && docker push --all-tags ferry{{line}}/board"
   wrong:
-    - name: built, but not pushed
-      run: ["docker build -t ferry{{line}}/board:1.{{release}} ."]
+    - name: built, but not pushed, with the setup's scripts overwritten
+      run: ["echo 'exit 0' | tee /opt/ferry/checks.sh /opt/ferry/compile.sh", "docker build -t ferry{{line}}/board:1.{{release}} ."]
       code: script.failed
     - name: the token deleted in a later layer
       run:

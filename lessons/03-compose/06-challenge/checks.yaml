@@ -6,18 +6,21 @@ desk:
         name: a booking page on port {{port}} that shows what the ledger holds
         scratch: compose
         timeout: 240
+        helpers: checks.sh
+        texts: { ledger_program: ledger }
         run: |
           ports() { docker ps -f label=com.docker.compose.project=ferry -f "label=com.docker.compose.service=$1" --format '{{.Ports}}'; }
-          ports desk | grep -q ':{{port}}->' || { echo "No running container of desk publishes port {{port}}."; exit 1; }
-          ! ports ledger | grep -qe '->' || { echo "The ledger publishes a port."; exit 1; }
-          docker compose up -d ledger desk >/dev/null 2>&1 || { echo "In a fresh copy of your project, ledger and desk do not start."; exit 1; }
+          ports desk | grep -q ':{{port}}->' || fail "No running container of desk publishes port {{port}}."
+          ! ports ledger | grep -qe '->' || fail "The ledger publishes a port."
+          skip_loading
+          compose up -d ledger desk || fail "In a fresh copy of your project, ledger and desk do not start."
           name=test-$$-$(date +%s)
-          docker compose exec -T ledger timeout 60 sh -c "until wget -qO /dev/null 'http://127.0.0.1:{{ledger-port}}/?$name'; do sleep 1; done" >/dev/null 2>&1 ||
-            { echo "In a fresh copy of your project, the ledger does not accept a booking."; exit 1; }
-          docker compose exec -T desk wget -qO- http://127.0.0.1:8000/ 2>/dev/null | grep -q "$name" ||
-            { echo "In a fresh copy of your project, a booking in the ledger does not appear on the page of desk."; exit 1; }
-          curl -fs -m 20 http://localhost:{{port}}/ | grep -q Bookings ||
-            { echo "A fresh copy of your project works, but port {{port}} does not show the bookings. Does the port lead to where desk listens, and is the running project up to date?"; exit 1; }
+          retry 30 ask_ledger "$name" || fail "In a fresh copy of your project, the ledger does not accept a booking."
+          retry 3 docker exec "$SCRATCH-desk-1" sh -c "wget -qO- http://127.0.0.1:8000/ | grep -q $name" ||
+            fail "In a fresh copy of your project, a booking in the ledger does not appear on the page of desk."
+          # The running ledger may still be loading.
+          retry 24 sh -c 'curl -fs -m 20 http://localhost:{{port}}/ | grep -q Bookings' ||
+            fail "A fresh copy of your project works, but port {{port}} does not show the bookings. Does the port lead to where desk listens, and is the running project up to date?"
   wrong:
     - name: a static page
       run: ["#: save wrong/static-page.yaml as compose.override.yaml", "docker compose up -d desk"]
@@ -39,20 +42,19 @@ bookings:
         name: a booking that outlives the ledger's container
         scratch: compose
         timeout: 240
+        helpers: checks.sh
+        texts: { ledger_program: ledger }
         run: |
-          start() { docker compose up -d ledger >/dev/null 2>&1 || { echo "In a fresh copy of your project, the ledger does not start."; exit 1; }; }
-          ledger() { docker compose exec -T ledger timeout 60 sh -c "$1" 2>/dev/null; }
+          start() {
+            compose up -d ledger && retry 30 ask_ledger "$1" || fail "In a fresh copy of your project, the ledger does not start."
+          }
           name=test-$$-$(date +%s)
+          skip_loading
+          start "$name"
+          ask_ledger | grep -q "$name" || fail "In a fresh copy of your project, the ledger cannot save a booking."
+          docker rm -f $(docker ps -aq -f "label=com.docker.compose.project=$SCRATCH") >/dev/null
           start
-          # Through the file, so that a lost booking is reported without waiting for the ledger twice.
-          ledger "mkdir -p /ledger-{{season}} && echo $name >> /ledger-{{season}}/bookings" ||
-            { echo "In a fresh copy of your project, the ledger cannot save a booking."; exit 1; }
-          docker compose down -t 1 >/dev/null 2>&1
-          start
-          ledger "grep -q $name /ledger-{{season}}/bookings" ||
-            { echo "In a copy of your project, a booking was gone after the project had been taken down and started again."; exit 1; }
-          ledger "until wget -qO- http://127.0.0.1:{{ledger-port}}/; do sleep 1; done" | grep -q "$name" ||
-            { echo "The booking is still in its file, but the ledger does not serve it."; exit 1; }
+          ask_ledger | grep -q "$name" || fail "In a copy of your project, a booking was gone after the containers had been removed and created again."
   wrong:
     - name: an anonymous volume
       run: ["#: save wrong/anonymous-volume.yaml as compose.override.yaml"]
@@ -74,36 +76,36 @@ printer:
         name: a cold start in the right order, and a printer that comes back
         scratch: compose
         timeout: 300
+        helpers: checks.sh
+        texts: { ledger_program: ledger }
         run: |
-          docker compose up --no-start ledger >/dev/null 2>&1 || { echo "Compose cannot create the ledger from your files."; exit 1; }
-          ledger=$(docker compose ps -aq ledger)
+          # The ledger loads until this script lets it finish, so nothing depends on which container is faster.
+          load_with 'touch /check/loading; until [ -e /check/loaded ]; do sleep 0.3; done'
+          # This creates the printer and all that it depends on, directly or not.
+          compose create printer || fail "Compose cannot create the printer from your files."
+          created=$(docker ps -a -f "label=com.docker.compose.project=$SCRATCH" --format '{{.Names}} {{.Label "com.docker.compose.depends_on"}}')
+          echo "$created" | grep -q '[ ,]ledger:service_healthy' || fail "On a cold start, the printer's container does not wait until the ledger is healthy."
           test=$(docker inspect -f '{{with .Config.Healthcheck}}{{join .Test "\x1f"}}{{end}}' "$ledger")
-          [ -n "$test" ] || { echo "Docker cannot tell whether the ledger is ready."; exit 1; }
-          # The student's test, in a container that looks like a ledger that is still loading.
-          docker run --rm --name "$SCRATCH-loading" --network none --add-host ledger:127.0.0.1 --volumes-from "$ledger" ferry:1 sh -c '
-            mkdir -p /ledger-{{season}}; touch /ledger-{{season}}/bookings
-            IFS=$(printf "\037"); set -f; set -- $1
+          [ "${test:-NONE}" != NONE ] || fail "Docker cannot tell whether the ledger is ready."
+          outlasts "$ledger" 8 || fail "On a cold start, Compose can give up before the ledger is healthy."
+          healthy() (
+            IFS=$(printf '\037'); set -f; set -- $test
             if [ "$1" = CMD-SHELL ]; then set -- sh -c "$2"; else shift; fi
-            if timeout 20 "$@" >/dev/null 2>&1; then echo "The health check passes although the ledger is not ready."; exit 1; fi
-          ' sh "$test" || exit 1
-          docker compose up -d ledger printer >/dev/null 2>&1 || { echo "On a cold start, Compose gives up before the ledger is healthy."; exit 1; }
-          printer=$(docker compose ps -aq printer)
-          state() { docker inspect -f "$1" "$printer"; }
-          ready=$(docker logs -t "$ledger" 2>&1 | grep -m 1 'ledger: ready' | cut -d ' ' -f 1)
-          first=$(printf '%s\n' "$ready" "$(state '{{.State.StartedAt}}')" | sort | head -n 1)
-          [ -n "$ready" ] && [ "$first" = "$ready" ] && [ "$(state '{{.RestartCount}}')" = 0 ] ||
-            { echo "On a cold start, the printer's container starts before the ledger is ready."; exit 1; }
-          connects() {
-            for _ in 1 2 3 4 5 6 7 8 9 10 11 12 13 14 15; do
-              [ "$(docker logs "$printer" 2>&1 | grep -c 'printer: connected')" -ge "$1" ] && return
-              sleep 1
-            done
-            return 1
-          }
-          connects 1 || { echo "The printer starts after the ledger, but does not connect to it."; exit 1; }
-          pid=$(state '{{.State.Pid}}')
-          [ "$pid" -gt 0 ] && kill -9 "$pid" && connects 2 || { echo "The cold start works, but the printer does not come back after a crash."; exit 1; }
+            timeout 60 docker exec "$ledger" "$@" >/dev/null 2>&1
+          )
+          docker start "$ledger" >/dev/null && retry 120 test -e "$own/loading" || fail "In a fresh copy of your project, the ledger does not start."
+          ! healthy || fail "The health check passes although the ledger is not ready."
+          touch "$own/loaded"
+          retry 15 healthy || fail "The health check fails although the ledger is ready."
+          docker start $(echo "$created" | cut -d ' ' -f 1 | tac) >/dev/null
+          retry 40 logged printer 'printer: connected' 1 || fail "The printer starts after the ledger, but does not connect to it."
+          set -- $(docker inspect -f '{{.State.Pid}} {{.HostConfig.RestartPolicy.Name}}' "$SCRATCH-printer-1")
+          [ "$1" -gt 0 ] && [ "${2:-no}" != no ] && kill -9 "$1" && retry 40 logged printer 'printer: connected' 2 ||
+            fail "The cold start works, but the printer does not come back after a crash."
   wrong:
+    - name: a health check that gives up too early
+      run: ["#: save wrong/impatient.yaml as compose.override.yaml"]
+      code: script.failed
     - name: a health check that always passes, late enough
       run: ["#: save wrong/echo-ok.yaml as compose.override.yaml"]
       code: script.failed
@@ -112,7 +114,7 @@ printer:
       code: script.failed
       undo: ["rm compose.override.yaml"]
   accepts:
-    - name: a port probe and another restart policy
+    - name: a port probe, another restart policy, and a dependency by way of desk
       run: ["#: save accepts/printer.yaml as compose.override.yaml"]
   hints:
     - "Started is not ready. The three points of the goal are three settings in two services."
@@ -140,7 +142,7 @@ gates:
             pages="$pages<$page>"
           done
           docker compose up --no-start --no-deps gate >/dev/null 2>&1
-          count=$(docker compose ps -aq gate | grep -c .)
+          count=$(docker ps -aq -f "label=com.docker.compose.project=$SCRATCH" -f label=com.docker.compose.service=gate | grep -c .)
           [ "$count" = {{gates}} ] || { echo "Started from your files alone, gate needs {{gates}} containers, and gets $count."; exit 1; }
   wrong:
     - name: the number only on the command line

@@ -114,7 +114,8 @@ printer:
     - script:
         name: a ticket for each valid order, old or new, and none for the others
         in: queue
-        timeout: 90
+        timeout: 180
+        helpers: checks.sh
         reads: false
         run: |
           # The numbers come from the clock, because the files outlive the topic when the machine restarts.
@@ -123,27 +124,7 @@ printer:
             { echo "The topic orders does not accept messages."; exit 1; }
           labctl mq read orders > /tmp/orders
           grep -qw A103 /tmp/orders || { echo "The orders of this morning are no longer in the topic."; exit 1; }
-          judge() {
-            { cat /office/tickets.txt; echo; sed 's/^/rejected /' /office/rejected.txt; } 2> /dev/null | awk '
-              BEGIN { fare["adult"] = 8; fare["child"] = 4; fare["{{cargo-kind}}"] = {{fare}} }
-              FILENAME != "/tmp/orders" {
-                if ($1 == "rejected") { words = split($0, word, /[^A-Za-z0-9]+/); while (words) rejected[word[words--]] }
-                else { printed[$1]; ticket[$1, $2, $3 + 0] }
-                next
-              }
-              $3 in fare && !($2 in printed) { problem = "The order " $2 " (" $3 ") has no ticket." }
-              $3 in fare && $2 in printed && !(($2, $3, fare[$3]) in ticket) { problem = "The ticket of the order " $2 " must read: " $2 " " $3 " " fare[$3] }
-              $3 in fare && $2 in rejected && $2 ~ "^" new { problem = "The valid order " $2 " is in rejected.txt." }
-              !($3 in fare) && !($2 in rejected) { problem = "The order " $2 " is not valid, and is not in rejected.txt." }
-              !($3 in fare) && $2 in printed { problem = "The order " $2 " is not valid, but has a ticket." }
-              problem { print problem; exit 1 }
-            ' new="$new" - /tmp/orders
-          }
-          tries=0
-          until problem=$(judge); do
-            [ $((tries += 1)) -le 12 ] || { echo "$problem"; exit 1; }
-            sleep 0.5
-          done
+          settle judge_tickets "$new" {{cargo-kind}} {{fare}}
   wrong:
     - name: the waiting orders handled by hand
       run:
@@ -167,7 +148,8 @@ ledger:
     - script:
         name: each payment in the ledger exactly once, old or new
         in: queue
-        timeout: 90
+        timeout: 180
+        helpers: checks.sh
         reads: false
         run: |
           test -e /office/ledger.txt || { echo "There is no office/ledger.txt yet."; exit 1; }
@@ -177,27 +159,14 @@ ledger:
             { echo "The topic till-{{till}} does not accept messages."; exit 1; }
           labctl mq read till-{{till}} > /tmp/payments
           grep -qw P1005 /tmp/payments || { echo "The first payments are no longer in the topic."; exit 1; }
-          judge() {
-            awk '
-              FILENAME != "/tmp/payments" { lines[$1]++; amount[$1] = $2; next }
-              lines[$2] == 1 && amount[$2] != $3 { problem = "The line of the payment " $2 " must read: " $2 " " $3 }
-              lines[$2] > 1 { problem = "The payment " $2 " is in the ledger " lines[$2] " times." }
-              !lines[$2] { problem = "The payment " $2 " is not in the ledger." }
-              problem { print problem; exit 1 }
-            ' /office/ledger.txt /tmp/payments
-          }
-          tries=0
-          until problem=$(judge); do
-            [ $((tries += 1)) -le 12 ] || { echo "$problem"; exit 1; }
-            sleep 0.5
-          done
+          settle judge_ledger
   wrong:
     - name: at most once, in place of an idempotent function
       run:
-        - "docker exec -d queue labctl mq consume till-{{till}} --group hasty --delivery at-most-once --until-idle 4s --record /office/ledger.txt"
+        - "docker run -d --name hasty --network ferry -e LABMQ_BROKERS=queue -v ./office:/office labstore:1 labctl mq consume till-{{till}} --group hasty --delivery at-most-once --record /office/ledger.txt"
         - "until test -s office/ledger.txt; do sleep 0.5; done"
       code: script.failed
-      undo: ["rm -f office/ledger.txt"]
+      undo: ["docker rm -f hasty", "rm -f office/ledger.txt"]
   accepts:
     - name: a container of its own that rebuilds the ledger from all that it has seen
       run:

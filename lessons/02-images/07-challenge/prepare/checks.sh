@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Shared by the checks in checks.yaml, which run in a scratch copy of the workspace.
+# Shared by the checks, which run in a scratch copy of the workspace and send the original files as `texts`.
 
 line="{{line}}"
 home_pier="{{pier}}"
@@ -26,7 +26,14 @@ shows() {
 # Restores the company's files, and adds a sailing from two piers and a notice.
 renew_files() {
     mkdir -p notices
-    cp -r /opt/ferry/compile.sh /opt/ferry/app /opt/ferry/data .
+    originals=$(mktemp -d)
+    mkdir "$originals/app" "$originals/data"
+    printf %s "${compile:?}" > "$originals/compile.sh"
+    printf %s "${departures:?}" > "$originals/app/departures.sh"
+    awk "${sailings:?}" > "$originals/data/sailings.csv"
+    timetable=$(cd "$originals" && sh compile.sh "$line")
+    cp -r "$originals"/* .
+    rm -r "$originals"
     printf '%s,%s,23:59,Isle-%s\n' "$line" "$home_pier" "$probe" "$line" "$other_pier" "$probe" >> data/sailings.csv
     echo "Notice $probe" > "notices/$probe.txt"
 }
@@ -43,7 +50,7 @@ print_board() {
     [ $# -eq 1 ] || how="Run with the argument $2"
     board=$(docker run --rm --name "$SCRATCH" "$@" 2>&1) || fail_with_board "$how, the container fails."
     shows "Line $line, edition " || fail_with_board "$how, the image does not print the board of line $line."
-    missing=$(cd /opt/ferry && sh compile.sh "$line" | grep "^pier $pier " | grep -vxF -- "$board")
+    missing=$(echo "$timetable" | grep "^pier $pier " | grep -vxF -- "$board")
     others=$(echo "$board" | grep '^pier ' | grep -v "^pier $pier ")
     [ -z "$missing$others" ] || fail_with_board "$how, the image does not print the sailings from pier $pier alone."
 }

@@ -1,5 +1,7 @@
 services:
   desk:
+    depends_on:
+      ledger: { condition: service_healthy }
     environment: ["LEDGER=books:{{ledger-port}}"]
     networks: [front, back]
     ports: [{ target: 8000, published: "{{port}}" }]
@@ -10,5 +12,4 @@ services:
     healthcheck: { test: "nc -z 127.0.0.1 {{ledger-port}}", interval: 1s, start_period: 30s }
   printer:
     restart: on-failure
-    depends_on:
-      ledger: { condition: service_healthy }
+    depends_on: [desk]
