@@ -169,6 +169,13 @@ shared:
           echo "backup/index.html must be the page from the volume results, with its games."
           exit 1
     - event: { type: container, action: create }
+    - script:
+        name: a second container that has mounted the volume
+        reads: true
+        run: |
+          set -- $(docker inspect -f '{{.Id}} {{.Created}}' club)
+          docker events --since "$2" --until "$(date +%s.%N)" -f volume=results -f event=mount --format '{{.Actor.Attributes.container}}' | grep -qvx "$1" ||
+            { echo "No second container has made the copy yet. Run one that mounts the volume results."; exit 1; }
     - container: { name: club, state: running, mounts: { /data: results } }
   why:
     file.missing: "There is no backup/index.html in the workspace yet. The container that copies it needs both the volume and the folder."
@@ -178,6 +185,10 @@ shared:
     - name: the mounts of club, and the shell writes the file
       run: ["mkdir backup", "docker run --rm --volumes-from club:ro busybox cat /data/index.html > backup/index.html"]
   wrong:
+    - name: a container without the volume, and the page fetched with curl
+      run: ["mkdir backup", "docker run --rm busybox cp /data/index.html backup/", "curl -s localhost:8000 > backup/index.html"]
+      code: script.failed
+      undo: ["rm -r backup"]
     - name: a volume called backup instead of the folder
       run: ["docker run --rm -v results:/from:ro -v backup:/to busybox cp /from/index.html /to"]
       code: file.in-volume

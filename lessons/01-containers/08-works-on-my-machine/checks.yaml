@@ -199,6 +199,15 @@ zone:
       choices: ["7:00", "8:00", "9:00"]
   expect:
     - command: { prints: "It is ... (Central European", wanted: "a run of oven.js that prints Berlin's time" }
+    - script:
+        name: an unchanged oven.js
+        reads: true
+        texts: { original: oven.js }
+        run: |
+          [ "$(tr -d '[:space:]' < oven.js)" = "$(printf %s "$original" | tr -d '[:space:]')" ] ||
+            { printf %s "$original"; echo "oven.js has been changed. Restore the text below, and set the time zone from outside the program."; exit 1; }
+          docker events --since "$(stat -c %.9Y oven.js)" --until "$(date +%s.%N)" -f type=container | grep -q start ||
+            { echo "oven.js has not run in a container since it was last saved."; exit 1; }
     - answer:
         question: hour
         accept: "7:00"
@@ -220,6 +229,14 @@ zone:
     - name: the variable set for the docker command, not for the container
       run: ["TZ=Europe/Berlin docker run --rm -v ./:/app -w /app node:20-slim node oven.js"]
       code: command.never-ran
+    - name: the zone set in the program
+      run:
+        - sed -i '1i process.env.TZ = "Europe/Berlin";' oven.js
+        - docker run --rm -v ./:/app -w /app node:20-slim node oven.js
+      code: script.failed
+    - name: the program restored, but not run again
+      run: ["sed -i 1d oven.js"]
+      code: script.failed
   hints:
     - "The container needs two things from you: the program, and the variable."
     - "Take the `docker run` line of the first step, and change its image and its command. Options such as `-e` go before the image's name."

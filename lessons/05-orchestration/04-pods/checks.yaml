@@ -153,10 +153,25 @@ namespace:
   expect:
     - kubernetes: { kind: Deployment, name: tides, namespace: trial, replicas: 1, within: 120 }
     - kubernetes: { kind: Deployment, name: tides, replicas: 2, within: 120 }
+    - script:
+        name: the same app in both namespaces
+        reads: true
+        timeout: 120
+        run: |
+          curl -fs -o /dev/null --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/trial/deployments/tides ||
+            { echo "The namespace trial has no copy of the app yet."; exit 1; }
+          app() { kubectl get -n "$1" deployment/tides -o jsonpath='{range .spec.template.spec.containers[*]}{.image} {.command} {.args}{end}' | sed 's/:latest / /'; }
+          copy=$(app trial)
+          [ -n "$copy" ] && [ "$copy" = "$(app default)" ] ||
+            { echo "tides in trial has a different image or command from tides in default. Use the same Pod template for both."; exit 1; }
   wrong:
     - name: the namespace exists, but the manifest goes to default
       run: ["kubectl create namespace trial --save-config", "kubectl apply -f deployment.yaml"]
       code: kubernetes.missing
+    - name: the right name, but another program
+      run: ["sed 's/replicas: .*/replicas: 1/; s/exec httpd.*/exec sleep 1d/' deployment.yaml | kubectl apply -n trial -f -"]
+      code: script.failed
+      undo: ["kubectl delete -n trial deployment/tides"]
   hints:
     - "The namespace has to exist before you can put anything into it. deployment.yaml names no namespace, so it fits any."
     - "Use `kubectl create namespace`, then apply the manifest with `-n`. Change `replicas` in a copy of the file, or use `kubectl scale` afterwards."
