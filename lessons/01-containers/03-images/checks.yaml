@@ -76,7 +76,7 @@ tag:
         explain: "Compare the ids of memcached:1.6 and cache:stable in `docker images`. How many images are that?"
   why:
     image.missing: "No image is called cache:stable yet. Give memcached:1.6 that name with `docker tag`."
-    image.wrong-history: "cache:stable is another image than memcached. In `docker tag` the existing name comes first, and the new one second."
+    image.wrong-history: "cache:stable is not the same image as memcached. In `docker tag` the existing name comes first, and the new one second."
   observe:
     tagged:
       prints: ["cache stable", "memcached 1.6"]

@@ -112,7 +112,7 @@ create:
     - answer:
         question: running
         accept: "No: somebody has to start it"
-        explain: "Look at the column STATUS of `docker ps -a` before you send the second request."
+        explain: "Look at the STATUS column of `docker ps -a` before you send the second request."
   why:
     container.missing: "There is no container called greeting yet. Ask the engine for one, with the request from the text that begins with sh ask.sh POST \"/containers/create?name=greeting\""
     container.wrong-state: "The container greeting exists, but nobody has started it: `sh ask.sh POST /containers/greeting/start`"
@@ -167,7 +167,7 @@ tree:
     - answer:
         question: parent
         accept: "containerd-shim"
-        explain: "Take the number in the column PPID of the line httpd, and find it in the column PID."
+        explain: "Take the number in the PPID column of the httpd row, and find it in the PID column."
   observe:
     processes:
       prints: [dockerd, containerd-shim, httpd]
@@ -177,7 +177,7 @@ tree:
       proves: { parent: containerd-shim }
   hints:
     - "The column PPID of httpd has a number. Whose is it?"
-    - "Look for that number in the column PID."
+    - "Look for that number in the PID column."
     - "containerd-shim"
 
 screen:

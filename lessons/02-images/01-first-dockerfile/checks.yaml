@@ -27,7 +27,7 @@ try:
       code: answer.wrong
   hints:
     - "Type the command from the text, and read the message word by word."
-    - "\"command not found\" means that there is no program of that name. The name stands before it."
+    - "\"command not found\" means that there is no program of that name. The name comes before it."
     - |
       ```bash run
       python3 app.py
@@ -153,7 +153,7 @@ copy:
         - "docker create --name python-container $(docker build -q -t my-python-app .) && docker start -a python-container"
   hints:
     - "The recipe needs one more line, and after that the image has to be built again."
-    - "The line is `COPY app.py .` and stands below `WORKDIR`. Save, build with the same command as before, then run a new container with `--name python-container`."
+    - "The line is `COPY app.py .` and goes below `WORKDIR`. Save, build with the same command as before, then run a new container with `--name python-container`."
     - |
       Add this line below `WORKDIR`, and save:
 

@@ -110,7 +110,7 @@ exec:
       run: ["#: save exec.Dockerfile as Dockerfile", "sed -i '/^CMD/d; s|\"sh\", \"|\"/bin/sh\", \"/app/|' Dockerfile", "docker build -t tickets ."]
   hints:
     - "One line of the Dockerfile needs another form. Then build again."
-    - "In exec form each word stands in double quotes, with commas between them, and brackets around all."
+    - "In exec form each word goes in double quotes, with commas between them, and brackets around all."
     - |
       Change the line, and save:
 
@@ -220,7 +220,7 @@ user:
         - "#: answer owner = root: USER comes later in the file"
   hints:
     - "The Dockerfile needs a `USER`, and that user needs a folder to write into."
-    - "`USER nobody` stands above `ENTRYPOINT`. The folder is made earlier, by root, who can give it away with chown."
+    - "`USER nobody` goes above `ENTRYPOINT`. The folder is made earlier, by root, who can give it away with chown."
     - |
       Keep `USER nobody` above `ENTRYPOINT`. Replace the line `RUN mkdir journal` with this one, and save:
 
@@ -268,6 +268,6 @@ expose:
       run: ["#: answer reach = No: EXPOSE only notes the port"]
       code: event.never
   hints:
-    - "Start the container, knock, and read the column PORTS."
+    - "Start the container, knock, and read the PORTS column."
     - "`curl` says that it could not connect. The port is open only with the option `-p`, as in `docker run -p 8080:8080`."
     - "Run the three commands of the text one after the other. For the question: `EXPOSE` is a note, and `-p` opens the port."

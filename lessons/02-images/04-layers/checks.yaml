@@ -171,7 +171,7 @@ date:
   hints:
     - "Find the first instruction that reads `index.html`."
     - "`COPY . .` copies the page, so it has a new result. Everything below an instruction with a new result is done again."
-    - "Write 12 June in `index.html`, save it, and run `docker build -t choir:2 .`. For the question: `COPY . .` and what stands below it."
+    - "Write 12 June in `index.html`, save it, and run `docker build -t choir:2 .`. For the question: `COPY . .` and what comes after it."
 
 order:
   goal: build choir:3, then choir:4 with the new time, without making the word list again
@@ -227,7 +227,7 @@ order:
     - name: the list from a stage of its own
       run: ["#: save stages.Dockerfile as Dockerfile", "docker build -t choir:3 .", "sed -i 's/7 pm/8 pm/' index.html && docker build -t choir:4 ."]
   hints:
-    - "The slow instruction has to stand above the one that copies the page."
+    - "The slow instruction has to come before the one that copies the page."
     - "Copy `make-wordlist.sh` and the folder songs, run the script, then `COPY . .` as the last of the four. Build `choir:3`, change the time in `index.html`, save, and build `choir:4`."
     - |
       Replace `COPY . .` and `RUN` with these four lines:

@@ -80,7 +80,7 @@ range:
       prints: ["8001->8000", "8002->8000", "8003->8000"]
   hints:
     - "Only the line below ports changes. Then start three again."
-    - "The range stands before the colon, with a hyphen: `\"8001-8003:8000\"`. Save, and use `--scale web=3` again."
+    - "The range goes before the colon, with a hyphen: `\"8001-8003:8000\"`. Save, and use `--scale web=3` again."
     - |
       Replace the line below `ports:`, and save:
 
@@ -201,7 +201,7 @@ file:
             { echo "The proxy sends visitors to $seen of 4 containers. nginx looks up the addresses of web only when it starts."; exit 1; }
   why:
     compose.missing-key: "The file does not say how many containers web has. Give the service the attribute `scale`."
-    compose.wrong-value: "The file gives web another number of containers than four."
+    compose.wrong-value: "The file does not give web four containers."
     compose.wrong-replicas: "web does not have four running containers. Write the number into the file, then apply it."
   wrong:
     - name: nginx still has the old addresses
@@ -215,7 +215,7 @@ file:
       run: ["#: save replicas.yaml as compose.override.yaml", "docker compose down && docker compose up -d --build"]
   hints:
     - "One more line in the service web says how many containers it has. Then the proxy has to learn about them."
-    - "`scale` stands in the same column as `build`. Apply the file without `--scale`. nginx looks up the addresses of web again when it restarts."
+    - "`scale` goes in the same column as `build`. Apply the file without `--scale`. nginx looks up the addresses of web again when it restarts."
     - |
       Add this line below `build: .`, and save:
 

@@ -144,7 +144,7 @@ repair:
           for room in $rooms; do
               [ "$(labctl get --here "$room")" = 21 ] && exit 0
           done
-          echo "No 15 from the cut-off cellar has lost against a later 21 yet. Repeat the evening, and give the panels some seconds after connecting. If you set the hall while the clock was wrong, use another room."
+          echo "No 15 from the cut-off cellar has lost against a later 21 yet. Repeat the evening, and give the panels a few seconds after connecting. If you set the hall while the clock was wrong, use another room."
           exit 1
   why:
     link.cut: "Connect the cellar again: `docker network connect house cellar`"

@@ -44,7 +44,7 @@ busy:
       choices: ["Yes", "No"]
   expect:
     - script:
-        name: a stale read of another price than the helmet's
+        name: a stale read of a price other than the helmet's
         in: north
         reads: true
         run: |
@@ -222,7 +222,7 @@ etcd:
     - exec: { in: etcd-1, argv: [etcdctl, get, helmet], stdout: "helmet\\s+9[59]", reads: true, wanted: "a new price of the helmet in etcd, 95 or 99" }
   why:
     event.never: "Kill etcd-3, write, kill etcd-2, and write again."
-    exec.wrong-code: "etcd-1 is alone and cannot respond. Start the second member again, and give the two some seconds: `docker start etcd-2`"
+    exec.wrong-code: "etcd-1 is alone and cannot respond. Start the second member again, and give the two a few seconds: `docker start etcd-2`"
   accepts:
     - name: stopped instead of killed
       run:

@@ -127,7 +127,7 @@ accept:
       prints: [Confirmed writes are lost., "two: anna confirmed ... butler", All nodes have the same versions.]
   hints:
     - "Change the setting while both are connected. Then cut, write on both sides, connect."
-    - "`labctl set partition=ap`, then `docker network disconnect cafe ben`. After `docker network connect cafe ben` the laptops need some seconds."
+    - "`labctl set partition=ap`, then `docker network disconnect cafe ben`. After `docker network connect cafe ben` the laptops need a few seconds."
     - "Run the commands of the text from top to bottom. For the question: the later one wins, and that is Ben's."
 
 merge:

@@ -96,7 +96,7 @@ lost:
           labctl mr status --json > /tmp/status || exit 1
           grep -q '"state": "running"' /tmp/status && { echo "The job is still running. Give it a few seconds."; exit 1; }
           grep -q '"outcome": "gone"' /tmp/status || { echo "No finished task was lost in the last job. Run the three lines again; if ben is stopped, start him first: docker start ben"; exit 1; }
-          labctl mr result | grep -qE '^card +24$' || { echo "The last job has another result than the first one."; exit 1; }
+          labctl mr result | grep -qE '^card +24$' || { echo "The last job has a different result from the first one."; exit 1; }
     - answer:
         question: again
         accept: "Both months"
@@ -153,7 +153,7 @@ slow:
           labctl mr status > /tmp/status || exit 1
           grep -q ' is running$' /tmp/status && { echo "The job is still running. Give it a few seconds."; exit 1; }
           grep -q 'ben late' /tmp/status || { echo "Ben was not late in the last job. When he runs with the new delay, start the job again."; exit 1; }
-          labctl mr result | grep -qE '^card +24$' || { echo "The last job has another result than the first one."; exit 1; }
+          labctl mr result | grep -qE '^card +24$' || { echo "The last job has a different result from the first one."; exit 1; }
     - answer:
         question: time
         accept: "Less than 30 seconds: somebody else does his task as well"
@@ -173,7 +173,7 @@ slow:
       lacks: ben won
   hints:
     - "Change the service ben, apply the file, and run the job once more."
-    - "The new line stands below `hostname: ben`, in the same column. Then `docker compose up -d ben`"
+    - "The new line goes below `hostname: ben`, in the same column. Then `docker compose up -d ben`"
     - |
       Add the line from the text, and save. Then:
 

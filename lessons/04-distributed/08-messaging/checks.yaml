@@ -26,7 +26,7 @@ group:
     - answer:
         question: fourth
         accept: "Nothing: there is no partition left for it"
-        explain: "Look at the last table of `docker exec broker1 labctl mq status`. How many names are in the column READ BY?"
+        explain: "Look at the last table of `docker exec broker1 labctl mq status`. How many names are in the READ BY column?"
   wrong:
     - name: a topic without orders
       run: ["docker exec broker1 labctl wait mq status", "docker exec broker1 labctl mq create orders --partitions 3"]
@@ -106,7 +106,7 @@ least:
   needs: [broker]
   questions:
     mistake:
-      ask: "The van delivers first and reports later. It dies in between. What happens to those orders?"
+      ask: "The van delivers first and commits later. It dies in between. What happens to those orders?"
       choices:
         - "They are delivered again"
         - "They are never delivered"
@@ -120,7 +120,7 @@ least:
           test -e /lab/at-least-once || { echo "No van has delivered yet. Run: sh van.sh at-least-once"; exit 1; }
           labctl mq compare --json /lab/sent /lab/at-least-once > /tmp/compared
           grep -q '"lost": 0,' /tmp/compared || { echo "Some orders have not been delivered yet. Start the van again with docker start van, and wait for it: docker wait van"; exit 1; }
-          grep -q '"repeated": 0,' /tmp/compared && { echo "Every order came exactly once. The van was not killed, or just after a report. Begin again with a new van: sh van.sh at-least-once"; exit 1; }
+          grep -q '"repeated": 0,' /tmp/compared && { echo "Every order came exactly once. The van was not killed, or just after a commit. Begin again with a new van: sh van.sh at-least-once"; exit 1; }
           exit 0
     - answer:
         question: mistake
@@ -143,7 +143,7 @@ most:
   needs: [least]
   questions:
     reported-first:
-      ask: "Now the van reports first and delivers later. It dies in between. What happens to those orders?"
+      ask: "Now the van commits first and delivers later. It dies in between. What happens to those orders?"
       choices:
         - "They are delivered again"
         - "They are never delivered"
@@ -272,7 +272,7 @@ leader:
           set -- $(docker ps --filter status=exited --filter 'name=^nats-[123]$' --format '{{.Names}}')
           [ $# != 0 ] || { echo "No NATS server is dead. Kill the leader, and leave it dead."; exit 1; }
           [ $# = 1 ] || { echo "$# of three servers are dead, so there is no majority. Start them with docker start $*, then kill only the leader."; exit 1; }
-          docker logs "$1" 2>&1 | grep -q 'new stream leader' || { echo "$1 only had a copy. Start it with docker start $1, then kill the server in the column LEADER."; exit 1; }
+          docker logs "$1" 2>&1 | grep -q 'new stream leader' || { echo "$1 only had a copy. Start it with docker start $1, then kill the server in the LEADER column."; exit 1; }
     - script:
         name: two more orders, both delivered
         in: shop
@@ -296,5 +296,5 @@ leader:
       proves: { roses: The roses and the lilies }
   hints:
     - "Order, kill the leader, order again, and send the van."
-    - "Two of three servers are a majority. They need some seconds to elect a new leader, and `labctl wait` waits for that."
+    - "Two of three servers are a majority. They need a few seconds to elect a new leader, and `labctl wait` waits for that."
     - "Run the blocks of the text from top to bottom. For the question: the roses and the lilies."

@@ -47,7 +47,7 @@ speed:
   needs: [batch]
   questions:
     now:
-      ask: "The batch has counted 21 people at the north gate. Nine more come in. What does the view say in the column TOTAL?"
+      ask: "The batch has counted 21 people at the north gate. Nine more come in. What does the view say in the TOTAL column?"
   expect:
     - script:
         name: a speed layer that has counted nine new entries at the north gate
