@@ -16,10 +16,13 @@ import { hostOfTerminal } from "../../course/format/cluster-setup/cluster";
 import { CLUSTERS, kindOf } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
+import { DISK_INDEX, partsFolder } from "../../machine/image/cluster-base";
 import { preparedPath } from "../../machine/machine";
 import { OWN_CODE_INDEX, ownCodeFolder } from "../../machine/image/own-code";
 import { packsOfLesson } from "../lesson-packs";
 import { clusterInputs, lessonInputs, packIdIn } from "./checkpoint-inputs";
+import { compactCluster } from "./compact/compact";
+import { linkCompacted } from "./compact/link";
 import { makeState } from "./make-checkpoint";
 import { prebuiltLesson, preparedName } from "./name";
 import { rehearseCluster } from "./precompile/start";
@@ -31,6 +34,7 @@ export interface Preparing extends Workshop {
     atOnce: number;
     make?: typeof makeState;
     rehearse?: typeof rehearseCluster;
+    compact?: typeof compactCluster;
 }
 
 interface Part {
@@ -51,13 +55,13 @@ interface Wanted {
     lacking: string[];
 }
 
-/** The checkpoints that are not in the image, or not with their code. */
+/** The checkpoints that are not in the image, or not with their code, or not compacted. */
 async function wantedIn(
     image: BuiltImage,
     lessons: readonly Lesson[],
     workshop: Omit<Preparing, "atOnce">,
 ): Promise<Wanted[]> {
-    const { make = makeState, rehearse = rehearseCluster } = workshop;
+    const { make = makeState, rehearse = rehearseCluster, compact = compactCluster } = workshop;
     const named = new Set<string>();
     const wanted = lessons.map(async (wanting): Promise<Wanted[]> => {
         const [lesson, name] = [prebuiltLesson(wanting), preparedName(wanting)];
@@ -100,6 +104,25 @@ async function wantedIn(
                 link: output => shareFolder(output, join(image.folder, codeFolder)),
                 without: "has no precompiled code of its own, so its commands take longer.",
             });
+            const { healthCheck, clockOnlyAdvances } = CLUSTERS[kind];
+            if (healthCheck !== undefined && image.manifest.bareBase) {
+                const cluster = { path, memory: lesson.requires.memory, healthCheck, clockOnlyAdvances };
+                all.push({
+                    stage: defineStage(workshop, {
+                        name: `compact-${kind}`,
+                        code: [
+                            "src/authoring/prebuilt/compact/compact.ts",
+                            "src/machine/v86/checkpoints/separate-disk.ts",
+                        ],
+                        inputs: [checkpoint.stage.key, JSON.stringify(cluster)],
+                        needs: [],
+                        run: context => compact({ image, ...cluster }, context),
+                    }),
+                    file: join(image.folder, partsFolder(path), DISK_INDEX),
+                    link: output => linkCompacted(output, image, path),
+                    without: "downloads its whole disk before it starts.",
+                });
+            }
         }
         const parts = all.filter(part => !existsSync(part.file));
         if (parts.length === 0) return [];

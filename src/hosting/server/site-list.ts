@@ -9,7 +9,7 @@ import { gzip } from "node:zlib";
 import { isContentAddressed } from "../../shared/domain/content-addressed";
 import { inParallel } from "../../shared/async/parallel";
 import { manifestIn, namesOfBase } from "../../image/store/stored-images";
-import type { ServedImages } from "./vm-files";
+import { findVmFile, type ServedImages } from "./vm-files";
 
 export interface ListedSite extends ServedImages {
     dist: string;
@@ -87,8 +87,10 @@ async function listBases(site: ListedSite, bases: readonly string[]): Promise<Li
     for (const folder of left.size > 0 ? ((await site.earlier?.()) ?? []) : []) {
         const names = (await namesOfBase(folder)).filter(name => left.delete(name));
         if (names.length === 0) continue;
-        const manifest = await describe(join(folder, "image.json"));
-        listed.push(names.map(name => [`vm/bases/${name}.json`, manifest]));
+        for (const path of names.map(name => `bases/${name}.json`)) {
+            const manifest = await findVmFile({ image: folder }, path);
+            if (manifest) listed.push([[`vm/${path}`, await describe(manifest.file)]]);
+        }
         listed.push(await listFolder(folder, "vm/", path => isContentAddressed(path) && !path.startsWith("internet/")));
     }
     return listed.flat();

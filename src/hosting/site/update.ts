@@ -25,6 +25,7 @@ const LATE = [
     /^vm\/internet\/\w+\/(index|catalogue)\.json$/,
     /^vm\/internet\/unbuilt\.json$/,
     /^vm\/bases\//,
+    /^vm\/prepared\/.+(\.point|\/disk\.json)$/,
     /^vm\/image\.json$/,
     /^courses\/[^/]+\/frozen\.lock\.json$/,
     /^(lessons|courses\/[^/]+)\/(index|search)\.json$/,

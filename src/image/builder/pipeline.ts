@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
 import { handBack } from "../../shared/node/as-root";
 import { cacheFolder, imagesFolder } from "../../shared/node/cache";
+import { clusterBaseIds } from "../store/cluster-bases";
 import { currentImage, makeCurrent, openImage, type BuiltImage } from "../store/current-image";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
 import { PREPARED_FOLDER } from "../../machine/machine";
@@ -189,6 +190,8 @@ function publish(options: BuildOptions): Promise<BuiltImage> {
 
 /** From the image and not from their stages: those may be gone, or a lesson may have been edited since. */
 async function shareCheckpoints(from: BuiltImage, to: BuiltImage): Promise<void> {
-    const folder = join(from.folder, PREPARED_FOLDER);
-    if (from.id !== to.id && existsSync(folder)) await shareFolder(folder, join(to.folder, PREPARED_FOLDER));
+    if (from.id === to.id) return;
+    const ofClusters = (await clusterBaseIds(from.folder)).length > 0 ? ["disk", "files", "bases"] : [];
+    for (const name of [...ofClusters, PREPARED_FOLDER])
+        if (existsSync(join(from.folder, name))) await shareFolder(join(from.folder, name), join(to.folder, name));
 }

@@ -6,6 +6,7 @@ import { baseIdOf } from "../../machine/image/base";
 import type { ImageManifest } from "../../machine/image/image";
 import { parseManifest } from "../../machine/image/manifest";
 import { imagesFolder } from "../../shared/node/cache";
+import { clusterBaseIds } from "./cluster-bases";
 
 export interface StoredImage {
     id: string;
@@ -41,5 +42,5 @@ export const manifestIn = (folder: string): Promise<ImageManifest | undefined> =
 /** The ids by which checkpoints may name the bases of the image in `folder`. */
 export async function namesOfBase(folder: string): Promise<string[]> {
     const manifest = await manifestIn(folder);
-    return manifest ? [...basesOf(manifest).map(baseIdOf), manifest.id] : [];
+    return manifest ? [...basesOf(manifest).map(baseIdOf), manifest.id, ...(await clusterBaseIds(folder))] : [];
 }

@@ -25,6 +25,8 @@ export const planSchema = v.object({
     base: v.optional(v.string()),
     /** The group of the current bare base, which is in `groups` only if a lesson needs it. */
     bareBase: v.optional(v.string()),
+    /** The groups of the bases that the current prebuilt checkpoints have of their own. */
+    clusterBases: v.optional(v.array(v.string())),
     /** Files of the version before it may still be stored, for tabs that are open. */
     leftovers: v.optional(v.boolean()),
 });
@@ -89,6 +91,7 @@ export function withoutUnusedBases(plan: Plan, manifests: readonly string[]): Pl
         !isBase(group) ||
         group === plan.base ||
         group === plan.bareBase ||
+        plan.clusterBases?.includes(group) ||
         files.some(({ path }) => manifests.includes(path));
     return { ...plan, groups: only(plan.groups, isUsed) };
 }

@@ -15,6 +15,7 @@ import type { SiteFile } from "../../hosting/site/site-file";
 import { chunkPath, ChunkTable } from "../../machine/image/chunk-table";
 import { basesOf, forClusters, onBase } from "../../machine/image/bare-base";
 import { baseIdOf, basePath } from "../../machine/image/base";
+import { clusterBase, DISK_INDEX } from "../../machine/image/cluster-base";
 import type { ImageManifest } from "../../machine/image/image";
 import { parseManifest } from "../../machine/image/manifest";
 import { badFile } from "./errors";
@@ -40,7 +41,7 @@ const GENERAL_REPOSITORIES = ["library/alpine-like", "docker/dockerfile"];
 
 const IMAGE_FILE = "vm/image.json";
 const VM_GROUP = "vm";
-const PREBUILT = /^vm\/prepared\/(.+)-[0-9a-f]+\.(point$|code\/)/;
+const PREBUILT = /^vm\/prepared\/(.+)-[0-9a-f]+\.(point$|code\/|parts\/)/;
 
 export const manifestPath = (base: string): string => `vm/${basePath(base)}`;
 
@@ -86,6 +87,7 @@ export class Planner {
         plan.base = await this.#base(image, IMAGE_FILE);
         if (image.bareBase) plan.bareBase = baseGroup(baseIdOf(image.bareBase));
         const current = [...basesOf(image).map(baseIdOf), image.id];
+        const clusterBases = new Set<string>();
         const preloaded = image.preloaded.map(({ ref }) => ref);
         for (const { id, images, indexes, prebuilt, bases } of lessons) {
             const frozen = await this.#frozen(id);
@@ -102,11 +104,19 @@ export class Planner {
             for (const repository of repositoriesFor([...preloaded, ...images, ...frozen.images], catalogue))
                 groups.push(await this.#repository(repository));
             const isCluster = CLUSTER_KINDS.some(kind => prebuilt === `cluster-${kind}`);
-            for (const base of isCluster ? [baseIdOf(forClusters(image)), ...bases] : bases)
+            const own = isCluster ? await this.#clusterBases(prebuilt!, image) : [];
+            for (const base of own) clusterBases.add(base);
+            for (const base of isCluster ? [baseIdOf(forClusters(image)), ...own, ...bases] : bases)
                 groups.push(...(await this.#baseNamed(base, image)));
             plan.lessons[id] = [...new Set(groups)];
         }
-        return { ...plan, asked: current };
+        return { ...plan, asked: [...current, ...clusterBases], clusterBases: [...clusterBases].map(baseGroup) };
+    }
+
+    /** Ids of the bases that the prebuilt checkpoints with this name have of their own. */
+    #clusterBases(stem: string, image: ImageManifest): Promise<string[]> {
+        const indexes = this.#groups[this.#prebuilt(stem)]!.filter(({ path }) => path.endsWith(`/${DISK_INDEX}`));
+        return Promise.all(indexes.map(async ({ path }) => clusterBase(image, decodeText(await this.#read(path))).id));
     }
 
     /** Its group; none if the site no longer has it. */

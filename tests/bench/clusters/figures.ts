@@ -12,6 +12,8 @@ export interface Figures {
     download: number;
     /** MB of 2^20 bytes, like the VM's size: MemTotal, which leaves out what the kernel reserves. */
     memory: number;
+    /** MB: the peak resident size of the tab's process. */
+    tabMemory: number;
     /** Seconds: the first listing, which is empty, and the median of three with the replicas in them. */
     firstList: number;
     laterList: number;
@@ -40,6 +42,7 @@ function rowsOf(cluster: Cluster): Row[] {
     const { list } = scenarios[cluster];
     const either = <T>(swarm: T, kubernetes: T, kafka: T, cassandra = kafka, hdfs = kafka, spark = kafka): T =>
         ({ swarm, kubernetes, kafka, cassandra, hdfs, spark })[cluster];
+    const ofSpark = (target: number): number | undefined => (cluster === "spark" ? target : undefined);
     const fault = either(
         "an unplugged host",
         "a deleted Pod",
@@ -58,10 +61,16 @@ function rowsOf(cluster: Cluster): Row[] {
         "a word count",
     );
     return [
-        { key: "ready", title: "from opening to a listing of Ready nodes", unit: "s", target: either(15, 20, 30) },
+        {
+            key: "ready",
+            title: "from opening to a listing of Ready nodes",
+            unit: "s",
+            target: either(15, 20, 25, 30, 30, 30),
+        },
         { key: "checkpoint", title: "checkpoint download", unit: "MB", target: either(50, 150, 300) },
-        { key: "download", title: "all downloads until that listing", unit: "MB" },
+        { key: "download", title: "all downloads until that listing", unit: "MB", target: ofSpark(300) },
         { key: "memory", title: "guest memory (MemTotal)", unit: "MB", target: either(512, 1024, 1536) },
+        { key: "tabMemory", title: "the tab's peak memory", unit: "MB", target: ofSpark(2_500) },
         { key: "firstList", title: `${list}, first`, unit: "s", target: either(1.5, 2, undefined, 3) },
         { key: "laterList", title: `${list}, median of three later`, unit: "s", target: either(1.5, 2, undefined, 3) },
         { key: "replicas", title: work, unit: "s", target: either(20, 20, 10, 3, 90, 20) },

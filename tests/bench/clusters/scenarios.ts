@@ -2,6 +2,7 @@
  * What is typed in each cluster's playground. A waiting command shares the one emulated CPU with what it waits for, so
  * none of them repeats `docker` or `kubectl`, which take seconds to start.
  */
+import { CLUSTERS as KINDS } from "../../../src/course/format/cluster-setup/registry";
 import type { ClusterKind } from "../../../src/shared/domain/cluster-kinds";
 import { playgroundId } from "../../../src/course/format/lesson-address";
 
@@ -60,7 +61,7 @@ export const scenarios: Record<Cluster, Scenario> = {
     },
     kubernetes: {
         playground: playgroundId("kubernetes"),
-        nodes: "kubectl get nodes | grep -w Ready",
+        nodes: KINDS.kubernetes.healthCheck!,
         list: "kubectl get pods",
         replicas: "kubectl create deployment web --image=nginx --replicas=3 && kubectl rollout status deployment/web",
         // The label tells the replacement from the others: right after the deletion, the Deployment still reports three.
@@ -72,7 +73,7 @@ export const scenarios: Record<Cluster, Scenario> = {
     },
     kafka: {
         playground: playgroundId("kafka"),
-        nodes: "kcat -b kafka1 -m 60 -L | grep '3 brokers'",
+        nodes: KINDS.kafka.healthCheck!,
         list: `${TOPICS} --list`,
         beforeReplicas: `${TOPICS} --create --topic bench --partitions 3 --replication-factor 3`,
         replicas: `${PRODUCE} && kcat -b kafka1 -C -t bench -e -q | wc -l | grep -x 100`,
@@ -82,7 +83,7 @@ export const scenarios: Record<Cluster, Scenario> = {
     },
     cassandra: {
         playground: playgroundId("cassandra"),
-        nodes: "nodetool status | grep -c ^UN | grep -x 3",
+        nodes: KINDS.cassandra.healthCheck!,
         list: "cqlsh -e 'SELECT * FROM sample.planets'",
         replicas: writeRow("ALL"),
         beforeFault: "nodetool status | grep 'UN.*172.28.1.4'",
@@ -91,7 +92,7 @@ export const scenarios: Record<Cluster, Scenario> = {
     },
     hdfs: {
         playground: playgroundId("hdfs"),
-        nodes: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
+        nodes: KINDS.hdfs.healthCheck!,
         list: "hdfs dfs -ls /",
         replicas: "seq 100 | hdfs dfs -D dfs.replication=3 -put - one",
         beforeFault: "hdfs dfs -test -s one",
@@ -100,7 +101,7 @@ export const scenarios: Record<Cluster, Scenario> = {
     },
     spark: {
         playground: playgroundId("spark"),
-        nodes: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
+        nodes: KINDS.spark.healthCheck!,
         list: "cell sc.version",
         beforeReplicas: `seq 100 | hdfs dfs -put - one && cell 'text = sc.textFile("one", 2)'`,
         replicas: WORD_COUNT,

@@ -6,6 +6,7 @@ import { openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { countBytes, visitOf } from "../browser";
 import { STEP_SHARE } from "../flags";
+import { peakMemory } from "../lessons/visit";
 import { median, succeed } from "../measure";
 import type { Figures } from "./figures";
 import type { Scenario } from "./scenarios";
@@ -89,7 +90,8 @@ export async function visitCluster(
             recovery = (await lastEnd(page)) - clicked;
         }
         said("recovery", recovery);
-        return { ready, checkpoint, download, memory, firstList, laterList, replicas, recovery };
+        const tabMemory = said("tabMemory", peakMemory());
+        return { ready, checkpoint, download, memory, tabMemory, firstList, laterList, replicas, recovery };
     } finally {
         await browser.close();
     }

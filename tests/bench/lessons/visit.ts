@@ -54,7 +54,7 @@ async function forgetWork(page: Page, url: string): Promise<void> {
 }
 
 /** Of the largest renderer that this process has started. */
-function peakMemory(): number {
+export function peakMemory(): number {
     const read = (pid: number, name: string): string => {
         try {
             return readFileSync(`/proc/${pid}/${name}`, "utf8");

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { packsOfLesson } from "../../../src/authoring/lesson-packs";
 import { preparedName } from "../../../src/authoring/prebuilt/name";
-import { linkPrebuilt, prepareLessons } from "../../../src/authoring/prebuilt/prebuild-lessons";
+import { linkPrebuilt, prepareLessons, type Preparing } from "../../../src/authoring/prebuilt/prebuild-lessons";
 import type { BuiltImage } from "../../../src/image/store/current-image";
+import { clusterBaseIds, clusterBaseIn } from "../../../src/image/store/cluster-bases";
 import { silentReporter } from "../../../src/image/builder/stage-runner/reporter";
 import type { Lesson } from "../../../src/course/format/lesson";
 import { parseCourse } from "../../../src/course/format/parse/parse";
@@ -165,4 +166,40 @@ test("a cluster is rehearsed after its checkpoint is made, and keeps that if the
     const next = image("next");
     expect(await linkPrebuilt(next, [swarm])).toEqual([]);
     expect(await readFile(join(next.folder, `prepared/${name}.code/index.json`), "utf8")).toBe("code of state");
+});
+
+test("a large cluster is compacted last, without its setup, and keeps its checkpoint if that fails", async () => {
+    const kafka = playgroundOf("playground/kafka")!;
+    const withBareBase = (id: string): BuiltImage => {
+        const built = image(id, Object.fromEntries(packsOfLesson(kafka).map(name => [name, "1"])));
+        return { ...built, manifest: { ...built.manifest, bareBase: manifest() } };
+    };
+    const [built, next] = [withBareBase("first"), withBareBase("next")];
+    const path = `prepared/${preparedName(kafka)}.point`;
+    const make = vi.fn(async () => new Blob(["whole"]));
+    const prepareWith = (compact: NonNullable<Preparing["compact"]>) =>
+        prepareLessons(built, [kafka], {
+            report: silentReporter,
+            signal: new AbortController().signal,
+            atOnce: 1,
+            make,
+            rehearse: (_, { out }) => writeFile(join(out, "index.json"), "code"),
+            compact,
+        });
+
+    await prepareWith(() => Promise.reject(new Error("too busy")));
+    expect(await readFile(join(built.folder, path), "utf8")).toBe("whole");
+    expect(await linkPrebuilt(built, [kafka])).toEqual([kafka]);
+
+    await prepareWith(async (_, { out }) => {
+        writeIn(out, "disk.json", JSON.stringify(writeIn(out, "files/table", "table")));
+        for (const file of ["checkpoint.point", "packs/one", "disk/ab/chunk"]) writeIn(out, file, "compacted");
+    });
+    expect(make).toHaveBeenCalledOnce();
+    expect(await linkPrebuilt(next, [kafka])).toEqual([]);
+    for (const { folder, manifest } of [built, next]) {
+        for (const file of [path, path.replace(".point", ".parts/one"), "disk/ab/chunk"])
+            expect(await readFile(join(folder, file), "utf8")).toBe("compacted");
+        expect(await clusterBaseIds(folder)).toEqual([(await clusterBaseIn(folder, manifest, path))!.id]);
+    }
 });

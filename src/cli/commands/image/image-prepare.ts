@@ -4,6 +4,7 @@ import { aboutTime } from "../../../shared/text/estimate";
 import { currentImage } from "../../../image/store/current-image";
 import { usage } from "../../../shared/node/usage";
 import { CLUSTERS, isLargeKind, LARGE_KINDS, type LargeKind } from "../../../course/format/cluster-setup/registry";
+import { playgroundId } from "../../../course/format/lesson-address";
 import { withBuilder, type Builder, type Building } from "../../build/builder";
 import { checkpointSeconds } from "../../build/costs";
 import { isFixed, lacksPacks } from "../../build/fixed-image";
@@ -29,6 +30,8 @@ async function prepareCluster(kind: LargeKind, builder: Builder, building: Build
         const time = aboutTime(checkpointSeconds(kind, image));
         building.report.note(`Building the ${title} takes ${time}. Ctrl-C stops it; finished stages are kept.`);
         await buildLargeCheckpoint(kind, builder, currentImage, building);
+    } else if (!(await isFixed(image))) {
+        await builder.checkpoints([playgroundId(kind)], building); // its later stages may have been interrupted
     }
     building.report.note(`The ${title} is ready.`);
 }

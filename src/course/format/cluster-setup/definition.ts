@@ -38,6 +38,11 @@ export interface ClusterDefinition {
     kernel: readonly KernelFeature[];
     /** Typed in the first terminal to precompile their code: the kinds of commands that its lessons are made of. */
     rehearsal: readonly string[];
+    /**
+     * Bash that changes nothing, and succeeds if every node is up. With it, the checkpoint is compacted, which needs a VM with
+     * more memory than the snapshot's. The files that it reads stay in the guest's page cache.
+     */
+    healthCheck?: string;
     /** How the Cluster panel asks its servers for their roles, in any lesson. */
     roles?: Program<unknown>;
     /** Roughly what the first start downloads: `bench --clusters` prints it. */

@@ -46,6 +46,10 @@ export async function takeImage(source: SiteSource, taking: Taking): Promise<{ i
     if (!listed) throw unusable(source, `${SITE_FILE} does not list ${IMAGE}${MANIFEST}`);
     const text = (await download.read(IMAGE + MANIFEST, listed)).toString();
     const manifest = readManifest(source, text);
+    // copies of image.json, which belong to the site; the other manifests are those of clusters' bases
+    for (const path of files.keys())
+        if (path.startsWith("bases/") && (!manifest.bareBase || files.get(path)!.sha256 === listed.sha256))
+            files.delete(path);
     const folder = join(imagesFolder(), manifest.id);
     const staging = `${folder}.download.part`;
 
@@ -119,12 +123,12 @@ async function readList(source: SiteSource, signal: AbortSignal): Promise<SiteFi
     }
 }
 
-/** By their path in the image. The manifests of earlier bases belong to the site, not to the image. */
+/** By their path in the image. */
 function imageFiles(site: SiteFile): Map<string, StoredFile> {
     const parts = new Set(Object.values(site.files).flatMap(file => file.parts ?? []));
     return new Map(
         Object.entries(site.files)
-            .filter(([path]) => path.startsWith(IMAGE) && !path.startsWith(`${IMAGE}bases/`) && !parts.has(path))
+            .filter(([path]) => path.startsWith(IMAGE) && !parts.has(path))
             .map(([path, file]) => [path.slice(IMAGE.length), file]),
     );
 }

@@ -14,6 +14,7 @@ import { bytesOf } from "../content";
 import { filesBelow } from "../files-below";
 import type { Content, SiteOptions } from "../site-options";
 import { baseFiles } from "./base-files";
+import { clusterBaseFiles } from "./cluster-base-files";
 import { debianPart } from "./debian-part";
 import { blobPath } from "./hub-blobs";
 import { hubPart, type HubPart } from "./hub-part";
@@ -71,6 +72,8 @@ export async function imageFiles(
     const id = sha256(json({ ...described, id: unbuilt })).slice(0, 20);
     files.set("image.json", json({ ...described, id }));
     for (const base of basesOf(described)) files.set(basePath(baseIdOf(base)), json({ ...described, id }));
+    for (const [path, content] of await clusterBaseFiles(folder, described, [...files.keys()]))
+        files.set(path, content);
     // checkpoints of release 318b8ed name such an image by its own id
     if (!manifest.packs) files.set(basePath(manifest.id), json(described));
     return { id, packs: [...packs], files, layers: hub.layers };

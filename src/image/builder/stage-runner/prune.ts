@@ -2,6 +2,7 @@
 import { readdir, rm, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
+import { clusterBaseIds } from "../../store/cluster-bases";
 import { imagesInUse } from "../../store/current-image";
 import { manifestIn, storedImages } from "../../store/stored-images";
 import { baseIdOf } from "../../../machine/image/base";
@@ -28,6 +29,8 @@ interface MainBase extends StoredBase {
     superseded: string[];
     /** Those that these images have. One goes with the last main base that lists it. */
     bareBases: StoredBase[];
+    /** Ids of the clusters' own bases that these images have. */
+    clusterBases: string[];
 }
 
 export interface Pruning {
@@ -95,10 +98,15 @@ async function storedBases(): Promise<MainBase[]> {
             folders: [],
             superseded: [],
             bareBases: [],
+            clusterBases: [],
         };
         const bareId = manifest?.bareBase && baseIdOf(manifest.bareBase);
+        const ofClusters = (await clusterBaseIds(folder)).filter(one => !base.clusterBases.includes(one));
+        base.clusterBases.push(...ofClusters);
         const addsBase =
-            base.folders.length === 0 || (bareId !== undefined && !base.bareBases.some(one => one.id === bareId));
+            base.folders.length === 0 ||
+            ofClusters.length > 0 ||
+            (bareId !== undefined && !base.bareBases.some(one => one.id === bareId));
         // checkpoints name an image from before there were packs by its own id, so no other replaces it
         const replaceable = !addsBase && manifest?.packs !== undefined && !inUse.includes(id);
         if (replaceable && Math.max(used, successor.get(baseId)!) < Date.now() - GRACE) base.superseded.push(folder);

@@ -19,6 +19,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^snapshot$/, "Booting the VM for its snapshot"],
     [/^(bare-)?base$/, "Compressing the VM image"],
     [/^rehearsal(-.+)?$/, "Precompiling common commands"],
+    [/^compact-.+$/, "Compacting the cluster's checkpoint"],
     [/^lesson-cluster-.+$/, "Starting the cluster for its checkpoint"],
     [/^lesson-.+$/, "Running a lesson's setup for its checkpoint"],
     [/^.+\.download$/, "Downloading the VM image"],

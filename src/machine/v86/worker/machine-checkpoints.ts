@@ -3,6 +3,7 @@ import pLimit from "p-limit";
 import type { ChunkStore } from "../disk/chunk-store";
 import type { GuestDisk } from "../disk/guest-disk";
 import { noPointStorage, pointOfOtherImage } from "../../errors";
+import type { ImageFile } from "../../image/image";
 import { PAGE_BYTES, type Run } from "../image/saved-state";
 import type { PointDraft } from "../checkpoints/draft";
 import type { NamedFile } from "../checkpoints/exported";
@@ -30,7 +31,8 @@ export const nowhere: PointKeeping = {
 export type PointBasis = Pick<PointDraft, "image" | "memory" | "onSnapshot">;
 
 export interface PreparedPoint extends OpenPoint {
-    files: NamedFile[];
+    /** If it is on a base of its own. `withPacks` makes them readable. */
+    listedPacks?: Record<string, ImageFile>;
 }
 
 /** A draft before it is known what the ones before it have stored. */
@@ -54,7 +56,7 @@ export class MachinePoints {
     readonly #maker: PointMaker;
     readonly #taking = pLimit(1);
     readonly #writing = pLimit(1);
-    /** The files of the prebuilt checkpoint, until the first write. */
+    /** The packs of the prebuilt checkpoint, until the first write. */
     #prebuilt: NamedFile[] = [];
 
     /** Call it before the guest runs. `runs`: the pages of its memory that are not zero. */
@@ -129,7 +131,8 @@ export class MachinePoints {
     /** As `restore`, from a point that is not kept where the next ones will be: the first of those stores its packs. */
     async restorePrepared(point: PreparedPoint): Promise<void> {
         await this.restore(point);
-        if (this.#keeping !== nowhere) this.#prebuilt = [...point.files];
+        if (this.#keeping === nowhere) return;
+        for (const { name } of point.record.packs) this.#prebuilt.push([name, (await point.read(name))!]);
     }
 
     /**

@@ -2,14 +2,18 @@
  * The state that was prepared for a lesson: a point in one file beside the image. A machine that cannot use it starts
  * as it would without.
  */
+import * as v from "valibot";
 import { within } from "../../../shared/async/abort";
-import type { Bytes } from "../../../shared/bytes/bytes";
+import { decodeText, type Bytes } from "../../../shared/bytes/bytes";
 import { pointDamaged, pointOfOtherImage } from "../../errors";
+import { listedFile, PACK_INDEX } from "../../image/cluster-base";
 import { ImageLoader } from "../../image/loader";
 import { readFiles } from "../checkpoints/exported";
 import { openPoint, RECORD } from "../checkpoints/open-checkpoint";
 import type { PointBasis, PreparedPoint } from "./machine-checkpoints";
 import { valueOf, type Settled } from "./settled";
+
+const packIndex = v.record(v.string(), listedFile);
 
 /** `path`: below the image's folder. */
 export async function loadPrepared(
@@ -28,12 +32,13 @@ export async function loadPrepared(
     const files = new Map(await readFiles(body.pipeThrough(watching)));
     const record = [...files.keys()].find(name => name.endsWith(RECORD)) ?? "";
     const point = await openPoint(record.slice(0, -RECORD.length), async name => files.get(name));
-    return { ...point, files: [...files] };
+    const index = files.get(PACK_INDEX);
+    return index ? { ...point, listedPacks: v.parse(packIndex, JSON.parse(decodeText(index))) } : point;
 }
 
 /**
- * The state, if a machine that stands as `basis` says can go on from it. By this point everything else is there: if the
- * state is silent for `patience` milliseconds, it is given up. `heardAt`: when its last bytes came. `imageId`: what a version 1
+ * The state, if a machine that stands as `basis` says can go on from it. If it
+ * is silent for `patience` milliseconds, it is given up. `heardAt`: when its last bytes came. `imageId`: what a version 1
  * checkpoint names instead of the base.
  */
 export async function preparedFor(
@@ -45,7 +50,7 @@ export async function preparedFor(
     try {
         const point = valueOf(await whileHeard(loading, patience, heardAt));
         const { image, memory, onSnapshot } = point.record;
-        if (image !== basis.image && image !== basis.imageId) throw pointOfOtherImage(image);
+        if (!point.listedPacks && image !== basis.image && image !== basis.imageId) throw pointOfOtherImage(image);
         if (memory !== basis.memory || onSnapshot !== basis.onSnapshot)
             throw pointDamaged(`it is of a machine with ${memory} MB, ${onSnapshot ? "" : "not "}from the snapshot`);
         return point;

@@ -22,6 +22,7 @@ import {
     workerDied,
 } from "../../errors";
 import { baseIdOf } from "../../image/base";
+import { findBase } from "../../image/find-base";
 import type { ImageManifest } from "../../image/image";
 import { ImageLoader, type FetchFile } from "../../image/loader";
 import type { Run } from "../image/saved-state";
@@ -40,6 +41,7 @@ import { LoadProgress } from "./load-progress";
 import { loadModule, loadWasm } from "./load-emulator";
 import { MachinePoints, nowhere, type PointKeeping } from "./machine-checkpoints";
 import { loadPrepared, preparedFor } from "./prebuilt-checkpoint";
+import { withPacks } from "./prebuilt-parts";
 import { settled, valueOf } from "./settled";
 import { loadCode, prepareCode } from "./snapshot-code";
 import { keepLater, loadState, restoreState } from "./snapshot-state";
@@ -178,7 +180,8 @@ export class WorkerMachine {
         const keeping = this.#scope.points?.(options.pointsFolder);
         const opening =
             typeof options.boot === "object" ? settled((keeping ?? nowhere).open(options.boot.point)) : undefined;
-        const { manifest, point } = await startingBase(loader, opening, options);
+        const { manifest: starting, point } = await startingBase(loader, opening, options);
+        let manifest = starting;
         const memory =
             point?.record.memory ?? options.memory ?? Math.max(options.leastMemory ?? 0, manifest.snapshot.memory);
 
@@ -196,6 +199,17 @@ export class WorkerMachine {
         let heardAt = 0;
         const preparing =
             path === undefined ? undefined : settled(loadPrepared(loader, path, () => (heardAt = Date.now())));
+        const awaitPrepared = async (onSnapshot: boolean) => {
+            const basis = { image: baseIdOf(starting), imageId: starting.id, memory, onSnapshot };
+            return preparing && preparedFor(basis, preparing, loader.silenceLimit, () => heardAt);
+        };
+        // without the snapshot it may be on a base of its own, so it comes before the disk
+        if (preparing && !snapshot) progress.enter("snapshot");
+        let prepared = snapshot ? undefined : await awaitPrepared(false);
+        if (prepared?.listedPacks) {
+            manifest = await findBase(loader, starting, prepared.record.image);
+            prepared = withPacks(prepared, path!, loader, progress);
+        }
         const code = wanted && manifest.snapshot.code ? settled(loadCode(loader, manifest.snapshot.code)) : undefined;
         const [module, wasm, table] = await Promise.all([
             loadModule(loader, manifest.emulator.module),
@@ -246,10 +260,7 @@ export class WorkerMachine {
         }
         const onSnapshot = wanted && !fallback;
         const basis = { image: baseIdOf(manifest), memory, onSnapshot };
-        if (preparing && !snapshot) progress.enter("snapshot");
-        const prepared =
-            preparing &&
-            (await preparedFor({ ...basis, imageId: manifest.id }, preparing, loader.silenceLimit, () => heardAt));
+        if (snapshot) prepared = await awaitPrepared(onSnapshot);
         if (prepared) fallback = undefined;
         if ((point || prepared) && !this.#emulator) this.#emulator = await this.#create(machine);
         if (!this.#emulator) {
@@ -263,7 +274,7 @@ export class WorkerMachine {
             else if (prepared) await this.#points.restorePrepared(prepared);
         }
         this.#ahead = manifest.disk.prefetch;
-        this.#precompiled = new MachineCode(this.#emulator!.cpu, loader, manifest.precompiled);
+        this.#precompiled = new MachineCode(this.#emulator!.cpu, loader, starting.precompiled);
         await this.#run(point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold", fallback);
         // Not only after the prompt: a cluster's components run from the first moment. A rehearsal is making that code.
         if (!this.#scope.onCpu) await this.#precompiled.useOwn(options.prepared);

@@ -7,8 +7,10 @@ import { manifestIn } from "../../../../src/image/store/stored-images";
 import { onCluster } from "../../../../src/course/format/cluster-setup/on-cluster";
 import { clusterPlaygrounds, playground } from "../../../../src/course/format/playground/playground";
 import { baseFiles, isLeftOut } from "../../../../src/hosting/site/image/base-files";
+import { clusterBaseFiles } from "../../../../src/hosting/site/image/cluster-base-files";
+import { parseManifest } from "../../../../src/machine/image/manifest";
 import { baseIdOf } from "../../../../src/machine/image/base";
-import { addBareBase, chunkOf, writeIn, writeTinyImage } from "../../web/offline/tiny-image";
+import { addBareBase, addClusterBase, chunkOf, writeIn, writeTinyImage } from "../../web/offline/tiny-image";
 
 // the tiny image's disk has no file system
 vi.mock("../../../../src/hosting/site/image/left-out-layers", () => ({ unusedChunks: async () => ({ chunks: [] }) }));
@@ -43,4 +45,21 @@ test("a site has the bare base only with a cluster's checkpoint", async () => {
     const { snapshot, emulator } = bases.bareBase!;
     const paths = [chunkOf("bare").slice("vm/".length), snapshot.file.path, emulator.module.path];
     expect([...files.keys()]).toEqual(expect.arrayContaining([...paths, "prepared/cluster-kafka-0a1b.point"]));
+});
+
+test("a site has the own bases of its clusters, with the emulator as the site names it", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "drydock-cluster-site-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeTinyImage(folder, ["main"]);
+    addBareBase(folder, ["bare"]);
+    const id = addClusterBase(folder, "cluster-kafka-0a1b", ["kafka"]);
+    addClusterBase(folder, "cluster-spark-0a1b", ["spark"]);
+    const image = (await manifestIn(folder))!;
+    const { bases, files } = await baseFiles(folder, image, new Set(), new Set(["kafka"]));
+    const own = await clusterBaseFiles(folder, { ...image, ...bases }, [...files.keys()]);
+
+    const base = parseManifest(own.get(`bases/${id}.json`) as string);
+    expect(baseIdOf(base)).toBe(id);
+    expect(files.has(base.emulator.module.path)).toBe(true);
+    expect([...own.keys()]).toEqual([`bases/${id}.json`, base.disk.table.path, chunkOf("kafka").slice("vm/".length)]);
 });

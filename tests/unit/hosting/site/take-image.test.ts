@@ -97,6 +97,7 @@ function publish(id: string, changes: Changes = {}): string {
     file(changes.packageAt ?? PACKAGE, PACKAGE);
     file("bases/old.json");
     file("image.json", JSON.stringify(manifest));
+    file("bases/main.json", JSON.stringify(manifest));
     put("index.html", Buffer.from("the page"));
     const site = { format: 1, id: "1", version: "1", image: id, packs: [], courses: [], files, earlier: {} };
     changes.list?.(site as SiteFile);
@@ -129,6 +130,11 @@ test.each(["", "/", "/index.html#/images/flask", "a folder"])("takes the image a
     expect(readFileSync(join(image.folder, PACKAGE), "utf8")).toBe(PACKAGE);
     for (const path of ["bases", "index.html", "snapshot.zst.parts", SECOND_HALF.slice(3)])
         expect(existsSync(join(image.folder, path)), path).toBe(false);
+});
+
+test("takes the manifests of clusters' own bases, and no copy of image.json", async () => {
+    const { image } = await take(publish(FIRST, { manifest: manifest => void (manifest.bareBase = { ...manifest }) }));
+    expect(readdirSync(join(image.folder, "bases"))).toEqual(["old.json"]);
 });
 
 test("takes the image of Drydock's own server, whose large files are whole", async () => {

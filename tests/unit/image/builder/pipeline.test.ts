@@ -24,6 +24,7 @@ import { clusterPlaygrounds, playground } from "../../../../src/course/format/pl
 import { baseIdOf } from "../../../../src/machine/image/base";
 import { parseManifest } from "../../../../src/machine/image/manifest";
 import { manifest } from "../../machine/v86/fake-manifest";
+import { writeIn } from "../../web/offline/tiny-image";
 
 let cache: string;
 /** Names of the stages that ran. */
@@ -248,6 +249,14 @@ describe("a student's request", () => {
         expect(readFileSync(join(after.folder, "prepared/lesson.point"), "utf8")).toBe("state");
     });
 
+    test("keeps the clusters' own bases", async () => {
+        const before = await quickly();
+        const paths = ["bases/abc.json", "disk/ab/abc.zst", "files/abc-chunks.bin"];
+        for (const path of paths) writeIn(before.folder, path, path);
+        const after = await request("postgres");
+        expect(paths.map(path => readFileSync(join(after.folder, path), "utf8"))).toEqual(paths);
+    });
+
     test("keeps the base also if the cache has one with more layers", async () => {
         const before = await quickly();
         await build({ packs: ["node"] });
@@ -337,6 +346,10 @@ describe("prebuilt checkpoints", () => {
             report: { ...silentReporter, note: text => expect.unreachable(text) },
             signal: new AbortController().signal,
             atOnce: 1,
+            async compact({ path }, { out }) {
+                writeIn(out, "disk.json", JSON.stringify(writeIn(out, "files/table", path)));
+                for (const file of ["checkpoint.point", "packs/one", "disk/ab/chunk"]) writeIn(out, file, path);
+            },
             make: async ({ id }, options) => (
                 built.push(`${id} on ${options?.bareBase ? "bare" : "main"}`),
                 new Blob([id])
@@ -393,6 +406,14 @@ describe("earlier bases", () => {
         await quickly("npm");
         expect(images.map(image => existsSync(image.folder))).toEqual([true, true, true, true, false]);
         expect(existsSync(superseding.folder)).toBe(true);
+    });
+
+    test("builds remove no image that is the last with a cluster's own base", async () => {
+        const images = [await quickly(), await quickly("apt"), await quickly("npm")];
+        for (const { folder } of images.slice(0, 2)) writeIn(folder, "bases/abc.json", "{}");
+        images.forEach((image, at) => age(image, 9 - at));
+        await quickly("postgres");
+        expect(images.map(image => existsSync(image.folder))).toEqual([false, true, true]);
     });
 
     test("builds remove no bare base, and prune says which it removes", async () => {

@@ -15,7 +15,7 @@ import { Responder } from "../../../../src/web/offline/worker/responder";
 import { startServer, type RunningServer } from "../../../../src/hosting/server/server";
 import { sha256 } from "../../sandbox/internet/package-indexes/wheels";
 import { FakeCaches } from "./fake-caches";
-import { addBareBase, chunkOf, layerOf, writeIn, writeTinyImage } from "./tiny-image";
+import { addBareBase, addClusterBase, chunkOf, layerOf, writeIn, writeTinyImage } from "./tiny-image";
 
 const NEEDS: Record<string, { images: string[]; indexes: string[]; prebuilt?: string }> = {
     "part/plain": { images: [], indexes: [] },
@@ -394,6 +394,46 @@ describe("the bare base", () => {
         await visit().add(["part/redis"]);
         expect([await offline(chunkOf("bare")), await offline(chunkOf("first"))]).toEqual(["bare", undefined]);
         expect(JSON.parse((await offline(`vm/bases/${bareBase}.json`))!)).toHaveProperty("bareBase");
+    });
+});
+
+describe("a cluster's own base", () => {
+    let base: string;
+    beforeEach(() => {
+        addBareBase(image, ["shared", "bare"]);
+        base = addClusterBase(image, "cluster-swarm-0a1b", ["shared", "own"]);
+        addClusterBase(image, "cluster-kafka-0a1b", ["shared", "other"]);
+    });
+    const expectWhole = async (): Promise<void> => {
+        expect([await offline(chunkOf("own")), await offline(chunkOf("other"))]).toEqual(["own", undefined]);
+        expect(JSON.parse((await offline(`vm/bases/${base}.json`))!)).toMatchObject({ id: base });
+    };
+
+    test("is downloaded with its lesson, and stays after a page load", async () => {
+        await visit().add(["part/redis"]);
+        await visit().sync();
+        await expectWhole();
+        expect(await offline(`vm/prepared/cluster-swarm-0a1b.parts/part-${sha256("memory")}`)).toBe("memory");
+    });
+
+    test("of an earlier image is downloaded for a checkpoint on it", async () => {
+        earlier = [image];
+        updateSite();
+        checkpoints = [{ lesson: "part/redis", base }];
+        await visit().add(["part/redis"]);
+        await expectWhole();
+    });
+
+    test("that the site has lost stays until its last checkpoint is gone", async () => {
+        await visit().add(["part/redis"]);
+        checkpoints = [{ lesson: "part/redis", base }];
+        updateSite();
+        await visit().sync();
+        await visit().sync();
+        await expectWhole();
+        checkpoints = [];
+        await visit().sync();
+        expect(await offline(chunkOf("own"))).toBeUndefined();
     });
 });
 

@@ -3,7 +3,8 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chunkPath } from "../../../../src/machine/image/chunk-table";
-import { baseIdOf } from "../../../../src/machine/image/base";
+import { baseIdOf, basePath } from "../../../../src/machine/image/base";
+import { clusterBase } from "../../../../src/machine/image/cluster-base";
 import type { ImageFile, ImageManifest } from "../../../../src/machine/image/image";
 import { manifest as template } from "../../machine/v86/fake-manifest";
 
@@ -21,6 +22,9 @@ export function writeIn(folder: string, path: string, content: string | Uint8Arr
     writeFileSync(join(folder, path), content);
     return { path, bytes: Buffer.byteLength(content), sha256: sha256(content) };
 }
+
+const tableOf = (chunks: readonly string[]): Buffer =>
+    Buffer.from(chunks.map(chunk => sha256(chunk).slice(0, 32)).join("") + "0".repeat(32), "hex");
 
 /** `chunks`: the content of the disk's chunk files, which also makes the base. Returns the base's id. */
 export function writeTinyImage(folder: string, chunks: readonly string[]): string {
@@ -40,7 +44,7 @@ export function writeTinyImage(folder: string, chunks: readonly string[]): strin
         return { name: `library/${name}`, description: name, tags, manifests };
     });
     for (const chunk of chunks) write(chunkOf(chunk).slice("vm/".length), chunk);
-    const table = Buffer.from(chunks.map(chunk => sha256(chunk).slice(0, 32)).join("") + "0".repeat(32), "hex");
+    const table = tableOf(chunks);
     const snapshot = named("state.zst", `snapshot of ${sha256(table)}`);
     const index = (name: string): ImageFile => write(`internet/${name}/index.json`, JSON.stringify({ name }));
     write("internet/python/flask.whl", "a wheel");
@@ -76,4 +80,17 @@ export function addBareBase(folder: string, chunks: readonly string[]): string {
     const { id: _id, internet: _internet, ...bareBase } = read();
     writeIn(folder, "image.json", JSON.stringify({ ...main, bareBase }));
     return id;
+}
+
+/** Adds a compacted checkpoint, whose disk has as many chunks as the bare base's. Returns the id of its base. */
+export function addClusterBase(folder: string, name: string, chunks: readonly string[]): string {
+    for (const chunk of chunks) writeIn(folder, chunkOf(chunk).slice("vm/".length), chunk);
+    const table = tableOf(chunks);
+    const index = JSON.stringify(writeIn(folder, `files/${sha256(table).slice(0, 16)}-chunks.bin`, table));
+    const base = clusterBase(JSON.parse(readFileSync(join(folder, "image.json"), "utf8")) as ImageManifest, index);
+    writeIn(folder, basePath(base.id), JSON.stringify(base));
+    writeIn(folder, `prepared/${name}.point`, "state");
+    writeIn(folder, `prepared/${name}.parts/part-${sha256("memory")}`, "memory");
+    writeIn(folder, `prepared/${name}.parts/disk.json`, index);
+    return base.id;
 }

@@ -13,7 +13,7 @@ export const PAGES = 256;
 const GUEST_AT = 65_536;
 const SNAPSHOT: Run = { page: 20, pages: 100 };
 const CHUNKS = 16;
-const IMAGE = fakeImage(CHUNKS, { zeroChunks: [3] });
+export const IMAGE = fakeImage(CHUNKS, { zeroChunks: [3] });
 const noise = randomNumbers(7);
 const SNAPSHOT_CONTENT = new Uint8Array(SNAPSHOT.pages * PAGE).map(() => noise() * 256);
 
@@ -22,6 +22,8 @@ export interface FakeBase {
     /** The MAC address in its snapshot. */
     mac?: readonly number[];
     onSnapshot?: boolean;
+    /** Its memory starts as zeros. */
+    isEmpty?: boolean;
 }
 
 export class FakeGuest {
@@ -36,10 +38,10 @@ export class FakeGuest {
 
     /** Started from the snapshot, or from a point. */
     static async start(keeping: PointKeeping, point?: string, base: FakeBase = {}): Promise<FakeGuest> {
-        const { id = "image", mac = [], onSnapshot = true } = base;
+        const { id = "image", mac = [], onSnapshot = true, isEmpty = false } = base;
         const guest = new FakeGuest();
         guest.devices = Uint8Array.of(...guest.devices, ...mac);
-        guest.memory.set(SNAPSHOT_CONTENT, SNAPSHOT.page * PAGE);
+        if (!isEmpty) guest.memory.set(SNAPSHOT_CONTENT, SNAPSHOT.page * PAGE);
         const emulator = {
             guestMemory: { memory: guest.#memory, at: GUEST_AT, bytes: PAGES * PAGE },
             get macAddress() {
@@ -57,7 +59,7 @@ export class FakeGuest {
             write: draft => keeping.write(draft),
             writeDiskPages: (image, pages) => (guest.#copying = keeping.writeDiskPages(image, pages)),
         };
-        guest.points = await MachinePoints.create(watched, { ...guest, emulator }, basis, [SNAPSHOT]);
+        guest.points = await MachinePoints.create(watched, { ...guest, emulator }, basis, isEmpty ? [] : [SNAPSHOT]);
         if (point !== undefined) await guest.points.restore(await keeping.open(point));
         return guest;
     }

@@ -37,6 +37,7 @@ export const cassandraCluster = {
         memory: 1024,
     }),
     kernel: ["cgroups"],
+    healthCheck: "nodetool status | grep -c ^UN | grep -x 3",
     rehearsal: commandsOf(rehearsal),
     roles: cassandra,
     downloadMegabytes: 270,

@@ -17,6 +17,7 @@ export const hdfsCluster = {
         memory: 1024,
     }),
     kernel: ["cgroups"],
+    healthCheck: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
     rehearsal: commandsOf(rehearsal),
     roles: hdfs,
     downloadMegabytes: 280,

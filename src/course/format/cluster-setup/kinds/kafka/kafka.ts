@@ -43,6 +43,7 @@ export const kafkaCluster = {
         memory: 1024,
     }),
     kernel: ["cgroups"],
+    healthCheck: "kcat -b kafka1 -m 60 -L | grep '3 brokers'",
     rehearsal: commandsOf(rehearsal),
     roles: kafka,
     downloadMegabytes: 220,

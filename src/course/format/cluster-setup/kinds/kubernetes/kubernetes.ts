@@ -40,7 +40,8 @@ export const kubernetesCluster = {
         memory: 1024,
     }),
     kernel: ["cgroups", "bridge-netfilter"],
+    healthCheck: "kubectl get nodes | grep -w Ready",
     rehearsal: commandsOf(rehearsal),
-    downloadMegabytes: 220,
+    downloadMegabytes: 140,
     setupSeconds: 540,
 } satisfies ClusterDefinition;

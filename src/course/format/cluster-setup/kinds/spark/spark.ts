@@ -64,6 +64,7 @@ export const sparkCluster = {
         memory: 1536,
     }),
     kernel: ["cgroups"],
+    healthCheck: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 630,
     setupSeconds: 4_980,

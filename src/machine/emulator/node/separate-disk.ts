@@ -1,0 +1,22 @@
+/** What the build needs to give a checkpoint a base of its own. */
+import { pathToFileURL } from "node:url";
+import { ChunkTable } from "../../image/chunk-table";
+import { findBase } from "../../image/find-base";
+import { ImageLoader } from "../../image/loader";
+import { PointStore } from "../../v86/checkpoints/checkpoint-store";
+import { separateDisk, type SeparatedFiles } from "../../v86/checkpoints/separate-disk";
+import { ChunkStore } from "../../v86/disk/chunk-store";
+import { fetchFile } from "../../v86/node/file-fetch";
+import { FolderFiles } from "../../v86/node/folder-files";
+
+/** `folder`: the machine's `pointsFolder`. `image`: the folder of the image that it ran. */
+export async function separateDiskOf(folder: string, id: string, image: string, files: SeparatedFiles): Promise<Blob> {
+    const point = await new PointStore(new FolderFiles(folder)).open(id);
+    const base = pathToFileURL(`${image}/`).href;
+    const loader = new ImageLoader(base, fetchFile);
+    const { disk } = await findBase(loader, await loader.manifest(), point.record.image);
+    const { chunkBytes } = disk;
+    const table = await loader.file(disk.table);
+    const chunks = new ChunkStore({ base, fetchFile, table: new ChunkTable(table, chunkBytes), patience: 0 });
+    return separateDisk(point, { table, chunkBytes, loadChunk: chunk => chunks.load(chunk) }, files);
+}
