@@ -23,6 +23,7 @@ import { SANDBOX_JOBS, SandboxRouter } from "../../authoring/solve/sandbox-route
 import { SolveWatch } from "../../authoring/solve/solve-watch";
 import { readFrozen } from "../../image/headless/frozen/folder";
 import { withFrozenCourses } from "../../image/headless/frozen/scope";
+import { throttleMachines } from "../../machine/emulator/node/throttle";
 import { interrupted } from "../../shared/node/interrupted";
 import { requireCheckout } from "../../shared/node/project";
 import { roomForMachines } from "../../shared/node/vm-capacity";
@@ -39,12 +40,13 @@ import { isOwnCourse, solveQuickly } from "../../authoring/solve/solve-quickly";
 import { createReporter, type Reporter, type StageReport } from "../../image/builder/stage-runner/reporter";
 
 const LONGEST_PAUSE_SECONDS = 3_600;
+const MOST_THROTTLE = 10;
 
 export const solve: Command = {
     name: "solve",
     summary: "type each lesson's solution into the VM; each step must fail before it and pass after it",
     help: `npm run drydock -- solve [--course FOLDER]… [--runs N] [--jobs N] [--watch] [--due] [--record] [--prose] [--pause SECONDS]
-                         [--native] [--quick] [--sandboxes DRIVER] [--reloads] [--json] [--output FOLDER] [--verbose] [lesson…]
+                         [--native] [--quick] [--sandboxes DRIVER] [--reloads] [--throttle N] [--json] [--output FOLDER] [--verbose] [lesson…]
 
 Starts a fresh VM with the lesson's files. For each step, its checks must fail; then the step's section of solve.sh is typed into a
 terminal; then its checks must pass. If the VM stops responding because this computer is too busy, the lesson is retried once. Each
@@ -80,6 +82,8 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
                     in the VM
   --reloads         after each step save a checkpoint and resume it in a new VM, as a reload of the page does. At the end it prints
                     the checkpoints' sizes. Not with --native
+  --throttle N      run the VM N times slower (at most ${MOST_THROTTLE}) while its clock keeps time, as on a weak or busy computer. It finds
+                    checks whose verdict depends on speed
   --json            print {lessons: [{lesson, seconds, steps, results, prose, copied, ranIn, nativeFailure, notOnSandbox}]};
                     results have the form of Exercism's results.json, version 3
   --output FOLDER   also write <lesson>.results.json there
@@ -127,6 +131,7 @@ function solveOptions(argv: string[]) {
             record: { type: "boolean", default: false },
             prose: { type: "boolean", default: false },
             pause: { type: "string" },
+            throttle: { type: "string" },
             native: { type: "boolean", default: false },
             quick: { type: "boolean", default: false },
             reloads: { type: "boolean", default: false },
@@ -136,7 +141,7 @@ function solveOptions(argv: string[]) {
             ...sandboxFlags,
         },
     });
-    const whole = (option: "runs" | "jobs" | "pause", value: string, most: number): number => {
+    const whole = (option: "runs" | "jobs" | "pause" | "throttle", value: string, most: number): number => {
         const number = Number(value);
         if (Number.isInteger(number) && number >= 1 && number <= most) return number;
         throw usage("solve", `--${option} takes a whole number from 1 to ${most}`);
@@ -158,6 +163,11 @@ function solveOptions(argv: string[]) {
     const sandboxes = sandboxSettings("solve", values);
     const conflicting = (["native", "quick", "reloads", "record", "due", "watch"] as const).find(name => values[name]);
     if (sandboxes && conflicting) throw usage("solve", `--sandboxes does not go with --${conflicting}`);
+    const throttle = whole("throttle", others.throttle ?? "1", MOST_THROTTLE);
+    const unthrottled = (["native", "quick", "sandboxes", "record", "due", "watch"] as const).find(
+        name => values[name],
+    );
+    if (throttle > 1 && unthrottled) throw usage("solve", `--throttle does not go with --${unthrottled}`);
     const wanted = others.jobs ?? (watches ? "auto" : String(sandboxes ? SANDBOX_JOBS.usual : 1));
     const jobs = wanted === "auto" ? roomForMachines() : whole("jobs", wanted, sandboxes ? SANDBOX_JOBS.most : 16);
     const pause = others.pause === undefined ? 0 : whole("pause", others.pause, LONGEST_PAUSE_SECONDS);
@@ -166,6 +176,7 @@ function solveOptions(argv: string[]) {
         ...others,
         prose,
         pause,
+        throttle,
         watch: watches,
         courses,
         words: positionals,
@@ -194,6 +205,7 @@ async function solveAll(
     const wanted = due ? dueAmong(lessons, records!, quick || native ? "native" : "vm", voice) : lessons;
     // a record names today's sources, so the image must be built from them
     await ensurePacksOf(wanted, record ? packs => setUpUnlessFixed({ image: true, packs }) : ensurePacks);
+    throttleMachines(options.throttle);
     if (quick && wanted.some(({ course }) => !isOwnCourse(course)))
         voice.say("Another course than Drydock's own runs in the VM, unless you pass --native: see --help.\n");
     const inRoom = pLimit(jobs);

@@ -6,11 +6,13 @@ import { hideFreezes } from "../worker/freezes";
 import { WorkerMachine } from "../worker/worker-machine";
 import { fetchFile } from "./file-fetch";
 import { FolderFiles } from "./folder-files";
+import { applyThrottle } from "./throttle";
 
 if (!parentPort) throw new Error("this is the start of a worker thread");
 const port = parentPort;
 
 hideFreezes(performance, () => port.postMessage({ kind: "thawed" } satisfies FromWorker));
+applyThrottle();
 
 const machine = new WorkerMachine({
     post: (message, moved = []) => port.postMessage(message, moved as NodeTransferable[]),

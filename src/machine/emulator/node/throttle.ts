@@ -1,0 +1,2 @@
+/** A slower emulator, for proving lessons. */
+export { throttleMachines } from "../../v86/node/throttle";
