@@ -194,7 +194,7 @@ move:
     - "`docker ps` shows the container's name and id; `docker rm -f` removes it even while it is running. In `-p` only the first number changes, because the app inside has not."
     - |
       ```bash run
-      docker rm -f $(docker ps -q)
+      docker rm -f $(docker ps -q --filter publish=5000)
       docker run -d -p 8000:5000 docker-flask:1.0
       ```
 

@@ -15,7 +15,7 @@ docker build -t docker-flask:1.0 .
 docker run -d -p 5000:5000 docker-flask:1.0
 
 ## step: move
-docker rm -f $(docker ps -q)
+docker rm -f $(docker ps -q --filter publish=5000)
 docker run -d -p 8000:5000 docker-flask:1.0
 #: answer inside-port = 5000
 

@@ -15,7 +15,7 @@ refused:
     - answer:
         question: denied
         accept: "Docker does not know that you are harbourfair"
-        explain: "Read the last line: access is denied, so somebody was there to refuse it. Whose name stands before the slash, and who are you?"
+        explain: "Read the last line: access is denied, so somebody was there to refuse it. Whose name comes before the slash, and who are you?"
   observe:
     two-names:
       prints: ["harbourfair/greeting 1.0", "hello-world latest"]
@@ -132,7 +132,7 @@ private:
     - "The address is `localhost:5000`. `docker tag` takes the old name first, then the new one."
     - |
       ```bash run
-      docker run -d -p 5000:5000 --name registry registry:2
+      docker run -d -p 127.0.0.1:5000:5000 --name registry registry:2
       docker tag harbourfair/greeting:1.0 localhost:5000/speech:1.0
       docker push localhost:5000/speech:1.0
       ```

@@ -14,7 +14,7 @@ docker rmi harbourfair/greeting:1.0 hello-world
 docker run --rm harbourfair/greeting:1.0
 
 ## step: private
-docker run -d -p 5000:5000 --name registry registry:2
+docker run -d -p 127.0.0.1:5000:5000 --name registry registry:2
 docker tag harbourfair/greeting:1.0 localhost:5000/speech:1.0
 docker push localhost:5000/speech:1.0
 

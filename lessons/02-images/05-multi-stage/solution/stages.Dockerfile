@@ -1,11 +1,11 @@
 FROM python:3.13-slim AS builder
 WORKDIR /site
-RUN apt-get update
-RUN apt-get install -y bc
-RUN apt-get install -y less
 COPY tides.py gauge.log.gz ./
-RUN gunzip gauge.log.gz
-RUN python tides.py > index.html
+RUN apt-get update \
+    && apt-get install -y bc less \
+    && gunzip gauge.log.gz \
+    && python tides.py > index.html \
+    && rm -rf gauge.log /var/lib/apt/lists/*
 
 FROM busybox:1.37
 WORKDIR /site
