@@ -7,8 +7,8 @@ store:
         name: /shop/orders.txt in HDFS
         reads: true
         timeout: 90
+        helpers: hdfs-checks.sh
         run: |
-          . /usr/local/lib/hdfs-checks.sh
           report orders.txt
           has ' 156000 bytes.*replication=2, 3 block' || fail "/shop/orders.txt should have 156,000 bytes, with the default options. Run the step's commands again."
   wrong:
@@ -54,8 +54,8 @@ lose:
         name: the receipt's block is missing
         reads: true
         timeout: 90
+        helpers: hdfs-checks.sh
         run: |
-          . /usr/local/lib/hdfs-checks.sh
           report receipt.txt
           has 'replication=1,' || fail "The receipt has several replicas. Store it with the step's command."
           ! live 3 || fail "The NameNode counts three live DataNodes. If you have paused one, check again in 40 seconds."
@@ -91,8 +91,8 @@ read:
         name: the orders, from two DataNodes
         reads: true
         timeout: 90
+        helpers: hdfs-checks.sh
         run: |
-          . /usr/local/lib/hdfs-checks.sh
           seq -f 'order %06g' 12000 | cmp -s - /workspace/rescued.txt || fail "rescued.txt does not have the 12,000 orders. Get them from HDFS."
           report orders.txt
           live 2 || fail "Exactly one DataNode should be dead in this step."
@@ -118,8 +118,8 @@ protect:
         name: every block on every DataNode
         reads: true
         timeout: 90
+        helpers: hdfs-checks.sh
         run: |
-          . /usr/local/lib/hdfs-checks.sh
           for file in orders.txt receipt.txt; do
             report $file
             live 3 || fail "A DataNode is still dead. Resume its container."

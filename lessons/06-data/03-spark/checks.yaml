@@ -6,8 +6,8 @@ cluster:
         name: /logbook.txt in HDFS
         reads: true
         timeout: 90
+        helpers: spark-checks.sh
         run: |
-          . /usr/local/lib/spark-checks.sh
           logbook
   wrong:
     - name: copied to the local root
@@ -33,8 +33,8 @@ lazy:
         name: a completed job for count
         reads: true
         timeout: 90
+        helpers: spark-checks.sh
         run: |
-          . /usr/local/lib/spark-checks.sh
           driver 'jobs?status=succeeded'
           has name:countat || fail "Spark has completed no job for count(). Transformations alone start none."
     - answer:
@@ -66,8 +66,8 @@ shuffle:
         name: the cached partitions of counts
         reads: true
         timeout: 90
+        helpers: spark-checks.sh
         run: |
-          . /usr/local/lib/spark-checks.sh
           driver storage/rdd
           has 'name:counts,numPartitions:([0-9]+),numCachedPartitions:\1,' || fail "The executors do not have all of an RDD named counts. cache() takes effect with the next action."
     - answer:
@@ -90,8 +90,8 @@ lengths:
         name: the pairs in /lengths
         reads: true
         timeout: 120
+        helpers: spark-checks.sh
         run: |
-          . /usr/local/lib/spark-checks.sh
           tallies /lengths 'length($1)' || fail "/lengths should have one pair for each length, and count repeated words each time. Look with: hdfs dfs -cat '/lengths/part-*'"
   wrong:
     - name: counted each different word once
@@ -124,8 +124,8 @@ lose:
         name: all counts, with one worker
         reads: true
         timeout: 120
+        helpers: spark-checks.sh
         run: |
-          . /usr/local/lib/spark-checks.sh
           ask master 8080/json/
           has aliveworkers:1, || fail "The master should have exactly one live worker. Kill one; it does not notice a pause."
           tallies /counts '$1' || fail "/counts does not have the logbook's word counts. Remove it, and save counts there."
