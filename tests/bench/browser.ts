@@ -21,6 +21,9 @@ export interface StartFigures {
 /** A first visit goes on for some seconds: the page stores things for the next one. Milliseconds. */
 const FIRST_VISIT = 15_000;
 
+/** Milliseconds. `npm install` takes minutes in earlier releases. */
+const COMMAND_TIMEOUT = 1_200_000;
+
 /** Adds up the bytes that go over the network, workers included. `counts` chooses requests by their address. */
 export function countBytes(page: Page, counts: (url: string) => boolean = () => true): () => Promise<number> {
     const sizes: Promise<number>[] = [];
@@ -76,7 +79,7 @@ export const visitOf = (student: Student): Visit => ({
     runner: {
         name: "chromium",
         async run(command): Promise<Run> {
-            const measured = await student.type(command);
+            const measured = await student.type(command, { timeout: COMMAND_TIMEOUT });
             // A resumed terminal can report a command once more; every later figure would be that of the command before.
             if (measured.command !== command)
                 throw new DrydockError(

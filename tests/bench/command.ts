@@ -1,8 +1,6 @@
 /** `bench`: every figure that the project names, from one run on one machine. */
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { cpus } from "node:os";
-import { join } from "node:path";
 import { parseArgs } from "node:util";
 import type { Command } from "../../src/cli/command";
 import { openHeadless } from "../../src/image/headless/headless";
@@ -14,21 +12,22 @@ import { root } from "../../src/shared/node/project";
 import { startServer } from "../../src/hosting/server/server";
 import { setUp } from "../../src/cli/set-up";
 import { takeLongTasks, openBench } from "./browser";
+import { benchBuilds } from "./builds";
 import { measureDownload } from "./download";
 import { measureClass } from "./class/measure-class";
 import { benchClusters } from "./clusters/command";
 import { meetsTargets } from "./clusters/figures";
 import { clusterOptions } from "./clusters/options";
 import { benchLessons } from "./lessons/command";
-import { measureAll, median, succeed, type Measurement } from "./measure";
+import { flaskFiles, measureAll, median, succeed, type Measurement } from "./measure";
+import { profileCommands, profileLesson } from "./profile/command";
 import { findQemu, startQemu } from "./qemu";
 import { bar, type Bar } from "./bars";
 import { bars, comparison } from "./report";
 import { agentRunner, type Run } from "./runner";
 import { measureScene, sceneNeeds, scenes } from "./scenes";
 import { measureSandboxes } from "./sandboxes/measure-sandboxes";
-
-const DOCKER_RUN = "docker run --rm busybox true";
+import { DOCKER_RUN } from "./workload";
 
 /** Reading time that the bars allow for the warm-up, milliseconds. */
 const READING = 60_000;
@@ -50,6 +49,9 @@ export const bench: Command = {
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
 npm run drydock -- bench --lessons all [--against URL] [--reading SECONDS] [--no-return] [--no-qemu] [--json FILE]
 npm run drydock -- bench --clusters swarm,kubernetes [--runs N] [--against URL] [--reading SECONDS] [--json FILE]
+npm run drydock -- bench --builds flask,express [--runs N] [--against URL] [--reading SECONDS] [--no-qemu] [--json FILE]
+npm run drydock -- bench --profile COMMAND [--profile COMMAND]… [--json FILE]
+npm run drydock -- bench --profile-lesson ID [--course FOLDER] [--json FILE]
 npm run drydock -- bench --download
 npm run drydock -- bench --class visits,results,kills
 npm run drydock -- bench --sandboxes prompts,builds,spark,room
@@ -67,10 +69,15 @@ Measures, in one run on this machine:
                    under QEMU; "all" for containers/lifecycle, images/flask, compose/counter and distributed/cap
   --clusters NAMES instead of all this: a first visit to each cluster's playground in Chromium, beside the targets: start,
                    download, memory, a listing, three replicas, recovery; "all" for swarm, kubernetes, kafka, cassandra, hdfs and spark
+  --builds NAMES   instead of all this: a first visit in Chromium with the prompt, docker run, Flask's build and first response
+                   (also under QEMU) and npm install express; "all" for both. It takes the next three options, and has no limits
   --runs N         with --clusters: so many visits to each (1), of which the median counts
   --against URL    with --lessons or --clusters: also on the Drydock that is served there, such as a release
   --reading N      with --lessons or --clusters: seconds of reading before the first step (60), and an eighth of that before
                    each other
+  --profile COMMAND  instead of all this: the processes, files and functions in which the VM spends its instructions during a
+                   shell command. Several commands run one after the other in one VM, each with its own profile
+  --profile-lesson ID  the same for a lesson's setup, solution and checks; --course FOLDER names your own course
   --download       instead of all this: the bytes that a first visit to the Flask lesson takes from a plain static server
   --class NAMES    instead, the class server: 60 replays of a recorded first visit, the time from a result to the board with
                    300 students, 100 kills during writes; "all" for all. It only prints its figures
@@ -88,10 +95,14 @@ Measures, in one run on this machine:
                 scenes: { type: "string" },
                 lessons: { type: "string" },
                 clusters: { type: "string" },
+                builds: { type: "string" },
                 runs: { type: "string" },
                 against: { type: "string" },
                 reading: { type: "string" },
                 "no-return": { type: "boolean" },
+                profile: { type: "string", multiple: true },
+                "profile-lesson": { type: "string" },
+                course: { type: "string" },
                 download: { type: "boolean" },
                 class: { type: "string" },
                 sandboxes: { type: "string" },
@@ -109,13 +120,28 @@ Measures, in one run on this machine:
             console.log(`\n${bars(measured)}\n`);
             return measured.every(bar => bar.value <= bar.limit) ? 0 : 1;
         }
+        const { profile, "profile-lesson": lesson, course, json, ...others } = values;
+        if (course !== undefined && lesson === undefined)
+            throw usage("bench", "--course goes only with --profile-lesson");
+        if (profile || lesson !== undefined) {
+            if (Object.keys(others).length > 0 || (profile && lesson !== undefined))
+                throw usage("bench", "a profile goes with no other measurement");
+            const profiles = await (profile ? profileCommands(profile) : profileLesson(lesson!, course));
+            if (json) await writeOutput(json, JSON.stringify({ profiles }, undefined, 2));
+            return 0;
+        }
         if (values.clusters !== undefined) {
             const options = clusterOptions({ ...values, clusters: values.clusters });
             const results = await benchClusters(options);
             if (values.json) await writeOutput(values.json, JSON.stringify({ ...options, results }, undefined, 2));
             return results.every(meetsTargets) ? 0 : 1;
         }
-        if (values.runs !== undefined) throw usage("bench", "--runs goes only with --clusters");
+        if (values.builds !== undefined) {
+            const results = await benchBuilds({ ...values, builds: values.builds });
+            if (json) await writeOutput(json, JSON.stringify({ results }, undefined, 2));
+            return 0;
+        }
+        if (values.runs !== undefined) throw usage("bench", "--runs goes only with --clusters or --builds");
         if (values.lessons !== undefined) {
             const measured = await benchLessons({ ...values, lessons: values.lessons });
             console.log(`${bars(measured.bars)}\n`);
@@ -135,13 +161,7 @@ Measures, in one run on this machine:
             prebuilt: names.flatMap(name => sceneNeeds[name]?.prebuilt ?? []),
         });
         const { folder, manifest } = await currentImage();
-        const solution = join(root, "lessons/02-images/02-flask/solution");
-        const files = Object.fromEntries(
-            ["app.py", "requirements.txt", "Dockerfile"].map(name => [
-                name,
-                readFileSync(join(solution, name), "utf8"),
-            ]),
-        );
+        const files = flaskFiles();
         const say = (line: string) => console.error(line);
         const columns: Record<string, Measurement[]> = {};
         const limits: Bar[] = [];

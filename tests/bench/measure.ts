@@ -1,4 +1,7 @@
 /** Runs the workload on a runner and summarises each command's runs. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "../../src/shared/node/project";
 import { DrydockError } from "../../src/shared/errors";
 import type { Run, Runner } from "./runner";
 import { execContainer, flask, prepare, workloads } from "./workload";
@@ -41,7 +44,13 @@ export async function succeed(runner: Runner, command: string): Promise<Run> {
     return run;
 }
 
-/** `files`: the lesson's solution, text by name. */
+/** The lesson's solution, text by name. */
+export function flaskFiles(): Record<string, string> {
+    const read = (name: string): string =>
+        readFileSync(join(root, "lessons/02-images/02-flask/solution", name), "utf8");
+    return Object.fromEntries(["app.py", "requirements.txt", "Dockerfile"].map(name => [name, read(name)]));
+}
+
 export async function layInFlask(runner: Runner, files: Record<string, string>): Promise<void> {
     await succeed(runner, `mkdir -p ${flask.folder}`);
     for (const [name, text] of Object.entries(files))

@@ -18,9 +18,11 @@ const TRIVIAL = "/tmp/bench-build";
 /** Untimed preparation. The Flask app is the lesson's solution; the caller puts it in /tmp/bench-flask. */
 export const prepare = `mkdir -p ${TRIVIAL} && cd ${TRIVIAL} && printf 'FROM busybox\\nRUN true\\nCOPY Dockerfile /\\n' > Dockerfile && cd /`;
 
+export const DOCKER_RUN = "docker run --rm busybox true";
+
 export const workloads: Workload[] = [
     { id: "dockerPs", title: "docker ps", command: "docker ps", times: 5 },
-    { id: "dockerRun", title: "docker run --rm busybox true", command: "docker run --rm busybox true", times: 8 },
+    { id: "dockerRun", title: "docker run --rm busybox true", command: DOCKER_RUN, times: 8 },
     {
         id: "dockerExec",
         title: "docker exec of `true`",

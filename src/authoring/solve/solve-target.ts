@@ -73,7 +73,7 @@ async function presentState(lesson: Lesson): Promise<string | undefined> {
 export async function openTarget(
     lesson: Lesson,
     { native = false, startSandbox, signal }: TargetOptions = {},
-): Promise<OpenTarget> {
+): Promise<OpenTarget & { agent(): Guest["agent"] }> {
     if (native && lesson.cluster)
         throw new DrydockError(
             "solve.not-native",
@@ -185,6 +185,7 @@ export async function openTarget(
                 () => false,
                 (thrown: unknown) => isLoss(thrown),
             ),
+        agent: () => now.guest.agent,
         instructions: () => instructionsOf(now.guest.machine),
         close: async () => {
             await leave(now);

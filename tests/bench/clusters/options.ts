@@ -1,6 +1,6 @@
 /** The command line of `bench --clusters`. */
 import { usage } from "../../../src/shared/node/usage";
-import { againstOf, readingOf } from "../flags";
+import { againstOf, readingOf, runsOf } from "../flags";
 import { CLUSTERS, type Cluster } from "./scenarios";
 
 export interface ClusterFlags {
@@ -32,7 +32,5 @@ export function clusterOptions(flags: ClusterFlags): ClusterOptions {
         if (!cluster) throw usage("bench", `there is no cluster "${name}". Choose from: ${CLUSTERS.join(", ")}, all`);
         return cluster;
     });
-    const runs = Number(flags.runs ?? 1);
-    if (!Number.isInteger(runs) || runs < 1) throw usage("bench", "--runs takes a whole number, 1 or more");
-    return { clusters, runs, against: againstOf(flags.against), reading: readingOf(flags.reading) };
+    return { clusters, runs: runsOf(flags.runs), against: againstOf(flags.against), reading: readingOf(flags.reading) };
 }

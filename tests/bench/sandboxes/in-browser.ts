@@ -1,13 +1,10 @@
 /** Seconds in Chromium, each on a first visit. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { delay } from "../../../src/shared/async/abort";
-import { root } from "../../../src/shared/node/project";
 import { openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { visitOf, type Visit } from "../browser";
 import { scenarios } from "../clusters/scenarios";
-import { buildFlask, layInFlask, median, succeed } from "../measure";
+import { buildFlask, flaskFiles, layInFlask, median, succeed } from "../measure";
 import { flask } from "../workload";
 
 async function visit<T>(url: string, lesson: string, use: (visit: Visit) => Promise<T>) {
@@ -41,11 +38,7 @@ const EXPRESS = `mkdir /tmp/express && cd /tmp/express && echo '{"dependencies":
 export const buildTimes = (place: "sandbox" | "tab", url: string) =>
     visit(url, "images/flask", async ({ runner, student }) => {
         await succeed(runner, `[ $(uname -m) = ${place === "tab" ? "i686" : "x86_64"} ]`);
-        const read = (name: string) => readFileSync(join(root, "lessons/02-images/02-flask/solution", name), "utf8");
-        await layInFlask(
-            runner,
-            Object.fromEntries(["app.py", "requirements.txt", "Dockerfile"].map(name => [name, read(name)])),
-        );
+        await layInFlask(runner, flaskFiles());
         await delay(place === "tab" ? 60_000 : 5_000); // the tab's warm-up
         const build = await buildFlask(runner, `docker build -t bench-flask ${flask.folder}`, "bench-flask");
         const response = await succeed(runner, flask.answer);

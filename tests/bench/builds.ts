@@ -1,0 +1,114 @@
+/** `bench --builds`. In each run the contestants follow each other, so they meet the same computer. */
+import { setUp } from "../../src/cli/set-up";
+import { ensurePage } from "../../src/hosting/server/page";
+import { startServer } from "../../src/hosting/server/server";
+import { currentImage, type BuiltImage } from "../../src/image/store/current-image";
+import { delay } from "../../src/shared/async/abort";
+import { usage } from "../../src/shared/node/usage";
+import { openBrowser } from "../browser/chromium";
+import { Student } from "../browser/student";
+import { countBytes, visitOf } from "./browser";
+import { againstOf, readingOf, runsOf } from "./flags";
+import { buildFlask, flaskFiles, layInFlask, median, succeed } from "./measure";
+import { findQemu, startQemu } from "./qemu";
+import { table } from "./report";
+import { agentRunner, type Run, type Runner } from "./runner";
+import { DOCKER_RUN, flask } from "./workload";
+
+export interface BuildFlags {
+    builds: string;
+    runs?: string;
+    against?: string;
+    reading?: string;
+    "no-qemu"?: boolean;
+}
+
+/** By contestant, then by what was measured: a figure of each run. */
+export type BuildResults = Record<string, Record<string, number[]>>;
+
+type Note = (what: string, figure: number) => void;
+
+const BUILDS = ["flask", "express"];
+const NODE = "docker run --rm -v /root/express:/app -w /app node:20-slim";
+
+/** Prints the medians. */
+export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
+    const builds = flags.builds === "all" ? BUILDS : flags.builds.split(",");
+    if (builds.some(name => !BUILDS.includes(name))) throw usage("bench", `--builds takes ${BUILDS.join(", ")} or all`);
+    const [runs, reading, against] = [runsOf(flags.runs), readingOf(flags.reading), againstOf(flags.against)];
+    const withQemu = !flags["no-qemu"] && builds.includes("flask");
+    if (withQemu) findQemu();
+    await setUp({ image: true, page: true, browser: true, packs: builds.includes("express") ? ["node", "npm"] : [] });
+    const image = await currentImage();
+    const server = await startServer({ port: 0, dist: await ensurePage(), image: image.folder });
+    const results: BuildResults = {};
+    const noteFor =
+        (name: string): Note =>
+        (what, figure) => {
+            ((results[name] ??= {})[what] ??= []).push(figure);
+            console.error(`${name.padEnd(6)} ${what}: ${figure.toFixed(2)}`);
+        };
+    try {
+        for (let run = 0; run < runs; run++) {
+            await inChromium(server.url, builds, reading, noteFor("this"));
+            if (against !== undefined) await inChromium(against, builds, reading, noteFor("other"));
+            if (withQemu) await underQemu(image, noteFor("qemu"));
+        }
+    } finally {
+        await server.close();
+    }
+    const rows = Object.keys(results.this!).map(what => [
+        what,
+        ...Object.values(results).map(figures => (figures[what] ? median(figures[what]).toFixed(2) : "-")),
+    ]);
+    console.log(`\n${table([[`median of ${runs}`, ...Object.keys(results)], ...rows])}\n`);
+    return results;
+}
+
+async function inChromium(url: string, builds: readonly string[], reading: number, note: Note): Promise<void> {
+    const browser = await openBrowser();
+    try {
+        const page = browser.context.pages()[0] ?? (await browser.context.newPage());
+        const bytes = countBytes(page);
+        const student = new Student(page);
+        await student.open(url, "images/flask");
+        note("first prompt, MB", (await bytes()) / 1e6);
+        note(
+            "first prompt, s",
+            await page.evaluate(() => performance.getEntriesByName("drydock:prompt")[0]!.startTime / 1000),
+        );
+        await delay(1000 * reading);
+        await measure(visitOf(student).runner, builds, note);
+    } finally {
+        await browser.close();
+    }
+}
+
+async function underQemu({ folder, manifest }: BuiltImage, note: Note): Promise<void> {
+    const qemu = await startQemu(folder, manifest);
+    try {
+        await measure(agentRunner("qemu", qemu.agent), ["flask"], note);
+    } finally {
+        qemu.stop();
+    }
+}
+
+async function measure(runner: Runner, builds: readonly string[], note: Note): Promise<void> {
+    const noteRun = (what: string, { seconds, instructions }: Run): void => {
+        note(`${what}, s`, seconds);
+        if (instructions !== undefined) note(`${what}, M instructions`, instructions / 1e6);
+    };
+    noteRun("first docker run", await succeed(runner, DOCKER_RUN));
+    if (builds.includes("flask")) {
+        await layInFlask(runner, flaskFiles());
+        noteRun("Flask build", await buildFlask(runner, `docker build -t bench-flask ${flask.folder}`, "bench-flask"));
+        noteRun("Flask's first response", await succeed(runner, flask.answer));
+        await succeed(runner, flask.stop);
+    }
+    for (let run = 0; run < 3; run++) noteRun("later docker run", await succeed(runner, DOCKER_RUN));
+    if (builds.includes("express")) {
+        await succeed(runner, "docker pull -q node:20-slim");
+        noteRun("npm install express", await succeed(runner, `${NODE} npm install express`));
+        noteRun('require("express")', await succeed(runner, `${NODE} node -e 'require("express")'`));
+    }
+}
