@@ -1,6 +1,7 @@
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { root } from "../../../shared/node/project";
+import { fixAddress } from "../formats/fixed-address";
 import { epochOf } from "../pins/lock";
 import { run } from "../stage-runner/program";
 import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
@@ -82,6 +83,11 @@ export async function diskStage(
             await install("600", join(needs.trust.folder, "ca.key"), "etc/drydock/authority/ca.key");
             await install("644", join(needs.git.folder, "git.deb"), "tmp/git.deb");
             await run("bash", ["-ec", FINISH, tree, ...PLUGINS], context);
+            for (const path of FIXED_ADDRESS) {
+                const program = await readFile(join(tree, path));
+                fixAddress(program);
+                await writeFile(join(tree, path), program);
+            }
 
             progress("filling the engine's store");
             const wanted = {
@@ -115,6 +121,9 @@ export async function diskStage(
         },
     });
 }
+
+/** Debian's other Go programs have a fixed address already. */
+const FIXED_ADDRESS = ["usr/bin/docker", "usr/sbin/dockerd", "usr/sbin/docker-proxy"];
 
 /** Plugins of the docker client. */
 const PLUGINS = ["docker-buildx", "docker-compose"];

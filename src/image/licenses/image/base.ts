@@ -29,7 +29,11 @@ export async function readBase(
             remark: "LGPL-3.0. Unchanged, from the distribution of the computer that built the image.",
             components: [biosOf(await readFile(join(folder, manifest.bios.path)))],
         },
-        { title: "The VM's disk", components: guest },
+        {
+            title: "The VM's disk",
+            remark: "Debian's docker, dockerd and docker-proxy (Apache-2.0) are changed to load at a fixed address.",
+            components: guest,
+        },
         ...ownProgram("The guest agent", await disk?.file("/usr/libexec/drydock/agent")),
         {
             title: "The programs in /usr/libexec/drydock",
