@@ -1,9 +1,10 @@
 # Makes the node image out of Debian's packages and npm's own. Runs in the build, on the host's CPU.
 . /common/packages.sh
 install_packages
+cp /icu/libicudata.so /usr/lib/i386-linux-gnu/libicudata.so.*.*
+sh -eu /start/build-node.sh
 drop_packages node-corepack
 rm -rf /usr/share/nodejs/@types /usr/share/nodejs/undici-types /usr/share/systemtap
-cp /icu/libicudata.so /usr/lib/i386-linux-gnu/libicudata.so.*.*
 
 # Debian's npm is 380 packages; npm's own is one, the same program
 npm=/usr/local/lib/node_modules/npm
@@ -42,6 +43,8 @@ fund=false
 update-notifier=false
 progress=false
 CONF
+node /start/edit-npm.js
+node /start/rehearse-npm.js
 mkdir /usr/etc
 cat >/usr/etc/yarnrc <<'CONF'
 registry "http://node.lab/"
