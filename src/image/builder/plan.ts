@@ -5,11 +5,12 @@ import { cacheFolder } from "../../shared/node/cache";
 import type { UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
 import { bundleImagesStage, parseImageName } from "./bundle/images";
 import { BARE_BASE_IMAGES } from "./packs/bare-images";
-import { ADDED_IMAGES, CORE, packs, type Pack, type PackageIndex } from "./packs/list";
+import { ADDED_IMAGES, packs, withNeeds, type Pack, type PackageIndex } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
 import { checkingDownloads } from "./pins/check-downloads";
 import { openDebian, type Debian } from "./pins/debian";
 import { checkPins, readPins, type Pins } from "./pins/pins";
+import { BY_PACK } from "./precompile/commands";
 import { rehearsalStage } from "./precompile/stage";
 import { baseStage, chunksStage } from "./stages/base";
 import { biosStage } from "./stages/bios";
@@ -136,7 +137,9 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
                 (image.preloaded === "layers" && layered.some(pack => pack.images.includes(image))),
             layered.map(pack => pack.name),
         );
-        return { ...stages, rehearsal: rehearsalStage(inputs, stages.stage, planned.get(CORE)!.stage) };
+        const rehearsed = withNeeds(layered.map(({ name }) => name).filter(name => name in BY_PACK));
+        const itsPacks = new Map(rehearsed.map(name => [name, planned.get(name)!.stage]));
+        return { ...stages, rehearsal: rehearsalStage(inputs, stages.stage, itsPacks) };
     }
 
     // a name of its own: a build keeps few outputs of each stage, and new main bases must not displace this one

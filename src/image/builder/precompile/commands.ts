@@ -1,4 +1,4 @@
-/** What the rehearsal runs: the kinds of commands that lessons are made of, on the core's images. */
+/** What the rehearsal runs: the kinds of commands that lessons are made of. */
 
 const FLASK = {
     "requirements.txt": "flask\n",
@@ -16,8 +16,28 @@ volumes:
 `,
 };
 
+/** The pack npm may not be built, so this serves some of npm's own dependencies as a registry, and installs them. */
+const NODE = {
+    "install.js": `const { execSync, spawn } = require("child_process");
+const from = "/usr/local/lib/node_modules/npm/node_modules";
+const names = "abbrev chalk debug diff ini minimatch ms negotiator nopt retry semver ssri tar which".split(" ");
+const registry = "http://127.0.0.1:8000/";
+require("http").createServer((request, response) => {
+    const [, name, file] = request.url.split("/");
+    const manifest = { name, version: "1.0.0", dist: { tarball: registry + name + "/package.tgz" } };
+    response.end(file ? execSync("tar -cz " + name, { cwd: from }) : JSON.stringify({ name, versions: { "1.0.0": manifest } }));
+}).listen(8000);
+for (const name of ["semver", "tar", "iconv-lite"]) require(from + "/" + name);
+spawn("npm", ["install", "--registry", registry, ...names], { stdio: "inherit" }).on("exit", process.exit);
+`,
+};
+
 /** By folder in the guest. */
-export const FILES: Record<string, Record<string, string>> = { "/tmp/flask": FLASK, "/tmp/compose": COMPOSE };
+export const FILES: Record<string, Record<string, string>> = {
+    "/tmp/flask": FLASK,
+    "/tmp/compose": COMPOSE,
+    "/tmp/node": NODE,
+};
 
 const awaitPort = (port: number): string => `timeout 300 bash -c 'until curl -sf localhost:${port}; do sleep 1; done'`;
 
@@ -41,3 +61,8 @@ export const LATER = [
     `cd /tmp/compose && docker compose up -d && ${awaitPort(8000)} && docker compose exec store ls && docker compose ps`,
     "docker compose down --volumes",
 ];
+
+/** As `LATER`, for packs whose layers are on the disk. Only a student who runs their programs downloads the code. */
+export const BY_PACK: Record<string, string[]> = {
+    node: ["docker run --rm -v /tmp/node:/rehearsal -w /app node:20-slim node /rehearsal/install.js"],
+};

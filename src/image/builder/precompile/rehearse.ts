@@ -10,7 +10,7 @@ import { openGuest } from "../../../machine/guest/guest";
 import { createFileBundle } from "../../store/file-bundle";
 import { createInternet } from "../../../sandbox/internet/router";
 import { HASH_BYTES } from "../formats/chunks";
-import { FILES, FIRST, LATER } from "./commands";
+import { BY_PACK, FILES, FIRST, LATER } from "./commands";
 import {
     createWatchedMachine,
     PageHasher,
@@ -25,10 +25,11 @@ export interface Reads {
     bytes: { command: string; chunks: number; bytes: number }[];
 }
 
-/** `folder`: of an image. */
+/** `folder`: of an image that has these packs. */
 export async function rehearse(
     folder: string,
     tablePath: string,
+    packs: readonly string[],
     say: (text: string) => void,
 ): Promise<{ reads: Reads; pages: RecordedPage[] }> {
     const table = await readFile(join(folder, tablePath));
@@ -77,7 +78,7 @@ export async function rehearse(
             reads.bytes.push({ command, chunks: seen.size - before, bytes: await sizeOf(before) });
         }
         reads.chunks = [...seen.keys()];
-        for (const command of LATER) await type(command);
+        for (const command of [...LATER, ...packs.flatMap(name => BY_PACK[name] ?? [])]) await type(command);
         guest.close();
     } catch (thrown) {
         say(`The end of the kernel's log:\n${kernelLog.slice(-80).join("\n")}`);
