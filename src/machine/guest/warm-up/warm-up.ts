@@ -1,7 +1,7 @@
 /**
- * Warms up the common paths while the student reads. A restored machine has no compiled code: the first `docker run`
- * takes several times as long as the seventh. So the usual commands run here beforehand, unseen, and give way as soon
- * as the student does something.
+ * Warms up the common paths while the student reads. A command's first run waits for the disk's chunks and for the
+ * browser's compiler. So the usual commands run here beforehand, unseen, and give way as soon as the student does
+ * something.
  *
  * Everything made here carries a label of ours, and `giveWay` resolves when none of it is left: no container, image,
  * build cache, file or line of shell history.

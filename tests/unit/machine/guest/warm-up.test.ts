@@ -123,7 +123,7 @@ const finished = (warmUp: { state: WarmUpState }) =>
 const step = (name: string, run: WarmUpStep["run"] = async () => undefined): WarmUpStep => ({ name, run });
 
 describe("warm-up", () => {
-    test("goes through the common paths and leaves nothing behind", async () => {
+    test("goes through the common paths once and leaves nothing behind", async () => {
         const guest = new Guest();
         const warmUp = createWarmUp(guest);
         const states: WarmUpState[] = [];
@@ -137,9 +137,9 @@ describe("warm-up", () => {
             ...warmUpSteps().keys(),
             "finished",
         ]);
-        for (const command of ["ps", "run --rm --label=drydock.own=warm-up busybox true", "build", "exec"])
+        for (const command of ["ps", "run --rm --label=drydock.own=warm-up busybox true", "build"])
             expect(guest.ran.join("\n")).toContain(command);
-        expect(guest.contents.filter(text => text.includes("FROM python:3.13-slim"))).toHaveLength(2);
+        expect(guest.contents.filter(text => text.includes("FROM python:3.13-slim"))).toHaveLength(1);
         warmUp.start();
         await warmUp.giveWay();
         expect(warmUp.state.kind).toBe("finished");
