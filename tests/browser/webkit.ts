@@ -2,13 +2,13 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { until } from "../../src/shared/async/abort";
 import { DrydockError } from "../../src/shared/errors";
 import { findProgram } from "../../src/shared/node/debian-packages";
 import { VIEWPORT, withoutProxies, type Driver } from "./driver";
+import { freePort } from "./free-port";
 
 /** WebDriver's code points for keys. */
 const KEYS = { Enter: "\uE006", Tab: "\uE004", Escape: "\uE00C", Control: "\uE009" };
@@ -115,13 +115,4 @@ async function startDriver(): Promise<{ address: string; stop(): Promise<void> }
         await stop();
         throw thrown;
     }
-}
-
-/** The driver cannot be asked which port it chose. */
-async function freePort(): Promise<number> {
-    const server = createServer().listen(0, "127.0.0.1");
-    await once(server, "listening");
-    const { port } = server.address() as AddressInfo;
-    await once(server.close(), "close");
-    return port;
 }
