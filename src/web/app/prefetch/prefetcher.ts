@@ -3,7 +3,6 @@
  * in their name go into the HTTP cache, where the VM finds them: it is on disk, and unlike a service worker it exists on
  * plain http.
  */
-import * as v from "valibot";
 import { delay } from "../../../shared/async/abort";
 import { FROZEN_LOCK, frozenPartPath } from "../../../shared/domain/frozen-paths";
 import { escapePlus } from "../../../shared/domain/plus-in-paths";
