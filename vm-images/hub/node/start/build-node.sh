@@ -1,3 +1,4 @@
+# shellcheck shell=sh
 # Replaces Debian's program `node` with node.c, which starts from a snapshot and has a relinked libnode to itself.
 own=/usr/local/libexec/drydock
 mkdir -p $own
