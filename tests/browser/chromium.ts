@@ -43,6 +43,8 @@ export interface BrowserOptions {
     colorScheme?: "light" | "dark";
     /** Folder for cookies, storage and HTTP cache; if left out, a fresh one that `close` removes. */
     profile?: string;
+    /** For a server with a self-signed certificate. */
+    anyCertificate?: boolean;
 }
 
 export async function openBrowser(options: BrowserOptions = {}): Promise<Browser> {
@@ -52,7 +54,7 @@ export async function openBrowser(options: BrowserOptions = {}): Promise<Browser
     const profile = options.profile ?? mkdtempSync(join(tmpdir(), "drydock-chromium-"));
     const context = await chromium.launchPersistentContext(profile, {
         executablePath,
-        args: [...flags, PARTITIONED],
+        args: [...flags, PARTITIONED, ...(options.anyCertificate ? ["--ignore-certificate-errors"] : [])],
         viewport: options.viewport ?? { width: 1440, height: 900 },
         colorScheme: options.colorScheme ?? "light",
         reducedMotion: "reduce",
