@@ -42,7 +42,13 @@ secret:
           if docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}' shop_payments | grep -q '[[ ]PAYMENT_KEY='; then
               echo "payments still has the variable PAYMENT_KEY. Remove it from compose.yaml, save, and deploy again."; exit 1
           fi
+          if grep -q '^[^#]*not-a-real-key' compose.yaml; then
+              echo "The old key is still in compose.yaml. Remove it, save, and deploy again."; exit 1
+          fi
   wrong:
+    - name: removed the variable from the service, but not from the file
+      run: ["docker service update -d --env-rm PAYMENT_KEY shop_payments"]
+      code: script.failed
     - name: changed the file, but did not deploy it
       run: ["#: save compose.yaml"]
       code: service.no-secret

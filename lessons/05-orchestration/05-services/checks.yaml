@@ -134,6 +134,8 @@ settings:
           deployment=$(get apis/apps/v1/namespaces/default/deployments/menu)
           echo "$deployment" | grep -Eq '"configMap(Key)?Ref"' || { echo "The Deployment menu takes no variable from a ConfigMap."; exit 1; }
           echo "$deployment" | grep -Eq '"secret(Key)?Ref"' || { echo "The Deployment menu takes no variable from a Secret."; exit 1; }
+          ! echo "$deployment" | tr -d ' \n' | grep -Eq '"name":"(DISH|SUPPLIER_KEY)","value":' ||
+            { echo "The Deployment menu sets DISH or SUPPLIER_KEY itself, which overrides the ConfigMap or the Secret."; exit 1; }
           get api/v1/namespaces/default/configmaps/menu | grep -q 'Fish pie' || { echo "The ConfigMap menu does not say Fish pie yet."; exit 1; }
           for attempt in 1 2 3 4 5 6; do
             page=$(curl -fs -m 5 http://127.0.0.1:30080/)
@@ -147,6 +149,13 @@ settings:
       run: ["kubectl create configmap menu --from-literal=DISH='Fish pie'"]
       code: script.failed
       undo: ["kubectl delete configmap menu"]
+    - name: the dish written into the Deployment
+      run:
+        - "kubectl create configmap menu --from-literal=DISH='Fish pie'; kubectl create secret generic supplier --from-literal=SUPPLIER_KEY=parsley"
+        - "#: save settings.yaml"
+        - "kubectl set env --local -f settings.yaml -o yaml DISH='Fish pie' | kubectl apply -f -"
+      code: script.failed
+      undo: ["kubectl delete configmap/menu secret/supplier"]
   observe:
     soup:
       first: ["#: save settings.yaml as deployment.yaml"]

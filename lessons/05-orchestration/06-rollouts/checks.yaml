@@ -42,10 +42,20 @@ update:
   needs: [probes]
   expect:
     - kubernetes: { kind: Deployment, name: tickets, image: "tickets:2", replicas: 2, within: 120 }
+    - script:
+        name: version 2 in the image tickets:2
+        reads: true
+        run: |
+          docker image inspect -f '{{.Config.Env}}' tickets:2 2>/dev/null | grep -qw VERSION=2 ||
+            { echo "There is no image tickets:2 with version 2. Build it with --build-arg VERSION=2."; exit 1; }
   wrong:
     - name: only a dry run
       run: ["kubectl set image deployment/tickets web=tickets:2 --dry-run=client"]
       code: kubernetes.wrong-image
+    - name: version 1 under a new tag
+      run: ["docker tag tickets:1 tickets:2"]
+      code: script.failed
+      undo: ["docker rmi tickets:2"]
   observe:
     rolled:
       prints: ["successfully rolled out", "tickets- ... 0 ... 0 ... 0", "tickets- ... 2 ... 2 ... 2"]
@@ -167,13 +177,26 @@ crash:
         name: mailer
         replicas: 1
         fields:
-          "spec.template.spec.containers[0].readinessProbe": true
+          "spec.template.spec.containers[0].readinessProbe.tcpSocket.port": 8080
           "spec.template.spec.containers[0].command[1]": /app/mailer.sh
         within: 30
+    - script:
+        name: the mailer's own program
+        reads: true
+        timeout: 120
+        texts: { original: mailer-program.yaml }
+        run: |
+          program=$(kubectl get -n default configmap/mailer -o jsonpath='{.data.mailer\.sh}')
+          [ "$(echo "$program" | tr -d ' \n')" = "$(echo "$original" | sed '1,/mailer.sh:/d' | tr -d ' \n')" ] ||
+            { echo "The program has been changed. Restore it with: kubectl apply -f /opt/cinema/mailer-program.yaml"; exit 1; }
   wrong:
     - name: no Pod, so no crash
       run: ["kubectl scale deployment/mailer --replicas=0"]
       code: kubernetes.wrong-replicas
+    - name: a program that reads the other variable
+      run: ["sed s/MAIL_FROM/MAIL_SENDER/ /opt/cinema/mailer-program.yaml | kubectl apply -f -"]
+      code: script.failed
+      undo: ["kubectl apply -f /opt/cinema/mailer-program.yaml"]
   hints:
     - "Read what the container printed before it exited."
     - "`kubectl logs deployment/mailer` names a variable. Compare it with `env` in mailer.yaml."

@@ -25,7 +25,7 @@ announcer:
   goal: announcer runs, with its radio key from a Secret
   points: 2
   expect:
-    - kubernetes: { kind: Deployment, name: announcer, replicas: 1, within: 30 }
+    - kubernetes: { kind: Deployment, name: announcer, replicas: 1, fields: { "spec.template.spec.containers[0].command[0]": httpd }, within: 30 }
     - script:
         name: the radio key in RADIO_KEY, from a Secret
         reads: false
@@ -58,10 +58,14 @@ planner:
         fields:
           "spec.template.spec.containers[0].resources.requests.memory": 32Mi
           "spec.template.spec.containers[0].resources.limits.memory": "{{limit}}Mi"
+          "spec.template.spec.containers[0].command[0]": httpd
         within: 120
   wrong:
     - name: a smaller request that still does not fit
       run: ["kubectl set resources deployment/planner --requests=memory=2Gi"]
+      code: kubernetes.wrong-field
+    - name: another command
+      run: ["#: save planner.yaml", "sed 's/command: .*/command: [sleep, 1d]/' planner.yaml | kubectl apply -f -"]
       code: kubernetes.wrong-field
   hints:
     - "The Pod's status says how far it got, and its events say why. Look again after each repair."

@@ -81,7 +81,7 @@ groups:
         run: |
           offsets
           for group in billing shipping; do
-            [ "$(count "^$group [1-9]")" -gt 0 ] || fail "The group $group has not read any orders yet."
+            [ "$(read_by $group)" -ge 6 ] || fail "The group $group has not read all orders yet."
           done
     - answer:
         question: second
@@ -110,7 +110,7 @@ replay:
           offsets
           [ "$(count '^billing ')" -gt 0 ] || fail "The group billing has no offsets. Set them to the beginning of orders."
           [ "$(count '^billing [1-9]')" = 0 ] || fail "billing would still skip orders: not all of its offsets are 0."
-          [ "$(count '^shipping [1-9]')" -gt 0 ] || fail "shipping would send all flowers again. Move its offsets to the end."
+          [ "$(read_by shipping)" -ge 6 ] || fail "shipping would send flowers again. Move its offsets to the end."
   wrong:
     - name: only a dry run
       run: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --group billing --topic orders --reset-offsets --to-earliest"]

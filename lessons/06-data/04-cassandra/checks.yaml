@@ -53,6 +53,7 @@ replicate:
             query $node "SELECT name FROM weather.stations"
             [ "$(count '^ *(harbour|airport|forest)$')" = 3 ] || fail "$node lacks rows: a new replica starts empty. Load the file again."
           done
+          loaded trial 1 "trial must keep its one replica."
   wrong:
     - name: two replicas
       run: ["cqlsh -e \"CREATE KEYSPACE weather WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}\"", "cqlsh -k weather -f stations.cql"]

@@ -20,9 +20,15 @@ job:
         run: |
           kubectl logs -l job-name=import 2>/dev/null | grep -q 'imported [1-9][0-9]* books' ||
             fail "The Job import has not counted any books. It must read the file from the ConfigMap delivery."
+          ! api apis/batch/v1/namespaces/default/jobs/import | grep -q 'imported [0-9]' ||
+            fail "The Job import prints a fixed number. It must count the books in the ConfigMap delivery."
   wrong:
     - name: a Job that succeeds without importing anything
       run: ["kubectl create job import --image=busybox -- true"]
+      code: script.failed
+      undo: ["kubectl delete job import"]
+    - name: a Job that prints a fixed number
+      run: ["kubectl create job import --image=busybox -- echo 'imported 3 books'"]
       code: script.failed
       undo: ["kubectl delete job import"]
   observe:

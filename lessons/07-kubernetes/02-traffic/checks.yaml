@@ -183,7 +183,7 @@ allow:
   points: 3
   needs: [deny]
   expect:
-    - kubernetes: { kind: NetworkPolicy, name: default-deny }
+    - kubernetes: { kind: NetworkPolicy, name: default-deny, fields: { "spec.policyTypes[1]": true, "spec.podSelector.matchLabels": false } }
     - script:
         name: connections from the shop, but not from the blog
         helpers: checks.sh
@@ -203,6 +203,10 @@ allow:
       run: ["#: save allow-all.yaml", "kubectl apply -f allow-all.yaml"]
       code: script.failed
       undo: ["kubectl delete -f allow-all.yaml"]
+    - name: default-deny no longer covers outgoing connections
+      run: ["sed 's/, Egress//' deny.yaml | kubectl apply -f -"]
+      code: kubernetes.wrong-field
+      undo: ["kubectl apply -f deny.yaml"]
   accepts:
     - name: one policy for both ends
       run: ["#: save one-policy.yaml", "kubectl apply -f dns.yaml -f one-policy.yaml"]

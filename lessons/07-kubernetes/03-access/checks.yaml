@@ -44,6 +44,8 @@ role:
             ! may clinic rota $request || fail "rota is still allowed to $request. Look at all of its bindings, and at the rules of their roles."
           done
           ! may clinic rota get configmaps shifts default || fail "rota has this permission in other namespaces too. Use a RoleBinding."
+          extra=$(granted clinic rota | grep -Evx 'configmaps \[\] \[shifts\] \[(get|list|watch| )+\]')
+          [ -z "$extra" ] || fail "rota has further permissions on ${extra%% *}. Look at all of its bindings, and at the rules of their roles."
   wrong:
     - name: all ConfigMaps
       run:
@@ -54,6 +56,12 @@ role:
     - name: every verb on the right object
       run:
         - "kubectl create role wide -n clinic --verb='*' --resource=configmaps --resource-name=shifts"
+        - "kubectl create rolebinding wide -n clinic --role=wide --serviceaccount=clinic:rota"
+      code: script.failed
+      undo: ["kubectl delete -n clinic role/wide rolebinding/wide"]
+    - name: another kind as well
+      run:
+        - "kubectl create role wide -n clinic --verb=get --resource=configmaps,services --resource-name=shifts"
         - "kubectl create rolebinding wide -n clinic --role=wide --serviceaccount=clinic:rota"
       code: script.failed
       undo: ["kubectl delete -n clinic role/wide rolebinding/wide"]

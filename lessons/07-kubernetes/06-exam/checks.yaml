@@ -28,7 +28,7 @@ secret:
   points: 3
   expect:
     - kubernetes: { kind: Secret, name: door, namespace: vault, fields: { "data.pin": true } }
-    - kubernetes: { kind: Pod, name: safe, namespace: vault, within: 120 }
+    - kubernetes: { kind: Pod, name: safe, namespace: vault, fields: { "spec.containers[1]": false }, within: 120 }
     - script:
         name: the PIN, the user and the privileges inside safe
         helpers: checks.sh
@@ -143,9 +143,17 @@ publish:
           soon routed gate{{gate}}.localhost /flights/today 'Flight {{flight}}' || fail "gate{{gate}}.localhost/flights/today does not reach the app."
           private() { ! routed gate{{gate}}.localhost / 'Staff only' && ! routed other.localhost /flights/today Flight; }
           soon private || fail "The Ingress also publishes another path or host."
+          ! api apis/networking.k8s.io/v1/namespaces/front/ingresses | grep -Eo '"(host|path)": ?"[^"]*"' | grep -Eqv '"(gate{{gate}}\.localhost"|/flights["/])' ||
+            fail "The Ingress also publishes another path or host."
   wrong:
     - name: a rule for every host
       run: ["kubectl create ingress arrivals -n front --rule='/flights*=arrivals:80'"]
+      code: script.failed
+      undo: ["kubectl delete ingress arrivals -n front"]
+    - name: a second host
+      run:
+        - "kubectl patch service arrivals -n front -p '{\"spec\": {\"selector\": {\"app\": \"arrivals\"}, \"ports\": [{\"port\": 80, \"targetPort\": 8080}] } }'"
+        - "kubectl create ingress arrivals -n front --rule='gate{{gate}}.localhost/flights*=arrivals:80' --rule='staff.localhost/*=arrivals:80'"
       code: script.failed
       undo: ["kubectl delete ingress arrivals -n front"]
   hints:

@@ -102,6 +102,9 @@ capabilities:
     - name: dropped only two
       run: ["#: save capabilities.sh as run.sh", "sed -i 's/ALL/CHOWN --cap-drop NET_RAW/' run.sh; sh run.sh"]
       code: script.failed
+    - name: hardened by hand, and not in run.sh
+      run: ["#: save capabilities.sh as run.sh", "sh run.sh; sed -i 's/--cap-drop ALL//' run.sh"]
+      code: script.failed
   accepts:
     - name: other spellings
       run:
@@ -226,6 +229,7 @@ digest:
             *) fail "The container was started from $image, not from clockmuseum/guestbook with a digest." ;;
           esac
           ! docker logs guestbook 2>&1 | grep -q 'Hello from Docker' || fail "That is the digest of hello-world, to which the tag has moved. Use that of your first push."
+          grep -Eiq '^[^#]*(@|digest)' run.sh || fail "run.sh does not name the image by its digest, so its next run would undo this."
           is_read_only
   wrong:
     - name: the local id of the image

@@ -29,3 +29,6 @@ offsets() {
     [ "$(count 'TimeoutException|needs the container')" = 0 ] || fail "The consumer groups cannot be read. Are all containers running?"
     said=$(echo "$said" | awk '$2 == "orders" { print $1, $4, $5 }')
 }
+
+# read_by GROUP: how many orders it has read, after `offsets`
+read_by() { echo "$said" | awk -v group="$1" '$1 == group { sum += $2 } END { print sum + 0 }'; }

@@ -32,5 +32,9 @@ END
     echo "$review" | grep -Eq '"allowed": ?true'
 }
 
+# granted NAMESPACE ACCOUNT: the rules that other accounts lack, as lines of "resource [URLs] [names] [verbs]".
+rules() { kubectl auth can-i --list --no-headers -n "$1" --as="system:serviceaccount:$1:$2" 2>/dev/null | tr -s ' '; }
+granted() { rules "$1" "$2" | grep -vxF "$(rules "$1" "check-$$")"; }
+
 # serves NAMESPACE SERVICE TEXT
 serves() { api "api/v1/namespaces/$1/services/$2:80/proxy/" | grep -qF "$3"; }

@@ -10,6 +10,12 @@ has() {
     echo "$facts" | grep -Eq "$1"
 }
 
+in_script() {
+    for option; do
+        grep -q "^[^#]*$option" run.sh || fail "run.sh lacks $option, so its next run would undo this. Add it there, and save."
+    done
+}
+
 runs_as_user() {
     facts=$(docker exec guestbook sh -c '
         cat /proc/1/status /proc/1/mounts
@@ -37,11 +43,13 @@ has_no_privileges() {
     runs_as_user
     has '^CapBnd:\s+0+$' || fail "The container can still gain capabilities. Drop them all, and run run.sh again."
     has '^NoNewPrivs:\s+1' || fail "A setuid program could still make the server root: no-new-privileges is not set."
+    in_script cap-drop no-new-privileges
 }
 
 is_read_only() {
     has_no_privileges
     has '^\S+ / \S+ ro[, ]' || fail "The container's root file system is writable."
+    in_script read-only
     ! echo "$facts" | grep -E '^\S+ /tmp ' | grep -qv ' /tmp tmpfs ' ||
         fail "What the program writes to /tmp is saved on disk. Use the kind of mount that lives in memory."
 }
