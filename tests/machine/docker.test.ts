@@ -1,4 +1,5 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { statSync } from "node:fs";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { dockerSuite, preparation } from "../unit/machine/docker/engine-suite";
 import { nativeIfPossible, startMachine, type StartedMachine } from "./machine";
 
@@ -63,6 +64,13 @@ describe("the engine's helpers", () => {
         await machine.engineReady();
     });
     afterAll(async () => machine?.stop());
+
+    test("exec gives a container's user the guest's /dev/null, and not this computer's", async () => {
+        onTestFinished(async () => void (await sh("docker rm -f owner")));
+        await sh("docker run -d --name owner busybox sleep 1000 && docker exec --user 4321 owner true");
+        expect(await sh("stat -c %u /dev/null")).toBe("4321\n");
+        expect(statSync("/dev/null").uid).not.toBe(4321);
+    });
 
     describe("what stands in front of containerd's shim", () => {
         const sockets = async () =>

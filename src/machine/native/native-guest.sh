@@ -29,8 +29,8 @@ mount -t tmpfs -o nosuid,mode=755 tmpfs "$root/dev"
 for device in null zero full random urandom tty fuse net/tun; do
     [ -e "/dev/$device" ] || continue
     mkdir -p "$(dirname "$root/dev/$device")"
-    touch "$root/dev/$device"
-    mount --bind "/dev/$device" "$root/dev/$device"
+    # Not a bind mount: `docker exec` gives its standard input, which is often /dev/null, to the container's user.
+    cp -R --preserve=mode "/dev/$device" "$root/dev/$device"
 done
 mkdir -p "$root/dev/pts" "$root/dev/shm"
 mount -t devpts -o newinstance,gid=5,mode=620,ptmxmode=666 devpts "$root/dev/pts"
