@@ -1,4 +1,5 @@
 /** Builds what a request lacks, and makes an image of it and of every other pack in the cache. */
+import { setMaxListeners } from "node:events";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, rename, rm, utimes } from "node:fs/promises";
 import { join } from "node:path";
@@ -82,6 +83,7 @@ async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
     // when one stage fails, the others are cancelled
     const failing = new AbortController();
     const signal = outer ? AbortSignal.any([outer, failing.signal]) : failing.signal;
+    setMaxListeners(0, signal); // one for each running program
     const plan = await planWith({ report, signal, force, onlyAdd });
     const { bases, stages } = await stagesFor(plan, options);
     const newBases = bases.filter(base => force || !base.stage.isBuilt());
