@@ -9,8 +9,8 @@ const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.mi
 const OPT_IN = ["target-size", "css-orientation-lock", "p-as-heading", "table-fake-caption", "td-has-header"];
 const WCAG = /^wcag2[12]?aa?$/;
 
-/** Every violation of WCAG 2.2 A or AA in the page as it is, and serious ones of axe's best practices. */
-export async function violations(page: Page): Promise<string[]> {
+/** Every violation of WCAG 2.2 A or AA in the page as it is, and the serious or all ones of axe's best practices. */
+export async function violations(page: Page, practices: "serious" | "all" = "serious"): Promise<string[]> {
     if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe);
     const found = await page.evaluate(
         async rules => {
@@ -20,6 +20,12 @@ export async function violations(page: Page): Promise<string[]> {
         Object.fromEntries(OPT_IN.map(id => [id, { enabled: true }])),
     );
     return found
-        .filter(({ impact, tags }) => impact === "serious" || impact === "critical" || tags.some(tag => WCAG.test(tag)))
+        .filter(
+            ({ impact, tags }) =>
+                practices === "all" ||
+                impact === "serious" ||
+                impact === "critical" ||
+                tags.some(tag => WCAG.test(tag)),
+        )
         .flatMap(({ id, nodes }) => nodes.map(node => `${id}: ${node.html} ${node.failureSummary}`));
 }

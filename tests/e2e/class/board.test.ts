@@ -3,9 +3,10 @@
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { boardLink } from "../../../src/classroom/api/codes";
+import { violations } from "../../browser/axe";
 import { openBrowser, type Browser } from "../../browser/chromium";
 import { progressIn, resume, type Joined } from "../../class/students";
-import { ClassRoom, LESSON, press, shows, violations } from "./class-room";
+import { ClassRoom, LESSON, press, shows } from "./class-room";
 import { fillClass, MARKUP, NAME_PARTS, nameOf } from "./crowd";
 
 const complaints: string[] = [];
@@ -114,7 +115,7 @@ describe("a class that stays as it is", () => {
             await shows(dialog().locator("pre"), MARKUP);
         }
         expect(await page.locator("img").count()).toBe(0);
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
     });
 
     test.each([
@@ -126,7 +127,7 @@ describe("a class that stays as it is", () => {
         await page.setViewportSize({ width, height: 800 });
         await page.emulateMedia({ colorScheme });
         await page.getByLabel("Find a student").fill("abara"); // rows of every kind, in a tenth of axe's time
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
         const right = () =>
             Math.max(
                 ...[...document.querySelectorAll("header > *, main > *")].map(one => one.getBoundingClientRect().right),

@@ -1,9 +1,7 @@
 /** A class server with a tiny course and the real page, which a test can stop and start at one address. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { AxeResults } from "axe-core";
 import type { Page } from "playwright-core";
 import { checkKinds } from "../../../src/course/checks/registry";
 import { startClass, type ClassOptions, type RunningClass } from "../../../src/classroom/server/start";
@@ -120,18 +118,6 @@ export const press = (within: Pick<Page, "getByRole">, name: string | RegExp): P
 
 export const shows = (within: Pick<Page, "getByText">, text: string | RegExp): Promise<void> =>
     within.getByText(text).first().waitFor();
-
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
-/** Of any impact. `exclude`: selectors of what is left out. */
-export async function violations(page: Page, exclude: string[] = []): Promise<string[]> {
-    if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe);
-    return page.evaluate(async exclude => {
-        const { axe } = window as unknown as { axe: { run(context: object, options: object): Promise<AxeResults> } };
-        const { violations } = await axe.run({ exclude }, { resultTypes: ["violations"] });
-        return violations.map(({ id, nodes }) => `${id}: ${nodes[0]!.html} ${nodes[0]!.failureSummary}`);
-    }, exclude);
-}
 
 /** Presses a button, and resolves to the file that the browser then downloads. */
 export async function download(page: Page, button: string): Promise<Buffer> {

@@ -4,9 +4,10 @@ import { zipSync } from "fflate";
 import { expect, onTestFinished, test } from "vitest";
 import { boardLink, joinLink } from "../../../src/classroom/api/codes";
 import { encodeText } from "../../../src/shared/bytes/bytes";
+import { violations } from "../../browser/axe";
 import { openBrowser } from "../../browser/chromium";
 import { join, progressIn } from "../../class/students";
-import { ClassRoom, press, shows, sources, violations } from "./class-room";
+import { ClassRoom, press, shows, sources } from "./class-room";
 
 const LESSON = "@week-3/basics/notes";
 
@@ -45,7 +46,7 @@ test("a zip is published, reaches the student without a reload, and is replaced 
     await shows(board, "are left out: frozen.lock.json.");
     await press(board, "Publish anyway");
     await shows(board, '"Taking notes" has another version, so students start it again.');
-    expect(await violations(board)).toEqual([]);
+    expect(await violations(board, "all")).toEqual([]);
     await press(board, "Publish anyway");
     await shows(board, "Published.");
     expect(room.server.classes.main.catalog.lesson(LESSON)?.version).toBe(2);

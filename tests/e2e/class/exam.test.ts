@@ -9,6 +9,7 @@ import { ensurePage } from "../../../src/hosting/server/page";
 import { currentImage } from "../../../src/image/store/current-image";
 import { nativeAddress } from "../../../src/machine/remote/address";
 import { root } from "../../../src/shared/node/project";
+import { violations } from "../../browser/axe";
 import { LessonPage } from "../../browser/lesson-page";
 import { step, WHOLE_LESSON } from "../../browser/step";
 import { FIRST, midterm, midtermFiles, MINUTE, SECRET } from "../../class/exam-course";
@@ -17,7 +18,7 @@ import { nativeIfPossible } from "../../machine/machine";
 import { courseFolder } from "../../unit/classroom/server/exams/exam-class";
 import { openClass, temporaryFolder } from "../../unit/classroom/server/test-class";
 import { newBrowser, PATIENCE } from "../sandboxes/sandbox-server";
-import { download, press, shows, violations } from "./class-room";
+import { download, press, shows } from "./class-room";
 
 test("a student takes an exam through a reload and an outage, and is cut off", { timeout: WHOLE_LESSON }, async () => {
     const hosted = nativeIfPossible ? new TestGateway() : undefined;
@@ -46,7 +47,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         for (const name of ["first", "second"]) await board.getByLabel(`The ${name} ${SECRET}`).check();
         await board.getByLabel("Opens").fill("2020-01-13T09:00");
         await board.getByLabel("Closes").fill("2020-01-13T11:00");
-        expect(await violations(board)).toEqual([]);
+        expect(await violations(board, "all")).toEqual([]);
         await press(board, "Save the exam");
         await shows(board, "2 challenges in 60 minutes");
     });
@@ -61,7 +62,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await press(page, "Join");
         await press(page, "I have written it down");
         await shows(page.getByRole("list", { name: "Assigned lessons" }), /^due Jan 13/);
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
         await page.goto("about:blank");
         await page.goto(`${room.url}#/${FIRST}`, { waitUntil: "commit" });
         await shows(page, "Exam: Midterm <b>");
@@ -74,7 +75,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await page.goto(ada.url);
         await follow("Exam: Midterm <b>");
         await shows(page, "including 10 minutes of extra time");
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
         await press(page, "Start the exam");
         await ada.student.ready();
         await shows(page, /1:09:\d\d/);
@@ -95,7 +96,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await ada.passes(`Feed the ${SECRET}`);
         await expect.poll(earned, PATIENCE).toEqual([2]);
         expect(await page.getByText("2 of 5 points").count()).toBe(0);
-        expect(await violations(page, [".xterm", ".monaco-editor"])).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
     });
 
     await step("a reload and an outage lose neither work nor time", async () => {
@@ -116,7 +117,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await shows(page, "That includes 45:00 for a server outage.");
         await shows(page, /^29:\d\d left/);
         await expect.poll(earned, PATIENCE).toEqual([5]);
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
     });
 
     await step("at the deadline the page leaves the challenge, and does not return to it", async () => {
@@ -127,7 +128,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await page.evaluate(id => location.assign(`#/${id}`), FIRST);
         await page.waitForURL(/#\/exam\//);
         await shows(page, "The server last received your work");
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
     });
 
     await step("with more time she finishes, and sees her result once it is released", async () => {
@@ -136,11 +137,11 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await press(page, "Finish now");
         await shows(page, "You have finished");
         await shows(board, "0 working · 1 done");
-        expect(await violations(board)).toEqual([]);
+        expect(await violations(board, "all")).toEqual([]);
         await press(board, "Release results");
         await press(board, "Release");
         await shows(page, "Your result: 5 of 10 points");
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
         await page.close();
         await hosted?.gateway.close();
     });

@@ -3,10 +3,11 @@
 import { expect, onTestFinished, test } from "vitest";
 import { encodeText } from "../../../src/shared/bytes/bytes";
 import { boardLink } from "../../../src/classroom/api/codes";
+import { violations } from "../../browser/axe";
 import { openBrowser } from "../../browser/chromium";
 import { clientOf, join, progressIn } from "../../class/students";
 import { CANVAS } from "../../unit/classroom/grades/lms-exports";
-import { ClassRoom, download, LESSON, press, shows, violations } from "./class-room";
+import { ClassRoom, download, LESSON, press, shows } from "./class-room";
 
 test("the instructor chooses a column of the roster, and what it is out of", async () => {
     const room = new ClassRoom({ roster: { name: "canvas.csv", content: encodeText(CANVAS) } });
@@ -25,7 +26,7 @@ test("the instructor chooses a column of the roster, and what it is out of", asy
     await page.getByLabel("Column of the roster").selectOption("Lab 2 (81)");
     expect(String(await download(page, "Roster, filled in"))).toContain(",ada,A,20\n");
     await shows(page, 'Scaled "Lab 2 (81)" from 4 to 40 points.');
-    expect(await violations(page)).toEqual([]);
+    expect(await violations(page, "all")).toEqual([]);
     await page.getByLabel("Out of").fill("15");
     expect(String(await download(page, "Roster, filled in"))).toContain(",ada,A,7.5\n");
 });

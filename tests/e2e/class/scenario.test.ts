@@ -11,11 +11,12 @@ import { boardLink, joinLink } from "../../../src/classroom/api/codes";
 import { ADJUSTMENTS_FILE, readAdjustments } from "../../../src/classroom/grades/adjustments";
 import { readHandIn } from "../../../src/classroom/hand-in/hand-in";
 import { currentImage } from "../../../src/image/store/current-image";
+import { violations } from "../../browser/axe";
 import { CLASSROOM, openBrowser, type Browser } from "../../browser/chromium";
 import { step } from "../../browser/step";
 import { Student } from "../../browser/student";
 import { clientOf } from "../../class/students";
-import { ClassRoom, download, LESSON, press, shows, violations } from "./class-room";
+import { ClassRoom, download, LESSON, press, shows } from "./class-room";
 
 const ROSTER =
     "First name,Last name,Email address\nAda,Example,ada@example.org\nBen,Sample,ben@example.org\nCem,Absent,cem@example.org\n";
@@ -107,7 +108,7 @@ test("a class, from the assignment to the gradebook", async () => {
             false,
             new Set(["about", "roster"]),
         ]);
-        expect(await violations(lab)).toEqual([]);
+        expect(await violations(lab, "all")).toEqual([]);
         adasCode = await joinAs(lab, "Ada Example");
         await shows(board, "1 joined");
     });
@@ -119,6 +120,7 @@ test("a class, from the assignment to the gradebook", async () => {
         await press(lab, "Check");
         await press(lab, "This check is wrong?");
         await dialog(lab).getByRole("textbox").fill("I was about to write it.");
+        expect(await violations(lab, "all")).toEqual([]);
         await press(lab, "Send the report");
         await press(lab, "Done");
         await press(lab, "Raise hand");

@@ -2,10 +2,11 @@
 // @slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { violations } from "../../browser/axe";
 import { openBrowser, type Browser } from "../../browser/chromium";
 import { step } from "../../browser/step";
 import { clientOf, watchBoard, type Watched } from "../../class/students";
-import { ClassRoom, LESSON, press, shows, violations } from "./class-room";
+import { ClassRoom, LESSON, press, shows } from "./class-room";
 
 const room = new ClassRoom();
 let browser: Browser;
@@ -89,7 +90,7 @@ test("two students share a computer", async () => {
         const { personalCode } = await instructor.call("board/reset-code", { student: idOf("Ada") });
         await press(page, /^Next hint/);
         await press(page, "Not connected to class");
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
         await dialog().getByRole("textbox", { name: "Personal code" }).fill(personalCode);
         await press(page, "Sign in");
         await expect.poll(() => hintsOf("Ada")).toBe(2);

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { boardLink, joinLink } from "../../../src/classroom/api/codes";
 import { root } from "../../../src/shared/node/project";
+import { violations } from "../../browser/axe";
 import { CLASSROOM, openBrowser } from "../../browser/chromium";
 import { freePort } from "../../browser/free-port";
 import { step } from "../../browser/step";
@@ -16,7 +17,7 @@ import { recipe, startNginx } from "../../class/nginx";
 import { join as joinClass, watchBoard } from "../../class/students";
 import { folderWith, LESSON, tinyCourse } from "../../unit/classroom/grades/tiny-course";
 import { temporaryFolder } from "../../unit/classroom/server/test-class";
-import { press, shows, violations } from "./class-room";
+import { press, shows } from "./class-room";
 
 const UNIT = join(root, "vm-images/deploy/drydock-class.service");
 
@@ -44,7 +45,7 @@ test("a challenge is assigned, extended, done, verified, backed up and restored"
     const [board, page] = [await browser.context.newPage(), await browser.context.newPage()];
     const dialog = board.locator("dialog");
     async function closeDialog(): Promise<void> {
-        expect(await violations(board)).toEqual([]);
+        expect(await violations(board, "all")).toEqual([]);
         await press(dialog, "Close");
     }
     let assistantsLink = "";

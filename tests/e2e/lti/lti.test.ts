@@ -10,6 +10,7 @@ import { ensurePage } from "../../../src/hosting/server/page";
 import type { ServerOptions } from "../../../src/hosting/server/server";
 import { currentImage } from "../../../src/image/store/current-image";
 import { nativeAddress } from "../../../src/machine/remote/address";
+import { violations } from "../../browser/axe";
 import { openBrowser } from "../../browser/chromium";
 import { step } from "../../browser/step";
 import { Student } from "../../browser/student";
@@ -19,7 +20,7 @@ import { addLink, enter, pass, visit } from "../../lti/browser";
 import { startPlatform, type OutsidePlatform } from "../../lti/outside-platform";
 import { nativeIfPossible } from "../../machine/machine";
 import { openClass, temporaryFolder, type TestClass } from "../../unit/classroom/server/test-class";
-import { course, LESSON, press, shows, violations } from "../class/class-room";
+import { course, LESSON, press, shows } from "../class/class-room";
 import { pathProxy } from "./path-proxy";
 
 interface Setting {
@@ -85,7 +86,7 @@ test("an instructor links a lesson, a student completes it, and the score appear
         await press(page, "LMS");
         await press(page, "Register manually");
         expect(await page.getByLabel("Login URL").inputValue()).toBe(`${site}lti/login`);
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
         const { name, issuer, clientId, authorizationUrl, tokenUrl, keysetUrl } = lms.registration;
         await page.getByLabel("Name", { exact: true }).focus();
         for (const value of [name, issuer, clientId, authorizationUrl, tokenUrl, keysetUrl]) {
@@ -94,7 +95,7 @@ test("an instructor links a lesson, a student completes it, and the score appear
         }
         await page.keyboard.press("Enter");
         await shows(page, "client drydock");
-        expect(await violations(page)).toEqual([]);
+        expect(await violations(page, "all")).toEqual([]);
     });
 
     await step("the instructor picks the lesson, in a frame that gets no cookies", async () => {
@@ -138,7 +139,7 @@ test("an instructor links a lesson, a student completes it, and the score appear
         await board.reload();
         await press(board, "LMS");
         await board.getByRole("row", { name: "Ada Taking notes 4 of 4 sent" }).waitFor();
-        expect(await violations(board)).toEqual([]);
+        expect(await violations(board, "all")).toEqual([]);
     });
 });
 
@@ -192,7 +193,7 @@ test("a frame without any storage uses the platform's, or else a new window; ano
     await page.goto(lms.url("course", { user: "Ben", link: "0" }));
     const own = await opens(page, "Continue in a new window");
     await shows(own, "Ben · Docker 101");
-    expect(await violations(own)).toEqual([]);
+    expect(await violations(own, "all")).toEqual([]);
     await press(own, "Open Drydock");
     await signedIn(own, "Ben");
     await own.close();

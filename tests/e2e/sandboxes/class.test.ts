@@ -1,7 +1,8 @@
 import { expect } from "vitest";
+import { violations } from "../../browser/axe";
 import { step, WHOLE_LESSON } from "../../browser/step";
 import { twoStudentsCompleteFlask } from "../../sandboxes/two-students";
-import { press, shows, violations } from "../class/class-room";
+import { press, shows } from "../class/class-room";
 import { freshPrompt, PATIENCE, sandboxServers, temporaryFolder, test } from "./sandbox-server";
 
 const startServer = sandboxServers();
@@ -20,7 +21,7 @@ test(
                 await board.goto(server.board);
                 await shows(list, "2 of 40 in use");
                 await press(list.getByRole("listitem").filter({ hasText: "Ben" }), "Restart");
-                expect(await violations(board)).toEqual([]);
+                expect(await violations(board, "all")).toEqual([]);
                 await press(list, "Restart the sandbox");
                 await shows(ben.page, "Your instructor has restarted your sandbox.");
                 await freshPrompt(ben);
