@@ -53,6 +53,12 @@ test("help and wrong guesses stay on the record through a reset and a reload", a
     for (let presses = 1; presses < PORTS.length; presses++) await page.keyboard.press("ArrowUp");
     await press("Reset");
     await page.getByRole("menuitem", { name: /^Reset progress/ }).click();
+    await press("Cancel");
+    await page.getByRole("alertdialog").waitFor({ state: "detached" });
+    expect(await page.getByRole("radio", { checked: true }).count()).toBe(1);
+    await press("Reset");
+    await page.getByRole("menuitem", { name: /^Reset progress/ }).click();
+    await press("Reset progress");
     await shows("Your progress in this lesson is reset.");
     await page.reload();
     await shows("1.6 of 2 points");

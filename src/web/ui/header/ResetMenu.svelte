@@ -22,7 +22,7 @@
                 icon: ListRestart,
                 title: "Reset progress",
                 detail: "Start every step of this lesson again. Files and the record of help stay.",
-                act: () => workbench.lesson.reset(),
+                act: resetProgress,
             },
             {
                 icon: FileX,
@@ -52,6 +52,18 @@
         consequence: "This removes the playground's files and starts a fresh machine. Lessons are not affected.",
     };
     const words = $derived(workbench.playground ? inPlayground : inLesson);
+
+    async function resetProgress(): Promise<void> {
+        const { lesson } = workbench;
+        const sure = await workbench.question.ask({
+            title: "Reset progress?",
+            text: "This clears your passed steps and answers in this lesson. Your files stay, and so does the record of hints, solutions and wrong guesses.",
+            yes: "Reset progress",
+            no: "Cancel",
+            danger: true,
+        });
+        if (sure) await lesson.reset();
+    }
 
     async function startOver(): Promise<void> {
         const sure = await workbench.question.ask({
