@@ -47,13 +47,13 @@ async function close(): Promise<void> {
 }
 
 /** Audits what a button opens, or an item of the button's menu. */
-async function opens(button: string | RegExp, item?: string): Promise<void> {
+async function opens(button: string | RegExp, item?: string | RegExp): Promise<void> {
     await press(page, button);
     if (item) {
         await page.getByRole("menuitem", { name: item }).click();
         await page.getByRole("menu").waitFor({ state: "detached" });
     }
-    await auditPopup(item ?? String(button));
+    await auditPopup(String(item ?? button));
     await close();
 }
 
@@ -85,6 +85,7 @@ describe.each([
         await audit(page, "hints");
         for (const button of [/^Lessons:/, "Reset", "Help"]) await opens(button);
         await opens(/all steps$/, "Hand in");
+        await opens("Reset", /^Reset progress/);
         await opens("Reset", "Start the lesson over");
         await opens("Reset", "Restore a checkpoint");
 
@@ -140,6 +141,7 @@ describe.each([
         await popup().getByRole("tab").first().click();
         await page.getByLabel("Join code").fill(room.server.joinCode);
         await page.getByLabel("Your name").fill("Ada");
+        expect(await page.getByLabel("Your name").getAttribute("autocomplete")).toBe("name");
         await press(page, "Join");
         await shows(page, "Write down your personal code");
         await auditPopup("personal code");

@@ -42,7 +42,7 @@
                 class="form-input"
                 required
                 maxlength={LIMITS.name}
-                autocomplete="off"
+                autocomplete="name"
                 bind:value={name}
                 {@attach focusAfterCode}
             />
