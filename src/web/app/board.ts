@@ -5,6 +5,7 @@ import { siteStorage, siteUrl } from "../../shared/browser/site";
 import { ClassClient, fetchAbout } from "../../classroom/api/client";
 import { secretIn } from "../../classroom/api/codes";
 import { KeptValues } from "../../shared/storage/saved-values";
+import { keepFocus } from "../ui/accessibility/keep-focus";
 import Board from "../ui/board/Board.svelte";
 import { BoardView } from "../ui/board/board-view.svelte";
 import { LiveBoard } from "../ui/board/model/live-board";
@@ -46,5 +47,6 @@ const live = new LiveBoard(async () => {
 const settings = new Settings(new KeptValues(() => siteStorage()));
 followTheme(settings);
 allowTranslation();
+keepFocus();
 const view = new BoardView(live, tabValues, async file => (await import("./courses/read-upload")).readUpload(file));
 mount(Board, { target: document.getElementById("app")!, props: { view, settings } });

@@ -15,6 +15,7 @@ import type { Lesson } from "../../course/format/lesson";
 import { courseOf, picturePath, type MachineNeeds } from "../../course/format/lesson-address";
 import { KeptValues } from "../../shared/storage/saved-values";
 import { openPreview } from "../../sandbox/preview/open";
+import { keepFocus } from "../ui/accessibility/keep-focus";
 import App from "../ui/App.svelte";
 import { explain } from "../ui/common/explain";
 import { Notices } from "../ui/common/notices.svelte";
@@ -73,6 +74,7 @@ const notHere = (target: HTMLElement, title: string, advice: string): void =>
 export function open(opening: Opening): void {
     const target = document.getElementById("app")!;
     allowTranslation();
+    keepFocus();
     followScreenKeyboard();
     compose(opening, target).catch((thrown: unknown) => {
         console.error(thrown);

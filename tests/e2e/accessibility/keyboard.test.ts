@@ -117,6 +117,7 @@ test("a lesson is recorded, proved and exported in the studio", async () => {
     await user.goTo("lesson");
     await user.press("Stop");
     await shows("Add a check");
+    await user.isIn(".studio-sheet h1");
     await user.fill(/^Title/, "Create it");
     await user.fill("Text for students", "Create a volume.");
     await audited("review");
@@ -127,6 +128,7 @@ test("a lesson is recorded, proved and exported in the studio", async () => {
     await page.keyboard.press("Escape");
     await user.press("Prove");
     await user.press("Prove the lesson");
+    await page.locator("div:focus > button:disabled").waitFor();
     await shows("The lesson is proved.");
     await audited("proof");
     await user.press("Publish");

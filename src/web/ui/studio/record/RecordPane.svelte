@@ -1,6 +1,7 @@
 <script lang="ts">
     import Square from "@lucide/svelte/icons/square";
     import { untrack } from "svelte";
+    import { isFocusFree } from "../../accessibility/keep-focus";
     import { getWorkbench } from "../../context";
     import type { CourseView } from "../course-view.svelte";
     import TaskStatus from "../TaskStatus.svelte";
@@ -27,7 +28,7 @@
     $effect(() => {
         if (task.isBusy || task.problem) return;
         if (recording.isRunning) untrack(() => void workbench.focusPane("terminal"));
-        else if ((void take, document.activeElement === document.body)) heading.focus();
+        else if ((void take, isFocusFree())) heading.focus();
     });
 </script>
 
