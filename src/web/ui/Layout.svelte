@@ -3,6 +3,7 @@
     import { Pane, PaneGroup, PaneResizer } from "paneforge";
     import type { Snippet } from "svelte";
     import Announcements from "./accessibility/Announcements.svelte";
+    import HiddenPaneStatus from "./accessibility/HiddenPaneStatus.svelte";
     import ClusterPane from "./cluster/ClusterPane.svelte";
     import EditorPane from "./editor/EditorPane.svelte";
     import { isTyping } from "./common/is-typing";
@@ -32,6 +33,7 @@
 
     const hasColumn = $derived(panes.sideShown && panes.roomy);
     const hasUpper = $derived(panes.hasUpper);
+    let narrowPanes = $state<HTMLElement>();
 
     /** It outlasts the focus, so that nothing moves under a finger that taps a button. */
     let typedIn = $state<"upper" | "terminal">();
@@ -107,7 +109,7 @@
             <p>{workbench.lesson.current.goal}</p>
         </div>
     {/if}
-    <main class="narrow">
+    <main class="narrow" bind:this={narrowPanes}>
         <div hidden={shown !== "lesson"}>{@render lesson()}</div>
         <div hidden={shown !== "editor"}>{@render editor()}</div>
         <div hidden={shown !== "terminal"}>{@render terminal()}</div>
@@ -118,6 +120,7 @@
         {#if panes.side === "lab" && workbench.lab.tab === "calls"}<KeepRecording />{/if}
     </main>
     <NarrowTabs />
+    {#if settings.screenReader && narrowPanes}<HiddenPaneStatus panes={narrowPanes} />{/if}
 {:else}
     <main class="wide">
         <PaneGroup

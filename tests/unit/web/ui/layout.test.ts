@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from "@testing-library/svelte";
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Lesson } from "../../../../src/course/format/lesson";
 import Layout from "../../../../src/web/ui/Layout.svelte";
 import { expectAccessible } from "./accessible";
@@ -29,6 +29,27 @@ async function shown(panes: Lesson["open"]["panes"], files: Record<string, strin
     return made;
 }
 const has = (pane: string) => document.getElementById(`pane-${pane}`) !== null;
+
+test("on a phone, a screen reader gets a hidden pane's message once, and the shown pane's is not repeated", async () => {
+    wide = false;
+    const { workbench, sandbox, settings } = await shown(["terminal"]);
+    settings.toggleScreenReader();
+    await waitFor(() => expect(document.querySelector("#pane-terminal [role=tab]")).not.toBeNull());
+    await waitFor(() => expect(workbench.terminals.active?.phase).toBe("open"));
+    const audible = (text: string) => screen.getAllByRole("status").filter(one => one.textContent.includes(text));
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    for (const [pane, command] of [
+        ["lesson", "sleep 1"],
+        ["terminal", "sleep 2"],
+    ] as const) {
+        await workbench.focusPane(pane);
+        sandbox.shells[0]!.state.set({ kind: "running", command });
+        void workbench.terminals.active!.run("ls");
+        await vi.advanceTimersByTimeAsync(2_000);
+        expect(audible(`${command} is still running`), pane).toHaveLength(1);
+    }
+});
 
 describe("the panes at the start", () => {
     test("are those that the lesson opens", async () => {
