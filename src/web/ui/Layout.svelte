@@ -280,6 +280,19 @@
     :global(.divider.along) {
         height: 1px;
     }
+    /* The line is too faint to show that it can be dragged, so it has a grip. */
+    :global(.divider::before) {
+        content: "";
+        position: absolute;
+        border-radius: 2px;
+        background: var(--line-graphic);
+    }
+    :global(.divider.across::before) {
+        inset: calc(50% - 14px) -1px;
+    }
+    :global(.divider.along::before) {
+        inset: -1px calc(50% - 14px);
+    }
     :global(.divider::after) {
         content: "";
         position: absolute;
@@ -306,7 +319,8 @@
         box-shadow: 0 0 0 1px var(--accent);
     }
     @media (forced-colors: active) {
-        :global(.divider) {
+        :global(.divider),
+        :global(.divider::before) {
             background: CanvasText;
         }
         :global(.divider:focus-visible) {

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { violations } from "../../browser/axe";
+import { clippedBySpacing, faintLines, smallTargets } from "./measures";
 
 /** A fault fails the test at its end, so that one run lists them all. */
 export async function audit(page: Page, state: string): Promise<void> {
@@ -11,7 +12,9 @@ export async function audit(page: Page, state: string): Promise<void> {
     await page
         .locator('.notice [aria-label="Dismiss"]')
         .evaluateAll((all: HTMLElement[]) => all.forEach(one => one.click()));
-    const faults = [...(await violations(page)), ...(await page.evaluate(cutOff))];
+    const faults = await violations(page);
+    for (const measure of [cutOff, smallTargets, faintLines, clippedBySpacing])
+        faults.push(...(await page.evaluate(measure)));
     expect.soft(faults, name).toEqual([]);
     const folder = process.env.DRYDOCK_SCREENSHOTS;
     if (folder) await page.screenshot({ path: join(folder, `${name.replace(/\W+/g, "-")}.png`) });

@@ -201,7 +201,7 @@
         min-width: 0;
         min-height: 28px;
         padding: 3px 9px;
-        border: 1px solid var(--line-strong);
+        border: 1px solid var(--ink-3);
         border-radius: var(--radius);
         background: var(--paper);
         color: var(--ink);

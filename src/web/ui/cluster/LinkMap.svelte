@@ -130,7 +130,7 @@
         outline: none;
     }
     line {
-        stroke: color-mix(in srgb, var(--ink-3) 70%, var(--paper));
+        stroke: var(--line-graphic);
         stroke-width: 2;
     }
     line.reach {
@@ -151,6 +151,9 @@
     .link:focus-visible line.reach {
         stroke: var(--accent);
         stroke-opacity: 0.35;
+    }
+    .link:focus-visible line:not(.reach) {
+        stroke-width: 5;
     }
     /* a click on it is one on its link */
     .mark {

@@ -146,7 +146,7 @@
     }
     .ring {
         fill: none;
-        stroke: var(--line-strong);
+        stroke: var(--line-graphic);
         stroke-width: 2;
     }
     .way {

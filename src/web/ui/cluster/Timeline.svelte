@@ -115,8 +115,8 @@
         text-align: center;
     }
     .lane {
-        stroke: var(--line);
-        stroke-width: 2;
+        stroke: var(--line-graphic);
+        stroke-width: 1;
     }
     .sent {
         stroke: var(--ink-3);

@@ -205,9 +205,9 @@
     .close {
         display: grid;
         place-items: center;
-        width: 20px;
-        height: 20px !important;
-        margin-right: 6px;
+        width: 24px;
+        height: 24px !important;
+        margin-right: 2px;
         padding: 0;
         border-radius: 4px;
         color: var(--ink-3);

@@ -219,7 +219,7 @@
     }
     .ports :is(button, select) {
         padding: 2px 9px;
-        border: 1px solid var(--line-strong);
+        border: 1px solid var(--line-graphic);
         border-radius: 11px;
         background: var(--paper);
         color: var(--ink);

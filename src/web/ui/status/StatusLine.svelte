@@ -213,7 +213,10 @@
             display: none;
         }
         .status {
-            gap: 12px;
+            flex-wrap: wrap;
+            gap: 0 12px;
+            height: auto;
+            min-height: 26px;
         }
         progress {
             width: 60px;

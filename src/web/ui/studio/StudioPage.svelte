@@ -115,7 +115,6 @@
         flex: 1 1 0;
         max-width: 260px;
         margin-left: 6px;
-        border-color: var(--line-strong);
         text-overflow: ellipsis;
     }
     nav {

@@ -82,7 +82,7 @@
         width: 180px;
         min-width: 60px;
         padding: 3px 7px;
-        border: 1px solid var(--line-strong);
+        border: 1px solid var(--ink-3);
         border-radius: var(--radius);
         background: var(--paper);
     }

@@ -244,9 +244,9 @@
     .tab .close {
         display: grid;
         place-items: center;
-        width: 20px;
-        height: 20px;
-        margin: 0 7px 0 -7px;
+        width: 24px;
+        height: 24px;
+        margin: 0 5px 0 -9px;
         padding: 0;
         border-radius: 4px;
         color: var(--ink-3);

@@ -84,7 +84,7 @@
         height: min(46dvh, 420px);
         margin-top: 12px;
         padding: 10px 12px;
-        border: 1px solid var(--line-strong);
+        border: 1px solid var(--ink-3);
         border-radius: var(--radius);
         background: var(--paper);
         color: var(--ink);

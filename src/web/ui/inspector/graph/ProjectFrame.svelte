@@ -8,7 +8,7 @@
     .frame {
         height: 100%;
         padding: 5px 11px;
-        border: 1px dashed var(--line-strong);
+        border: 1px dashed var(--line-graphic);
         border-radius: 12px;
         background: var(--chrome);
         color: var(--ink-3);

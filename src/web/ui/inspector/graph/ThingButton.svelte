@@ -43,7 +43,7 @@
         border-radius: var(--radius-l);
         background: var(--paper);
         box-shadow:
-            0 0 0 1px var(--line-strong),
+            0 0 0 1px var(--line-graphic),
             0 1px 3px rgb(20 26 40 / 0.07);
     }
     .card:hover {
@@ -52,7 +52,7 @@
     .pill {
         border-radius: 12px;
         background: var(--sunken);
-        box-shadow: 0 0 0 1px var(--line-strong);
+        box-shadow: 0 0 0 1px var(--line-graphic);
     }
     .pill:hover {
         background: var(--hover);

@@ -12,7 +12,7 @@
 <style>
     path {
         fill: none;
-        stroke: color-mix(in srgb, var(--ink-3) 65%, var(--paper));
+        stroke: var(--line-graphic);
         stroke-width: 1.5;
         transition: stroke 0.2s;
     }

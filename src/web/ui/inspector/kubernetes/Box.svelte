@@ -15,7 +15,7 @@
     .box {
         margin-top: 6px;
         padding: 5px 6px 6px;
-        border: 1px solid var(--line-strong);
+        border: 1px solid var(--line-graphic);
         border-radius: var(--radius);
     }
     strong {

@@ -41,7 +41,7 @@
     }
     .pod[data-health="waiting"] {
         --tone: var(--warn);
-        border: 1px dashed var(--line-strong);
+        border: 1px dashed var(--line-graphic);
     }
     .pod[data-health="failing"] {
         --tone: var(--fail);

@@ -87,7 +87,7 @@
         min-width: 0;
         height: 26px;
         padding: 0 6px;
-        border: 1px solid var(--line);
+        border: 1px solid var(--ink-3);
         border-radius: var(--radius);
         background: var(--paper);
         font-size: var(--text-s);
@@ -95,7 +95,7 @@
         cursor: pointer;
     }
     select:hover {
-        border-color: var(--line-strong);
+        border-color: var(--ink);
     }
     @container (min-width: 560px) {
         .two {

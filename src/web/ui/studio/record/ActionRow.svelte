@@ -84,6 +84,8 @@
     }
     .command {
         padding: 1px 0;
+        border-bottom: 1px dotted var(--ink-3);
+        border-radius: 0;
         background: none;
     }
     .command:hover {
