@@ -34,14 +34,22 @@ announcer:
           deployment=$(curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/announcer)
           ! echo "$deployment" | grep -q 'radio-{{key}}' || { echo "The key appears in the Deployment announcer."; exit 1; }
           echo "$deployment" | grep -Eq '"secret(Key)?Ref"' || { echo "The Deployment announcer takes no variable from a Secret."; exit 1; }
-          key=$(kubectl exec -n default deployment/announcer --pod-running-timeout=5s -- sh -c 'echo "$RADIO_KEY"' 2>/dev/null) ||
+          # The brackets keep a final newline, which $(…) would drop.
+          key=$(kubectl exec -n default deployment/announcer --pod-running-timeout=5s -- sh -c 'echo "[$RADIO_KEY]"' 2>/dev/null) ||
             { echo "No container of announcer is running."; exit 1; }
-          [ "$key" = 'radio-{{key}}' ] ||
+          [ "$key" != "$(printf '[radio-{{key}}\n]')" ] || { echo "RADIO_KEY has a newline after the key. Both echo and editors add one."; exit 1; }
+          [ "$key" = '[radio-{{key}}]' ] ||
             { echo "RADIO_KEY in the running container is not the radio key. A container gets its environment when it starts."; exit 1; }
   wrong:
     - name: a ConfigMap in place of the Secret
       run: ["kubectl create configmap radio --from-literal=key=radio-{{key}}"]
       code: script.failed
+    - name: a newline after the key
+      run:
+        - "echo radio-{{key}} | kubectl create secret generic radio --from-file=key=/dev/stdin"
+        - "kubectl rollout status deployment/announcer --timeout=180s"
+      code: script.failed
+      undo: ["kubectl delete secret radio", "kubectl delete pods -l app=announcer"]
   hints:
     - "A container that never started has no log. The Pod's events say what is missing."
     - "The manifest refers to an object by its name, and to one entry in it by its key. Does that object exist?"

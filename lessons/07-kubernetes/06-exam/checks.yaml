@@ -35,9 +35,10 @@ secret:
         reads: false
         timeout: 120
         run: |
-          found=$(kubectl exec -n vault safe -- sh -c 'echo "pin=$(cat /etc/door/pin)"; cat /proc/self/status /proc/mounts' 2>/dev/null) || fail "The Pod safe is not running."
+          found=$(kubectl exec -n vault safe -- sh -c 'printf pin=; cat /etc/door/pin; echo =; cat /proc/self/status /proc/mounts' 2>/dev/null) || fail "The Pod safe is not running."
           has() { echo "$found" | grep -q "$1"; }
-          has '^pin={{pin}}$' || fail "The container cannot read the PIN from /etc/door/pin."
+          ! has '^pin={{pin}}$' || fail "/etc/door/pin has a newline after the PIN."
+          has '^pin={{pin}}=$' || fail "The container cannot read the PIN from /etc/door/pin."
           has '^Uid:.{{uid}}\b' || fail "The container does not run as user {{uid}}."
           has '^NoNewPrivs:.1' || fail "The container can still escalate its privileges."
           ! has kubernetes.io/serviceaccount || fail "The container has a ServiceAccount token."

@@ -10,7 +10,7 @@ spec:
     - name: safe
       image: busybox
       imagePullPolicy: IfNotPresent
-      command: [sh, -c, "echo {{pin}} > /etc/door/pin; exec sleep 365d"]
+      command: [sh, -c, "printf {{pin}} > /etc/door/pin; exec sleep 365d"]
       securityContext:
         runAsUser: {{uid}}
         allowPrivilegeEscalation: false
