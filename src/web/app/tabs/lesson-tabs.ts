@@ -31,7 +31,9 @@ export class LessonTabs {
             for (const claim of this.#claims.values()) claim.leave();
         });
         // after a sleep, in which messages from other tabs may have been missed
-        for (const event of ["resume", "visibilitychange"]) document.addEventListener(event, verify);
+        document.addEventListener("resume", verify);
+        // A page that is being left becomes hidden after "pagehide". It would find its lesson lost, and reload.
+        document.addEventListener("visibilitychange", () => document.hidden || verify());
         addEventListener("pageshow", verify);
     }
 

@@ -1,0 +1,26 @@
+// @vitest-environment happy-dom
+import { expect, test, vi } from "vitest";
+import { Store } from "../../../../src/shared/state/store";
+import type { ClaimStore } from "../../../../src/shared/storage/stores";
+import { LessonTabs } from "../../../../src/web/app/tabs/lesson-tabs";
+
+const claim = {
+    ask: async () => true,
+    onGive: vi.fn(),
+    leave: vi.fn(),
+    verify: vi.fn(),
+    state: new Store({ kind: "here" }),
+};
+vi.mock("../../../../src/shared/storage/claim/open-claim", () => ({ openClaim: () => claim }));
+
+test("a page verifies its claim when it becomes visible, but not while it is being left", async () => {
+    await new LessonTabs({ tab: "a", claims: {} as ClaimStore, save: vi.fn(), onLost: vi.fn() }).claim("part/lesson");
+    const hidden = vi.spyOn(document, "hidden", "get").mockReturnValue(true);
+    dispatchEvent(new Event("pagehide"));
+    document.dispatchEvent(new Event("visibilitychange"));
+    expect(claim.leave).toHaveBeenCalledOnce();
+    expect(claim.verify).not.toHaveBeenCalled();
+    hidden.mockReturnValue(false);
+    document.dispatchEvent(new Event("visibilitychange"));
+    expect(claim.verify).toHaveBeenCalledOnce();
+});
