@@ -56,7 +56,8 @@ export function addHidden(
         const asked = [step, ...steps].flatMap(one => one.questions);
         step.hidden = { expect: withChoiceIds(expect, asked), wrong };
     }
-    return yaml.problems;
+    // hidden checks never run in the page, so none keeps a step from passing by itself
+    return yaml.problems.filter(({ code }) => code !== "lesson.check-acts");
 }
 
 const SHAPE = 'Write a step\'s id, and below it "expect:" with its checks, as in checks.yaml.';

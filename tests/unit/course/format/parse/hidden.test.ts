@@ -2,16 +2,17 @@ import { rmSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { chooseWithHidden } from "../../../../../src/authoring/solve/hidden-checks";
 import { checkKinds } from "../../../../../src/course/checks/registry";
+import { lintedKinds } from "../../../../../src/course/checks/reference/remarks";
 import { parseCourse } from "../../../../../src/course/format/parse/parse";
 import { FOLDER, folderWith, tinyCourse } from "../../../classroom/grades/tiny-course";
 
 const HIDDEN = `${FOLDER}/hidden.yaml`;
 
-function parsed(changes: Record<string, string | Uint8Array | undefined> = {}) {
+function parsed(changes: Record<string, string | Uint8Array | undefined> = {}, kinds = checkKinds) {
     const files = Object.entries({ ...tinyCourse, ...changes }).flatMap(([path, text]) =>
         text === undefined ? [] : [[`lessons/${path}`, text] as const],
     );
-    const { course, problems } = parseCourse(new Map(files), checkKinds);
+    const { course, problems } = parseCourse(new Map(files), kinds);
     return { lesson: course.parts[0]!.lessons[0]!, problems };
 }
 
@@ -68,4 +69,12 @@ test("solve runs them with the step's own, and refuses a file with a mistake", a
     expect(unreadable).toEqual([]);
     expect(lessons[0]!.lesson.steps[1]).toMatchObject({ expect: { length: 2 }, wrong: [{ name: "a fixed greeting" }] });
     expect((await chooseWithHidden([bad], [])).unreadable).toEqual(["desk/challenge"]);
+});
+
+test("a hidden script need not say whether it only reads", () => {
+    const { problems } = parsed(
+        { [HIDDEN]: "greet: { expect: [script: { name: a, run: sh greet.sh }] }" },
+        lintedKinds,
+    );
+    expect(problems.filter(({ file }) => file.endsWith(HIDDEN))).toEqual([]);
 });
