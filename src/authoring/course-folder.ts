@@ -10,6 +10,7 @@ import type { FileContent } from "../course/format/file-tree";
 import type { Problem } from "../course/format/lesson";
 import { lessonFolders } from "../course/format/read/lesson-folders";
 import { lessonsFolder, readLessons } from "./read-lessons";
+import { shellWord } from "../shared/text/shell-word";
 
 export interface CourseFolder {
     /** As the person named it; problems name its files below this. */
@@ -91,7 +92,7 @@ export function refuseBroken({ shown, problems }: CourseFolder): void {
         throw new DrydockError(
             "course.broken",
             `${inCourse(shown, first).file}:${first.line}: ${first.message}`,
-            `${first.advice} \`npm run drydock -- lint --course ${shown}\` checks the whole course.`,
+            `${first.advice} \`npm run drydock -- lint --course ${shellWord(shown)}\` checks the whole course.`,
         );
 }
 
@@ -112,7 +113,7 @@ export function refuseEmpty({ shown, files }: CourseFolder): void {
     throw new DrydockError(
         "course.no-lessons",
         `${shown} has no lesson${near === undefined ? "" : `: ${shown}${near.slice("lessons".length)} has the wrong name or place`}.`,
-        `A lesson is a folder in a part, such as 01-basics/01-first/lesson.md. \`npm run drydock -- new lesson PART/NAME --course ${shown}\` adds one.`,
+        `A lesson is a folder in a part, such as 01-basics/01-first/lesson.md. \`npm run drydock -- new lesson PART/NAME --course ${shellWord(shown)}\` adds one.`,
     );
 }
 
@@ -177,7 +178,7 @@ function noParts(shown: string, folder: string, files: ReadonlyMap<string, FileC
         "course.no-parts",
         `${shown} has no part of a course in it.`,
         inside !== undefined
-            ? `Its folder ${inside} has: use --course ${shown}/${inside}.`
+            ? `Its folder ${inside} has: use --course ${shellWord(`${shown}/${inside}`)}.`
             : above
               ? "It is a part or a lesson itself: name the folder of the whole course, above it."
               : "A course is a folder of parts, each with a part.yaml, like lessons/: 01-basics/part.yaml, 01-basics/01-first/lesson.md.",

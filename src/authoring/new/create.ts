@@ -7,6 +7,7 @@ import { jsonSchemaOf } from "../lint/json-schema";
 import { lessonFolders } from "../../course/format/read/lesson-folders";
 import { nextNumber, openCourse, partFolders, requireId, taken, writeFolder } from "./place";
 import { checksYaml, courseYaml, lessonMd, partYaml, solveSh, titleOf } from "../lint/skeletons";
+import { shellWord } from "../../shared/text/shell-word";
 
 export interface Created {
     /** As the person would name it. */
@@ -81,7 +82,8 @@ export async function newLesson(id: string, options: { course?: string; title?: 
 }
 
 /** To go on with another command. */
-export const courseOption = (course: string | undefined): string => (course === undefined ? "" : ` --course ${course}`);
+export const courseOption = (course: string | undefined): string =>
+    course === undefined ? "" : ` --course ${shellWord(course)}`;
 
 const lessonFiles = (id: string, title: string, hasSchema: boolean) => ({
     "lesson.md": lessonMd(id, title),

@@ -13,6 +13,7 @@ import { writeOutput } from "../../shared/node/caller-path";
 import { readFrozen } from "../../image/headless/frozen/folder";
 import { usage } from "../../shared/node/usage";
 import type { Command } from "../command";
+import { shellWord } from "../../shared/text/shell-word";
 
 export const course: Command = {
     name: "course",
@@ -45,7 +46,7 @@ course.yaml has "withholdSolutions: true". The file cannot hold frozen projects 
         const frozen = (await readFrozen(read)).projects.map(({ name }) => name);
         if (frozen.length > 0)
             console.error(
-                `Warning: a packed course cannot hold frozen projects, so students who open the file lack the packages and images of ${frozen.join(", ")}. To publish them, use \`npm run drydock -- site OUT --course ${read.shown}\`, \`serve\` or \`class\`.`,
+                `Warning: a packed course cannot hold frozen projects, so students who open the file lack the packages and images of ${frozen.join(", ")}. To publish them, use \`npm run drydock -- site OUT --course ${shellWord(read.shown)}\`, \`serve\` or \`class\`.`,
             );
         console.error(`Checking the course in ${read.shown} ...`);
         const { publication, problems, blocking } = lintPackage(read.files, await bundledImages(undefined));

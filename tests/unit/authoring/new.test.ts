@@ -192,3 +192,11 @@ test.each([
     ["first-steps", "First steps"],
     ["a", "A"],
 ])("%s becomes the title %s", (id, title) => expect(titleOf(id)).toBe(title));
+
+test("a suggested command quotes a folder with a space", async () => {
+    const spaced = join(home, "Ops 101", "course");
+    await newCourse(spaced);
+    await expect(newLesson("nowhere/first", { course: spaced })).rejects.toMatchObject({
+        advice: expect.stringContaining(`--course '${spaced}'`) as string,
+    });
+});

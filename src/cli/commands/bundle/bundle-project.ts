@@ -16,6 +16,7 @@ import { inUnits } from "../../../course/format/read/limits";
 import { buildPack } from "../../build/on-demand";
 import type { ProjectValues } from "./bundle-options";
 import { mirrorSettings, openMirror } from "../../mirror";
+import { shellWord } from "../../../shared/text/shell-word";
 
 /** Seconds. In the VM, npm and pip take some to start, and between two downloads. */
 const USUAL_WAIT = 60;
@@ -76,7 +77,7 @@ export async function removeProjects(names: readonly string[], values: ProjectVa
         throw new DrydockError(
             "bundle.not-there",
             `${course.shown} has no frozen project ${unknown}.`,
-            `List what it has: npm run drydock -- bundle list --course ${course.shown}`,
+            `List what it has: npm run drydock -- bundle list --course ${shellWord(course.shown)}`,
         );
     await writeFrozen(
         course,

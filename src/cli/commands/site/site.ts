@@ -162,6 +162,6 @@ function describeSite(out: string, written: WrittenSite): string[] {
             total.bytes <= GITHUB_PAGES_BYTES,
             "Warning: GitHub Pages allows a site 1 GB. For that host, make it smaller with --only, fewer packs or --prune.",
         ),
-        "Upload the folder with its hidden files. To try it, run this in the folder: python3 -m http.server",
+        "Upload the folder with its hidden files. To try it, run this in the folder: python3 -m http.server --bind 127.0.0.1",
     ];
 }
