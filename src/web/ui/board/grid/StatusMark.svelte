@@ -6,6 +6,7 @@
         passed: "M2.5 7.5l3 3 6-7",
         working: "M4 2.5v9l7.5-4.5z",
         stuck: "M7 1.5l6 11h-12zM7 6v2.5M7 10.4v.1",
+        failed: "M3 3l8 8M11 3l-8 8",
         open: "M5 7h4",
     };
 </script>
@@ -37,7 +38,8 @@
         color: var(--accent);
         fill: currentColor;
     }
-    .stuck {
+    .stuck,
+    .failed {
         color: var(--fail);
     }
 </style>

@@ -60,7 +60,7 @@
         font-weight: 500;
         text-align: left;
     }
-    tr:is(:hover, :focus-within) > :not(.passed, .working, .stuck) {
+    tr:is(:hover, :focus-within) > :not(.passed, .working, .stuck, .failed) {
         background: var(--chrome);
     }
     div {
@@ -85,12 +85,16 @@
         position: relative;
         padding-right: 2px;
         border-right: 1px solid var(--line);
+        white-space: normal;
     }
     .passed {
         background: var(--pass-soft);
     }
     .working {
         background: var(--accent-soft);
+    }
+    .failed {
+        background: var(--fail-soft);
     }
     .stuck {
         background: var(--fail-soft);

@@ -13,7 +13,8 @@ import { plural } from "../../common/format";
 import { helpWords } from "../../common/score-words";
 import { latenessWords, minutes, verdictWords } from "./words";
 
-export type CellStatus = ReturnType<typeof stepStatus>;
+/** "failed": it passed in the student's browser, but not in verification. */
+export type CellStatus = ReturnType<typeof stepStatus> | "failed";
 
 export interface Column {
     /** Of a step, or of a lesson. */
@@ -54,7 +55,7 @@ export interface Grid {
     rows: Row[];
 }
 
-const RANKS: Record<CellStatus, number> = { stuck: 0, working: 1, open: 2, passed: 3 };
+const RANKS: Record<CellStatus, number> = { stuck: 0, failed: 1, working: 2, open: 3, passed: 4 };
 
 /** Milliseconds; undefined unless the student is online at this step. */
 function timeAt({ presence: { online, place } }: BoardStudent, lesson: string, step: string, now: number) {
@@ -70,8 +71,9 @@ export function stepCell(
 ): Cell {
     const step = result?.steps[id];
     const time = timeAt(student, lesson, id, now);
-    const status = stepStatus(step, time !== undefined);
-    const isOpen = status !== "passed";
+    const isOpen = !hasPassed(step);
+    const isRefused = !isOpen && !step?.override && step?.verdict?.status === "failed";
+    const status = isRefused ? "failed" : stepStatus(step, time !== undefined);
     const failed = isOpen ? (step?.failedChecks ?? 0) : 0;
     const spent = isOpen && time !== undefined && minutes(time);
     const lateness = step?.pass && latenessWords[step.pass.lateness];
@@ -83,7 +85,7 @@ export function stepCell(
         failed ? `${failed}×` : spent,
     ];
     const words = [
-        status === "open" ? (step ? "not passed" : "not started") : status,
+        status === "open" ? (step ? "not passed" : "not started") : !isRefused && status,
         step?.override && `overridden as ${overrideWords(step.override)}`,
         lateness,
         verdict,
@@ -104,12 +106,12 @@ export function stepCell(
 function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result | undefined, now: number): Cell {
     const cells = lesson.steps.map(({ id }) => stepCell(student, lesson.id, id, result, now));
     const passed = cells.filter(({ status }) => status === "passed").length;
-    const pressing = (["stuck", "working"] as const).find(one => cells.some(({ status }) => status === one));
+    const pressing = (["stuck", "failed", "working"] as const).find(one => cells.some(({ status }) => status === one));
     const status = passed === cells.length ? "passed" : (pressing ?? "open");
     const lateness = result && latenessWords[result.lateness];
     const help = cells.reduce((sum, cell) => sum + cell.help, 0);
     const words = [
-        status !== "open" && status,
+        status === "failed" ? verdictWords.failed : status !== "open" && status,
         `${passed} of ${plural(cells.length, "step")}`,
         lateness,
         help && `help used ${plural(help, "time")}`,

@@ -21,7 +21,7 @@
     {#snippet item({ key, lesson, step, students, resolved, messages }: FailureGroup)}
         <p>
             <b>{plural(students.length, "student")}</b>
-            {#if resolved > 0}<span class="form-note">· {resolved} more got past it</span>{/if}
+            {#if resolved > 0}<span class="form-note">· {resolved} got past it</span>{/if}
         </p>
         <p class="form-note">{placeWords(board, lesson, step)}</p>
         {#each messages.slice(0, MESSAGES) as { text, count } (text)}

@@ -51,6 +51,20 @@ describe("the grid", () => {
         ]);
     });
 
+    test("does not count a step that failed verification as passed, unless it is overridden", () => {
+        const verdict = { status: "failed" as const };
+        const override = { passed: true, points: null, note: "n", at: NOW };
+        const steps = { port: passed({ verdict }), stop: passed({ verdict, override }) };
+        const verified = boardOf([student(1, "Ada")], [result(1, steps)]);
+        const grid = gridOf(verified, lesson, NOW);
+        expect(grid.rows[0]!.cells).toMatchObject([
+            { status: "failed", words: "failed verification" },
+            { status: "passed" },
+        ]);
+        expect(grid.columns.map(column => column.passed)).toEqual([0, 1]);
+        expect(gridOf(verified, undefined, NOW).rows[0]!.cells).toMatchObject([{ status: "failed", text: "1/2" }]);
+    });
+
     test("has a column for each lesson in use when none is chosen", () => {
         const all = gridOf(board, undefined, NOW);
         expect(all.columns).toEqual([{ id: lesson.id, title: "Ports", passed: 1 }]);
