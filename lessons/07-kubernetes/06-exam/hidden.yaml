@@ -43,12 +43,22 @@ account:
         reads: false
         timeout: 180
         run: |
+          # `granted` does not see what all accounts get through a group.
+          for resource in secrets configmaps services replicasets.apps statefulsets.apps; do
+            ! may delivery robot-{{robot}} get $resource || fail "The account can also get $resource."
+          done
           extra=$(granted delivery robot-{{robot}} | grep -Evx 'deployments[.a-z]* \[\] \[\] \[(get|list|patch| )+\]')
           [ -z "$extra" ] || fail "The account has further permissions on ${extra%% *}."
   wrong:
     - name: one more kind
       run:
         - "kubectl create role wide -n delivery --verb=get,list,patch --resource=deployments,jobs"
+        - "kubectl create rolebinding wide -n delivery --role=wide --serviceaccount=delivery:robot-{{robot}}"
+      code: script.failed
+      undo: ["kubectl delete -n delivery role/wide rolebinding/wide"]
+    - name: the whole API group
+      run:
+        - "kubectl create role wide -n delivery --verb=get,list,patch --resource=deployments,replicasets,statefulsets,daemonsets"
         - "kubectl create rolebinding wide -n delivery --role=wide --serviceaccount=delivery:robot-{{robot}}"
       code: script.failed
       undo: ["kubectl delete -n delivery role/wide rolebinding/wide"]
