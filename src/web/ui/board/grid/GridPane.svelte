@@ -67,7 +67,7 @@
             <li><StatusMark status="passed" /> passed</li>
             <li><StatusMark status="working" /> working</li>
             <li><StatusMark status="stuck" /> stuck: {STUCK_AFTER} or more failed checks</li>
-            {#if view.board?.settings.verifying}<li><StatusMark status="failed" /> failed verification</li>{/if}
+            <li><StatusMark status="failed" /> failed verification</li>
             <li><b>2×</b> failed checks</li>
             <li><b>?2</b> help used</li>
         </ul>
