@@ -6,6 +6,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { createServer } from "node:net";
 import { homedir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -48,10 +49,32 @@ function buildsImage() {
     return !existsSync(join(cache, "images", "current"));
 }
 
-function installPackages(lock) {
-    const digest = createHash("sha256").update(readFileSync(lock)).digest("hex");
-    const mark = join(root, "node_modules", ".drydock-installed");
-    if (existsSync(mark) && readFileSync(mark, "utf8") === digest) return;
+// npm never packs the lock file, so only a checkout has it
+const lockFile = join(root, "package-lock.json");
+const digest = existsSync(lockFile) ? createHash("sha256").update(readFileSync(lockFile)).digest("hex") : undefined;
+const mark = join(root, "node_modules", ".drydock-installed");
+const isInstalled = () => digest === undefined || (existsSync(mark) && readFileSync(mark, "utf8") === digest);
+
+/**
+ * Two installs at once, as by `npm start` and `npm test` in a fresh clone, delete each other's files. The lock is an abstract
+ * socket, which only Linux has, as in process-lock.ts. That file cannot be loaded before the install.
+ */
+function withInstallLock(work, hasWaited = false) {
+    if (process.platform !== "linux") return work();
+    const { dev, ino } = statSync(root);
+    const lock = createServer();
+    lock.on("error", error => {
+        if (error.code !== "EADDRINUSE") throw error;
+        if (!hasWaited) console.error("Waiting for another command, which is installing the npm packages ...");
+        setTimeout(withInstallLock, 200, work, true);
+    });
+    lock.listen(`\0drydock-${dev}-${ino}-install`, () => {
+        work();
+        lock.close();
+    });
+}
+
+function installPackages() {
     const why = whyNoBuild();
     if (why && buildsImage()) {
         console.error(`${why.message}\n${why.advice}   [${why.code}]`);
@@ -77,28 +100,33 @@ function installPackages(lock) {
         spawnSync("chown", ["-hR", `${uid}:${gid}`, join(root, "node_modules")], { stdio: "inherit" });
 }
 
-// tsx would take its settings from a tsconfig.json in the user's folder
-const env = { ...process.env, TSX_TSCONFIG_PATH: join(root, "tsconfig.json") };
+function runCommand() {
+    // tsx would take its settings from a tsconfig.json in the user's folder
+    const env = { ...process.env, TSX_TSCONFIG_PATH: join(root, "tsconfig.json") };
+    // INIT_CWD undoes the change of folder by our own npm scripts. Inherited from another project's, it would mislead.
+    if (digest === undefined && relative(root, process.cwd()) !== "") env.INIT_CWD = process.cwd();
 
-// npm never packs the lock file, so only a checkout has it
-const lock = join(root, "package-lock.json");
-if (existsSync(lock)) installPackages(lock);
-// INIT_CWD undoes the change of folder by our own npm scripts. Inherited from another project's, it would mislead.
-else if (relative(root, process.cwd()) !== "") env.INIT_CWD = process.cwd();
+    const child = spawn(
+        process.execPath,
+        [
+            "--import",
+            // by its address: Node would look for the name in the user's folder
+            pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href,
+            "--disable-warning=ExperimentalWarning",
+            join(root, "src/cli/main.ts"),
+            ...argv,
+        ],
+        { env, stdio: "inherit" },
+    );
+    // On Windows the console signals the child itself, and `kill` would end it before it has cleaned up.
+    for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
+        process.on(signal, () => process.platform === "win32" || child.kill(signal));
+    child.on("exit", (code, signal) => process.exit(signal || code === null ? 1 : code));
+}
 
-const child = spawn(
-    process.execPath,
-    [
-        "--import",
-        // by its address: Node would look for the name in the user's folder
-        pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href,
-        "--disable-warning=ExperimentalWarning",
-        join(root, "src/cli/main.ts"),
-        ...argv,
-    ],
-    { env, stdio: "inherit" },
-);
-// On Windows the console signals the child itself, and `kill` would end it before it has cleaned up.
-for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
-    process.on(signal, () => process.platform === "win32" || child.kill(signal));
-child.on("exit", (code, signal) => process.exit(signal || code === null ? 1 : code));
+if (isInstalled()) runCommand();
+else
+    withInstallLock(() => {
+        if (!isInstalled()) installPackages();
+        runCommand();
+    });

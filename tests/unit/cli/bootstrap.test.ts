@@ -1,7 +1,8 @@
-import { spawnSync } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { satisfies } from "semver";
 import { afterAll, expect, test } from "vitest";
 import { root } from "../../../src/shared/node/project";
@@ -98,4 +99,27 @@ test.each<[string, Computer]>([
     ["test --only unit", { arch: "arm64" }],
 ])("`%s` on %j installs the packages", (command, computer) => {
     expect(run(command.split(" "), computer)).toContain("Installing npm packages");
+});
+
+test("a second command waits for the first one's install, and does not repeat it", async () => {
+    const folder = mkdtempSync(join(clone, "both-"));
+    for (const path of ["package.json", "package-lock.json", ...SCRIPTS]) cpSync(join(root, path), join(folder, path));
+    writeFileSync(join(folder, "src/cli/main.ts"), "");
+    // It installs a tsx that ends the command, once the other command waits or installs too.
+    const npm = `#!/bin/sh
+        echo install >> installs
+        until [ -e waiting ] || [ "$(wc -l < installs)" -gt 1 ]; do sleep 0.1; done
+        mkdir -p node_modules/tsx
+        echo 'console.log("ran"); process.exit(0)' > node_modules/tsx/index.js`;
+    writeFileSync(join(folder, "npm"), npm, { mode: 0o755 });
+    const commands = ["status", "lint"].map(command => {
+        const env = { PATH: `${folder}:${process.env.PATH}` };
+        const running = promisify(execFile)(process.execPath, [join(folder, SCRIPTS[0]!), command], { env });
+        running.child.stderr!.on("data", (text: string) => {
+            if (text.includes("Waiting")) writeFileSync(join(folder, "waiting"), "");
+        });
+        return running;
+    });
+    expect(await Promise.all(commands)).toMatchObject([{ stdout: "ran\n" }, { stdout: "ran\n" }]);
+    expect(readFileSync(join(folder, "installs"), "utf8")).toBe("install\n");
 });
