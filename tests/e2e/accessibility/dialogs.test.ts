@@ -86,6 +86,7 @@ describe.each([
         for (const button of [/^Lessons:/, "Reset", "Help"]) await opens(button);
         await opens(/all steps$/, "Hand in");
         await opens("Reset", /^Reset progress/);
+        await opens("Reset", /^Restart the machine/);
         await opens("Reset", "Start the lesson over");
         await opens("Reset", "Restore a checkpoint");
 

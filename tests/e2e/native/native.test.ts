@@ -80,6 +80,7 @@ describe.runIf(nativeIfPossible)("on a native guest", () => {
             await page.getByRole("button", { name: "Reset" }).click();
             expect(await page.getByRole("menu").innerText()).not.toMatch(/checkpoint/i);
             await page.getByRole("menuitem", { name: /Get a fresh machine/ }).click();
+            await page.getByRole("alertdialog").getByRole("button", { name: "Restart" }).click();
             await expect.poll(() => student.terminalText()).toMatch(/^[^\n]*#$/);
             await shows("Engine ready");
             await lesson.succeeds('test -z "$mine$(docker ps -aq)" && grep again word.txt');

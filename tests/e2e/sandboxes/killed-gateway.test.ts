@@ -58,6 +58,7 @@ test(
                 await one.page.getByRole("treeitem", { name: "arrived" }).waitFor();
                 await press(one.page, "Reset");
                 await one.page.getByRole("menuitem", { name: "Restart the machine" }).click();
+                await press(one.page.getByRole("alertdialog"), "Restart");
                 await expect
                     .poll(async () => (await server.containers()).some(id => sandboxes.includes(id)), PATIENCE)
                     .toBe(false);

@@ -137,7 +137,7 @@
                                 aria-label="Remove {title}"
                                 title="Remove"
                                 disabled={view.doing !== undefined}
-                                onclick={() => view.remove(machine)}><Trash size={15} /></button
+                                onclick={() => view.remove(machine, title)}><Trash size={15} /></button
                             >
                         </div>
                     </li>
@@ -155,7 +155,7 @@
                             aria-label="Remove {title}"
                             title="Remove"
                             disabled={view.doing !== undefined}
-                            onclick={() => view.remove(checkpoint)}><Trash size={15} /></button
+                            onclick={() => view.remove(checkpoint, title)}><Trash size={15} /></button
                         >
                     </li>
                 {/each}

@@ -72,18 +72,22 @@ export class KeptView {
         return this.#do("Renaming", () => this.kept.name(id, name));
     }
 
-    async remove({ id }: KeptMachine | SetAsidePoint): Promise<void> {
-        await this.#do("Removing", () => this.kept.remove(id));
+    async remove(checkpoint: KeptMachine | SetAsidePoint, title: string): Promise<void> {
+        await this.#removeIfSure(`Remove "${title}"?`, [checkpoint]);
     }
 
     async removeAll(): Promise<void> {
-        const list = [...(this.#list ?? []), ...this.#setAside];
+        await this.#removeIfSure("Remove all checkpoints?", [...(this.#list ?? []), ...this.#setAside]);
+    }
+
+    async #removeIfSure(title: string, list: readonly { id: string }[]): Promise<void> {
+        const them = list.length === 1 ? "it" : "them";
         this.#shown = false;
         const sure = await this.question.ask({
-            title: "Remove all checkpoints?",
+            title,
             text: `${plural(list.length, "checkpoint")} will be removed. The machine keeps running, and your files and progress stay.`,
-            yes: "Remove them",
-            no: "Keep them",
+            yes: `Remove ${them}`,
+            no: `Keep ${them}`,
             danger: true,
         });
         this.#shown = true;

@@ -14,7 +14,7 @@
         icon: Power,
         title: "Restart the machine",
         detail: "Get a fresh machine. Containers are lost, files are kept.",
-        act: () => workbench.restartMachine(),
+        act: restartMachine,
     };
     const inLesson = {
         entries: [
@@ -63,6 +63,17 @@
             danger: true,
         });
         if (sure) await lesson.reset();
+    }
+
+    async function restartMachine(): Promise<void> {
+        const sure = await workbench.question.ask({
+            title: "Restart the machine?",
+            text: "The fresh machine has none of your containers, images and volumes. Your workspace's files and your progress stay.",
+            yes: "Restart",
+            no: "Cancel",
+            danger: true,
+        });
+        if (sure) await workbench.restartMachine();
     }
 
     async function startOver(): Promise<void> {

@@ -43,6 +43,10 @@ describe("kept machines", () => {
         );
         await press("Save checkpoint");
         await press("Remove mine");
+        await press("Keep it");
+        await waitFor(() => expect(screen.getAllByRole("listitem")).toHaveLength(2));
+        await press("Remove mine");
+        await press("Remove it");
         await waitFor(() => expect(screen.getAllByRole("listitem")).toHaveLength(1));
     });
 
@@ -55,7 +59,8 @@ describe("kept machines", () => {
         expect(screen.getByRole("listitem").textContent).toContain("2.0 MB · set aside");
         expect(screen.queryByRole("button", { name: /^Go back/ })).toBeNull();
         await press("Remove Saved by a newer version of Drydock");
-        await waitFor(() => expect(screen.queryByRole("listitem")).toBeNull());
+        await press("Remove it");
+        await screen.findByText(/^There is none yet/);
     });
 
     test("going back says what would be lost, and keeps the present machine first", async () => {
