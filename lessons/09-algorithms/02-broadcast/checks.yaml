@@ -44,13 +44,18 @@ relay:
       choices: ["20", "About 200", "More than 2,000"]
   expect:
     - script:
-        name: delivery along a chain, and no overload when all links work
+        name: delivery along two chains, and no overload when all links work
         reads: false
         timeout: 300
         helpers: run.sh
         texts: { cluster: cluster.py, rules: rules.py, chain: chain.txt }
         run: |
-          grade "$chain" "broadcast e hail
+          grade "$chain" "cut a b d e
+            cut b c
+            cut c d
+            cut d e
+            broadcast b mist
+            expect-delivered 80" "broadcast e hail
             broadcast c buoy
             rounds 10
             expect-delivered 30"
@@ -65,6 +70,12 @@ relay:
         - "#: answer echo = More than 2,000"
       code: script.failed
       undo: ["cp /tmp/run.sh checker/run.sh"]
+    - name: forwards only to its neighbours in chain.txt
+      run:
+        - "#: save flood.py as node.py"
+        - "sed -i 's/self.peers = peers/self.peers = [peer for peer in peers if abs(ord(peer) - ord(name)) == 1]/' node.py"
+        - "#: answer echo = More than 2,000"
+      code: script.failed
   observe:
     overloaded: { prints: "more than 2000 messages by round 5", proves: { echo: "More than 2,000" } }
   hints:
@@ -149,6 +160,9 @@ quiet:
   wrong:
     - name: gives up after 25 rounds
       run: ["#: save wrong/gives-up.py as node.py"]
+      code: script.failed
+    - name: starts again every 60 rounds
+      run: ["#: save wrong/pauses.py as node.py"]
       code: script.failed
   accepts:
     - name: retries to all peers, which acknowledge with a count

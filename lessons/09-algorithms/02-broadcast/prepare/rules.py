@@ -1,6 +1,6 @@
 # What a broadcast must achieve. This text is appended to cluster.py.
 
-SILENT_ROUNDS = 30
+SILENT_ROUNDS = 120  # a node that only pauses for longer cannot deliver after partition.txt in time
 
 
 class Broadcast(Cluster):
