@@ -112,6 +112,8 @@ rollback:
   accepts:
     - name: the registry's full name
       run: ["./deploy.sh docker.io/parcelpost/postage:$(git log --format=%h | sed -n 2p)"]
+    - name: its digest
+      run: ["sh deploy.sh $(docker image inspect -f '{{index .RepoDigests 0}}' parcelpost/postage:$(git rev-parse --short HEAD~1))"]
   hints:
     - "`git log --oneline` lists the commits, newest first. Which was the last to be released with the right prices?"
     - "You can run `deploy.sh` yourself. The images are called `parcelpost/postage:COMMIT`."

@@ -16,7 +16,14 @@ find_deployed() {
     image=$(docker ps --filter 'name=^postage$' --format '{{.Image}}')
     [ -n "$image" ] || fail "The container postage is not running. Commit and push a pipeline that deploys it."
     image=$(docker container inspect -f '{{.Config.Image}}' postage)
-    deployed=${image#*parcelpost/postage:}
+    case $image in
+    *parcelpost/postage@*)
+        # Commits that leave the program alone share an image. The newest of them counts.
+        tags=$(docker image inspect -f '{{range .RepoTags}}{{println .}}{{end}}' "$image" | sed -n 's|^parcelpost/postage:||p')
+        deployed=$(server rev-list --abbrev-commit main | grep -xF "$tags" | head -n 1)
+        ;;
+    *) deployed=${image#*parcelpost/postage:} && deployed=${deployed%@*} ;;
+    esac
     server merge-base --is-ancestor "$deployed" main 2> /dev/null || fail "Production runs $image, which is not tagged with a commit of main."
     [ "$(docker exec postage cat /app/price.sh)" = "$(server show "$deployed:price.sh")" ] ||
         fail "price.sh in production is not that of commit $deployed. Deploy an image that the pipeline built."
