@@ -5,6 +5,7 @@ import { gravest, transient, type Problem } from "../../within";
 import type { Api } from "./api";
 import { fail } from "./failures";
 import { containersOf, type ApiObject } from "./objects";
+import { sameValue } from "./quantity";
 import type { KubernetesSpec } from "./spec";
 
 export function imageProblem({ kind, image }: KubernetesSpec, object: ApiObject, api: Api): Fail | undefined {
@@ -30,10 +31,15 @@ export function fieldsProblem({ kind, fields = {} }: KubernetesSpec, object: Api
     const problems = Object.entries(fields).map(([path, wanted]) => {
         const value = valueAt(object, path.replace(/\[(\d+)\]/g, ".$1").split("."));
         const present = value !== undefined && value !== false;
-        if (typeof wanted === "boolean" ? present === wanted : wordOf(value) === String(wanted)) return undefined;
+        const text = wordOf(value);
+        const holds =
+            typeof wanted === "boolean"
+                ? present === wanted
+                : text !== undefined && sameValue(path, text, String(wanted));
+        if (holds) return undefined;
         // kubectl apply copies the data into an annotation, so only a Secret's type is safe to show
         const hidden = kind === "Secret" && path !== "type";
-        const word = hidden ? undefined : wordOf(value);
+        const word = hidden ? undefined : text;
         const found = value === undefined ? "not set" : word === undefined ? "set" : firstLines(word, 1) || "empty";
         const expected =
             wanted === true

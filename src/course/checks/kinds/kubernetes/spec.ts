@@ -53,7 +53,7 @@ export const schema = v.pipe(
             v.pipe(
                 v.record(path, v.union([v.string(), v.number(), v.boolean()])),
                 v.description(
-                    'Values by their path in `kubectl get -o yaml`: `{ "spec.ports[0].port": 80 }`. true: it is present, and not false. false: it is absent, or false. The data of a Secret is compared in base64, and never shown.',
+                    'Values by their path in `kubectl get -o yaml`: `{ "spec.ports[0].port": 80 }`. true: it is present, and not false. false: it is absent, or false. Requests, limits and quotas may be in any unit. The data of a Secret is compared in base64, and never shown.',
                 ),
             ),
         ),

@@ -40,6 +40,22 @@ test.each<[fields: object, world: World]>([
     expect(await check("kubernetes", fields, world)).toMatchObject({ status: "pass" });
 });
 
+test.each([
+    ["spec.hard.requests.memory", "33554432", "32Mi", "pass"],
+    ["spec.hard.requests.memory", "1536Mi", "1.5Gi", "pass"],
+    ["spec.hard.requests.memory", "129e6", "129M", "pass"],
+    ["spec.hard.requests.cpu", "700m", 0.7, "pass"],
+    ["spec.resources.limits.memory", "67108864", "64Mi", "pass"],
+    ["spec.hard.requests.memory", "32M", "32Mi", "fail"],
+    ["spec.hard.requests.memory", "32m", "32M", "fail"],
+    ["spec.hard.requests.memory", "much", "little", "fail"],
+    ["spec.version", "1.10", "1.1", "fail"],
+])("%s is %s, and the step asks for %s: %s", async (path, found, wanted, status) => {
+    const world = cluster([thing("ResourceQuota", "budget", { spec: { [path.slice("spec.".length)]: found } })]);
+    const fields = { kind: "ResourceQuota", name: "budget", fields: { [path]: wanted } };
+    expect(await check("kubernetes", fields, world)).toMatchObject({ status });
+});
+
 test.each(kubernetesFailing)("%s %j", async (code, fields, world, said) => {
     const result = await check("kubernetes", fields, world);
     expect(result).toMatchObject({ status: "fail", code });
