@@ -1,5 +1,5 @@
 /** The terminal of `solve --prose` on a real bash with the image's integration. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterEach, beforeAll, beforeEach, expect, test } from "vitest";
@@ -109,3 +109,11 @@ test("a command that takes the next line as its input is reported", { timeout: 6
 test("an attempt that does not end is interrupted", { timeout: 60_000 }, async () => {
     expect(await terminal.attempt("sleep 1000", 500)).toMatchObject([{ code: 130 }]);
 });
+
+test.each(["{ echo one; } > out", "for word in one; do echo $word; done &> out", "if true; then echo one; fi >> out"])(
+    "`%s` is reported, and its file gets none of the shell's marks",
+    async line => {
+        expect(await shell.run(line)).toMatchObject({ code: 0 });
+        expect(readFileSync(join(folder, "out"), "utf8")).toBe("one\n");
+    },
+);

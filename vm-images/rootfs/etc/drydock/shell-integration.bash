@@ -6,6 +6,13 @@
 __drydock_nonce=$DRYDOCK_NONCE
 unset DRYDOCK_NONCE
 export -n __drydock_nonce
+__drydock_terminal=
+[[ -t 1 ]] && __drydock_terminal=1
+
+# In `for …; done >file` and `{ …; } >file`, the DEBUG trap runs with the redirection in place.
+__drydock_mark() {
+    if [[ $__drydock_terminal && ! -t 1 ]]; then builtin printf "$@" >/dev/tty; else builtin printf "$@"; fi
+}
 
 # Sets __drydock_text to the last history entry, escaped. `history` writes to a file because "$(...)" would fork.
 __drydock_command() {
@@ -38,7 +45,7 @@ __drydock_say_command() {
     [[ $__drydock_said ]] && return
     __drydock_said=1
     __drydock_command
-    builtin printf '\e]633;E;%s;%s\a' "$__drydock_text" "$__drydock_nonce"
+    __drydock_mark '\e]633;E;%s;%s\a' "$__drydock_text" "$__drydock_nonce"
 }
 
 __drydock_after() {
@@ -46,9 +53,9 @@ __drydock_after() {
     trap - DEBUG
     if [[ $__drydock_ran ]]; then
         __drydock_say_command # a line in "( )" has no simple command of this shell
-        builtin printf '\e]633;D;%s;%s\a' "$status" "$__drydock_nonce"
+        __drydock_mark '\e]633;D;%s;%s\a' "$status" "$__drydock_nonce"
     else
-        builtin printf '\e]633;D\a'
+        __drydock_mark '\e]633;D\a'
     fi
     __drydock_ran= __drydock_said=
     trap __drydock_before DEBUG
