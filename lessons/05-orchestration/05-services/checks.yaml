@@ -35,6 +35,12 @@ name:
         - "The till is in another namespace"
   expect:
     - kubernetes: { kind: Service, name: menu, within: 60 }
+    - script:
+        name: a repaired Service, which also finds later Pods
+        reads: true
+        run: |
+          ! curl -s --unix-socket /run/kubernetes-api.sock http://localhost/api/v1/namespaces/default/services/menu | grep -Eq '"app": ?"canteen"' ||
+            { echo "The Service still selects app=canteen, and the Deployment's next Pod will not have that label. Repair service.yaml."; exit 1; }
     - command: { ran: "kubectl exec ...", prints: "Served by: menu-", wanted: "the menu page, requested from the till with `kubectl exec`" }
     - answer:
         question: cause
@@ -44,6 +50,10 @@ name:
     - name: the colleague's selector
       run: ["kubectl apply -f service.yaml"]
       code: kubernetes.no-match
+    - name: relabels the Pod
+      run: ["kubectl label --overwrite pods -l app=menu app=canteen"]
+      code: script.failed
+      undo: ["kubectl delete pods -l app=canteen", "kubectl rollout status deployment/menu --timeout=180s"]
   observe:
     resolves:
       prints: ["Name: ... menu.default.svc.cluster.local", "Address: 10.96.0."]
