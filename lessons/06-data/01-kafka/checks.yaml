@@ -253,10 +253,22 @@ table:
           [ "$(count '^[1-9][0-9]* tulips:')" -gt 0 ] || fail "stock does not have the counts of stock.txt, with the flowers as keys."
           [ "$(count '^[0-9]+ tulips:')" = 1 ] ||
             fail "stock still has several counts of tulips. Compaction needs the topic's three settings, a later message, and up to a minute."
+          # Compaction leaves gaps in a partition's offsets.
+          timeout 40 kcat -b kafka1 -m 30 -C -t stock -e -q -f '%p %o\n' | awk '$2 != seen[$1]++ { gaps++ } END { exit !gaps }' ||
+            fail "Kafka has removed no message from stock. Create it as a compacted topic, and send all of stock.txt."
     - answer:
         question: offset
         accept: "4"
         explain: "The latest count stays, and offsets never change: consumer groups rely on them. Compaction leaves gaps."
+  wrong:
+    - name: an ordinary topic with only the last counts
+      run:
+        - "kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic stock --partitions 1 --replication-factor 3"
+        - "printf 'roses:25\\ntulips:16\\n' | kcat -b kafka1 -P -t stock -K:"
+      code: script.failed
+      undo:
+        - "kafka-topics.sh --bootstrap-server kafka1:9092 --delete --topic stock"
+        - "while kcat -b kafka1 -L | grep -q '\"stock\"'; do sleep 2; done"
   observe:
     compacted:
       prints: ["offset 1: roses 25", "offset 4: tulips 16"]
