@@ -130,11 +130,22 @@ labels:
         question: count
         accept: "Three"
         explain: "Changing a label stops no Pod. How many Pods with `app=tides` does the ReplicaSet find afterwards, and how many does it want?"
-    - kubernetes: { kind: Pod, selector: "app=suspect", within: 120 }
+    - kubernetes: { kind: Pod, selector: "app=suspect", replicas: 1, fields: { "metadata.labels.pod-template-hash": true }, within: 120 }
+  why:
+    kubernetes.wrong-field: "A Pod with the label `app=suspect` did not come from the Deployment. Delete it, and change the label of one of the Deployment's Pods."
+    kubernetes.wrong-replicas: "More than one Pod has the label `app=suspect`. Set only one aside, and delete the other suspects."
   wrong:
     - name: expects that the owner stays
       run: ["#: answer count = Two"]
       code: answer.wrong
+    - name: starts a new Pod with the label
+      run: ["kubectl label --local -f pod.yaml -o yaml app=suspect | kubectl create -f -"]
+      code: kubernetes.wrong-field
+      undo: ["kubectl delete pod tides"]
+    - name: relabels both Pods
+      run: ["kubectl label --overwrite pods -l app=tides app=suspect"]
+      code: kubernetes.wrong-replicas
+      undo: ["kubectl delete pods -l app=suspect", "kubectl rollout status deployment/tides --timeout=180s"]
   observe:
     relabelled:
       prints: ["Running ... app=suspect", "app=tides"]
