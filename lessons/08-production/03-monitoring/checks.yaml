@@ -115,6 +115,14 @@ query:
         - "#: save ratio.yml as prometheus/rules.yml"
         - "sed -i 's/5[.][.]/[45]../' prometheus/rules.yml; curl -X POST localhost:9090/-/reload"
       code: script.failed
+    - name: only the last two samples
+      run:
+        - "#: save ratio.yml as prometheus/rules.yml"
+        - "sed -i 's/rate(/irate(/g' prometheus/rules.yml; curl -X POST localhost:9090/-/reload"
+      code: script.failed
+    - name: corrected, but not reloaded
+      run: ["sleep 2; sed -i 's/irate(/rate(/g' prometheus/rules.yml"]
+      code: script.failed
   accepts:
     - name: increase, summed by job
       run:
@@ -182,8 +190,10 @@ outage:
         helpers: checks.sh
         run: |
           running prometheus
-          curl -s localhost:9090/api/v1/query --data-urlencode 'query=max_over_time(ALERTS{alertname="ShopFailing",alertstate="firing"}[1d])' |
-            grep -q '"value"' || fail "ShopFailing has not fired yet. Leave the partners stopped until it does, and reload if you have edited the rules."
+          recorded() { curl -s localhost:9090/api/v1/query --data-urlencode "query=max_over_time(${1}[1d])" | grep -q '"value"'; }
+          recorded 'ALERTS{alertname="ShopFailing",alertstate="firing"}' ||
+            fail "ShopFailing has not fired yet. Leave the partners stopped until it does, and reload if you have edited the rules."
+          recorded 'shop_requests_total{status=~"5.."}' || fail "An earlier version of ShopFailing fired, but no request has failed yet. Stop the partners."
           running partners
     - answer:
         question: up

@@ -37,11 +37,20 @@ await_prometheus() {
     done
 }
 
+# promtool tests the file, while Prometheus may still run an earlier version of it.
+is_reloaded() {
+    metrics=$(curl -fs localhost:9090/metrics) || fail "Prometheus did not respond. Check again."
+    [ "$(total 'prometheus_config_last_reload_success_timestamp_seconds ')" -ge "$(stat -c %Y prometheus/rules.yml)" ]
+}
+
 # Runs promtool's unit tests $2 on the student's rules, of which $1 must be loaded. The comment in a failed query is the reason.
 test_rules() {
     await_prometheus
     api rules | grep -qF "\"name\":\"$1\"" || fail "Prometheus has no rule called $1. Add it to rules.yml, and reload."
-    report=$(printf %s "$2" | docker exec -i "$container" promtool test rules /dev/stdin 2>&1) && return
+    if report=$(printf %s "$2" | docker exec -i "$container" promtool test rules /dev/stdin 2>&1); then
+        is_reloaded || fail "rules.yml is right, but it has changed since Prometheus loaded it. Reload."
+        return
+    fi
     reason=$(echo "$report" | sed -n 's/.*# \([^"]*\)".*/\1/p' | head -n 1)
     [ -n "$reason" ] || echo "$report"
     fail "${reason:-Prometheus cannot evaluate rules.yml.}"

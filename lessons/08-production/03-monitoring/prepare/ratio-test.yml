@@ -16,3 +16,6 @@ tests:
       - expr: "round(100 * sum(shop:errors:ratio1m)) # In the last minute, 65% of the requests had status 200, 10% had 404, 5% had 500, 15% had 502 and 5% had 599. The rule does not give 0.25."
         eval_time: 3m
         exp_samples: [{ value: 25 }]
+      - expr: "count(shop:errors:ratio1m > 0.1 < 0.16) # For the last 30 seconds, 25% of the requests have failed, and before that none. The rule does not cover the whole last minute."
+        eval_time: 2m30s
+        exp_samples: [{ value: 1 }]
