@@ -34,7 +34,8 @@ name:
         - "port and targetPort must be equal"
         - "The till is in another namespace"
   expect:
-    - kubernetes: { kind: Service, name: menu, within: 60 }
+    - kubernetes: { kind: Service, name: menu, fields: { "spec.ports[0].port": 80 }, within: 60 }
+    - kubernetes: { kind: Pod, name: till, within: 60 }
     - script:
         name: a repaired Service, which also finds later Pods
         reads: true
@@ -46,6 +47,8 @@ name:
         question: cause
         accept: "The Service's selector matches no Pod"
         explain: "Read the lines Selector and Endpoints of the Service, then the labels of the Pods."
+  why:
+    kubernetes.wrong-field: "The address `http://menu/` means port 80, but the Service has another `port`. Set it to 80 in service.yaml, and apply the file."
   wrong:
     - name: the colleague's selector
       run: ["kubectl apply -f service.yaml"]
@@ -54,6 +57,13 @@ name:
       run: ["kubectl label --overwrite pods -l app=menu app=canteen"]
       code: script.failed
       undo: ["kubectl delete pods -l app=canteen", "kubectl rollout status deployment/menu --timeout=180s"]
+    - name: makes port equal to targetPort
+      run: ["sed 's/canteen/menu/; s/port: 80$/port: 8080/' service.yaml | kubectl apply -f -"]
+      code: kubernetes.wrong-field
+      undo: ["kubectl delete service menu"]
+    - name: no till, and the page requested in the menu's own Pod
+      run: ["sed s/canteen/menu/ service.yaml | kubectl apply -f -", "kubectl exec deployment/menu -- wget -qO- -T 20 http://127.0.0.1:8080/"]
+      code: kubernetes.missing
   observe:
     resolves:
       prints: ["Name: ... menu.default.svc.cluster.local", "Address: 10.96.0."]
@@ -146,7 +156,10 @@ settings:
           echo "$deployment" | grep -Eq '"secret(Key)?Ref"' || { echo "The Deployment menu takes no variable from a Secret."; exit 1; }
           ! echo "$deployment" | tr -d ' \n' | grep -Eq '"name":"(DISH|SUPPLIER_KEY)","value":' ||
             { echo "The Deployment menu sets DISH or SUPPLIER_KEY itself, which overrides the ConfigMap or the Secret."; exit 1; }
-          get api/v1/namespaces/default/configmaps/menu | grep -q 'Fish pie' || { echo "The ConfigMap menu does not say Fish pie yet."; exit 1; }
+          settings=$(get api/v1/namespaces/default/configmaps/menu)
+          echo "$settings" | grep -q 'Fish pie' || { echo "The ConfigMap menu does not say Fish pie yet."; exit 1; }
+          ! echo "$settings" | grep -q '"SUPPLIER_KEY":' ||
+            { echo "The ConfigMap menu holds SUPPLIER_KEY. The key is confidential, so keep it only in the Secret."; exit 1; }
           for attempt in 1 2 3 4 5 6; do
             page=$(curl -fs -m 5 http://127.0.0.1:30080/)
             echo "$page" | grep -q 'Today: Fish pie' && break
@@ -166,6 +179,12 @@ settings:
         - "kubectl set env --local -f settings.yaml -o yaml DISH='Fish pie' | kubectl apply -f -"
       code: script.failed
       undo: ["kubectl delete configmap/menu secret/supplier"]
+    - name: the key in the ConfigMap, and an empty Secret
+      run:
+        - "kubectl create configmap menu --from-literal=DISH='Fish pie' --from-literal=SUPPLIER_KEY=parsley; kubectl create secret generic supplier"
+        - "kubectl apply -f settings.yaml"
+      code: script.failed
+      undo: ["kubectl apply -f deployment.yaml", "kubectl rollout status deployment/menu --timeout=180s", "kubectl delete configmap/menu secret/supplier"]
   observe:
     soup:
       first: ["#: save settings.yaml as deployment.yaml"]
