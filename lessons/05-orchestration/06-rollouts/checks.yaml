@@ -16,10 +16,23 @@ probes:
         explain: "Which of the two probes needs the file? Look at the columns READY and RESTARTS afterwards."
     - command: { prints: "tickets-... 0/1 ... Running", wanted: "a list of Pods in which one of the shop's runs and is not ready" }
     - kubernetes: { kind: Deployment, name: tickets, replicas: 2, within: 60 }
+    - script:
+        name: a readiness probe that has missed the file
+        reads: true
+        run: |
+          # A Pod that is starting shows 0/1 too, but its probe never gets a 404.
+          curl -s --unix-socket /run/kubernetes-api.sock 'http://localhost/api/v1/namespaces/default/events?fieldSelector=reason=Unhealthy' | grep -q 'Readiness probe failed.*404' ||
+            { echo "No readiness probe has failed for lack of the file yet. Delete /var/www/ready in one Pod, and wait until that Pod is no longer ready."; exit 1; }
   wrong:
     - name: confuses readiness with liveness
       run: ["#: answer unready = Its container is restarted"]
       code: answer.wrong
+    - name: starts the shop, but never deletes the file
+      run:
+        - "docker build -t tickets:1 --build-arg VERSION=1 ."
+        - "kubectl apply -f tickets.yaml"
+        - "kubectl rollout status deployment/tickets --timeout=240s"
+      code: script.failed
   observe:
     started:
       prints: ["successfully rolled out"]
@@ -48,6 +61,21 @@ update:
         run: |
           docker image inspect -f '{{.Config.Env}}' tickets:2 2>/dev/null | grep -qw VERSION=2 ||
             { echo "There is no image tickets:2 with version 2. Build it with --build-arg VERSION=2."; exit 1; }
+    - script:
+        name: version 2 on port 30080
+        reads: true
+        timeout: 120
+        run: |
+          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/tickets | grep -q 'tickets:2"' ||
+            { echo "The Deployment tickets does not use tickets:2 yet."; exit 1; }
+          for attempt in 1 2 3 4 5 6; do
+            page=$(curl -fs -m 10 http://127.0.0.1:30080/)
+            case $page in *'version 2,'*) exit 0 ;; esac
+            sleep 2
+          done
+          [ -n "$page" ] || { echo "The shop does not respond on port 30080."; exit 1; }
+          echo "The shop does not show version 2. If you have rebuilt tickets:2, the node still uses the earlier build: run kubectl edit deployment/tickets, and set imagePullPolicy to Always."
+          exit 1
   wrong:
     - name: only a dry run
       run: ["kubectl set image deployment/tickets web=tickets:2 --dry-run=client"]
@@ -56,6 +84,18 @@ update:
       run: ["docker tag tickets:1 tickets:2"]
       code: script.failed
       undo: ["docker rmi tickets:2"]
+    - name: rebuilds the image after the rollout, so the Pods keep the earlier build
+      run:
+        - "docker tag tickets:1 tickets:2"
+        - "kubectl set image deployment/tickets web=tickets:2"
+        - "kubectl rollout status deployment/tickets --timeout=240s"
+        - "docker build -t tickets:2 --build-arg VERSION=2 ."
+      code: script.failed
+      undo:
+        - "kubectl patch deployment tickets --type=json -p '[{\"op\": \"replace\", \"path\": \"/spec/template/spec/containers/0/imagePullPolicy\", \"value\": \"Always\"}]'"
+        - "kubectl rollout status deployment/tickets --timeout=240s"
+        - "kubectl rollout undo deployment/tickets --to-revision=1"
+        - "kubectl rollout status deployment/tickets --timeout=240s"
   observe:
     rolled:
       prints: ["successfully rolled out", "tickets- ... 0 ... 0 ... 0", "tickets- ... 2 ... 2 ... 2"]
