@@ -12,12 +12,20 @@ report:
         run: |
           api apis/batch/v1/namespaces/reports/cronjobs/delays | grep -Eiq '"schedule": ?"{{minute}} +{{hour}}( +([*?]|\*/1)){2} +([*?]|\*/1|0-6|sun-sat) *"' ||
             fail "delays is not scheduled for {{hour}}:{{minute}} every day."
+          api apis/batch/v1/namespaces/reports/jobs/first | grep -Eq '"kind": ?"CronJob"' || fail "There is no Job first that was created from the CronJob."
           kubectl logs -n reports -l job-name=first | grep -qi 'flight {{flight}}' || fail "The Job first has not printed 'flight {{flight}}'."
   wrong:
     - name: no deadline
       run: ["kubectl create cronjob delays -n reports --image=busybox --schedule='{{minute}} {{hour}} * * *' -- echo flight {{flight}}"]
       code: kubernetes.wrong-field
       undo: ["kubectl delete cronjob delays -n reports"]
+    - name: a Job that does not come from the CronJob
+      run:
+        - "kubectl create cronjob delays -n reports --image=busybox --schedule='{{minute}} {{hour}} * * *' -- echo flight {{flight}}"
+        - "kubectl create job first -n reports --image=busybox -- echo flight {{flight}}"
+        - "kubectl wait -n reports --for=condition=Complete job/first --timeout=300s"
+      code: script.failed
+      undo: ["kubectl delete -n reports cronjob/delays job/first"]
   hints:
     - "See [Work on a schedule](lesson:kubernetes/workloads#cron)."
     - "A CronJob has three nested specs: its own, the Job's and the Pod's."
@@ -51,7 +59,7 @@ secret:
     - name: the account turns off the token, and the key is mounted alone
       run:
         - "#: save safe.yaml"
-        - "echo {{pin}} > pin && kubectl create secret generic door -n vault --from-file=pin"
+        - "printf {{pin}} > pin && kubectl create secret generic door -n vault --from-file=pin"
         - "kubectl patch serviceaccount default -n vault -p '{\"automountServiceAccountToken\": false}'"
         - "sed '/automount/d; s|mountPath: /etc/door|&/pin\\n          subPath: pin|' safe.yaml | kubectl apply -f -"
   hints:
@@ -139,6 +147,8 @@ publish:
         run: |
           api apis/networking.k8s.io/v1/namespaces/front/ingresses | grep -q 'gate{{gate}}.localhost' || fail "No rule names the host gate{{gate}}.localhost."
           soon serves front arrivals 'Staff only' || fail "Port 80 of the Service arrivals does not reach the app."
+          ! api api/v1/namespaces/front/services/arrivals | grep -Eq '"app": ?"arrival"|"targetPort": ?80\b' ||
+            fail "The Service arrivals still has its fault. Repair the Service, and leave the app as it was."
           # The controller starts with the first Ingress.
           curl -s -o /dev/null --retry 60 --retry-delay 2 --retry-connrefused http://127.0.0.1/
           soon routed gate{{gate}}.localhost /flights/today 'Flight {{flight}}' || fail "gate{{gate}}.localhost/flights/today does not reach the app."
@@ -151,6 +161,12 @@ publish:
       run: ["kubectl create ingress arrivals -n front --rule='/flights*=arrivals:80'"]
       code: script.failed
       undo: ["kubectl delete ingress arrivals -n front"]
+    - name: relabels the Pod to fit the Service
+      run:
+        - "kubectl label --overwrite pods -n front -l app=arrivals app={{fault-label}}"
+        - "kubectl create ingress arrivals -n front --rule='gate{{gate}}.localhost/flights*=arrivals:80'"
+      code: script.failed
+      undo: ["kubectl delete ingress arrivals -n front", "kubectl delete pods -n front -l app=arrival", "kubectl rollout status -n front deployment/arrivals --timeout=180s"]
     - name: a second host
       run:
         - "kubectl patch service arrivals -n front -p '{\"spec\": {\"selector\": {\"app\": \"arrivals\"}, \"ports\": [{\"port\": 80, \"targetPort\": 8080}] } }'"
@@ -206,10 +222,16 @@ upgrade:
         timeout: 180
         run: |
           helm get manifest hall -n signs | grep -q 'Flight {{flight}}' || fail "The release's current revision does not have the message 'Flight {{flight}}'."
+          api 'api/v1/namespaces/signs/secrets?labelSelector=owner=helm,name=hall,version!=1' | grep -q sh.helm.release ||
+            fail "The release has been installed again, but not upgraded."
           soon serves signs hall 'Flight {{flight}} at terminal T{{terminal}}' || fail "The sign does not show the message with the terminal of the first revision."
   why:
     kubernetes.wrong-replicas: "The Deployment of the release does not have one replica. Change that with Helm."
   wrong:
+    - name: uninstalls the release and installs it again
+      run: ["helm uninstall hall -n signs", "helm install hall charts/sign -n signs --set terminal=T{{terminal}},message='Flight {{flight}}'"]
+      code: script.failed
+      undo: ["helm uninstall hall -n signs", "helm install hall charts/sign -n signs --set replicas=0,terminal=T{{terminal}}"]
     - name: loses the earlier values
       run: ["helm upgrade hall charts/sign -n signs --set replicas=1,message='Flight {{flight}}'"]
       code: script.failed
