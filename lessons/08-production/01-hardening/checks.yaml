@@ -136,6 +136,9 @@ read-only:
     - name: temporary files in a volume
       run: ["#: save read-only.sh as run.sh", "sed -i 's|--tmpfs /tmp|-v scratch:/tmp|' run.sh; sh run.sh"]
       code: script.failed
+    - name: temporary files beside the entries
+      run: ["#: save read-only.sh as run.sh", "sed -i 's|--tmpfs /tmp|-e TMPDIR=/data|' run.sh; sh run.sh"]
+      code: script.failed
   accepts:
     - name: the long form of the mount, with a size
       run: ["#: save read-only.sh as run.sh", "sed -i 's|--tmpfs /tmp|--mount type=tmpfs,dst=/tmp,tmpfs-size=1m|' run.sh; sh run.sh"]

@@ -19,6 +19,7 @@ in_script() {
 runs_as_user() {
     facts=$(docker exec guestbook sh -c '
         cat /proc/1/status /proc/1/mounts
+        stat -f -c "temporary files on %T" "${TMPDIR:-/tmp}"
         sha256sum /www/cgi-bin/book
         for file in /www /www/* /www/cgi-bin/*; do
             if [ -w "$file" ] || [ -O "$file" ]; then echo "can change $file"; fi
@@ -50,6 +51,6 @@ is_read_only() {
     has_no_privileges
     has '^\S+ / \S+ ro[, ]' || fail "The container's root file system is writable."
     in_script read-only
-    ! echo "$facts" | grep -E '^\S+ /tmp ' | grep -qv ' /tmp tmpfs ' ||
-        fail "What the program writes to /tmp is saved on disk. Use the kind of mount that lives in memory."
+    has '^temporary files on (tmpfs|ramfs)$' ||
+        fail "The program's temporary files are saved on disk. Use the kind of mount that lives in memory."
 }
