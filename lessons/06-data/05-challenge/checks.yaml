@@ -56,6 +56,10 @@ confirm:
       run: ["sed -i 's/acks=1/acks=1 || exit/' checkout.sh"]
       code: script.failed
       undo: ["cp /tmp/checkout.sh checkout.sh"]
+    - name: keeps trying instead of reporting the error
+      run: ["sed -i 's/^echo .*acks=1/until &; do sleep 20; done/; s/acks=1/acks=all/' checkout.sh"]
+      code: script.failed
+      undo: ["cp /tmp/checkout.sh checkout.sh"]
   accepts:
     - name: an idempotent producer, and set -e
       run: ["sed -i 's/acks=1/enable.idempotence=true/; 2a set -e' checkout.sh"]
@@ -73,13 +77,19 @@ sequence:
         reads: false
         timeout: 300
         helpers: checks.sh
-        run: judge_sequence "3001 ada 12" "3002 ben 12" "3003 ada {{price}}" "3004 ida 9"
+        run: judge_sequence 1,1,1 "3001 ada 12" "3002 ben 12" "3003 ada {{price}}" "3004 ida 9"
   wrong:
     - name: one key for everything
       run: ["sed -i 's/-k \"$number\"/-k shop/' checkout.sh"]
       code: script.failed
       undo: ["sed -i 's/-k shop/-k \"$number\"/' checkout.sh"]
+    - name: a partition for each customer, out of a fixed three
+      run: ["cp checkout.sh /tmp/checkout.sh; sed -i 's/-k \"$number\"/-k \"$customer\" -p $(($(echo $customer | cksum | cut -c1-5) % 3))/' checkout.sh"]
+      code: script.failed
+      undo: ["cp /tmp/checkout.sh checkout.sh"]
   accepts:
+    - name: no key, but a partition worked out from the customer and the topic
+      run: ["#: save accepts/own-partition.sh as checkout.sh"]
     - name: the key before a delimiter
       run: ["sed -i 's/-k \"$number\"/-K:/; s/echo \"$number/echo \"$customer:$number/' checkout.sh"]
   hints:
@@ -105,6 +115,9 @@ billing:
     - name: skips repeats, but commits past a failed charge
       run: ["#: save wrong/no-retry.sh as billing.sh"]
       code: script.failed
+    - name: tries a hundred times, and then drops the order
+      run: ["#: save wrong/gives-up.sh as billing.sh"]
+      code: script.failed
   accepts:
     - name: reads the whole topic, and retries at once
       run: ["#: save accepts/from-the-start.sh as billing.sh"]
@@ -124,6 +137,9 @@ shipping:
         helpers: checks.sh
         run: |
           offsets=$(kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --timeout 60000 --describe --group warehouse 2>&1)
+          # The tool can exit with 0 after an error.
+          echo "$offsets" | grep -qE 'CURRENT-OFFSET|no active members|does not exist|GroupIdNotFound' ||
+            fail "The offsets of the group warehouse cannot be read just now. Are all four containers running?"
           for due in 0:{{north}} 1:{{south}}; do
             partition=${due%:*}
             offset=$(echo "$offsets" | awk -v partition=$partition '$2 == "parcels-{{shop}}" && $3 == partition && $4 != "-" { print $4 }')

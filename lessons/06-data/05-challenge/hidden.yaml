@@ -12,6 +12,20 @@ confirm:
       code: script.failed
       undo: ["cp /tmp/checkout.sh checkout.sh"]
 
+sequence:
+  expect:
+    - script:
+        name: one partition for each of other customers, in a topic with more partitions
+        reads: false
+        timeout: 300
+        helpers: checks.sh
+        run: judge_sequence 1,1,1,1,1 "73{{shop}} noor 5" "74{{shop}} eli 5" "75{{shop}} noor 41" "76{{shop}} sam 6" "77{{shop}} eli 18"
+  wrong:
+    - name: a key only for the customers of the visible check
+      run: ["cp checkout.sh /tmp/checkout.sh; sed -i 's/-k \"$number\"/-k \"$(echo $customer | grep -xE \"ada|ben|ida\" || echo $number)\"/' checkout.sh"]
+      code: script.failed
+      undo: ["cp /tmp/checkout.sh checkout.sh"]
+
 billing:
   expect:
     - script:

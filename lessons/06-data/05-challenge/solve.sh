@@ -10,7 +10,8 @@ while kcat -b kafka1 -m 60 -L -t sales-{{shop}} | grep isrs | grep -v 'isrs: .,.
 sed -i 's/acks=1/acks=all || exit 1/' checkout.sh
 
 ## step: sequence
-sed -i 's/-k "$number"/-k "$customer"/' checkout.sh
+# With this prefix, the keys of ada, ben and ida all hash to the same one of three partitions.
+sed -i 's/-k "$number"/-k "customer:$customer"/' checkout.sh
 
 ## step: billing
 #: save billing.sh

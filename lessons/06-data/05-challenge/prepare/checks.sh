@@ -40,7 +40,20 @@ trial() {
 # provide NAME: makes a command from standard input
 provide() { cat > "$folder/bin/$1" && chmod 755 "$folder/bin/$1"; }
 
-checkout() { PATH=$folder/bin:$PATH timeout 120 sh checkout.sh "$topic" "$@" < /dev/null 2>&1; }
+# limited SECONDS SCRIPT ARGUMENT...: the status is 124 only if the time is up, whatever the script exits with.
+limited() {
+    seconds=$1
+    shift
+    PATH=$folder/bin:$PATH timeout "$seconds" sh -c 'sh "$@" || exit 1' sh "$@" < /dev/null 2>&1
+}
+
+busy="If it does, the computer may be too busy: check again when nothing else is running."
+
+checkout() {
+    limited 120 checkout.sh "$topic" "$@" && return
+    [ $? != 124 ] || fail "checkout.sh was still running after two minutes. It must exit, even if Kafka reports an error. $busy"
+    return 1
+}
 
 # place ORDER...: each must be confirmed and arrive. Leaves lines of "value|partition|key" in $said.
 place() {
@@ -72,46 +85,94 @@ END
     ! checkout $3 || fail "checkout.sh exited with 0 for an order that its replica on kafka$1 had not acknowledged."
 }
 
-# judge_sequence ORDER...
+# steady FIELD: whether each customer's orders in $said have the same partition (2) or key (3). Prints a customer whose orders do not.
+steady() {
+    echo "$said" | awk -F '|' -v field="$1" '
+        NF < 3 { next }
+        { split($1, order, " "); customer = order[2] }
+        $field == "" || (customer in route && route[customer] != $field) { print customer; exit 1 }
+        { route[customer] = $field }'
+}
+
+spread() { echo "$said" | awk -F '|' 'NF > 2 && !used[$2]++ { partitions++ } END { exit partitions < 2 }'; }
+
+# refuse_routes REASON
+refuse_routes() {
+    echo "$said" | awk -F '|' '{ print $1 ": partition " $2 ", key " ($3 == "" ? "none" : $3) }'
+    fail "$1"
+}
+
+together() { customer=$(steady 2) || refuse_routes "Nothing keeps the orders of $customer in one partition."; }
+
+# judge_sequence REPLICAS ORDER...
 judge_sequence() {
-    trial checkout.sh 1,1,1
+    trial checkout.sh "$1"
+    shift
     place "$@"
-    # Keys are compared too, because two messages can share a partition by chance.
-    echo "$said" | awk -F '|' '
-        { split($1, order, " "); customer = order[2]; print $1 ": partition " $2 ", key " ($3 == "" ? "none" : $3) }
-        $3 == "" || (customer in route && route[customer] != $2 FS $3) { problem = "Nothing keeps the orders of " customer " in one partition." }
-        { route[customer] = $2 FS $3; if (!used[$2]++) partitions++ }
-        END {
-            if (!problem && partitions < 2) problem = "All customers share one partition."
-            if (problem) { print problem; exit 1 }
-        }'
+    together
+    # A few customers can share a partition by chance.
+    spread || place "3101 bo 7" "3102 carla 7" "3103 dmitri 7" "3104 fatima 7" "3105 gus 7" "3106 hannelore 7" "3107 kim 7" "3108 yusuf 7"
+    spread || refuse_routes "All customers share one partition."
+    # So can a few orders. Without a common key, more of them show whether the script chooses the partition itself.
+    if ! customer=$(steady 3); then
+        set --
+        for n in 1 2 3 4 5 6 7 8; do set -- "$@" "320$n $customer $n"; done
+        place "$@"
+        together
+    fi
+    # A script that does so must not count on a partition that the topic lacks.
+    customer=$(echo "$said" | awk -F '|' '$2 > 0 { split($1, order, " "); print order[2]; exit }')
+    rm -rf "$folder"
+    trial checkout.sh 1
+    printed=$(place "3301 $customer 7") || fail "$printed (This time, the topic had only one partition.)"
 }
 
 start_billing() {
+    # Both runs draw on the check's 300 s. The rest is for clearing up.
+    deadline=$(($(date +%s) + 270))
     trial billing.sh 1,1
     touch "$folder/charged"
-    # An outage ends after 20 attempts, so that a script may also retry until it succeeds.
+    # A script may retry until it succeeds, so the outage has to end. It outlasts the usual limits of one that gives up.
     provide charge << END
 #!/bin/sh
-if [ "\$1" = "\$(cat $folder/failing)" ] && [ "\$(wc -l < $folder/attempts)" -lt 20 ]; then
-    echo >> $folder/attempts
+read -r failing < $folder/failing
+if [ "\$1" = "\$failing" ] && read -r attempts < $folder/attempts && [ "\$attempts" -lt 120 ]; then
+    echo \$((attempts + 1)) > $folder/attempts
     echo "charge: the provider is unavailable for order \$1" >&2
     exit 1
 fi
 echo "\$*" >> $folder/charged
+END
+    # To fit that many attempts into the check, pauses between them are skipped after 20 attempts or about a minute,
+    provide sleep << END
+#!/bin/sh
+read -r attempts < $folder/attempts
+if [ "\${attempts:-0}" -gt 0 ]; then
+    case \$1 in *[!0-9]*) exit 0 ;; esac
+    [ "\$attempts" -le 20 ] && [ "\$1" -le \$((60 / attempts)) ] || exit 0
+fi
+exec $(command -v sleep) "\$@"
+END
+    # and an attempt that asks Kafka again counts as six.
+    provide kcat << END
+#!/bin/sh
+read -r attempts < $folder/attempts
+[ "\${attempts:-0}" = 0 ] || echo \$((attempts + 5)) > $folder/attempts
+exec $(command -v kcat) "\$@"
 END
 }
 
 # bill FAILING ORDER...: sends the orders and runs billing.sh, while charge fails for the number FAILING.
 bill() {
     echo "$1" > "$folder/failing"
-    : > "$folder/attempts"
+    echo 0 > "$folder/attempts"
     shift
     printf '%s\n' "$@" | tee -a "$folder/orders" | awk '{ print $2 ":" $0 }' | kcat -b kafka1 -m 60 -P -t "$topic" -K: ||
         fail "The check could not send its orders."
     echo "Run $((runs += 1)) of billing.sh:"
-    (cd "$folder/run" && PATH=$folder/bin:$PATH timeout 200 sh /workspace/billing.sh "$topic" < /dev/null 2>&1)
-    [ $? != 124 ] || fail "billing.sh does not exit when it has caught up."
+    left=$((deadline - $(date +%s)))
+    (cd "$folder/run" && limited $((left > 0 ? left : 1)) /workspace/billing.sh "$topic")
+    [ $? != 124 ] || fail "billing.sh was still running when the check ran out of time. It must exit when it has caught up. $busy"
 }
 
 judge_charges() {
