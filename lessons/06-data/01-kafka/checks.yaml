@@ -13,8 +13,9 @@ topic:
           again="Delete it with --delete --topic orders, and create it again."
           [ "$(count 'partition [0-9]')" = 3 ] || fail "orders does not have three partitions. $again"
           [ "$(count 'replicas: .,.,.,')" = 3 ] || fail "orders does not have three replicas. $again"
-          kafka-topics.sh --bootstrap-server kafka1:9092 --describe --topic orders | grep -qw 'min.insync.replicas=2' ||
-            fail "orders does not have min.insync.replicas=2. $again"
+          said=$(kafka-topics.sh --bootstrap-server kafka1:9092 --describe --topic orders 2>&1) ||
+            fail "The settings of orders cannot be read just now. Check again in a moment."
+          echo "$said" | grep -qw 'min.insync.replicas=2' || fail "orders does not have min.insync.replicas=2. $again"
   wrong:
     - name: left out the replicas
       run: ["kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic orders --partitions 3"]
@@ -44,8 +45,8 @@ keys:
         helpers: kafka-checks.sh
         run: |
           messages orders
-          [ "$(count '^[0-9]+ [^:]+:')" -lt 6 ] || exit 0
-          [ "$(count '^[0-9]+ :')" = 0 ] || fail "There are messages without a key. Produce them again with -K: as an option."
+          [ "$(count '^[0-9]+ [0-9]+ [^:]+:')" -lt 6 ] || exit 0
+          [ "$(count '^[0-9]+ [0-9]+ :')" = 0 ] || fail "There are messages without a key. Produce them again with -K: as an option."
           fail "orders has fewer than six messages."
     - answer:
         question: order
@@ -81,12 +82,20 @@ groups:
         run: |
           offsets
           for group in billing shipping; do
-            [ "$(read_by $group)" -ge 6 ] || fail "The group $group has not read all orders yet."
+            caught_up $group || fail "The group $group has not read all orders yet."
           done
     - answer:
         question: second
         accept: "All orders"
         explain: "Billing's reading changed only billing's offsets. The messages are still in the log."
+  wrong:
+    - name: billing did not run again after the asters
+      run:
+        - "kcat -b kafka1 -G billing -X auto.offset.reset=earliest -e -q orders"
+        - "echo 'ben:ordered asters' | kcat -b kafka1 -P -t orders -K:"
+        - "kcat -b kafka1 -G shipping -X auto.offset.reset=earliest -e -q orders"
+      code: script.failed
+      undo: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --all-groups --topic orders --reset-offsets --to-earliest --execute"]
   observe:
     billed: { prints: ["ada:ordered tulips", "ida:paid"] }
     only-new: { prints: "ben:ordered asters", lacks: tulips }
@@ -110,13 +119,19 @@ replay:
           offsets
           [ "$(count '^billing ')" -gt 0 ] || fail "The group billing has no offsets. Set them to the beginning of orders."
           [ "$(count '^billing [1-9]')" = 0 ] || fail "billing would still skip orders: not all of its offsets are 0."
-          [ "$(read_by shipping)" -ge 6 ] || fail "shipping would send flowers again. Move its offsets to the end."
+          caught_up shipping || fail "shipping is not at the end of orders, so it could send flowers again. Move its offsets to the end."
   wrong:
     - name: only a dry run
       run: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --group billing --topic orders --reset-offsets --to-earliest"]
       code: script.failed
     - name: moved every group
       run: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --all-groups --topic orders --reset-offsets --to-earliest --execute"]
+      code: script.failed
+      undo: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --all-groups --topic orders --reset-offsets --to-latest --execute"]
+    - name: moved shipping back by one order as well
+      run:
+        - "kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --group billing --topic orders --reset-offsets --to-earliest --execute"
+        - "kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --group shipping --topic orders:0 --reset-offsets --shift-by -1 --execute"
       code: script.failed
       undo: ["kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --all-groups --topic orders --reset-offsets --to-latest --execute"]
   accepts:
@@ -250,11 +265,11 @@ table:
         helpers: kafka-checks.sh
         run: |
           messages stock
-          [ "$(count '^[1-9][0-9]* tulips:')" -gt 0 ] || fail "stock does not have the counts of stock.txt, with the flowers as keys."
-          [ "$(count '^[0-9]+ tulips:')" = 1 ] ||
+          [ "$(count '^[0-9]+ [1-9][0-9]* tulips:')" -gt 0 ] || fail "stock does not have the counts of stock.txt, with the flowers as keys."
+          [ "$(count '^[0-9]+ [0-9]+ tulips:')" = 1 ] ||
             fail "stock still has several counts of tulips. Compaction needs the topic's three settings, a later message, and up to a minute."
           # Compaction leaves gaps in a partition's offsets.
-          timeout 40 kcat -b kafka1 -m 30 -C -t stock -e -q -f '%p %o\n' | awk '$2 != seen[$1]++ { gaps++ } END { exit !gaps }' ||
+          echo "$said" | awk '/^[0-9]+ [0-9]+ / && $2 != seen[$1]++ { gaps++ } END { exit !gaps }' ||
             fail "Kafka has removed no message from stock. Create it as a compacted topic, and send all of stock.txt."
     - answer:
         question: offset

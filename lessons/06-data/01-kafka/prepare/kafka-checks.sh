@@ -16,19 +16,25 @@ partitions() {
     [ "$(count 'Unknown topic')" = 0 ] || fail "There is no topic $1."
 }
 
-# messages TOPIC: lines of "offset key:value"
+# messages TOPIC: lines of "partition offset key:value"
 messages() {
-    said=$(timeout 45 kcat -b kafka1 -m 30 -C -t "$1" -e -q -f '%o %k:%s\n' 2>&1) && return
+    said=$(timeout 45 kcat -b kafka1 -m 30 -C -t "$1" -e -q -f '%p %o %k:%s\n' 2>&1) && return
     partitions "$1"
     fail "The topic $1 cannot be read just now. Does each partition have a leader that is running?"
 }
 
-# offsets: lines of "group committed end" for the partitions of orders
+# offsets: lines of "group committed end partition" for the partitions of orders
 offsets() {
     said=$(kafka-consumer-groups.sh --bootstrap-server kafka1:9092 --timeout 30000 --describe --all-groups 2>&1)
     [ "$(count 'TimeoutException|needs the container')" = 0 ] || fail "The consumer groups cannot be read. Are all containers running?"
-    said=$(echo "$said" | awk '$2 == "orders" { print $1, $4, $5 }')
+    said=$(echo "$said" | awk '$2 == "orders" { print $1, $4, $5, $3 }')
 }
 
-# read_by GROUP: how many orders it has read, after `offsets`
-read_by() { echo "$said" | awk -v group="$1" '$1 == group { sum += $2 } END { print sum + 0 }'; }
+# caught_up GROUP: whether it has read all orders, after `offsets`
+# A group has no line for a partition that it has never read, so the other groups' lines count too, and so do the six of orders.txt.
+caught_up() {
+    echo "$said" | awk -v group="$1" '
+        $1 == group { sum += $2 }
+        { end[$4] = $3 }
+        END { for (partition in end) total += end[partition]; exit (sum < total || sum < 6) }'
+}
