@@ -87,6 +87,8 @@ cut:
       ask: "At which levels can cassandra1 still write to weather?"
       choices: ["Only ONE", "ONE and QUORUM", "ONE, QUORUM and ALL"]
   expect:
+    - link: { between: [cassandra1, cassandra3], state: cut }
+    - link: { between: [cassandra2, cassandra3], state: cut }
     - script:
         name: a wind of 90 on the majority's side only
         reads: true
@@ -106,6 +108,10 @@ cut:
       run: ["cqlsh -e \"CONSISTENCY ALL; UPDATE weather.stations SET wind = 90 WHERE name = 'harbour'\"", "#: answer majority = ONE and QUORUM"]
       code: script.failed
       undo: ["cqlsh -k weather -f stations.cql"]
+    - name: cut only the link to cassandra1
+      run: ["iptables -I DOCKER-USER -s 172.28.1.4 -d 172.28.1.2 -j DROP; iptables -I DOCKER-USER -s 172.28.1.2 -d 172.28.1.4 -j DROP"]
+      code: link.open
+      undo: ["iptables -D DOCKER-USER -s 172.28.1.4 -d 172.28.1.2 -j DROP && iptables -D DOCKER-USER -s 172.28.1.2 -d 172.28.1.4 -j DROP"]
   observe:
     down: { prints: "DN ... 172.28.1.4", within: 120 }
     lost: { prints: Cannot achieve consistency level ONE }
@@ -173,8 +179,11 @@ heal:
         timeout: 90
         helpers: cassandra-checks.sh
         run: |
-          for node in cassandra1 cassandra2 cassandra3; do
-            harbour $node 25 || fail "$node has not caught up. Heal the links, wait for UN, and read at the level ALL."
+          query cassandra1 "SELECT wind FROM weather.stations WHERE name = 'harbour'"
+          wind=$(echo "$said" | sed -nE 's/^ *(-?[0-9]+)$/\1/p')
+          [ -n "$wind" ] || fail "On cassandra1, the harbour has no wind in weather. Write one again."
+          for node in cassandra2 cassandra3; do
+            harbour $node "$wind" || fail "cassandra1 and $node disagree on the harbour's wind. Heal the links, wait for UN, and read at the level ALL."
           done
           status cassandra1
           [ "$(count '^UN')" = 3 ] || fail "Not all three nodes are up yet."
@@ -182,9 +191,21 @@ heal:
         question: winner
         accept: "25, which was written later"
         explain: "Replicas do not vote. The coordinator compares the timestamps of their values."
+  wrong:
+    - name: wrote the same wind on both sides, and left the links cut
+      run: ["cqlsh cassandra3 -e \"UPDATE weather.stations SET wind = 90 WHERE name = 'harbour'\"", "#: answer winner = 25, which was written later"]
+      code: script.failed
+      undo: ["cqlsh cassandra3 -e \"UPDATE weather.stations SET wind = 25 WHERE name = 'harbour'\""]
+  accepts:
+    - name: a newer reading after the links are back
+      run:
+        - "iptables -D DOCKER-USER -s 172.28.1.4 -d 172.28.1.2,172.28.1.3 -j DROP"
+        - "iptables -D DOCKER-USER -s 172.28.1.2,172.28.1.3 -d 172.28.1.4 -j DROP"
+        - "until cqlsh -e \"CONSISTENCY ALL; UPDATE weather.stations SET wind = 40 WHERE name = 'harbour'\"; do sleep 10; done"
+        - "#: answer winner = 25, which was written later"
   observe:
     back: { prints: "UN ... 172.28.1.4", lacks: DN, within: 120 }
     latest: { prints: "harbour ... 25", proves: { winner: "25, which was written later" } }
   hints:
     - "The nodes find each other again within a minute."
-    - "If you have written another wind since the last step, set it to 25 again."
+    - "A read at the level `ALL` brings every replica up to date."
