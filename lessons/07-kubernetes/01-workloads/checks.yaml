@@ -11,6 +11,7 @@ job:
         question: attempts
         accept: "Two failed Pods"
         explain: "The kubelet may not restart the container. How else can the Job try again?"
+    - kubernetes: { kind: ConfigMap, name: delivery, fields: { "data.books.txt": true } }
     - kubernetes: { kind: Job, name: import, within: 120 }
     - script:
         name: the number of books in the Job's log
@@ -31,6 +32,10 @@ job:
       run: ["kubectl create job import --image=busybox -- echo 'imported 3 books'"]
       code: script.failed
       undo: ["kubectl delete job import"]
+    - name: renames the key to fit the typo
+      run: ["kubectl create configmap delivery --from-file=book.txt=books.txt", "kubectl apply -f import.yaml"]
+      code: kubernetes.wrong-field
+      undo: ["kubectl delete job/import configmap/delivery"]
   observe:
     failed:
       prints: ["import- ... Error", "Found 2 pods", "book.txt: No such file"]

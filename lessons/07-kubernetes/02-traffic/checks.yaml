@@ -191,18 +191,24 @@ allow:
         timeout: 300
         run: |
           api apis/networking.k8s.io/v1/namespaces/default/networkpolicies | grep -q '"ingress":' || fail "No policy has an ingress rule, so stock accepts no connection."
-          stock=$(address default app=stock) && shop=$(address default version=v2) || fail "The Pods of stock and shop-v2 must be running."
+          stock=$(address default app=stock) && shop=$(address default version=v2) && blog=$(address default app=blog) ||
+            fail "The Pods of stock, shop-v2 and blog must be running."
           for from in shop-v2 shop-v1; do
             reaches default deployment/$from "$stock" 8080 || fail "$from cannot connect to port 8080 of stock. Both its egress and the ingress of stock must allow that."
           done
           reaches default deployment/shop-v2 stock 80 || fail "The shop reaches stock by address, but not by name. Is dns.yaml applied?"
           blocked default deployment/blog "$stock" 8080 || fail "The blog must be running, and unable to connect to stock."
           blocked default deployment/blog "$shop" 8080 || fail "The blog can connect to the shop."
+          blocked default deployment/shop-v2 "$blog" 8080 || fail "The shop can connect to the blog, which must stay cut off in both directions."
   wrong:
     - name: allows everything again
       run: ["#: save allow-all.yaml", "kubectl apply -f allow-all.yaml"]
       code: script.failed
       undo: ["kubectl delete -f allow-all.yaml"]
+    - name: lets the shop connect to every Pod
+      run: ["#: save shop-to-all.yaml", "kubectl apply -f shop-to-all.yaml"]
+      code: script.failed
+      undo: ["kubectl delete -f shop-to-all.yaml"]
     - name: default-deny no longer covers outgoing connections
       run: ["sed 's/, Egress//' deny.yaml | kubectl apply -f -"]
       code: kubernetes.wrong-field

@@ -140,11 +140,17 @@ context:
           [ "$(echo "$status" | grep -Ec '^(Uid:.[1-9]|CapBnd:.0+(400)?$|NoNewPrivs:.1|Seccomp:.2)')" = 4 ] ||
             fail "The running container does not meet the restricted level. Add all four settings, and apply the manifest."
           soon serves clinic rota 'Rota, served by' || fail "rota does not serve its page. Its log says whether it could write it."
+          api apis/apps/v1/namespaces/clinic/deployments/rota | grep -q '"emptyDir":' || fail "rota has no emptyDir volume for its page."
   wrong:
     - name: read-only, with nowhere to write the page
       run:
         - "#: save rota.yaml"
         - "sed 's|mountPath: /tmp|mountPath: /data|' rota.yaml | kubectl apply -f -"
+        - "kubectl rollout status -n clinic deployment/rota"
+      code: script.failed
+    - name: moves the page instead of adding a volume
+      run:
+        - "sed '/volumeMounts:/,$d; s|/tmp|/dev/shm|' rota.yaml | kubectl apply -f -"
         - "kubectl rollout status -n clinic deployment/rota"
       code: script.failed
     - name: relaxes the namespace

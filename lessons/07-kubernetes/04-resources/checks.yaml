@@ -18,7 +18,8 @@ oom:
         timeout: 180
         run: |
           pod=api/v1/namespaces/default/pods/panorama
-          limit=$(kubectl get pod panorama -o jsonpath='{.spec.containers[0].resources.limits.memory}' | tr k K | numfmt --from=auto)
+          # A fraction such as 0.1Gi is stored in thousandths of a byte, with the suffix m.
+          limit=$(kubectl get pod panorama -o jsonpath='{.spec.containers[0].resources.limits.memory}' | sed 's/k/K/; s/...m$//' | numfmt --from=auto)
           [ "$limit" -le 134217728 ] 2>/dev/null || fail "panorama needs a memory limit of at most 128Mi."
           api $pod | grep -q 'bs=40M count=1' || fail "The program has been changed. It must still load 40 MiB at once."
           while api $pod | grep -Eq '"reason": ?"ContainerCreating"|"running":'; do sleep 2; done
@@ -31,10 +32,10 @@ oom:
       run: ["sed s/bs=40M/bs=1M/ panorama.yaml | kubectl replace --force -f -"]
       code: script.failed
   accepts:
-    - name: equal request and limit, in megabytes
+    - name: equal request and limit, as a fraction of a gibibyte
       run:
         - "#: answer over = It starts, and is killed at its limit"
-        - "sed 's/memory: .*/memory: 100M/' panorama.yaml | kubectl replace --force -f -"
+        - "sed 's/memory: .*/memory: 0.1Gi/' panorama.yaml | kubectl replace --force -f -"
         - "kubectl wait --for=jsonpath='{.status.phase}'=Succeeded pod/panorama --timeout=300s"
   observe:
     killed:
@@ -94,7 +95,7 @@ fit:
         reads: true
         timeout: 120
         run: |
-          set -- $(kubectl get -n interns quota/budget -o jsonpath='{.status.used.requests\.memory} {.status.used.limits\.memory}' | tr 'k ' 'K\n' | numfmt --from=auto)
+          set -- $(kubectl get -n interns quota/budget -o jsonpath='{.status.used.requests\.memory} {.status.used.limits\.memory}' | tr 'k ' 'K\n' | sed 's/...m$//' | numfmt --from=auto)
           [ "$1" -le 67108864 ] && [ "$2" -le 134217728 ] || fail "The Pods in interns exceed the quota, so they could not be replaced."
   wrong:
     - name: settles for one replica
@@ -105,9 +106,9 @@ fit:
       code: kubernetes.wrong-field
       undo: ["kubectl apply -f quota.yaml -f gallery.yaml"]
   accepts:
-    - name: smaller defaults
+    - name: smaller defaults, in other units
       run:
-        - "sed 's/48Mi/32Mi/; s/96Mi/64Mi/' defaults.yaml | kubectl apply -f -"
+        - "sed 's/48Mi/32M/; s/96Mi/0.06Gi/' defaults.yaml | kubectl apply -f -"
         - "kubectl rollout restart -n interns deployment/gallery"
         - "kubectl rollout status -n interns deployment/gallery"
   observe:

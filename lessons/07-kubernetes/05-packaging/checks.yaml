@@ -197,7 +197,7 @@ chart:
   points: 3
   needs: [deprecated]
   expect:
-    - kubernetes: { kind: Deployment, name: garden, fields: { "metadata.annotations.meta.helm.sh/release-name": garden }, within: 120 }
+    - kubernetes: { kind: Deployment, name: garden, fields: { "metadata.annotations.meta.helm.sh/release-name": garden, "spec.template.metadata.labels.app": garden }, within: 120 }
     - script:
         name: a chart that works with other values too
         helpers: checks.sh
@@ -215,6 +215,15 @@ chart:
           greets() { kubectl exec deployment/garden --pod-running-timeout=1s -- wget -qO- http://127.0.0.1:8080/ 2>/dev/null | grep -q 'Garden tickets'; }
           soon greets || fail "The release garden does not show 'Garden tickets'."
   wrong:
+    - name: a label that only begins with the release's name
+      run:
+        - "#: save charts/kiosk/Chart.yaml"
+        - "#: save charts/kiosk/values.yaml"
+        - "#: save charts/kiosk/templates/kiosk.yaml"
+        - "sed -i 's/app: .*/&-kiosk/' charts/kiosk/templates/kiosk.yaml"
+        - "helm install garden charts/kiosk --set greeting='Garden tickets'"
+      code: kubernetes.wrong-field
+      undo: ["helm uninstall garden"]
     - name: a chart with everything written out
       run:
         - "#: save charts/kiosk/Chart.yaml"
