@@ -54,7 +54,7 @@ relay:
             cut b c
             cut c d
             cut d e
-            broadcast b mist
+            broadcast b mist sleet
             expect-delivered 80" "broadcast e hail
             broadcast c buoy
             rounds 10
@@ -74,6 +74,12 @@ relay:
       run:
         - "#: save flood.py as node.py"
         - "sed -i 's/self.peers = peers/self.peers = [peer for peer in peers if abs(ord(peer) - ord(name)) == 1]/' node.py"
+        - "#: answer echo = More than 2,000"
+      code: script.failed
+    - name: forwards only the first warning that it hears
+      run:
+        - "#: save flood.py as node.py"
+        - "sed -i 's/if warning not in self.warnings:/if not self.warnings:/; /^ *self.broadcast(warning)/a\\            self.warnings.add(warning)' node.py"
         - "#: answer echo = More than 2,000"
       code: script.failed
   observe:
@@ -151,18 +157,23 @@ quiet:
   needs: [budget]
   expect:
     - script:
-        name: silence on a calm night, and delivery in all earlier scenarios
+        name: silence after each of the night's two warnings, and delivery in all earlier scenarios
         reads: false
         timeout: 300
         helpers: run.sh
         texts: { cluster: cluster.py, rules: rules.py, chain: chain.txt, partition: partition.txt, busy: busy.txt, night: night.txt }
-        run: grade "$night" "$partition" "$busy" "$chain"
+        run: |
+          grade "$night
+            expect-quiet 30" "$partition" "$busy" "$chain"
   wrong:
     - name: gives up after 25 rounds
       run: ["#: save wrong/gives-up.py as node.py"]
       code: script.failed
     - name: starts again every 60 rounds
       run: ["#: save wrong/pauses.py as node.py"]
+      code: script.failed
+    - name: falls silent only after the first warning
+      run: ["#: save wrong/last-ack.py as node.py"]
       code: script.failed
   accepts:
     - name: retries to all peers, which acknowledge with a count

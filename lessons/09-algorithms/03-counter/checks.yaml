@@ -65,7 +65,7 @@ grow:
   needs: [refute]
   expect:
     - script:
-        name: the right total after a partition, a replay, a rush and a one-way link
+        name: the right total after partitions, a replay, a rush and a one-way link
         reads: false
         timeout: 300
         helpers: run.sh
@@ -76,6 +76,11 @@ grow:
             add c 6
             rounds 4
             heal
+            expect-total 30
+            cut a b c
+            add a 2
+            rounds 30
+            heal
             expect-total 30"
   wrong:
     - name: believes the last message from each peer
@@ -83,6 +88,9 @@ grow:
       code: script.failed
     - name: sends every addition ever made
       run: ["#: save wrong/every-addition.py as node.py"]
+      code: script.failed
+    - name: sends only after a change
+      run: ["#: save wrong/on-change.py as node.py"]
       code: script.failed
   hints:
     - "If only one node ever increases a number, the larger of two copies is the newer one."
