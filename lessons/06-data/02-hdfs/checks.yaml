@@ -62,7 +62,7 @@ lose:
           live 2 || fail "More than one DataNode is dead. Resume those that do not have the receipt."
           # the NameNode drops a dead node's replicas some seconds after it has stopped counting the node
           for _ in 1 2 3 4; do has 'MISSING!' || { sleep 5; report receipt.txt; }; done
-          has 'MISSING!' || fail "The receipt is on another DataNode. Resume this one, and look up the block's location."
+          has 'MISSING!' || fail "The NameNode still lists a replica of the receipt. Look up the block's location: if it is on the paused DataNode, check again in a moment; otherwise resume that DataNode."
   wrong:
     - name: paused a DataNode without the receipt
       run:
@@ -97,10 +97,42 @@ read:
           report orders.txt
           live 2 || fail "Exactly one DataNode should be dead in this step."
           ! has 'Live_repl=1|MISSING!' || fail "The NameNode is still replacing the lost replicas."
+    # A copy of the local orders.txt has the same bytes, and the cluster keeps no log of reads.
+    - command:
+        ran:
+          - "hdfs dfs -get ... *orders* ..."
+          - "hdfs dfs -copyToLocal ... *orders* ..."
+          - "hdfs dfs -cat ... *orders* ..."
+          - "hdfs dfs -getmerge ... *orders* ..."
+          - "hdfs dfs -text ... *orders* ..."
+          - "hdfs dfs -cp ... *orders* ..."
+          - "hadoop fs -get ... *orders* ..."
+          - "hadoop fs -copyToLocal ... *orders* ..."
+          - "hadoop fs -cat ... *orders* ..."
+          - "hadoop fs -getmerge ... *orders* ..."
+          - "hadoop fs -text ... *orders* ..."
+          - "hadoop fs -cp ... *orders* ..."
+          - "docker exec client hdfs dfs -get ... *orders* ..."
+          - "docker exec client hdfs dfs -cat ... *orders* ..."
+          - "curl ... *webhdfs/v1/shop/orders* ..."
+        wanted: "a command that reads the orders from HDFS, such as `hdfs dfs -get -f /shop/orders.txt rescued.txt`"
     - answer:
         question: orders
         accept: "All of it"
         explain: "The two replicas of a block are never on the same DataNode."
+  why:
+    command.almost: "You have not read the orders from HDFS in this step. Run `hdfs dfs -get -f /shop/orders.txt rescued.txt`."
+  wrong:
+    - name: copied the local file
+      run: [cp orders.txt rescued.txt, "#: answer orders = All of it"]
+      code: command.never-ran
+      undo: [rm rescued.txt]
+  accepts:
+    - name: printed into the file, with hadoop fs
+      run:
+        - hadoop fs -cat /shop/orders.txt > rescued.txt
+        - until hdfs fsck /shop/orders.txt | grep 'Average block replication:.2.0'; do sleep 5; done
+        - "#: answer orders = All of it"
   observe:
     gone: { prints: Could not obtain block }
     whole: { prints: identical, proves: { orders: "All of it" } }

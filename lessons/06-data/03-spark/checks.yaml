@@ -93,9 +93,17 @@ lengths:
         helpers: spark-checks.sh
         run: |
           tallies /lengths 'length($1)' || fail "/lengths should have one pair for each length, and count repeated words each time. Look with: hdfs dfs -cat '/lengths/part-*'"
+          by_job /lengths
   wrong:
     - name: counted each different word once
       run: ["cell 'counts.map(lambda pair: (len(pair[0]), 1)).reduceByKey(lambda a, b: a + b).saveAsTextFile(\"/lengths\")'"]
+      code: script.failed
+      undo: [hdfs dfs -rm -r /lengths]
+    - name: counted without Spark, and put the result into HDFS
+      run:
+        - hdfs dfs -mkdir /lengths
+        - tr ' ' '\n' < logbook.txt | awk '{ n[length($1)]++ } END { for (k in n) print k, n[k] }' | hdfs dfs -put - /lengths/part-00000
+        - hdfs dfs -touchz /lengths/_SUCCESS
       code: script.failed
       undo: [hdfs dfs -rm -r /lengths]
   accepts:
@@ -129,12 +137,24 @@ lose:
           ask master 8080/json/
           has aliveworkers:1, || fail "The master should have exactly one live worker. Kill one; it does not notice a pause."
           tallies /counts '$1' || fail "/counts does not have the logbook's word counts. Remove it, and save counts there."
+          by_job /counts
+          driver allexecutors
+          lost=$(echo "$said" | grep -oE 'removeTime:[^,]*' | cut -d: -f2- | sort | tail -n 1)
+          [ -n "$lost" ] || fail "The driver has not noticed the loss of its executor yet. Check again in a moment."
+          awk -v lost="$lost" -v written="$written" 'BEGIN { exit written < lost }' ||
+            fail "/counts was saved before the worker died. Remove it with hdfs dfs -rm -r /counts, and save counts again."
           driver storage/rdd
           has 'name:counts,numPartitions:([0-9]+),numCachedPartitions:\1,' || fail "A partition of counts is still lost. Run an action on it, such as counts.count()."
     - answer:
         question: lost
         accept: "The result is complete"
         explain: "The logbook is still in HDFS, and the driver knows how counts was made from it."
+  wrong:
+    # The worker stays dead, because it can take minutes to come back.
+    - name: saved before killing the worker
+      run: ["cell 'counts.saveAsTextFile(\"/counts\")'", docker kill worker2, "cell 'counts.count()'", "#: answer lost = The result is complete"]
+      code: script.failed
+      undo: [hdfs dfs -rm -r /counts]
   observe:
     complete: { prints: 57 words, proves: { lost: "The result is complete" } }
     lineage: { prints: [ShuffledRDD, /logbook.txt] }

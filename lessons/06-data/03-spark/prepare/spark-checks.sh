@@ -28,8 +28,18 @@ logbook() {
 
 # tallies FOLDER KEY: whether a job has saved there how many words have each KEY, an expression of awk
 tallies() {
-    saved=$(hdfs dfs -cat "$1/_SUCCESS" "$1/part-*" 2>/dev/null) || fail "No job has completed $1 in HDFS."
     logbook
+    saved=$(hdfs dfs -cat "$1/_SUCCESS" "$1/part-*" 2>/dev/null) || fail "No job has completed $1 in HDFS."
     wanted=$(echo "$said" | tr ' ' '\n' | awk "{ count[$2]++ } END { for (key in count) print key, count[key] }" | sort)
     [ "$(echo "$saved" | tr -c 'a-z0-9\n' ' ' | awk '{ print $1, $2 }' | sort)" = "$wanted" ]
+}
+
+# by_job FOLDER: a job must have been running when the folder's last part was written. Leaves that time in $written, in Spark's format.
+by_job() {
+    written=$(hdfs dfs -stat %Y "$1/part-*" 2>/dev/null) || fail "HDFS does not respond just now. Check again in a moment."
+    written=$(date -u -d "@$(echo "$written" | sort -n | sed -n '$s/...$/.&/p')" +%FT%T.%3NGMT)
+    driver 'jobs?status=succeeded'
+    echo "$said" | grep -oE '(submission|completion)Time:[^,]*' | cut -d: -f2- | paste - - |
+        awk -v written="$written" '$1 <= written && written <= $2 { found = 1 } END { exit !found }' ||
+        fail "Spark lists no completed job that wrote $1. If yours has only just ended, check again; otherwise remove $1, and store the result with saveAsTextFile."
 }
