@@ -231,6 +231,7 @@ slow:
             fail "The shop has no histogram called shop_partner_seconds. After an edit, run: docker compose restart shop"
           seconds='shop_partner_seconds_sum.*partner="prices"'
           before=$(total "$seconds")
+          earlier=$metrics
           curl -fs localhost:8083/books/1 > /dev/null || fail "The shop no longer serves books. Read: docker compose logs shop"
           read_metrics
           for partner in stock prices reviews; do
@@ -238,6 +239,14 @@ slow:
           done
           # that partner sleeps for two seconds, so this holds at any speed
           [ "$(total "$seconds")" -gt "$before" ] || fail "The histogram misses the time spent waiting. Put the call to urlopen inside the timed block."
+          # on a busy machine, any one call can be slow
+          for _ in 1 2 3 4; do
+            prices_stands_out "$earlier" && exit
+            earlier=$metrics
+            curl -fs localhost:8083/books/1 > /dev/null
+            read_metrics
+          done
+          prices_stands_out "$earlier" || fail "The histogram charges one partner's wait to another. Time each call on its own."
     - answer:
         question: partner
         accept: prices
@@ -247,6 +256,13 @@ slow:
       run:
         - "#: save histogram.py as shop/app.py"
         - "sed -i 's/with PARTNER.*/if not PARTNER_SECONDS.labels(partner).observe(0):/' shop/app.py; docker restart bookshop-shop-1"
+      code: script.failed
+    - name: one clock for all calls of a request
+      run:
+        - "#: save histogram.py as shop/app.py"
+        - "sed -i '1i import time' shop/app.py"
+        - "sed -i 's/with PARTNER.*/if request.environ.setdefault(\"start\", time.time()):/' shop/app.py"
+        - "sed -i 's/return response.read/PARTNER_SECONDS.labels(partner).observe(time.time() - request.environ[\"start\"]); &/' shop/app.py; docker restart bookshop-shop-1"
       code: script.failed
   accepts:
     - name: a named label, and other buckets

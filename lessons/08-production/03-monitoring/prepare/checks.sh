@@ -25,6 +25,22 @@ total() {
     echo "$metrics" | awk -v pattern="^$1" '$0 ~ pattern { sum += $NF } END { print int(sum) }'
 }
 
+# Whether, since the metrics $1 were read, a call to prices has on average taken a second longer than one to each other partner.
+prices_stands_out() {
+    printf '%s\nNOW\n%s\n' "$1" "$metrics" | awk '
+        $0 == "NOW" { now = 1 }
+        /^shop_partner_seconds_(sum|count)/ && match($0, /partner="[a-z]*"/) {
+            partner = substr($0, RSTART + 9, RLENGTH - 10)
+            if (/^shop_partner_seconds_sum/) sum[partner] += now ? $NF : -$NF
+            else calls[partner] += now ? $NF : -$NF
+        }
+        END {
+            if (!calls["prices"] || !calls["stock"] || !calls["reviews"]) exit 1
+            most = sum["prices"] / calls["prices"] - 1
+            exit sum["stock"] / calls["stock"] > most || sum["reviews"] / calls["reviews"] > most
+        }'
+}
+
 api() {
     curl -fs "localhost:9090/api/v1/$1"
 }
