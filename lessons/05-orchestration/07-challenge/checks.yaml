@@ -2,20 +2,46 @@ departures:
   goal: the Service departures shows the board on port {{port}}
   points: 3
   expect:
-    - kubernetes: { kind: Service, name: departures, fields: { "spec.type": NodePort }, within: 20 }
+    - kubernetes: { kind: Service, name: departures, within: 20 }
+    - kubernetes: { kind: Deployment, name: departures, replicas: 1, within: 20 }
     - script:
         name: the departure board on port {{port}}
         reads: true
         timeout: 120
         run: |
-          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/api/v1/namespaces/default/services/departures | grep -Eq '"nodePort": ?{{port}}' ||
-            { echo "The Service departures does not have the node port {{port}}."; exit 1; }
+          get() { curl -s --unix-socket /run/kubernetes-api.sock "http://localhost/$1"; }
+          has() { printf %s "$1" | grep -Eq "$2"; }
+          service=$(get api/v1/namespaces/default/services/departures)
+          deployment=$(get apis/apps/v1/namespaces/default/deployments/departures)
+          has "$service" '"nodePort": ?{{port}}' || { echo "The Service departures does not have the node port {{port}}."; exit 1; }
+          has "$deployment" 'httpd -f -p {{app-port}} -h /var/www(\\n)?"' ||
+            { echo "The command of departures has been changed. It was correct: restore it, with its port {{app-port}}."; exit 1; }
+          ! has "$service" '"app": ?"departure"' || has "$deployment" '"app": ?"departure"' ||
+            { echo "The Service selects a label that the Deployment does not give its Pods, so it will not find the next one."; exit 1; }
           curl -fs -m 5 --retry 8 --retry-delay 2 --retry-all-errors http://127.0.0.1:{{port}}/ | grep -q 'Departures: line {{line}}' ||
             { echo "Port {{port}} does not show the board of line {{line}}."; exit 1; }
   wrong:
     - name: a node port, but the selector still matches nothing
       run: ["kubectl patch service departures -p '{\"spec\": {\"type\": \"NodePort\"}}'"]
       code: kubernetes.no-match
+    - name: relabels the Pod
+      run:
+        - "kubectl patch service departures -p '{\"spec\": {\"type\": \"NodePort\", \"ports\": [{\"port\": 80, \"targetPort\": {{app-port}}, \"nodePort\": {{port}} }]}}'"
+        - "kubectl label --overwrite pods -l app=departures app=departure"
+      code: script.failed
+      undo: ["kubectl delete pods -l app=departure"]
+    - name: moves the app to the Service's port
+      run:
+        - "#: save departures.yaml"
+        - "sed 's/{{app-port}}/80/' departures.yaml | kubectl apply -f -"
+        - "kubectl rollout status deployment/departures --timeout=180s"
+      code: script.failed
+      undo: ["kubectl apply -f departures.yaml", "kubectl rollout status deployment/departures --timeout=180s"]
+  accepts:
+    - name: a LoadBalancer, which has a node port too
+      run:
+        - "#: save departures.yaml"
+        - "sed 's/type: NodePort/type: LoadBalancer/' departures.yaml | kubectl apply -f -"
   hints:
     - "Follow a request: from the node to the Service, from the Service to a Pod, and to a port in that Pod."
     - "Does the Service have endpoints? Once it has, is their port the one that the app listens on?"
@@ -89,14 +115,19 @@ lost-property:
         name: lost-property
         replicas: 1
         fields:
-          "spec.template.spec.containers[0].readinessProbe.httpGet.path": /items
+          "spec.template.spec.containers[0].readinessProbe": true
         within: 20
     - script:
         name: a list on storage that outlives the Pod
         reads: false
         timeout: 120
         run: |
-          curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/lost-property | grep -q '"claimName"' ||
+          deployment=$(curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/lost-property)
+          printf %s "$deployment" | grep -Eq 'httpd -f -p 8080 -h /shelf-{{shelf}}(\\n)?"' ||
+            { echo "The command of lost-property has been changed. It was correct: restore it, with its port 8080 and its folder /shelf-{{shelf}}."; exit 1; }
+          printf %s "$deployment" | tr -d ' \n' | grep -Eq '"readinessProbe":\{("httpGet":\{"path":"/?items"|"exec":\{"command":\[[^]]*wget[^]|]*/items)' ||
+            { echo "The readiness probe of lost-property no longer requests /items over HTTP."; exit 1; }
+          printf %s "$deployment" | grep -q '"claimName"' ||
             { echo "No volume of lost-property comes from a PersistentVolumeClaim."; exit 1; }
           marker=.check-$$-$(date +%s)
           kubectl exec -n default deployment/lost-property --pod-running-timeout=5s -- touch "/shelf-{{shelf}}/$marker" >/dev/null 2>&1 ||
@@ -107,6 +138,26 @@ lost-property:
     - name: a claim that no Pod mounts
       run: ["#: save claim.yaml", "kubectl apply -f claim.yaml"]
       code: script.failed
+    - name: moves the app to the probe's port
+      run:
+        - "#: save lost-property.yaml"
+        - "sed s/8080/80/ lost-property.yaml | kubectl apply -f -"
+        - "kubectl rollout status deployment/lost-property --timeout=180s"
+      code: script.failed
+    - name: a probe that only connects
+      run:
+        - "#: save lost-property.yaml"
+        - "sed 's/httpGet:/tcpSocket:/; /path: .items/d' lost-property.yaml | kubectl apply -f -"
+        - "kubectl rollout status deployment/lost-property --timeout=180s"
+      code: script.failed
+  accepts:
+    - name: a probe that runs wget
+      run:
+        - "#: save claim.yaml"
+        - "#: save lost-property.yaml"
+        - "sed -i 's/httpGet:/exec:/; s|path: /items|command: [wget, -qO-, \"http://127.0.0.1:8080/items\"]|; /port: 8080/d' lost-property.yaml"
+        - "kubectl apply -f claim.yaml -f lost-property.yaml"
+        - "kubectl rollout status deployment/lost-property --timeout=180s"
   hints:
     - "There are two faults. The Pod's events explain one; the kind of its volume explains the other."
     - "Compare the probe's port with the app's log. An `emptyDir` volume is deleted together with its Pod."

@@ -15,10 +15,10 @@ departures:
           echo "The page on port {{port}} does not come from the Deployment departures."
           exit 1
   wrong:
-    - name: another Pod that fits the faulty Service
+    - name: another Pod behind the Service
       run:
-        - "kubectl run copy --image=busybox --image-pull-policy=IfNotPresent -l app=departure -- sh -c 'echo Departures: line {{line}} > /tmp/index.html; exec httpd -f -h /tmp'"
-        - "kubectl patch service departures -p '{\"spec\": {\"type\": \"NodePort\", \"ports\": [{\"port\": 80, \"nodePort\": {{port}} }]}}'"
+        - "kubectl run copy --image=busybox --image-pull-policy=IfNotPresent -l app=copy -- sh -c 'echo Departures: line {{line}} > /tmp/index.html; exec httpd -f -h /tmp'"
+        - "kubectl patch service departures -p '{\"spec\": {\"type\": \"NodePort\", \"selector\": {\"app\": \"copy\"}, \"ports\": [{\"port\": 80, \"targetPort\": 80, \"nodePort\": {{port}} }]}}'"
         - "kubectl wait --for=condition=Ready pod/copy --timeout=180s"
       code: script.failed
       undo: ["kubectl delete pod copy --now"]
