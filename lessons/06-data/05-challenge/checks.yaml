@@ -108,7 +108,7 @@ billing:
         helpers: checks.sh
         run: |
           start_billing
-          bill 4003 "4001 ada 12" "4002 ben {{price}}" "4001 ada 12" "4003 ada 30" "4004 ada 12"
+          bill 4003 "4001 ada 12" "4002 ben {{price}}" "4001 ada 12" "4003 ada 30" "4004 ada 12" "4003 ada 30"
           bill none "4002 ben {{price}}" "4005 ida 8"
           judge_charges
   wrong:
@@ -117,6 +117,9 @@ billing:
       code: script.failed
     - name: tries a hundred times, and then drops the order
       run: ["#: save wrong/gives-up.sh as billing.sh"]
+      code: script.failed
+    - name: retries both copies of an order that came twice during the outage
+      run: ["#: save wrong/retries-repeats.sh as billing.sh"]
       code: script.failed
   accepts:
     - name: reads the whole topic, and retries at once
