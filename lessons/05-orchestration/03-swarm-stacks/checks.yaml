@@ -45,6 +45,10 @@ secret:
           if grep -q '^[^#]*not-a-real-key' compose.yaml; then
               echo "The old key is still in compose.yaml. Remove it, save, and deploy again."; exit 1
           fi
+    - compose: { file: { services: { payments: { secrets: true }, web: { secrets: false } } } }
+  why:
+    compose.missing-key: "In compose.yaml, payments has no `secrets` list of its own, so a deployment leaves it without the key. Add the list, save, and deploy again."
+    compose.unwanted-key: "In compose.yaml, web has a `secrets` list, but only payments needs the key. Remove that list, save, and deploy again."
   wrong:
     - name: removed the variable from the service, but not from the file
       run: ["docker service update -d --env-rm PAYMENT_KEY shop_payments"]
@@ -52,6 +56,13 @@ secret:
     - name: changed the file, but did not deploy it
       run: ["#: save compose.yaml"]
       code: service.no-secret
+    - name: declared the secret in the file, but did not list it under payments
+      run: ["#: save compose.yaml", "sed -i '/^    secrets:/d' compose.yaml"]
+      code: compose.missing-key
+    - name: gave the secret to web too
+      run: ["#: save compose.yaml", "sed -i 's/^  web:$/&\\n    secrets: [payment_key]/' compose.yaml"]
+      code: compose.unwanted-key
+      undo: ["sed -i '/^  web:$/{n;d}' compose.yaml"]
   observe:
     leaked: { prints: "PAYMENT_KEY=not-a-real-key" }
     no-value: { run: docker secret inspect payment_key, prints: '"Name": "payment_key"', lacks: '"Data"' }
