@@ -128,11 +128,25 @@ place:
   expect:
     - node: { name: node3, labels: { device: printer } }
     - service: { name: tickets, constraint: true, only-on: [node3], within: 90 }
+    - script:
+        name: a constraint of tickets that asks for the label
+        reads: true
+        run: |
+          constraints=$(docker service inspect -f '{{json .Spec.TaskTemplate.Placement}}' tickets 2>/dev/null) ||
+              { echo "There is no service tickets yet. Create it as the text shows."; exit 1; }
+          echo "$constraints" | grep -Eq '"node.labels.device *== *printer"' ||
+              { echo "tickets does not have the constraint node.labels.device==printer, so the label does not decide where it runs. Remove the service, and create it as the text shows."; exit 1; }
   wrong:
     - name: labelled the wrong node
       run: ["docker node update --label-add device=printer node2"]
       code: node.wrong-label
       undo: ["docker node update --label-rm device node2"]
+    - name: set the label, but placed the service by host name
+      run:
+        - "docker node update --label-add device=printer node3"
+        - "docker service create -d --name tickets --constraint node.hostname==node3 --no-resolve-image --stop-grace-period 1s busybox sleep 365d"
+      code: script.failed
+      undo: ["docker service rm tickets", "docker node update --label-rm device node3"]
   observe:
     pending: { prints: ["Pending", "no suitable node"], within: 30 }
     placed: { prints: "tickets.1 ... node3 ... Running ... Running" }
