@@ -68,6 +68,8 @@ update:
         run: |
           curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/tickets | grep -q 'tickets:2"' ||
             { echo "The Deployment tickets does not use tickets:2 yet."; exit 1; }
+          curl -s --unix-socket /run/kubernetes-api.sock 'http://localhost/apis/apps/v1/namespaces/default/replicasets?labelSelector=app=tickets' | grep -q 'tickets:1"' ||
+            { echo "The Deployment was created again instead of updated, which closes the shop. Set its image to tickets:1, and then roll out tickets:2."; exit 1; }
           for attempt in 1 2 3 4 5 6; do
             page=$(curl -fs -m 10 http://127.0.0.1:30080/)
             case $page in *'version 2,'*) exit 0 ;; esac
@@ -96,6 +98,13 @@ update:
         - "kubectl rollout status deployment/tickets --timeout=240s"
         - "kubectl rollout undo deployment/tickets --to-revision=1"
         - "kubectl rollout status deployment/tickets --timeout=240s"
+    - name: deletes the Deployment, and creates it with the new image
+      run:
+        - "docker build -t tickets:2 --build-arg VERSION=2 ."
+        - "kubectl delete deployment tickets --cascade=foreground"
+        - "sed s/tickets:1/tickets:2/ tickets.yaml | kubectl apply -f -"
+      code: script.failed
+      undo: ["kubectl delete deployment tickets --cascade=foreground", "kubectl apply -f tickets.yaml", "kubectl rollout status deployment/tickets --timeout=240s"]
   observe:
     rolled:
       prints: ["successfully rolled out", "tickets- ... 0 ... 0 ... 0", "tickets- ... 2 ... 2 ... 2"]
@@ -181,6 +190,12 @@ pending:
           "spec.template.spec.containers[0].resources.requests.memory": 32Mi
           "spec.template.spec.containers[0].resources.limits.memory": 64Mi
         within: 120
+    - script:
+        name: a repaired posters.yaml
+        reads: true
+        run: |
+          ! grep -Eqs "^[^#]*memory: *[\"']?(32|64)Gi" posters.yaml ||
+            { echo "posters.yaml still asks for gibibytes, so the next apply would bring the fault back. Repair the file, and save it."; exit 1; }
     - answer:
         question: blocker
         accept: "Its memory request is more than the node has"
@@ -189,6 +204,9 @@ pending:
     - name: lowers only the request, which still does not fit
       run: ["kubectl set resources deployment/posters --requests=memory=2Gi"]
       code: kubernetes.wrong-field
+    - name: repairs the Deployment, but not its manifest
+      run: ["kubectl set resources deployment/posters --requests=memory=32Mi --limits=memory=64Mi"]
+      code: script.failed
   observe:
     no-room:
       prints: ["FailedScheduling ... Insufficient memory"]

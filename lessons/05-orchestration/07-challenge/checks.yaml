@@ -94,10 +94,22 @@ planner:
           "spec.template.spec.containers[0].resources.limits.memory": "{{limit}}Mi"
           "spec.template.spec.containers[0].command[0]": httpd
         within: 120
+    - script:
+        name: an image that the registry has
+        reads: true
+        run: |
+          ! curl -s --unix-socket /run/kubernetes-api.sock http://localhost/apis/apps/v1/namespaces/default/deployments/planner | grep -Eq '"image": ?"busybox:1\.73"' ||
+            { echo "planner still names busybox:1.73, which the registry does not have."; exit 1; }
   wrong:
     - name: a smaller request that still does not fit
       run: ["kubectl set resources deployment/planner --requests=memory=2Gi"]
       code: kubernetes.wrong-field
+    - name: gives a local image the missing tag
+      run:
+        - "docker tag busybox busybox:1.73"
+        - "kubectl set resources deployment/planner --requests=memory=32Mi --limits=memory={{limit}}Mi"
+      code: script.failed
+      undo: ["docker rmi busybox:1.73"]
     - name: another command
       run: ["#: save planner.yaml", "sed 's/command: .*/command: [sleep, 1d]/' planner.yaml | kubectl apply -f -"]
       code: kubernetes.wrong-field
