@@ -198,10 +198,18 @@ stateful:
         run: |
           desk=api/v1/namespaces/default/pods/desk-1:8080/proxy
           soon api $desk/loans | grep -q . || fail "desk-1 serves no loans. Record one in its file /data/loans."
-          [ "$(api $desk/pods | sort -u | wc -l)" -ge 2 ] || fail "desk-1 is still the first Pod to use its volume. Delete that Pod."
+          starts=$(api $desk/pods)
+          [ "$(echo "$starts" | cut -d ' ' -f 1 | sort -u | wc -l)" -ge 2 ] || fail "desk-1 is still the first Pod to use its volume. Delete that Pod."
+          ! echo "$starts" | tail -n 1 | grep -q 'found 0 ' || fail "The loan was recorded after desk-1 had been replaced. Delete that Pod once more."
   wrong:
     - name: never replaces the Pod
       run: ["kubectl apply -f desk.yaml", "kubectl rollout status statefulset/desk", "kubectl exec desk-1 -- sh -c 'echo Knots >> /data/loans'"]
+      code: script.failed
+    - name: records the loan only in the replacement
+      run:
+        - "kubectl exec desk-1 -- rm /data/loans; kubectl delete pod desk-1"
+        - "kubectl wait --for=create pod/desk-1 --timeout=300s; kubectl wait --for=condition=Ready pod/desk-1 --timeout=300s"
+        - "kubectl exec desk-1 -- sh -c 'until [ -e /data/loans ]; do sleep 1; done; echo Knots >> /data/loans'"
       code: script.failed
   observe:
     claims:

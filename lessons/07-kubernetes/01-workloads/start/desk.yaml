@@ -34,8 +34,8 @@ spec:
             - sh
             - -c
             - |
-              echo "$POD_UID" >> /data/pods
               touch /data/loans
+              echo "$POD_UID found $(grep -c . /data/loans) loans" >> /data/pods
               exec httpd -f -p 8080 -h /data
           env:
             - name: POD_UID
