@@ -42,13 +42,18 @@ routes:
         run: |
           api apis/networking.k8s.io/v1/ingresses | grep -q blog.localhost || fail "No Ingress has a rule for blog.localhost. Have you applied the file?"
           soon routed blog.localhost /index.html "baker's blog" || fail "blog.localhost/index.html does not reach the blog."
-          soon routed shop.localhost /stock/bread loaves && routed shop.localhost /stock/rolls '40 rolls' ||
+          kubectl exec -n default deployment/stock -- sh -c "echo $$ buns > /var/www/stock/buns" || fail "The Pod of stock is not running."
+          soon routed shop.localhost /stock/bread loaves && soon routed shop.localhost /stock/buns "$$ buns" ||
             fail "The paths below shop.localhost/stock do not all reach stock. Look at the rule's host, pathType and port."
           soon routed shop.localhost /index.html 'Shop, version' || fail "The rest of shop.localhost no longer reaches the shop."
           ! routed blog.localhost /stock/bread loaves || fail "blog.localhost/stock reaches stock, but every path of that host belongs to the blog."
   wrong:
     - name: an exact path
       run: ["kubectl create ingress more --rule='blog.localhost/*=blog:80' --rule=shop.localhost/stock=stock:80"]
+      code: script.failed
+      undo: ["kubectl delete ingress more"]
+    - name: an exact path for each of today's pages
+      run: ["kubectl create ingress more --rule='blog.localhost/*=blog:80' --rule=shop.localhost/stock/{bread,rolls}=stock:80"]
       code: script.failed
       undo: ["kubectl delete ingress more"]
   accepts:
@@ -183,7 +188,7 @@ allow:
   points: 3
   needs: [deny]
   expect:
-    - kubernetes: { kind: NetworkPolicy, name: default-deny, fields: { "spec.policyTypes[1]": true, "spec.podSelector.matchLabels": false } }
+    - kubernetes: { kind: NetworkPolicy, name: default-deny, fields: { "spec.policyTypes[1]": true, "spec.podSelector.matchLabels": false, "spec.podSelector.matchExpressions": false, "spec.ingress[0]": false, "spec.egress[0]": false } }
     - script:
         name: connections from the shop, but not from the blog
         helpers: checks.sh
@@ -191,15 +196,18 @@ allow:
         timeout: 300
         run: |
           api apis/networking.k8s.io/v1/namespaces/default/networkpolicies | grep -q '"ingress":' || fail "No policy has an ingress rule, so stock accepts no connection."
-          stock=$(address default app=stock) && shop=$(address default version=v2) && blog=$(address default app=blog) ||
-            fail "The Pods of stock, shop-v2 and blog must be running."
+          stock=$(address default app=stock) && blog=$(address default app=blog) && shop=$(address default version=v2) && old_shop=$(address default version=v1) ||
+            fail "The Pods of stock, blog and both versions of the shop must be running."
           for from in shop-v2 shop-v1; do
             reaches default deployment/$from "$stock" 8080 || fail "$from cannot connect to port 8080 of stock. Both its egress and the ingress of stock must allow that."
           done
           reaches default deployment/shop-v2 stock 80 || fail "The shop reaches stock by address, but not by name. Is dns.yaml applied?"
-          blocked default deployment/blog "$stock" 8080 || fail "The blog must be running, and unable to connect to stock."
-          blocked default deployment/blog "$shop" 8080 || fail "The blog can connect to the shop."
-          blocked default deployment/shop-v2 "$blog" 8080 || fail "The shop can connect to the blog, which must stay cut off in both directions."
+          cut_off blog "$stock" "$shop" "$old_shop" || fail "The blog must be running, and unable to connect to stock or to either version of the shop."
+          for from in shop-v2 shop-v1 stock; do
+            cut_off $from "$blog" || fail "$from can connect to the blog, which must stay cut off in both directions."
+          done
+  why:
+    kubernetes.wrong-field: "default-deny has been changed. Apply the original deny.yaml, and put your rules into policies with other names."
   wrong:
     - name: allows everything again
       run: ["#: save allow-all.yaml", "kubectl apply -f allow-all.yaml"]
@@ -209,6 +217,10 @@ allow:
       run: ["#: save shop-to-all.yaml", "kubectl apply -f shop-to-all.yaml"]
       code: script.failed
       undo: ["kubectl delete -f shop-to-all.yaml"]
+    - name: adds the rules to default-deny
+      run: ["#: save one-policy.yaml", "sed -n '/ingress:/,$p' one-policy.yaml | cat deny.yaml - | kubectl apply -f dns.yaml -f -"]
+      code: kubernetes.wrong-field
+      undo: ["kubectl apply -f deny.yaml"]
     - name: default-deny no longer covers outgoing connections
       run: ["sed 's/, Egress//' deny.yaml | kubectl apply -f -"]
       code: kubernetes.wrong-field

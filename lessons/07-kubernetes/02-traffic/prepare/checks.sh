@@ -23,11 +23,17 @@ soon() {
 # routed HOST PATH TEXT: the Ingress controller's response contains TEXT.
 routed() { curl -s -m 20 -H "Host: $1" "http://127.0.0.1$2" | grep -qF "$3"; }
 
-# reaches NAMESPACE POD HOST PORT, and blocked with the same arguments. If exec fails, neither holds.
+# reaches NAMESPACE POD HOST PORT
 connect() { kubectl exec -n "$1" "$2" -- sh -c "nc -z -w 4 $3 $4 && echo open || echo blocked" 2>/dev/null; }
 reaches() { [ "$(connect "$@")" = open ] || [ "$(connect "$@")" = open ] || [ "$(connect "$@")" = open ]; }
-# Twice, because one attempt can time out on a busy machine.
-blocked() { [ "$(connect "$@")" = blocked ] && [ "$(connect "$@")" = blocked ]; }
+
+# cut_off DEPLOYMENT ADDRESS...: it runs, and reaches none of them. Twice, because one attempt can time out on a busy machine.
+cut_off() {
+    source=$1
+    shift
+    [ "$(kubectl exec -n default "deployment/$source" -- sh -c \
+        'for _ in 1 2; do for to; do nc -z -w 4 "$to" 8080 && echo open & done; wait; done; echo tried' sh "$@" 2>/dev/null)" = tried ]
+}
 
 # address NAMESPACE LABEL
 address() { api "api/v1/namespaces/$1/pods?labelSelector=$2" | sed -n 's/.*"podIP": *"\([^"]*\)".*/\1/p' | head -n 1 | grep .; }
