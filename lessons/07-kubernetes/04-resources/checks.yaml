@@ -138,7 +138,15 @@ top:
         explain: "Unlike memory, CPU time can be withheld without losing anything. Look at RESTARTS."
     - kubernetes: { kind: Deployment, name: thumbnails, within: 120 }
     - command: { prints: "thumbnails-...m ...Mi", wanted: "the worker's CPU and memory, from `kubectl top`" }
+    - script:
+        name: an order for the worker to process
+        reads: true
+        # Much cheaper than kubectl exec in the emulator.
+        run: ls /proc/[0-9]*/root/tmp/order >/dev/null 2>&1 || { echo "The worker is idle. Create the file /tmp/order in its container, and measure again."; exit 1; }
   wrong:
+    - name: no load
+      run: ["kubectl apply -f thumbnails.yaml"]
+      code: script.failed
     - name: expects a kill
       run: ["#: answer cpu = It is killed, as with memory"]
       code: answer.wrong
