@@ -43,6 +43,7 @@ production:
         run: |
           base=$(kubectl kustomize base)
           echo "$base" | grep -q 'replicas: 1$' && echo "$base" | grep -q Welcome || fail "The base must keep its one replica and the message Welcome."
+          ! echo "$base" | grep -q 'namespace:' || fail "The base must not name a namespace. That belongs in the overlay."
           sed -i 's/exec httpd/exec changed-in-base/' base/sign.yaml
           result=$(kubectl kustomize overlays/production 2>&1) || { echo "$result"; fail "Kustomize cannot build overlays/production."; }
           echo "$result" | grep -q changed-in-base || fail "A change in the base does not reach production. List the base under resources."
@@ -58,6 +59,12 @@ production:
         - "kubectl create namespace production && kubectl apply -k overlays/production"
       code: script.failed
       undo: ["rm overlays/production/sign.yaml"]
+    - name: the namespace in the base
+      run:
+        - "#: save overlays/production/kustomization.yaml"
+        - "sed -i /^namespace/d overlays/production/kustomization.yaml; echo 'namespace: production' >> base/kustomization.yaml"
+      code: script.failed
+      undo: ["sed -i /^namespace/d base/kustomization.yaml"]
   accepts:
     - name: a patch for the replicas
       run: ["#: save patched.yaml as overlays/production/kustomization.yaml", "kubectl create namespace production; kubectl apply -k overlays/production"]
@@ -212,6 +219,7 @@ chart:
           render --set replicas=7,greeting=Telescope
           has 'replicas: +7\b' || fail "The value replicas does not set the number of Pods."
           has Telescope || fail "The value greeting does not reach the manifest."
+          helm get manifest garden | grep -q 'Garden tickets' || fail "Helm has no release garden with the greeting 'Garden tickets'."
           greets() { kubectl exec deployment/garden --pod-running-timeout=1s -- wget -qO- http://127.0.0.1:8080/ 2>/dev/null | grep -q 'Garden tickets'; }
           soon greets || fail "The release garden does not show 'Garden tickets'."
   wrong:
@@ -223,6 +231,13 @@ chart:
         - "sed -i 's/app: .*/&-kiosk/' charts/kiosk/templates/kiosk.yaml"
         - "helm install garden charts/kiosk --set greeting='Garden tickets'"
       code: kubernetes.wrong-field
+      undo: ["helm uninstall garden"]
+    - name: sets the greeting without Helm
+      run:
+        - "#: save charts/kiosk/templates/kiosk.yaml"
+        - "helm install garden charts/kiosk"
+        - "kubectl set env deployment/garden GREETING='Garden tickets'"
+      code: script.failed
       undo: ["helm uninstall garden"]
     - name: a chart with everything written out
       run:
