@@ -47,6 +47,12 @@ release:
     - name: deployed by hand
       run: ["docker run -d --name postage -p 8082:8080 parcelpost/postage:$(git rev-parse --short HEAD)"]
       code: script.failed
+    - name: starts the container itself, without the options of deploy.sh
+      run:
+        - "echo 'docker push -q $image; docker rm -f postage; docker run -d --name postage -p 8082:8080 $image' >> pipeline.sh"
+        - "git commit -qam 'Run it' && git push"
+      code: script.failed
+      undo: ["git revert --no-edit HEAD"]
   accepts:
     - name: both stages in one line
       run:

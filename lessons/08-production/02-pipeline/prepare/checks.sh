@@ -62,7 +62,7 @@ END
 #!/bin/sh
 case " $* " in
 *" push "* | *" --push "*) echo "publish $*" >> "$RELEASED" ;;
-*[\ =]"postage "*) echo "deploy $*" >> "$RELEASED" ;;
+*[\ =]"postage "*) echo "deploy-directly $*" >> "$RELEASED" ;;
 *) PATH=${PATH#*:} exec docker "$@" ;;
 esac
 END
@@ -72,7 +72,6 @@ END
 
 releases_good_commit() {
     try_pipeline 600d000 '' || fail "The pipeline on the server fails for a commit whose tests pass."
-    for stage in publish deploy; do
-        grep -q "^$stage .*$SCRATCH:600d000" "$RELEASED" || fail "The pipeline on the server does not $stage \$image when the tests pass."
-    done
+    grep -q "^publish .*$SCRATCH:600d000" "$RELEASED" || fail "The pipeline on the server does not publish \$image when the tests pass."
+    grep -q "^deploy .*$SCRATCH:600d000" "$RELEASED" || fail "The pipeline on the server does not deploy \$image with deploy.sh when the tests pass."
 }
