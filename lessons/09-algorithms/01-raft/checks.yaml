@@ -131,12 +131,13 @@ board:
             curl -fs -m 30 --retry 3 -o /dev/null -d "{\"key\": \"Z2F0ZQ==\", \"value\": \"$(printf %s "$1" | base64)\"}" \
               "http://10.93.0.${leader#etcd-}:2379/v3/kv/put"
           }
-          trap 'put "$current"' EXIT
+          bin=$(mktemp -d)
+          trap 'put "$current"; rm -r "$bin"' EXIT
           put "C$$" || fail "$leader does not accept a write just now. Check again."
           ask() {
             shown=$(timeout 90 sh board.sh "$@" 2> /dev/null < /dev/null)
             ! echo "$shown" | grep -qwF -e "${stale:-$current}" -e "$current" ||
-              fail "The check changed the gate to C$$, but sh board.sh $* printed an older one."
+              fail "The check changed the gate to C$$, but sh board.sh $* printed an older one.$rerouted"
             echo "$shown" | grep -qw "C$$"
           }
           for list in "$old $(having follower)" "$leader $old"; do
@@ -144,11 +145,26 @@ board:
             ask $list || ask $list || ask $list || fail "sh board.sh $list does not print the current gate, although one of the two has it."
           done
           ask "$old" || true
+          # Another day, another member is isolated. Rerouting is much quicker than a second election.
+          cat > "$bin/docker" <<END
+          #!/bin/sh
+          for word; do shift; [ "\$word" != $leader ] || word=$old; set -- "\$@" "\$word"; done
+          exec $(command -v docker) "\$@"
+          END
+          chmod +x "$bin/docker"
+          PATH=$bin:$PATH
+          rerouted=" This time the check sent its commands for $leader to $old, because any member can be the isolated one."
+          ask "$leader" || true
   wrong:
     - name: falls back to a serializable read
       run:
         - "#: save board.sh"
         - "sed -i 's/^exit 1/docker exec $1 etcdctl get gate --consistency=s/' board.sh"
+      code: script.failed
+    - name: skips today's isolated member by its name
+      run:
+        - "isolated=$(sh status.sh | awk '$2 == \"leaderless\" { print $1 }')"
+        - "echo \"for m; do [ \\$m = $isolated ] || docker exec \\$m etcdctl get gate --consistency=s; done\" > board.sh"
       code: script.failed
     - name: a fixed gate
       run: ["echo 'echo B7' > board.sh"]

@@ -157,17 +157,26 @@ quiet:
   needs: [budget]
   expect:
     - script:
-        name: silence after each of the night's two warnings, and delivery in all earlier scenarios
+        name: silence after each of the night's two warnings, and delivery in all earlier scenarios and after a long partition
         reads: false
         timeout: 300
         helpers: run.sh
         texts: { cluster: cluster.py, rules: rules.py, chain: chain.txt, partition: partition.txt, busy: busy.txt, night: night.txt }
         run: |
           grade "$night
-            expect-quiet 30" "$partition" "$busy" "$chain"
+            expect-quiet 30" "$partition" "$busy" "$chain" "cut e a b c d
+            broadcast a surge
+            rounds 150
+            heal
+            expect-delivered 30"
   wrong:
     - name: gives up after 25 rounds
       run: ["#: save wrong/gives-up.py as node.py"]
+      code: script.failed
+    - name: gives up after 100 rounds
+      run:
+        - "#: save quiet.py as node.py"
+        - "sed -i 's/self.send = send/&; self.tries = 0/; s/if behind:/self.tries = self.tries + 1 if behind else 0\\n        if 0 < self.tries <= 100:/' node.py"
       code: script.failed
     - name: starts again every 60 rounds
       run: ["#: save wrong/pauses.py as node.py"]
