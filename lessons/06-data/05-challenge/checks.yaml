@@ -109,7 +109,7 @@ billing:
         run: |
           start_billing
           bill 4003 "4001 ada 12" "4002 ben {{price}}" "4001 ada 12" "4003 ada 30" "4004 ada 12" "4003 ada 30"
-          bill none "4002 ben {{price}}" "4005 ida 8"
+          bill none "4002 ben {{price}}" "4005 ida 8" "400 ida 9" "4004 ada 13"
           judge_charges
   wrong:
     - name: skips repeats, but commits past a failed charge
@@ -117,6 +117,9 @@ billing:
       code: script.failed
     - name: tries a hundred times, and then drops the order
       run: ["#: save wrong/gives-up.sh as billing.sh"]
+      code: script.failed
+    - name: takes a part of a paid number for a paid order
+      run: ["#: save billing.sh", "sed -i s/-qxF/-qF/ billing.sh"]
       code: script.failed
     - name: retries both copies of an order that came twice during the outage
       run: ["#: save wrong/retries-repeats.sh as billing.sh"]

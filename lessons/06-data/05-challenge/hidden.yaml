@@ -40,5 +40,5 @@ billing:
           judge_charges
   wrong:
     - name: the charges that the visible check expects
-      run: ["echo 'mkdir once || exit; charge 4001 12; charge 4002 {{price}}; charge 4004 12; charge 4005 8; until charge 4003 30; do :; done' > billing.sh"]
+      run: ["echo 'mkdir once || exit; charge 4001 12; charge 4002 {{price}}; charge 4004 12; charge 4005 8; charge 400 9; until charge 4003 30; do :; done' > billing.sh"]
       code: script.failed

@@ -177,8 +177,8 @@ bill() {
 
 judge_charges() {
     awk '
-        FILENAME ~ /orders$/ { due[$1] = $3; next }
-        !($1 in due) || $2 != due[$1] { problem = "No order matches the call: charge " $0 }
+        FILENAME ~ /orders$/ { due[$1]; priced[$1 " " $3]; next }
+        !(($1 " " $2) in priced) { problem = "No order matches the call: charge " $0 }
         ++times[$1] > 1 { problem = "The order " $1 " was charged " times[$1] " times." }
         END {
             for (number in due) if (!problem && !times[number]) problem = "The order " number " was never charged."
