@@ -45,6 +45,10 @@ secret:
           if grep -q '^[^#]*not-a-real-key' compose.yaml; then
               echo "The old key is still in compose.yaml. Remove it, save, and deploy again."; exit 1
           fi
+          task=$(docker ps -q --filter name=shop_payments | head -n 1)
+          if [ -n "$task" ] && docker exec "$task" grep -rqs not-a-real-key /run/secrets; then
+              echo "The secret holds the key that has leaked. Run docker service rm shop_payments and docker secret rm payment_key, then make a new key and deploy again."; exit 1
+          fi
     - compose: { file: { services: { payments: { secrets: true }, web: { secrets: false } } } }
   why:
     compose.missing-key: "In compose.yaml, payments has no `secrets` list of its own, so a deployment leaves it without the key. Add the list, save, and deploy again."
@@ -63,6 +67,15 @@ secret:
       run: ["#: save compose.yaml", "sed -i 's/^  web:$/&\\n    secrets: [payment_key]/' compose.yaml"]
       code: compose.unwanted-key
       undo: ["sed -i '/^  web:$/{n;d}' compose.yaml"]
+    - name: stored the leaked key as the secret
+      run:
+        - "docker secret rm payment_key; printf not-a-real-key | docker secret create payment_key -"
+        - "docker stack deploy -d --resolve-image never -c compose.yaml shop"
+        - "until docker exec $(docker ps -q --filter name=shop_payments | head -n 1) ls /run/secrets/payment_key; do sleep 5; done"
+      code: script.failed
+      undo:
+        - "docker service update -d --secret-rm payment_key shop_payments; docker secret rm payment_key"
+        - "until docker service inspect -f '{{.UpdateStatus.State}}' shop_payments | grep completed; do sleep 5; done"
   observe:
     leaked: { prints: "PAYMENT_KEY=not-a-real-key" }
     no-value: { run: docker secret inspect payment_key, prints: '"Name": "payment_key"', lacks: '"Data"' }
@@ -91,10 +104,12 @@ update:
   expect:
     - service: { name: shop_web, env: { VERSION: "2" }, replicas: 2, within: 90 }
     - script:
-        name: four responses of version 2 in a row
+        name: version 2 in compose.yaml, and in four responses in a row
         reads: true
-        timeout: 90
+        timeout: 120
         run: |
+          docker stack config -c compose.yaml | grep -q 'VERSION: "2"' ||
+              { echo "compose.yaml does not ask for version 2, so the next deployment would undo the update. Change VERSION there, save, and deploy."; exit 1; }
           row=0
           for try in $(seq 12); do
               if curl -s -m 5 node1:8000 | grep -q 'version 2'; then row=$((row + 1)); else row=0; fi
@@ -106,6 +121,13 @@ update:
         question: during
         accept: "Both versions, mixed for a while"
         explain: "The routing mesh uses every running task. During the delay one of them is new and one is old."
+  wrong:
+    - name: updated the service, but not the file
+      run: ["docker service update -d --env-add VERSION=2 shop_web"]
+      code: script.failed
+      undo:
+        - "docker service rollback -d shop_web"
+        - "until docker service inspect -f '{{.UpdateStatus.State}}' shop_web | grep rollback_completed; do sleep 5; done"
   observe:
     customer: { prints: "Ticket shop, version 1", within: 60 }
     updating:
