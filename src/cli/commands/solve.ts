@@ -83,8 +83,8 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
                     in the VM
   --reloads         after each step save a checkpoint and resume it in a new VM, as a reload of the page does. At the end it prints
                     the checkpoints' sizes. Not with --native
-  --throttle N      run the VM N times slower (at most ${MOST_THROTTLE}) while its clock keeps time, as on a weak or busy computer. It finds
-                    checks whose verdict depends on speed
+  --throttle N      run the VM N times slower (1.5, say, and at most ${MOST_THROTTLE}) while its clock keeps time, as on a weak or busy computer.
+                    It finds checks whose verdict depends on speed
   --json            print {lessons: [{lesson, seconds, steps, results, prose, copied, ranIn, nativeFailure, notOnSandbox}]};
                     results have the form of Exercism's results.json, version 3
   --output FOLDER   also write <lesson>.results.json there
@@ -142,7 +142,7 @@ function solveOptions(argv: string[]) {
             ...sandboxFlags,
         },
     });
-    const whole = (option: "runs" | "jobs" | "pause" | "throttle", value: string, most: number): number => {
+    const whole = (option: "runs" | "jobs" | "pause", value: string, most: number): number => {
         const number = Number(value);
         if (Number.isInteger(number) && number >= 1 && number <= most) return number;
         throw usage("solve", `--${option} takes a whole number from 1 to ${most}`);
@@ -164,7 +164,9 @@ function solveOptions(argv: string[]) {
     const sandboxes = sandboxSettings("solve", values);
     const conflicting = (["native", "quick", "reloads", "record", "due", "watch"] as const).find(name => values[name]);
     if (sandboxes && conflicting) throw usage("solve", `--sandboxes does not go with --${conflicting}`);
-    const throttle = whole("throttle", others.throttle ?? "1", MOST_THROTTLE);
+    const throttle = Number(others.throttle ?? "1");
+    if (!(throttle >= 1 && throttle <= MOST_THROTTLE))
+        throw usage("solve", `--throttle takes a number from 1 to ${MOST_THROTTLE}, such as 1.5`);
     const unthrottled = (["native", "quick", "sandboxes", "record", "due", "watch"] as const).find(
         name => values[name],
     );

@@ -4,8 +4,9 @@ import { applyThrottle, throttleMachines } from "../../../../../src/machine/v86/
 
 test.each([
     [1, []],
+    [1.5, [5, 0, 1, 1_000]],
     [4, [30, 0, 6, 1_000]],
-])("throttled by %i, a thread pauses in proportion to its work", (factor, expected) => {
+])("throttled by %s, a thread pauses in proportion to its work", (factor, expected) => {
     vi.useFakeTimers();
     onTestFinished(() => {
         vi.useRealTimers();
@@ -28,9 +29,13 @@ test.each([
     expect(pauses).toEqual(expected);
 });
 
-test.each(["0", "11", "fast", "2 --native", "2 --record", "2 --sandboxes docker"])(
+test.each(["0", "0.5", "11", "fast", "2 --native", "2 --record", "2 --sandboxes docker"])(
     "solve refuses --throttle %s",
     async words => {
         await expect(solve.run(["--throttle", ...words.split(" ")])).rejects.toThrow(/--throttle (takes|does not go)/);
     },
 );
+
+test("a fraction is a factor too", async () => {
+    await expect(solve.run(["--throttle", "1.5", "--native"])).rejects.toThrow("--throttle does not go with --native");
+});
