@@ -102,14 +102,15 @@ billing:
   points: 3
   expect:
     - script:
-        name: one charge for each order after two runs, the first with an outage
+        name: one charge for each order after three runs, the first two with an outage
         reads: false
         timeout: 300
         helpers: checks.sh
         run: |
           start_billing
           bill 4003 "4001 ada 12" "4002 ben {{price}}" "4001 ada 12" "4003 ada 30" "4004 ada 12" "4003 ada 30"
-          bill none "4002 ben {{price}}" "4005 ida 8" "400 ida 9" "4004 ada 13"
+          bill 4003 "4005 ida 8"
+          bill none "4002 ben {{price}}" "400 ida 9" "4004 ada 13"
           judge_charges
   wrong:
     - name: skips repeats, but commits past a failed charge
@@ -120,6 +121,9 @@ billing:
       code: script.failed
     - name: takes a part of a paid number for a paid order
       run: ["#: save billing.sh", "sed -i s/-qxF/-qF/ billing.sh"]
+      code: script.failed
+    - name: tries a failed order in only one more run
+      run: ["#: save wrong/one-more-run.sh as billing.sh"]
       code: script.failed
     - name: retries both copies of an order that came twice during the outage
       run: ["#: save wrong/retries-repeats.sh as billing.sh"]

@@ -128,7 +128,7 @@ judge_sequence() {
 }
 
 start_billing() {
-    # Both runs draw on the check's 300 s. The rest is for clearing up.
+    # All runs draw on the check's 300 s. The rest is for clearing up.
     deadline=$(($(date +%s) + 270))
     trial billing.sh 1,1
     touch "$folder/charged"
