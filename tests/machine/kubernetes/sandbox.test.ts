@@ -129,6 +129,23 @@ describe("the cluster on a sandbox", { timeout: 600_000 }, () => {
         expect(await sh("timeout 40 cat </dev/tcp/127.0.0.1/6443; echo $?")).toBe("124");
     });
 
+    // upstream's pings give up after 40 s for etcd, and after 45 s for the API server
+    const stall = (program: string) => sh(`pkill -STOP -x ${program} && sleep 55; pkill -CONT -x ${program}`);
+
+    test("the API server keeps its connections to an etcd that stalls", async () => {
+        const connections = async () =>
+            (await sh("ss -tnH state established dport = :2379 | awk '{ print $3 }'")).split(/\s+/);
+        const before = await connections();
+        expect(before.length).toBeGreaterThan(10);
+        await stall("etcd");
+        expect(await connections()).toEqual(expect.arrayContaining(before));
+    });
+
+    test("the components keep their watches on an API server that stalls", async () => {
+        await stall("kube-apiserver");
+        expect(await said("grep -l 'client connection lost' /var/log/kubernetes/*.log")).toBe("");
+    });
+
     test("what works prints no warning", async () => {
         expect(await apply(playground, site("plain"))).not.toContain("Warning");
         await sh("kubectl delete -f applied.yaml");
