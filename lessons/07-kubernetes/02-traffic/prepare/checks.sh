@@ -31,6 +31,7 @@ reaches() { [ "$(connect "$@")" = open ] || [ "$(connect "$@")" = open ] || [ "$
 cut_off() {
     source=$1
     shift
+    # shellcheck disable=SC2016 # the Pod's shell expands it
     [ "$(kubectl exec -n default "deployment/$source" -- sh -c \
         'for _ in 1 2; do for to; do nc -z -w 4 "$to" 8080 && echo open & done; wait; done; echo tried' sh "$@" 2>/dev/null)" = tried ]
 }
