@@ -142,10 +142,15 @@ top:
         name: an order for the worker to process
         reads: true
         # Much cheaper than kubectl exec in the emulator.
-        run: ls /proc/[0-9]*/root/tmp/order >/dev/null 2>&1 || { echo "The worker is idle. Create the file /tmp/order in its container, and measure again."; exit 1; }
+        run: |
+          for order in /proc/[0-9]*/root/tmp/order; do
+            [ -e "$order" ] && ! [ "$order" -ef /tmp/order ] && exit 0
+          done
+          echo "The worker is idle. Create the file /tmp/order in its container, and measure again."
+          exit 1
   wrong:
-    - name: no load
-      run: ["kubectl apply -f thumbnails.yaml"]
+    - name: creates the order on the machine, so the worker has no load
+      run: ["kubectl apply -f thumbnails.yaml", "touch /tmp/order"]
       code: script.failed
     - name: expects a kill
       run: ["#: answer cpu = It is killed, as with memory"]
