@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { root } from "../../src/shared/node/project";
 import type { JobContext, Outcome } from "./job";
+import { terminateTree } from "./process-tree";
 
 export interface ProgramOptions {
     cwd?: string;
@@ -41,7 +42,9 @@ export function runProgram(
             env: { ...process.env, ...ofJob, ...env },
             stdio: ["ignore", "pipe", "pipe"],
         });
-        const stop = (): void => void child.kill();
+        const stop = (): void => {
+            if (child.pid !== undefined && child.exitCode === null) terminateTree(child.pid);
+        };
         signal.addEventListener("abort", stop);
         let text = "";
         child.stdout.setEncoding("utf8").on("data", (chunk: string) => (capture ? (text += chunk) : log(chunk)));
