@@ -1,5 +1,6 @@
 /** Answers one sandbox's internet. That outlasts a page's connection, so that a reload interrupts no download. */
-import { delay } from "../../../shared/async/abort";
+import { delay, within } from "../../../shared/async/abort";
+import { deferred } from "../../../shared/async/deferred";
 import { messageOf } from "../../../shared/errors";
 import { GuestNetwork } from "../../gateway/guest-network";
 import { serveInternet, type InternetSources } from "../internet/serve-internet";
@@ -7,6 +8,8 @@ import type { Sandbox } from "../pool/sandbox";
 
 /** Milliseconds before a session that has ended is opened again. */
 const PAUSE = 2_000;
+/** Milliseconds that a page waits for the session. A student can stop the agent, and must still get a terminal. */
+const HANDSHAKE = 10_000;
 
 export class Uplink {
     readonly network = new GuestNetwork();
@@ -23,7 +26,10 @@ export class Uplink {
         sandbox.lifetime.add(() => this.#end.abort());
     }
 
-    /** Keeps a session open until `signal` aborts. After that it is not renewed: another gateway may have the page. */
+    /**
+     * Resolves when requests are answered, since earlier ones would fail. Keeps a session open until `signal` aborts. After
+     * that it is not renewed: another gateway may have the page.
+     */
     async hold(signal: AbortSignal): Promise<void> {
         signal.throwIfAborted();
         this.#pages++;
@@ -35,21 +41,25 @@ export class Uplink {
         if (this.#opened) return this.#opened;
         const { signal } = this.#end;
         const opening = this.sandbox.open({ op: "internet", sole: false });
+        const serving = deferred<void>();
         void opening
             .then(async ({ link }) => {
-                await serveInternet(await link.unframed(), this.network, this.sources, signal).catch(
+                await serveInternet(await link.unframed(), this.network, this.sources, signal, serving.resolve).catch(
                     (thrown: unknown) => this.#warn(thrown),
                 );
                 link.close();
             })
             .catch(() => undefined) // `hold` rejects with it
             .then(async () => {
+                serving.resolve();
                 await delay(PAUSE, signal);
                 this.#opened = undefined;
                 if (this.#pages > 0) await this.#open();
             })
             .catch(() => undefined); // the sandbox has ended, or the next attempt follows
-        return (this.#opened = opening.then(() => undefined));
+        return (this.#opened = opening.then(() =>
+            within(serving.promise, HANDSHAKE, "The handshake").catch(() => undefined),
+        ));
     }
 
     #warn(thrown: unknown): void {

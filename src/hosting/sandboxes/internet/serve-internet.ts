@@ -49,6 +49,7 @@ export async function serveInternet(
     network: GuestNetwork,
     sources: InternetSources,
     signal: AbortSignal,
+    onServing?: () => void,
 ): Promise<void> {
     const budget = budgets.get(network) ?? new Budget();
     budgets.set(network, budget);
@@ -59,7 +60,9 @@ export async function serveInternet(
         // the student may have stopped or replaced the agent, which is no fault of the server
         agent = await connectAgent(port, { signal, limits: SESSION }).catch(() => undefined);
         if (!agent) return;
-        await abortable(serve(agent, internetOf(agent, network, sources, catalogue, budget), network, budget), signal);
+        const serving = serve(agent, internetOf(agent, network, sources, catalogue, budget), network, budget);
+        onServing?.();
+        await abortable(serving, signal);
     } catch (thrown) {
         if (!signal.aborted) throw thrown;
     } finally {
