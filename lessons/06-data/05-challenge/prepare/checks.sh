@@ -19,6 +19,22 @@ link() { iptables "$1" DOCKER-USER -s "10.92.0.$2" -d 10.92.0.1 -p tcp --dport 9
 
 heal() { for broker in 2 3; do link -D $broker 2> /dev/null; done; }
 
+# retry SECONDS COMMAND...: for at least that long, since a failure can be quick, and at least three times, since it can be slow.
+retry() {
+    last=$(($(date +%s) + $1)) tries=0
+    shift
+    until "$@"; do
+        [ $((tries += 1)) -lt 3 ] || [ "$(date +%s)" -lt "$last" ] || return 1
+        sleep 1
+    done
+}
+
+# The controller confirms a topic before the brokers know it.
+create() {
+    problem=$(topics --create --if-not-exists --topic "$topic" --replica-assignment "$@" 2>&1) &&
+        problem=$(kcat -b kafka1 -m 60 -C -t "$topic" -e -q 2>&1)
+}
+
 # trial SCRIPT REPLICAS OPTION...: a new $topic, and a $folder whose bin is for commands that the script calls.
 trial() {
     [ -f "$1" ] || fail "There is no $1."
@@ -30,10 +46,8 @@ trial() {
     trap 'heal; rm -rf "$folder"; topics --delete --topic "check-[A-Za-z0-9]{10}" > /dev/null 2>&1' EXIT
     trap 'exit 1' HUP INT TERM
     heal
-    for _ in 1 2 3; do
-        topics --create --if-not-exists --topic "$topic" --replica-assignment "$@" > /dev/null 2>&1 &&
-            kcat -b kafka1 -m 60 -C -t "$topic" -e -q 2> /dev/null && return
-    done
+    retry 45 create "$@" && return
+    echo "$problem" | head -n 5
     fail "The check cannot create its topic. Are all four containers running?"
 }
 
@@ -55,6 +69,10 @@ checkout() {
     return 1
 }
 
+has_order() { echo "$said" | grep -q "^$1|"; }
+
+arrived() { has_order "$1" || { messages "$topic" '%s|%p|%k' && has_order "$1"; }; }
+
 # place ORDER...: each must be confirmed and arrive. Leaves lines of "value|partition|key" in $said.
 place() {
     for order; do
@@ -63,11 +81,8 @@ place() {
     done
     for order; do
         # With acks=1, a confirmed order becomes visible only when it has been copied.
-        for _ in 1 2 3 4; do
-            echo "$said" | grep -q "^$order|" && continue 2
-            messages "$topic" '%s|%p|%k'
-        done
-        fail "checkout.sh confirmed an order, but the topic that it was given has no message with the value: $order"
+        retry 15 arrived "$order" ||
+            fail "checkout.sh confirmed an order, but the topic that it was given has no message with the value: $order"
     done
 }
 
