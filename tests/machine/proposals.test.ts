@@ -18,7 +18,12 @@ import { Lifetime } from "../../src/shared/async/lifetime";
 import { nativeIfPossible } from "./machine";
 
 /** How many steps of each, from the first. */
-const STEPS = { "containers/lifecycle": 7, "images/flask": 6, "compose/counter": 6, "containers/data": 1 };
+const STEPS = {
+    "lessons/01-containers/02-lifecycle": 7,
+    "lessons/02-images/02-flask": 6,
+    "lessons/03-compose/01-counter": 6,
+    "lessons/01-containers/05-data": 1,
+};
 
 const { signal } = new AbortController();
 
@@ -77,8 +82,9 @@ test(
     async () => {
         const misgraded = new Set<string>();
         const wrong = { listed: 0, refused: 0 };
-        for (const [id, count] of Object.entries(STEPS)) {
-            const whole = (await chooseLessons([], [id])).lessons[0]!.lesson;
+        for (const [folder, count] of Object.entries(STEPS)) {
+            const whole = (await chooseLessons([], [folder])).lessons[0]!.lesson;
+            const { id } = whole;
             const lesson = { ...whole, steps: whole.steps.slice(0, count) };
             expect(lesson.steps).toHaveLength(count);
             const proposed = await record(lesson);

@@ -7,7 +7,8 @@ import { openTarget } from "../../src/authoring/solve/solve-target";
 import { respell } from "../unit/course/checks/respell";
 import { nativeIfPossible } from "./machine";
 
-const { lessons } = await chooseLessons([], ["containers/lifecycle", "images/instructions"]);
+const FOLDERS = ["lessons/01-containers/02-lifecycle", "lessons/02-images/03-instructions"];
+const { lessons } = await chooseLessons([], FOLDERS);
 
 const idOf = (name: string) => `$(docker inspect -f '{{.Id}}' ${name})`;
 

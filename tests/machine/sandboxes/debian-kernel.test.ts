@@ -25,7 +25,12 @@ describe.runIf(canRunNatively())("on Debian's kernel", { timeout: 30 * 60_000 },
     test("a swarm starts live where IPVS can be used, and its lesson passes", async () => {
         vi.stubEnv("DOCKER_HOST", (await engine()).host);
         onTestFinished(() => void vi.unstubAllEnvs());
-        const report = await solved(["orchestration/swarm", "--sandboxes", "docker", "--trusted-students"]);
+        const report = await solved([
+            "lessons/05-orchestration/01-swarm",
+            "--sandboxes",
+            "docker",
+            "--trusted-students",
+        ]);
         expect(report).toMatchObject([{ passed: true, ranIn: "sandbox" }]);
     });
 });

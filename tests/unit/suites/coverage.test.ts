@@ -1,16 +1,20 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { lessonFolders } from "../../../src/course/format/read/lesson-folders";
 import { readLessons } from "../../../src/authoring/read-lessons";
 import { root } from "../../../src/shared/node/project";
 import { ADDED_IMAGES, CORE, packs } from "../../../src/image/builder/packs/list";
+import { Dependencies } from "../../suites/selection/dependencies";
 import { listFiles } from "../../suites/selection/files";
 import { SMOKE_LESSONS } from "../../suites/selection/plan";
-import { findTestFiles } from "../../suites/selection/test-files";
+import { findTestFiles, inBrowser } from "../../suites/selection/test-files";
 
 const files = listFiles();
-const testFiles = findTestFiles(files, path => readFileSync(join(root, path), "utf8"));
+const read = (path: string) => readFileSync(join(root, path), "utf8");
+const testFiles = findTestFiles(files, read);
+const foldersNamedBy = (path: string) =>
+    [...new Dependencies(files, read).closure([path], ["named"])].filter(one => one.startsWith("lessons/"));
 
 test("every pack has a test file that runs when the pack changes", () => {
     const tested = testFiles
@@ -29,4 +33,19 @@ test("every test file belongs to a suite", () => {
 test("the lessons of the smoke test exist", async () => {
     const lessons = lessonFolders(await readLessons());
     expect(SMOKE_LESSONS.filter(id => !lessons.has(id))).toEqual([]);
+});
+
+// for a browser test, all lessons count as part of the page
+test("a headless test that solves our lessons names their folders, so that a change to them makes its pass stale", () => {
+    const solving = testFiles
+        .filter(({ project }) => project !== "unit" && !inBrowser(project))
+        .filter(({ path }) => /chooseLessons|lessonsIn|ownCourse|solved\(\[(?!"--course")/.test(read(path)));
+    expect(solving).not.toEqual([]);
+    expect(solving.filter(({ path }) => foldersNamedBy(path).length === 0)).toEqual([]);
+});
+
+test("every part of the course has a test on sandboxes", () => {
+    const parts = files.filter(path => /^lessons\/[^/]+\/part\.yaml$/.test(path)).map(path => dirname(path));
+    const onSandboxes = testFiles.filter(({ path }) => path.startsWith("tests/machine/sandboxes/lessons/"));
+    expect(new Set(onSandboxes.flatMap(({ path }) => foldersNamedBy(path)))).toEqual(new Set(parts));
 });

@@ -2,10 +2,10 @@
 // @packs etcd
 import { test } from "vitest";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 
 test("the lessons on distributed algorithms pass on sandboxes", async () => {
-    await expectPasses(await lessonsLike(/^algorithms\//), flags);
+    await expectPasses(await lessonsIn("lessons/09-algorithms"), flags);
 });

@@ -2,10 +2,10 @@
 // @packs alpine-like redis nginx
 import { test } from "vitest";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 
 test("the lessons on Compose pass on sandboxes", async () => {
-    await expectPasses(await lessonsLike(/^compose\//), flags);
+    await expectPasses(await lessonsIn("lessons/03-compose"), flags);
 });

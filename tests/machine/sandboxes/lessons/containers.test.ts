@@ -2,10 +2,10 @@
 // @packs alpine-like memcached node
 import { test } from "vitest";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 
 test("the lessons on containers pass on sandboxes", async () => {
-    await expectPasses(await lessonsLike(/^containers\//), flags);
+    await expectPasses(await lessonsIn("lessons/01-containers"), flags);
 });

@@ -2,10 +2,10 @@
 // @packs labstore nats
 import { test } from "vitest";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 
 test("the lessons on MapReduce, messages and streams pass on sandboxes", async () => {
-    await expectPasses(await lessonsLike(/^distributed\/(map-reduce|messaging|streams|challenge)/), flags);
+    await expectPasses(await lessonsIn("lessons/04-distributed", /\/(map-reduce|messaging|streams|challenge)/), flags);
 });

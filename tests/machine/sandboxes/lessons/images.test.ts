@@ -2,10 +2,10 @@
 // @packs apt registry
 import { test } from "vitest";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 
 test("the lessons on images pass on sandboxes", async () => {
-    await expectPasses(await lessonsLike(/^images\//), flags);
+    await expectPasses(await lessonsIn("lessons/02-images"), flags);
 });

@@ -2,10 +2,10 @@
 // @packs kubernetes etcd alpine-like nginx
 import { test } from "vitest";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 
 test("the lessons on Kubernetes pass on sandboxes", async () => {
-    await expectPasses(await lessonsLike(/^orchestration\/(?!swarm)/), flags);
+    await expectPasses(await lessonsIn("lessons/05-orchestration", /\/(?!swarm)/), flags);
 });

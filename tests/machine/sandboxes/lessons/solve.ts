@@ -4,10 +4,14 @@ import { lessonsOf } from "../../../../src/authoring/lesson-packs";
 import type { SolvedLesson } from "../../../../src/authoring/solve/solve-lesson";
 import { solve } from "../../../../src/cli/commands/solve";
 import type { Lesson } from "../../../../src/course/format/lesson";
+import { lessonFolders } from "../../../../src/course/format/read/lesson-folders";
 
-/** The lessons of Drydock's own course whose ids match. */
-export const lessonsLike = async (ids: RegExp): Promise<Lesson[]> =>
-    lessonsOf(await ownCourse()).filter(({ id }) => ids.test(id));
+/** The lessons of a part whose ids match. A test that names the part's folder becomes stale when a lesson in it changes. */
+export async function lessonsIn(part: string, ids = /./): Promise<Lesson[]> {
+    const course = await ownCourse();
+    const folders = lessonFolders(course.files);
+    return lessonsOf(course).filter(({ id }) => folders.get(id)!.startsWith(`${part}/`) && ids.test(id));
+}
 
 /** The report of `solve --json`. */
 export async function solved(argv: string[]): Promise<SolvedLesson[]> {

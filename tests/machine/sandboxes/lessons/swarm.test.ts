@@ -6,13 +6,13 @@ import { playgroundOf } from "../../../../src/course/format/playground/playgroun
 import { whyNotOnSandbox } from "../../../../src/course/format/requirements/sandbox-needs";
 import { openTarget } from "../../../../src/authoring/solve/solve-target";
 import { useEngine } from "./engine";
-import { expectPasses, lessonsLike } from "./solve";
+import { expectPasses, lessonsIn } from "./solve";
 
 const flags = useEngine();
 const settings = () => sandboxSettings("solve", parseArgs({ args: flags, options: sandboxFlags }).values);
 
 test("the lessons on Swarm pass on sandboxes, or are routed because the kernel lacks IPVS", async () => {
-    const lessons = await lessonsLike(/^orchestration\/swarm/);
+    const lessons = await lessonsIn("lessons/05-orchestration", /\/swarm/);
     const offer = await withSandboxMachines(settings(), async machines => machines!.offer);
     if (offer.features.includes("ipvs")) return expectPasses(lessons, flags);
     expect(lessons.map(lesson => whyNotOnSandbox(lesson, offer))).toEqual(Array(3).fill(expect.stringContaining("IPVS")));
