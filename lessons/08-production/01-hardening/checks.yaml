@@ -20,7 +20,7 @@ socket:
       run: ["cat /srv/office/safe.txt"]
       code: command.never-ran
   observe:
-    listed: { prints: "debian:trixie-slim ... dashboard" }
+    listed: { prints: "museum/dashboard ... dashboard" }
     unseen: { prints: No such file }
     read: { prints: The combination of the safe is, proves: { reach: "Yes, by asking the engine to mount it" } }
   hints:

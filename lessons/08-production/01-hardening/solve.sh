@@ -1,6 +1,6 @@
 ## step: socket
 #: answer reach = Yes, by asking the engine to mount it
-docker run -d --name dashboard -v /var/run/docker.sock:/var/run/docker.sock:ro -v /usr/bin/docker:/usr/bin/docker:ro debian:trixie-slim sleep infinity
+docker run -d --name dashboard -v /var/run/docker.sock:/var/run/docker.sock:ro -v /usr/bin/docker:/usr/bin/docker:ro museum/dashboard sleep infinity
 docker exec dashboard docker run --rm -v /srv/office:/office:ro busybox:1.37 cat /office/safe.txt
 docker rm -f dashboard
 
