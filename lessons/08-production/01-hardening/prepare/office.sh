@@ -14,9 +14,7 @@ entries=$(docker volume inspect -f '{{.Mountpoint}}' guestbook)/entries.txt
 
 # The dashboard runs the host's client. The VM's is static; a server's needs 64-bit libraries that the image lacks.
 libraries=$(ldd /usr/bin/docker 2> /dev/null | awk '/\/.* \(0x/ { print $(NF - 1) }')
-if [ -z "$libraries" ]; then
-    docker tag debian:trixie-slim museum/dashboard
-else
+if [ -n "$libraries" ]; then
     base=$(docker create debian:trixie-slim)
     # shellcheck disable=SC2086 # one path on each line
     tar -chPf - --transform 's,^/,,' $libraries | docker cp - "$base:/"
