@@ -16,6 +16,8 @@ const isMissing = (name: string): boolean =>
 /** Before the queue starts, because apt-get cannot run twice at the same time. */
 export async function installTools(jobs: readonly Job[]): Promise<void> {
     if (needed(jobs, "shellcheck") && !findProgram("shellcheck")) installDebianPackages(["shellcheck"]);
+    // an interrupted run finds its jobs' processes with it, and slim containers lack it
+    if (process.platform === "linux" && !findProgram("ps")) installDebianPackages(["procps"]);
     installDebianPackages([...new Set(jobs.flatMap(({ needs }) => needs?.debian ?? []))].filter(isMissing));
     await setUp({ agent: needed(jobs, "go"), skopeo: needed(jobs, "skopeo"), browser: needed(jobs, "page") });
 }
