@@ -27,11 +27,13 @@ export function lessonInputs(
     const kinds = new Set(lesson.steps.flatMap(step => step.expect.map(({ kind }) => kind)));
     const entries = [SOLVER, ...[...kinds].map(kind => `src/course/checks/kinds/${kind}/${kind}.ts`)];
     const frozen = join(course, FROZEN_LOCK);
+    const { clockOnlyAdvances, longestSkipSeconds } = definitionOf(lesson.cluster) ?? {};
     return {
         "the lesson": shortHash([lesson, ...variants].map(solvedPart).join()),
         "the commands in its text": shortHash(followedPart(lesson)),
         ...(existsSync(frozen) && { "the frozen projects": shortHash(readFileSync(frozen)) }),
-        ...(definitionOf(lesson.cluster)?.clockOnlyAdvances && { "its clock": "only advances" }),
+        ...(clockOnlyAdvances && { "its clock": "only advances" }),
+        ...(longestSkipSeconds !== undefined && { "its pauses": `in steps of ${longestSkipSeconds} s` }),
         ...code(entries, path => OF_ALL_LESSONS.test(path)),
     };
 }

@@ -1,7 +1,7 @@
 /** The real machine, put together as in the page: workspace, checker, and a shell on a terminal. */
 import { openShell, resumeShell, type Shell } from "../../machine/agent/shell";
-import { delay, within } from "../../shared/async/abort";
-import { toHex } from "../../shared/bytes/bytes";
+import { within } from "../../shared/async/abort";
+import { decodeText, toHex } from "../../shared/bytes/bytes";
 import { Lifetime } from "../../shared/async/lifetime";
 import { createWorkspace } from "../../course/workspace/create-workspace";
 import { takePrepared } from "../../course/runner/prebuilt-lesson";
@@ -16,6 +16,7 @@ import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import type { Lesson } from "../../course/format/lesson";
 import { capability, instructionsOf, startedFrom, type StartFrom } from "../../machine/machine";
 import { isLoss, type LosableMachine } from "./fresh-machines";
+import { pauseGuest } from "./pause";
 import { proseTerminal, type ProseTerminal } from "./prose/terminal";
 import type { ProseTarget } from "./prose/run";
 
@@ -24,9 +25,6 @@ const LINE_TIMEOUT_MILLISECONDS = 1_200_000;
 
 /** A command of the text that takes longer goes on, and its author has not said so. */
 const TEXT_TIMEOUT_MILLISECONDS = 300_000;
-
-/** For the processes that wake up when the VM's clock has skipped: to exit, to time out, to find each other again. */
-const AFTER_SKIP_MILLISECONDS = 8_000;
 
 /** `close` stops the machine. */
 export interface OpenTarget extends ProseTarget, LosableMachine {}
@@ -121,10 +119,11 @@ export async function guestTarget(
         type: async (line, number = 1) =>
             within((await terminalAt(number)).shell.run(line, signal), LINE_TIMEOUT_MILLISECONDS, `"${line}"`),
         terminal: async number => (await terminalAt(number)).terminal,
-        async pause(seconds) {
-            const { clock } = now.guest.machine;
-            clock?.skipTime(seconds * 1_000);
-            await delay(clock ? Math.min(seconds * 1_000, AFTER_SKIP_MILLISECONDS) : seconds * 1_000, signal);
+        pause(seconds) {
+            const { machine, agent } = now.guest;
+            const uptime = async () => parseFloat(decodeText(await agent.files.read("/proc/uptime")));
+            const longestSkipSeconds = definitionOf(lesson.cluster)?.longestSkipSeconds;
+            return pauseGuest({ clock: machine.clock, uptime, longestSkipSeconds }, seconds, signal);
         },
         async reload(step) {
             const { memory } = (await terminalAt(1)).shell;

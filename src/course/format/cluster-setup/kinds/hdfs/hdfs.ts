@@ -23,4 +23,6 @@ export const hdfsCluster = {
     downloadMegabytes: 280,
     setupSeconds: 2_100,
     builtOnRequest: true,
+    // A DataNode is stale after 30 s without a heartbeat, and dead after 40 s.
+    longestSkipSeconds: 20,
 } satisfies ClusterDefinition;

@@ -9,4 +9,5 @@ export const hostsCluster = {
     rehearsal: ["docker swarm init --advertise-addr 10.9.0.1 --dispatcher-heartbeat 8s", ...swarmCluster.rehearsal],
     downloadMegabytes: 100,
     setupSeconds: 150,
+    longestSkipSeconds: swarmCluster.longestSkipSeconds,
 } satisfies ClusterDefinition;

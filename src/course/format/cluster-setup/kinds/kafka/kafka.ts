@@ -51,4 +51,6 @@ export const kafkaCluster = {
     builtOnRequest: true,
     // Kafka's timers would stand still until the clock had caught up.
     clockOnlyAdvances: true,
+    // A request times out after 30 s, and the controller fences a broker after 36 s without a heartbeat.
+    longestSkipSeconds: 15,
 } satisfies ClusterDefinition;

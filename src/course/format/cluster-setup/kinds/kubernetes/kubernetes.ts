@@ -55,4 +55,6 @@ export const kubernetesCluster = {
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 140,
     setupSeconds: 540,
+    // The node is NotReady if the kubelet has not heard from its runtime for 30 s.
+    longestSkipSeconds: 20,
 } satisfies ClusterDefinition;

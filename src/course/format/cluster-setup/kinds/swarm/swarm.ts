@@ -48,4 +48,6 @@ export const swarmCluster = {
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 100,
     setupSeconds: 150,
+    // By default a node sends a heartbeat every 5 s, waits 5 s for the response, and is down after 15 s.
+    longestSkipSeconds: 3,
 } satisfies ClusterDefinition;
