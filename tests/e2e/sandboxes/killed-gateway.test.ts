@@ -47,10 +47,7 @@ test(
                 await each(async ({ student }) => expect((await student.commandEnd()).code).toBe(0));
                 if (kill % 4 === 0) await each(steps.shift()!);
             });
-        const running = await server.containers();
-        expect(running).toEqual(expect.arrayContaining(sandboxes));
-        // a server that starts checks one free sandbox, which the next server finds again
-        expect(running.length).toBeLessThanOrEqual(sandboxes.length + 1);
+        expect(await server.containers()).toEqual(sandboxes);
 
         await step("a fresh sandbox gets every file from the browser", () =>
             each(async one => {

@@ -9,7 +9,7 @@ import { DrydockError, messageOf } from "../../../shared/errors";
 import { specId, type Driver } from "../drivers/driver";
 import { endedError, full, noStart, type EndReason } from "../errors";
 import type { Claimant } from "../launcher/link";
-import { offerOf } from "../launcher/status";
+import { offerOf, type Status } from "../launcher/status";
 import type { SandboxOverview } from "../service";
 import { Inventory, type GroupSettings } from "./inventory";
 import type { Sandbox } from "./sandbox";
@@ -65,12 +65,9 @@ export class Pool {
 
     /** Waits for one sandbox with these settings to pass its checks. Call it first. Rejects with the reason why none does. */
     async check(): Promise<SandboxOffer> {
-        const spec = specId(this.settings.spec);
         for (let told: string | undefined; ; await delay(SOONEST)) {
             if (this.#failure) throw this.#failure.error;
-            const reported = this.#inventory.alive.flatMap(({ status }) => (status?.report ? [status] : []));
-            // with no room for a new one, students must still get back to theirs
-            const status = reported.find(one => one.spec === spec || reported.length >= this.settings.max);
+            const status = this.#checkedStatus();
             if (status) {
                 this.#isChecked = true;
                 return offerOf(status);
@@ -163,6 +160,14 @@ export class Pool {
         this.driver.close();
     }
 
+    /** Of a sandbox that satisfies `check`. */
+    #checkedStatus(): Status | undefined {
+        const spec = specId(this.settings.spec);
+        const reported = this.#inventory.alive.flatMap(({ status }) => (status?.report ? [status] : []));
+        // with no room for a new one, students must still get back to theirs
+        return reported.find(one => one.spec === spec || reported.length >= this.settings.max);
+    }
+
     #ownedBy(owner: string): Sandbox[] {
         return this.#inventory.alive.filter(({ claim }) => claim?.owner === owner);
     }
@@ -213,7 +218,8 @@ export class Pool {
         const inventory = this.#inventory;
         const waiting = [...this.#queue].filter(({ isClaiming }) => !isClaiming);
         for (const sandbox of inventory.ready.slice(0, waiting.length)) void this.#hand(sandbox, waiting.shift()!);
-        const warm = this.#hasFailedWithin(BACKOFF) ? 0 : Math.max(this.settings.warm, this.#isChecked ? 0 : 1);
+        const forCheck = this.#isChecked || this.#checkedStatus() ? 0 : 1;
+        const warm = this.#hasFailedWithin(BACKOFF) ? 0 : Math.max(this.settings.warm, forCheck);
         // one that cannot be reached, as on a lost node, is no reason to start fewer
         const lost = this.#isChecked ? inventory.free.filter(({ failure }) => failure).length : 0;
         inventory.start(warm + waiting.length + Math.min(lost, warm + waiting.length) - inventory.expected);

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { sandboxSettings } from "../../../../src/cli/sandboxes";
 import { Pool } from "../../../../src/hosting/sandboxes/pool/pool";
 import { FakeDriver } from "./fake-driver";
@@ -86,4 +86,21 @@ test("a free sandbox with other settings is not handed out", async () => {
     const pool = poolOn(driver, 2, { runtime: "kata" });
     await pool.check();
     expect((await claim(pool, "ada")).container.id).toBe("1");
+});
+
+test("a gateway starts no sandbox for its check if a student's has passed it", async () => {
+    const driver = new FakeDriver();
+    const earlier = poolOn(driver);
+    await earlier.check();
+    await claim(earlier, "ada");
+    await earlier.close();
+    const list = vi.spyOn(driver, "list");
+    const pool = poolOn(driver);
+    // on a busy computer, the pool acts on the launcher's status before `check` has seen it
+    await eventually(() => pool.overview().claimed).toHaveLength(1);
+    list.mockClear();
+    await eventually(() => list.mock.calls.length).toBeGreaterThan(0);
+    await pool.check();
+    await pool.close();
+    expect(driver.created).toBe(1);
 });
