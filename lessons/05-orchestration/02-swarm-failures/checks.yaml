@@ -98,11 +98,12 @@ managers:
       run: ["docker service scale -d timetable=2", "#: answer change = Yes, at once"]
       code: node.wrong-role
   observe:
+    two-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable"], within: 120 }
     three-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable", "node3 ... Reachable"], within: 120 }
     unreachable: { prints: "node2 ... Down ... Unreachable", within: 120 }
     accepted: { prints: "timetable scaled to 2", proves: { change: "Yes, at once" } }
   hints:
-    - "The order matters: promote both workers, wait, unplug node2, scale."
+    - "The order matters: promote each worker and wait for it, unplug node2, scale."
     - "If commands fail for lack of a leader, node2 was unplugged before node3 had become a manager. Plug it in, and wait until both are `Reachable`."
     - "Run the commands of the text from top to bottom. Two of three managers are a quorum, so the change works at once."
 

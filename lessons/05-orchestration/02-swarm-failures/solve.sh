@@ -13,7 +13,9 @@ until [ "$(docker service ps timetable | grep 'Running  *Running' | grep -vc nod
 #: answer back = None
 
 ## step: managers
-docker node promote node2 node3
+docker node promote node2
+until docker node ls | grep 'node2.*Reachable'; do sleep 5; done
+docker node promote node3
 until [ "$(docker node ls | grep -cE 'Ready.*(Leader|Reachable)')" = 3 ]; do sleep 5; done
 #: on vm: docker kill node2
 until docker node ls | grep 'node2.*Down'; do sleep 5; done
