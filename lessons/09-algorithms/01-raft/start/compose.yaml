@@ -2,6 +2,9 @@ name: airport
 
 x-member: &member
   image: etcd:3.5
+  # Drop a dead connection early. Otherwise TCP retries less and
+  # less often, and a healed link can stay silent for minutes.
+  sysctls: { net.ipv4.tcp_retries2: 5 }
   environment:
     ETCD_INITIAL_CLUSTER: "etcd-1=http://10.93.0.1:2380,\
       etcd-2=http://10.93.0.2:2380,\
