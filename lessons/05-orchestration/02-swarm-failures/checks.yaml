@@ -98,8 +98,8 @@ managers:
       run: ["docker service scale -d timetable=2", "#: answer change = Yes, at once"]
       code: node.wrong-role
   observe:
-    two-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable"], within: 120 }
-    three-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable", "node3 ... Reachable"], within: 120 }
+    two-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable"], within: 60 }
+    three-managers: { prints: ["node1 ... Leader", "node2 ... Drain ... Reachable", "node3 ... Reachable"], within: 60 }
     unreachable: { prints: "node2 ... Down ... Unreachable", within: 120 }
     accepted: { prints: "timetable scaled to 2", proves: { change: "Yes, at once" } }
   hints:
