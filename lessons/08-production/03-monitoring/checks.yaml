@@ -199,6 +199,13 @@ outage:
         question: up
         accept: "1: the shop still serves its metrics"
         explain: "`up` says only whether the scrape worked. Does /metrics call a partner?"
+  wrong:
+    - name: the partners left stopped after the alert has fired
+      run:
+        - "#: answer up = 1: the shop still serves its metrics"
+        - "docker compose stop partners"
+        - "until sh query.sh ALERTS | grep firing; do sleep 3; done"
+      code: script.failed
   observe:
     firing:
       within: 180
