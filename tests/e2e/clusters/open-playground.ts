@@ -1,5 +1,10 @@
 import { expect, onTestFinished } from "vitest";
+import { preparedName } from "../../../src/authoring/prebuilt/name";
+import { CLUSTERS } from "../../../src/course/format/cluster-setup/registry";
+import { playgroundOf } from "../../../src/course/format/playground/playground";
+import { clusterBaseIn } from "../../../src/image/store/cluster-bases";
 import { currentImage } from "../../../src/image/store/current-image";
+import { preparedPath } from "../../../src/machine/machine";
 import { scenarios, type Cluster } from "../../bench/clusters/scenarios";
 import { SLOW, Visit } from "../visit";
 
@@ -16,8 +21,11 @@ export async function listsItsNodes(kind: Cluster, tool: string): Promise<void> 
 
     // otherwise the VM has ignored its prebuilt checkpoint and run the setup
     expect(await status(`[ $(stat -c %Y /usr/local/bin/${tool}) -lt ${opened} ]`)).toBe(0);
-    const { disk, bareBase } = (await currentImage()).manifest;
-    expect(visit.asked).toContain(`${visit.url}vm/${bareBase!.disk.table.path}`);
-    expect(visit.asked).not.toContain(`${visit.url}vm/${disk.table.path}`);
+    const { folder, manifest } = await currentImage();
+    const checkpoint = preparedPath(preparedName(playgroundOf(playground)!)!);
+    // the build gives each cluster with a health check a base of its own
+    const base = CLUSTERS[kind].healthCheck ? await clusterBaseIn(folder, manifest, checkpoint) : manifest.bareBase;
+    const tables = new Set(visit.asked.filter(url => url.endsWith("-chunks.bin")));
+    expect([...tables]).toEqual([`${visit.url}vm/${base!.disk.table.path}`]);
     expect(visit.complaints).toEqual([]);
 }
