@@ -79,12 +79,8 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await press(page, "Start the exam");
         await ada.student.ready();
         await shows(page, /1:09:\d\d/);
-        expect(
-            await page
-                .getByAltText("The pool")
-                .first()
-                .evaluate((image: HTMLImageElement) => image.naturalWidth),
-        ).toBe(40);
+        const picture = page.getByAltText("The pool").first();
+        await expect.poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), PATIENCE).toBe(40);
         expect(await page.getByRole("button", { name: /^Hint/ }).count()).toBe(0);
         const [fish] = /\d{4}/.exec(
             await page
