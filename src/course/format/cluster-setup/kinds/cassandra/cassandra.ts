@@ -40,7 +40,7 @@ export const cassandraCluster = {
     healthCheck: "nodetool status | grep -c ^UN | grep -x 3",
     rehearsal: commandsOf(rehearsal),
     roles: cassandra,
-    downloadMegabytes: 270,
+    downloadMegabytes: 150,
     setupSeconds: 2_700,
     builtOnRequest: true,
 } satisfies ClusterDefinition;

@@ -20,7 +20,7 @@ export const hdfsCluster = {
     healthCheck: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
     rehearsal: commandsOf(rehearsal),
     roles: hdfs,
-    downloadMegabytes: 280,
+    downloadMegabytes: 140,
     setupSeconds: 2_100,
     builtOnRequest: true,
     // A DataNode is stale after 30 s without a heartbeat, and dead after 40 s.

@@ -53,7 +53,7 @@ export const kubernetesCluster = {
     kernel: ["cgroups", "bridge-netfilter"],
     healthCheck,
     rehearsal: commandsOf(rehearsal),
-    downloadMegabytes: 140,
+    downloadMegabytes: 160,
     setupSeconds: 540,
     // The node is NotReady if the kubelet has not heard from its runtime for 30 s.
     longestSkipSeconds: 20,
