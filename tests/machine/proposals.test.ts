@@ -41,7 +41,8 @@ async function solve(
         let [turn, began] = [0, 0];
         const check: typeof target.check = async (step, observed, isFirst) => {
             turn = isFirst ? 0 : turn + 1;
-            await docker.ping(); // lets the last command's events arrive
+            // without checks, both checkers only wait for the last command's events
+            await Promise.all([checker.tryOut([], observed, signal), target.check({ ...step, expect: [] }, observed)]);
             await look(step, turn, checker.sources(isFirst ? observed : { ...observed, began }));
             const results = await target.check(step, observed, isFirst);
             if (isFirst) began = Date.now();

@@ -1,6 +1,7 @@
 /** Runs a step's checks on whichever guest is there at the moment: before the machine is up, and after it restarts. */
 import type { Agent, GuestFiles } from "../../machine/agent/agent";
 import { DrydockError } from "../../shared/errors";
+import { delay, within } from "../../shared/async/abort";
 import type { Stop } from "../../shared/async/lifetime";
 import type { MissedImage } from "../../shared/domain/missing-image";
 import type { Feed } from "../../shared/state/store";
@@ -43,6 +44,11 @@ export interface Surroundings {
     running?: () => readonly RunningCommand[];
 }
 
+/** How long after a command its events may still arrive. On a busy computer they trail the prompt by some 5 ms. */
+const EVENT_LAG_MILLISECONDS = 100;
+
+const PING_TIMEOUT_MILLISECONDS = 1_000;
+
 export function createStepChecker({ missedImages = () => [], running = () => [] }: Surroundings = {}): StepChecker {
     let guest: CheckedGuest | undefined;
     /** When an event arrived, by the page's clock: the guest's may be behind, and commands are timed by the page. */
@@ -74,6 +80,19 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
             missedImages: missedImages(),
         };
     };
+    /** Events and the terminal are separate streams, and `solve` or a replay checks as soon as it sees the prompt. */
+    const awaitEvents = async ({ commands }: Observed, signal: AbortSignal): Promise<void> => {
+        const exited = commands.at(-1)?.at ?? -Infinity;
+        const age = Date.now() - exited;
+        if (!guest || age < 0 || age >= EVENT_LAG_MILLISECONDS) return;
+        const { docker, events } = guest;
+        const known = events.count;
+        await delay(EVENT_LAG_MILLISECONDS - age, signal);
+        // A round trip lets a starved engine catch up. The checks themselves report one that does not respond.
+        await within(docker.ping(signal), PING_TIMEOUT_MILLISECONDS, "A ping").catch(() => undefined);
+        // otherwise they would count for the next step, which begins with these checks
+        for (const event of events.since(known)) arrived.set(event, exited);
+    };
     return {
         sources: sourcesNow,
         attach(attached) {
@@ -86,6 +105,7 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
             };
         },
         async check(step, observed, { signal, stopAtFailure, readsOnly, onStart }) {
+            await awaitEvents(observed, signal);
             const sources = sourcesNow(observed);
             const enough = new AbortController();
             const results: ExpectationResult[] = [];
@@ -109,6 +129,7 @@ export function createStepChecker({ missedImages = () => [], running = () => [] 
             }
         },
         async tryOut(expect, observed, signal) {
+            await awaitEvents(observed, signal);
             const tried: Tried[] = [];
             for (const expectation of expect) {
                 const seen: Seen[] = [];

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { Agent } from "../../../../src/machine/agent/agent";
 import { Lifetime } from "../../../../src/shared/async/lifetime";
 import type { Docker, DockerEvent } from "../../../../src/machine/docker/docker";
@@ -140,4 +140,47 @@ test("says which check runs, before it has a result", async () => {
         onStart: running => started.push(running),
     });
     expect(started).toEqual(results.map(({ describes }, index) => ({ number: index + 1, of: 2, describes })));
+});
+
+describe("a check that begins as a command exits", () => {
+    beforeEach(() => void vi.useFakeTimers());
+    afterEach(() => void vi.useRealTimers());
+
+    const stopped = step([{ kind: "event", spec: { type: "container", action: "stop" } }]);
+
+    /** The engine's event, and its response to a ping, take so many milliseconds. */
+    function afterStop(lag: { event: number; ping: number }) {
+        const [checker, { guest, report }] = [createStepChecker(), fakeGuest()];
+        const ping = vi.fn(() => new Promise<boolean>(resolve => setTimeout(resolve, lag.ping, true)));
+        checker.attach({ ...guest, docker: { ...guest.docker, ping } });
+        const commands = [{ command: "docker stop clock", code: 0, at: Date.now(), terminal: 1 }];
+        setTimeout(report, lag.event, { type: "container", action: "stop", id: "1", attributes: {}, time: 1 });
+        const check = async (began = 0) => {
+            const results = run(checker, stopped, false, { ...nothing, commands, began });
+            await vi.advanceTimersByTimeAsync(2_000);
+            return (await results)[0]!.result;
+        };
+        return { check, ping };
+    }
+
+    test.each([
+        ["just after the prompt", { event: 5, ping: 0 }],
+        ["from a busy engine", { event: 400, ping: 400 }],
+        ["from an engine that then hangs", { event: 5, ping: 60_000 }],
+    ])("sees an event that arrives %s", async (_, lag) => {
+        expect(await afterStop(lag).check()).toMatchObject({ status: "pass" });
+    });
+
+    test("keeps such an event from counting for the next step", async () => {
+        const [{ check }, began] = [afterStop({ event: 5, ping: 0 }), Date.now()];
+        await check();
+        expect(await check(began)).toMatchObject({ code: "event.earlier" });
+    });
+
+    test("is the only one that waits for the engine", async () => {
+        const { check, ping } = afterStop({ event: 5, ping: 0 });
+        await check();
+        await check();
+        expect(ping).toHaveBeenCalledOnce();
+    });
 });
