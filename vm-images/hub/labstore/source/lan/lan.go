@@ -9,7 +9,11 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"sync"
+	"time"
 )
+
+// keepAlive is how long TCP takes to give up a dead connection with Go's defaults: 15 s of silence, then nine probes 15 s apart.
+const keepAlive = 150 * time.Second
 
 // A LAN connects machines by name.
 type LAN struct {
@@ -100,8 +104,12 @@ func (p port) RoundTrip(request *http.Request) (*http.Response, error) {
 		switch {
 		case cut:
 			// Nobody says that a cable is cut. There is just no answer.
-			<-request.Context().Done()
-			return nil, request.Context().Err()
+			select {
+			case <-request.Context().Done():
+				return nil, request.Context().Err()
+			case <-time.After(keepAlive):
+				return nil, errors.New("connection timed out")
+			}
 		case now == nil || now != target:
 			return nil, errors.New("connection refused")
 		}

@@ -22,9 +22,16 @@ func Try(t *testing.T, few int, property func(t *testing.T, random *rand.Rand)) 
 	}
 	for number := range few {
 		seed := first + uint64(number)
-		Bubble(t, func(t *testing.T) { property(t, rand.New(rand.NewPCG(seed, 0))) })
+		Bubble(t, func(t *testing.T) {
+			defer func() { // a failed bubble does not return
+				if t.Failed() {
+					t.Logf("schedule %d failed. To try it again: LAB_SEED=%d", number+1, seed)
+				}
+			}()
+			property(t, rand.New(rand.NewPCG(seed, 0)))
+		})
 		if t.Failed() {
-			t.Fatalf("schedule %d failed. To try it again: LAB_SEED=%d", number+1, seed)
+			t.FailNow()
 		}
 	}
 }
