@@ -75,8 +75,9 @@ func newJob(id, function string, pieces []Piece, reducers int) *Job {
 	return job
 }
 
-// next finds a task for a worker who has nothing to do.
-func (j *Job) next(worker string, workers int) *Task {
+// next finds a task for a worker who has nothing to do. A task that it has tried is left to other idle workers, but never to busy
+// ones, which may be stuck.
+func (j *Job) next(worker string, idle int) *Task {
 	j.Stage = "map"
 	if !slices.ContainsFunc(j.Tasks, func(task *Task) bool { return task.Stage == "map" && task.State != done }) {
 		j.Stage = "reduce" // not earlier: any piece of text may hold values for any key
@@ -87,7 +88,7 @@ func (j *Job) next(worker string, workers int) *Task {
 			continue
 		}
 		tried := slices.ContainsFunc(task.Attempts, func(attempt *Attempt) bool { return attempt.Worker == worker })
-		if task.State == waiting && (!tried || workers == 1 || len(task.Attempts) >= workers) {
+		if task.State == waiting && (!tried || len(task.Attempts) >= idle) {
 			return task
 		}
 		// Nothing waits, but somebody may be slow. The master does not ask why: it lets a second one do the same, and takes what comes first.

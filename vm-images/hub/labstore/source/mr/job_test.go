@@ -232,6 +232,31 @@ func TestResultsOfALostWorkerAreMadeAgain(t *testing.T) {
 	})
 }
 
+func TestATaskDoesNotWaitForAStuckWorker(t *testing.T) {
+	lan.Bubble(t, func(t *testing.T) {
+		c := newCluster(t)
+		c.write(rand.New(rand.NewPCG(1, 1)))
+		c.start("restarts", time.Second)
+		c.start("stuck", 24*time.Hour)
+		job := c.run("wordcount", func() {
+			for {
+				c.master.mutex.Lock()
+				reducing := c.master.job.outcomes("reduce")["stuck running"] > 0
+				c.master.mutex.Unlock()
+				if reducing {
+					break
+				}
+				time.Sleep(10 * time.Millisecond)
+			}
+			c.kill("restarts")
+			c.start("restarts", time.Second)
+		})
+		if job.State != done {
+			t.Errorf("the job ended as %s: %s", job.State, job.Error)
+		}
+	})
+}
+
 func TestSearchSaysWhenAPartIsMissing(t *testing.T) {
 	lan.Bubble(t, func(t *testing.T) {
 		c := newCluster(t)

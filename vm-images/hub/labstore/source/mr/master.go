@@ -115,10 +115,10 @@ func (m *Master) handOut(ctx context.Context) {
 	if m.job == nil || m.job.State != running {
 		return
 	}
-	alive := 0
+	idle := 0
 	for _, worker := range m.workers {
-		if !worker.lost {
-			alive++
+		if !worker.lost && worker.task == "" {
+			idle++
 		}
 	}
 	for _, name := range m.names() {
@@ -126,7 +126,7 @@ func (m *Master) handOut(ctx context.Context) {
 		if worker.lost || worker.task != "" {
 			continue
 		}
-		task := m.job.next(name, alive)
+		task := m.job.next(name, idle)
 		if task == nil {
 			continue
 		}
