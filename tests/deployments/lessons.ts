@@ -40,6 +40,9 @@ export const flaskSteps = {
         await lesson.student.step(title).getByRole("textbox").fill("5000");
         await lesson.student.step(title).getByRole("textbox").press("Tab");
         await lesson.previewShows(8000, SENTENCE);
+        // The list of ports trails the engine. If 5000 left it later, the pane would report the container's exit instead.
+        const ports = lesson.page.getByRole("group", { name: "Published ports" });
+        await ports.getByRole("button", { name: "5000" }).waitFor({ state: "detached" });
         await lesson.previewShows(5000, "Nothing answers on port 5000");
         await lesson.passes(title);
     },

@@ -54,6 +54,8 @@ export class PreviewView {
     #problem = $state.raw<{ message: string; advice: string }>();
     /** The container that published the port on show, and does so no more. */
     #ended = $state.raw<PublishedPort>();
+    /** What the frame showed when another port was requested. It stays the location until that port responds. */
+    #leaving: PreviewLocation | undefined;
     readonly #location: Watched<PreviewLocation | undefined>;
     readonly #loading: Watched<boolean>;
     readonly #ports: Watched<readonly PublishedPort[]>;
@@ -148,6 +150,8 @@ export class PreviewView {
     }
 
     #load(target: Target): void {
+        const at = this.#location.state;
+        this.#leaving = at?.port === target.port ? undefined : at;
         this.#target = target;
         this.#ended = undefined;
         this.bridge.open(target.port, target.path);
@@ -155,6 +159,7 @@ export class PreviewView {
 
     /** A page of a container that has ended would pass for the answer of the next one. */
     #follow(before: readonly PublishedPort[], now: readonly PublishedPort[]): void {
+        if (this.#leaving && this.#leaving === this.#location.state) return;
         const port = this.place?.port;
         const [old, current] = [before, now].map(ports => ports.find(one => one.port === port));
         if (old && !current) this.#ended = old;

@@ -13,7 +13,7 @@ async function shown() {
     sandbox.ports.set([club]);
     workbench.preview.open(8000, "/results");
     await waitFor(() => expect(document.querySelector("iframe")).not.toBeNull());
-    return { ...sandbox, ports: sandbox.ports, opened: sandbox.preview.opened };
+    return { ...sandbox, ports: sandbox.ports, opened: sandbox.preview.opened, view: workbench.preview };
 }
 
 test("the page of a container that has ended goes, and comes back with the next container", async () => {
@@ -32,4 +32,17 @@ test("the page is loaded again when another container has taken the port, and on
     expect(opened).toEqual(["8000/results"]);
     ports.set([{ ...club, id: "2" }]);
     expect(opened).toEqual(["8000/results", "again"]);
+});
+
+test("a container that exits does not take away another port's page that is still loading", async () => {
+    const { ports, preview, view } = await shown();
+    const other = { port: 5000, container: "other", id: "3" };
+    preview.location.set({ port: 8000, path: "/results", title: "" });
+    view.open(5000);
+    ports.set([other]);
+    expect(view.ended).toBeUndefined();
+
+    preview.location.set({ port: 5000, path: "/", title: "" });
+    ports.set([]);
+    expect(view.ended).toEqual(other);
 });
