@@ -27,7 +27,8 @@ export async function joinOnServer(
 ): Promise<LessonPage> {
     const page = browser.context.pages()[0]!;
     page.setDefaultTimeout(120_000);
-    await page.goto(`${joinLink(url, joinCode)}#/`);
+    const response = await page.goto(`${joinLink(url, joinCode)}#/`);
+    expect(response?.status(), "the status of the join link").toBe(200);
     await page.getByLabel("Your name").fill(name);
     await press(page.locator("dialog"), "Join");
     await press(page, "I have written it down");

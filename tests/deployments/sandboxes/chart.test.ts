@@ -85,6 +85,8 @@ describe.runIf(canRunNatively())("the chart", () => {
     afterAll(() => (cluster as Cluster | undefined)?.stop());
 
     test("two students complete Flask through the Ingress and a further gateway, and outlast its Pod", async () => {
+        const servers = new Set([await addressOf("class"), await addressOf("gateway")]);
+        await expect.poll(async () => new Set(await cluster.ingressTargets())).toEqual(servers);
         const invitation = { url: `http://${CLASSROOM}:${cluster.ingressPort}/`, joinCode: await joinCodeIn(log) };
         await twoStudentsCompleteFlask(invitation, async (...both) => {
             await expect.poll(() => pagesOn("gateway")).toBe(2);

@@ -90,6 +90,10 @@ const VOLUME = {
     },
 };
 
+interface TraefikService {
+    loadBalancer?: { servers?: { url: string }[] };
+}
+
 /** `images`: archives to import. */
 export async function startCluster(images: string[]) {
     const { system, programs } = await clusterPrograms();
@@ -138,6 +142,12 @@ export async function startCluster(images: string[]) {
     return {
         /** On this computer's loopback. */
         ingressPort: ingress.port,
+        /** The addresses of the Pods that Traefik forwards to. They trail a rollout by two seconds or more. */
+        async ingressTargets(): Promise<string[]> {
+            const script = 'fetch("http://127.0.0.1:8080/api/http/services").then(one => one.text()).then(console.log)';
+            const services = JSON.parse(await run([process.execPath, "--eval", script])) as TraefikService[];
+            return services.flatMap(one => one.loadBalancer?.servers ?? []).map(({ url }) => new URL(url).hostname);
+        },
         /** Of a process in its namespaces. */
         pid: node.pid,
         run,

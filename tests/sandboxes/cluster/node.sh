@@ -54,7 +54,8 @@ start kube-scheduler --kubeconfig kubeconfig --leader-elect=false
 start kubelet --kubeconfig kubeconfig --config kubelet.json --node-ip 10.99.0.1
 # 0 leaves the computer's connection tracking as it is.
 start kube-proxy --kubeconfig kubeconfig --oom-score-adj 0 --conntrack-{max-per-core,tcp-timeout-established,tcp-timeout-close-wait}=0
-start traefik --entrypoints.web.address=127.0.0.1:80 --providers.kubernetesingress --global.checknewversion=false
+start traefik --entrypoints.web.address=127.0.0.1:80 --providers.kubernetesingress --global.checknewversion=false \
+    --entrypoints.traefik.address=127.0.0.1:8080 --api.insecure
 kubectl wait --for=create --timeout=5m node/node
 kubectl wait --for=condition=Ready --timeout=5m node/node
 touch ready
