@@ -232,8 +232,8 @@ lost:
       prints: 113 words
   hints:
     - "Start the job with `-d`, so that your terminal is free, and kill a worker that has a task."
-    - "The three lines in the text do it. Then wait: the master needs fifteen seconds before it takes a task back."
-    - "Run the three lines from the text, then wait until the log says \"went back\" and no task is open."
+    - "The loop in the text does it. Then wait: the master needs fifteen seconds before it takes a task back."
+    - "Run the loop from the text, and wait until the log says \"went back\" and no task is open."
 
 keep:
   goal: see the results outlive the cluster, then remove everything

@@ -22,10 +22,15 @@ docker compose exec notebook sh /srv/wordcount.sh
 #: answer four = 4
 
 ## step: lost
-docker compose exec -d notebook sh /srv/wordcount.sh
-until busy=$(curl -s localhost:8080 | grep -o '[0-9a-f]\{12\} is working'); do sleep 0.2; done
-docker kill $(echo "$busy" | head -n 1 | cut -d ' ' -f 1)
-until curl -s localhost:8080/cgi-bin/master/log | grep -q 'went back'; do sleep 1; done
+while true; do \
+    docker compose exec -d notebook sh /srv/wordcount.sh; \
+    until busy=$(curl -s localhost:8080 | grep -o '[0-9a-f]\{12\} is working'); do sleep 0.2; done; \
+    worker=$(echo "$busy" | head -n 1 | cut -d ' ' -f 1); \
+    docker kill "$worker"; \
+    until curl -s localhost:8080 | grep -q 'with a worker, 8 done'; do sleep 1; done; \
+    curl -s localhost:8080 | grep 'went back' && break; \
+    docker start "$worker"; \
+done
 until [ "$(curl -s localhost:8080/cgi-bin/master/open)" = 0 ]; do sleep 1; done
 #: answer task = The master gives it to another worker after a while
 
