@@ -142,7 +142,7 @@ export async function startCluster(images: string[]) {
     return {
         /** On this computer's loopback. */
         ingressPort: ingress.port,
-        /** The addresses of the Pods that Traefik forwards to. They trail a rollout by two seconds or more. */
+        /** The addresses of the Pods that Traefik forwards to. They can trail a rollout by a few seconds. */
         async ingressTargets(): Promise<string[]> {
             const script = 'fetch("http://127.0.0.1:8080/api/http/services").then(one => one.text()).then(console.log)';
             const services = JSON.parse(await run([process.execPath, "--eval", script])) as TraefikService[];
