@@ -74,7 +74,7 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
                     command must exit with status 0, or with another if the block says "fails"; one that says "stays" may keep
                     running. Each observation must hold, and the step must accept the answers that they prove
   --pause SECONDS   as --prose, with so long a pause between two steps (at most ${LONGEST_PAUSE_SECONDS}). The VM's clock skips ahead;
-                    natively it waits
+                    natively and on a swarm it waits
   --native          run the lesson's commands AS ROOT ON THIS COMPUTER'S KERNEL, without the emulator: seconds instead of minutes.
                     Namespaces keep them apart from your files, but are no sandbox: a hostile lesson can take over the computer. Use
                     it only for courses that you trust. It proves less, because nothing is slow or scarce there: solve the lesson

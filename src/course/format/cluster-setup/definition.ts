@@ -53,6 +53,9 @@ export interface ClusterDefinition {
     builtOnRequest?: true;
     /** The VM's clock is never set back. */
     clockOnlyAdvances?: true;
-    /** `solve --pause` moves the VM's clock in steps of this size, because after a longer one the nodes would count as down. */
+    /**
+     * `solve --pause` moves the VM's clock in steps of this size, because after a longer one the nodes would count as down.
+     * With 0, the pause takes its full time.
+     */
     longestSkipSeconds?: number;
 }

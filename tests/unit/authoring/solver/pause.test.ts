@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { pauseGuest } from "../../../../src/authoring/solver/pause";
+import { CLUSTERS } from "../../../../src/course/format/cluster-setup/registry";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -38,6 +39,14 @@ test("with a longest skip, the whole pause passes and no jump is longer", async 
     expect(Math.max(...guest.jumps)).toBeCloseTo(10);
     expect(await guest.uptime()).toBeGreaterThanOrEqual(600);
     expect(await guest.uptime()).toBeLessThan(620);
+});
+
+test.each(["swarm", "hosts"] as const)("a cluster of the kind %s runs for the whole pause", async kind => {
+    const guest = busyGuest(CLUSTERS[kind].longestSkipSeconds);
+    const began = Date.now();
+    await Promise.all([pauseGuest(guest, 60), vi.runAllTimersAsync()]);
+    expect(guest.jumps).toEqual([]);
+    expect(Date.now() - began).toBeGreaterThanOrEqual(60_000);
 });
 
 test("without a clock to move, it waits", async () => {

@@ -48,6 +48,7 @@ export const swarmCluster = {
     rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 100,
     setupSeconds: 150,
-    // By default a node sends a heartbeat every 5 s, waits 5 s for the response, and is down after 15 s.
-    longestSkipSeconds: 3,
+    // A node waits only 5 s for a heartbeat's response, and one restarting task keeps the core busy. Skipped time has no
+    // CPU time in it, so even short skips take the nodes down.
+    longestSkipSeconds: 0,
 } satisfies ClusterDefinition;
