@@ -178,4 +178,4 @@ protect:
   hints:
     - "`docker unpause` resumes a container. How many replicas leave one after two are lost?"
     - "Read `hdfs dfs -help setrep`."
-    - "Run `hdfs dfs -setrep -w 3 /shop`."
+    - "Run `hdfs dfs -setrep -w 3 /shop`. Just after a DataNode has returned, it can print `done` too early, so wait until `fsck` shows `Live_repl=3` for every block."

@@ -21,3 +21,5 @@ until hdfs fsck /shop/orders.txt | grep 'Average block replication:.2.0'; do sle
 ## step: protect
 docker ps -qf status=paused | xargs -r docker unpause
 hdfs dfs -setrep -w 3 /shop
+# -w also counts surplus replicas that the NameNode is about to delete; fsck counts only live ones.
+for _ in $(seq 12); do hdfs fsck /shop | grep 'Average block replication:.3.0' && break; sleep 5; done
