@@ -37,8 +37,10 @@ export class StudioPage extends LessonPage {
 
     /** Rejects with the studio's message if its work has failed. */
     async settled(timeout = SLOW): Promise<void> {
-        await this.button("Cancel").waitFor({ state: "detached", timeout });
-        const problems = await this.page.locator(".studio-sheet [role=alert]").allInnerTexts();
+        // the terminal has a Cancel button of its own while a command waits for the prompt
+        const sheet = this.page.locator(".studio-sheet");
+        await sheet.locator(this.button("Cancel")).waitFor({ state: "detached", timeout });
+        const problems = await sheet.locator("[role=alert]").allInnerTexts();
         if (problems.length > 0) throw new Error(problems.join("\n"));
     }
 
