@@ -308,7 +308,7 @@ export class Workbench {
         await this.editor.saveAll();
         await this.terminals.run(command, options);
         if (this.machine.state.kind === "starting")
-            this.notices.say("The machine is still starting. The command will run as soon as there is a prompt.");
+            this.notices.say("The machine is still starting. The command will run as soon as it is ready.");
         else if (this.machine.state.kind === "failed")
             this.notices.problem("The machine is not running.", "Restart it, and the command will run.", {
                 label: "Restart",

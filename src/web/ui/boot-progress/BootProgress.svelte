@@ -5,7 +5,7 @@
     import { getVmWait } from "../packs/context";
     import { bootLines, buildLines } from "./boot-words";
 
-    /** `queued`: commands to type as soon as there is a prompt. */
+    /** `queued`: commands to type as soon as the machine is ready. */
     let { queued = [], onforget }: { queued?: readonly string[]; onforget?: () => void } = $props();
 
     const workbench = getWorkbench();
@@ -46,7 +46,7 @@
     {/if}
     {#if queued.length > 0}
         <div class="queued">
-            <p>These commands will run as soon as there is a prompt:</p>
+            <p>These commands will run as soon as the machine is ready:</p>
             {#each queued as command, index (index)}<code>{command}</code>{/each}
             <button class="button quiet" onclick={onforget}>Cancel</button>
         </div>

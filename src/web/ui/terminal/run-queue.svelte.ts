@@ -6,7 +6,7 @@ import type { Readable } from "../../../shared/state/store";
 import { explain } from "../common/explain";
 import { giveWay } from "../common/give-way";
 import type { Notices } from "../common/notices.svelte";
-import type { Sandbox, TerminalShell } from "../sandbox";
+import type { Sandbox, SandboxState, TerminalShell } from "../sandbox";
 import type { TypedLine } from "./typed-line";
 
 interface Queued {
@@ -24,6 +24,10 @@ const ANSWER_MILLISECONDS = 700;
 
 /** The keys that run `text`. */
 export const entered = (text: string): string => `${text.trimEnd().replaceAll("\n", "\r")}\r`;
+
+/** After a cold boot, the prompt comes before the engine. An engine that has exited does not count: it may never return. */
+const isEngineStarting = (state: SandboxState): boolean =>
+    state.kind === "ready" && !state.docker && !state.engineEnded;
 
 export class RunQueue {
     #waiting = $state.raw<readonly Queued[]>([]);
@@ -56,6 +60,7 @@ export class RunQueue {
         if (this.#typing || this.#waiting.length === 0) return;
         this.#typing = true;
         try {
+            await reached(this.parts.sandbox, state => !isEngineStarting(state), signal);
             await giveWay(this.parts.sandbox, signal);
             const over = () => signal.aborted || shell.state.state.kind === "ended";
             for (let next = this.#waiting[0]; next && !over(); next = this.#waiting[0]) {

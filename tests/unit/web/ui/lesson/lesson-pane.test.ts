@@ -202,7 +202,7 @@ describe("lesson pane", () => {
         });
         press("Run docker ps");
         await waitFor(() => expect(workbench.terminals.active?.queued).toEqual(["docker ps"]));
-        await waitFor(() => expect(workbench.notices.list[0]?.text).toContain("as soon as there is a prompt"));
+        await waitFor(() => expect(workbench.notices.list[0]?.text).toContain("as soon as it is ready"));
         sandbox.set({ kind: "ready", docker: true, fallback: undefined });
         await waitFor(() => expect(sandbox.shells[0]?.typed).toEqual(["docker ps\r"]));
     });

@@ -3,6 +3,7 @@ import { render, screen, waitFor } from "@testing-library/svelte";
 import { describe, expect, test } from "vitest";
 import type { ShellState } from "../../../../../src/machine/agent/shell";
 import { clusterPlaygrounds } from "../../../../../src/course/format/playground/playground";
+import { DrydockError } from "../../../../../src/shared/errors";
 import TerminalPane from "../../../../../src/web/ui/terminal/TerminalPane.svelte";
 import type { TerminalMemory } from "../../../../../src/web/ui/terminal/terminal-tab.svelte";
 import { expectAccessible } from "../accessible";
@@ -39,6 +40,28 @@ describe("terminals", () => {
         await workbench.run("ls");
         await waitFor(() => expect(sandbox.shells[0]!.typed).toEqual(["ls\r"]));
         expect(shown).toEqual(["(end)"]);
+    });
+
+    test("Run waits for the engine's first start, but typed keys do not", async () => {
+        const { workbench, sandbox, type } = await typing();
+        const { typed } = sandbox.shells[0]!;
+        sandbox.set({ kind: "ready", docker: false, fallback: undefined });
+        const running = workbench.run("docker ps");
+        await screen.findByText(/Runs in a moment/);
+        await new Promise(resolve => setTimeout(resolve)); // the queue gets its turn
+        type("\u0003");
+        expect(typed).toEqual(["\u0003"]);
+        sandbox.set({ kind: "ready", docker: true, fallback: undefined });
+        await running;
+        expect(typed).toEqual(["\u0003", "docker ps\r"]);
+    });
+
+    test("Run does not wait for an engine that has exited", async () => {
+        const { workbench, sandbox } = await opened();
+        const engineEnded = new DrydockError("docker.stays-away", "The engine has exited.", "Restart the machine.");
+        sandbox.set({ kind: "ready", docker: false, fallback: undefined, engineEnded });
+        await workbench.run("ls");
+        expect(sandbox.shells[0]!.typed).toEqual(["ls\r"]);
     });
 
     test("those of a kept machine come back with screens and shells", async () => {
