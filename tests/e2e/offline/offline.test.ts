@@ -82,6 +82,8 @@ test("a download is made, used offline, updated and removed", async () => {
     await onlineStep(
         "without the server, that lesson opens with its editor, and another says why it does not",
         async () => {
+            // the dialog may still be reading manifests from the server, for the other lessons' sizes
+            await page.goto("about:blank");
             await goOffline();
             const failed: string[] = [];
             page.on("requestfailed", request => failed.push(request.url()));
