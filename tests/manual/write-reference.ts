@@ -36,7 +36,7 @@ async function commandsPage(): Promise<string> {
 const estimatesPage = (): string =>
     [
         "# Build estimates",
-        "The page and `drydock status` make their estimates from these figures, which are the upper ends of [measurements on two cores](performance.md).",
+        "The page and `drydock status` make their estimates from these figures, which were [measured on two cores](performance.md). A slower computer takes longer.",
         "## Stages of the VM image",
         table(
             ["Stage", "Seconds"],
