@@ -17,27 +17,44 @@ defaults:
     shell: bash
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   build:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 360
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 22
 
       - name: Check the tag against the version
         if: github.ref_type == 'tag'
-        run: test "$GITHUB_REF_NAME" = "v$(node src/cli/bootstrap.mjs --version)"
+        run: test "$GITHUB_REF_NAME" = "v$(jq --raw-output .version package.json)"
+
+      # Without a cached image: pull requests can read the cache, which has the image's signing keys, and the mirrors
+      # may have dropped the sources of an older build.
+      - uses: ./.github/actions/debian
 
       # First, because it has more packs: the demo then comes from the same image.
       - name: Build the portable folder
-        run: npm run drydock -- site "$RUNNER_TEMP/drydock-portable" --portable --pack kubernetes
+        run: in-debian npm run drydock -- site "$RUNNER_TEMP/drydock-portable" --portable --pack kubernetes
 
       - name: Build the demo
-        run: npm run drydock -- site "$RUNNER_TEMP/drydock-site"
+        run: in-debian npm run drydock -- site "$RUNNER_TEMP/drydock-site"
+
+      # Whoever publishes the image must provide the sources of its GPL software, so a missing one stops the release.
+      - name: Collect the sources
+        run: in-debian npm run drydock -- sources "$RUNNER_TEMP/drydock-sources"
+
+      - name: Pack the package
+        run: |
+          mkdir "$RUNNER_TEMP/release"
+          in-debian npm pack --pack-destination "$RUNNER_TEMP/release"
+
+      - name: Take over what root has written
+        working-directory: ${{ runner.temp }}
+        run: sudo chown --recursive "$USER:" drydock-* release
 
       - name: Check the demo against GitHub Pages' limit of 1 GB
         run: |
@@ -47,19 +64,11 @@ jobs:
               exit 1
           fi
 
-      - name: Pack the site, the portable folder and the package
+      - name: Pack the site, the portable folder and the sources
+        working-directory: ${{ runner.temp }}
         run: |
-          mkdir "$RUNNER_TEMP/release"
-          npm pack --pack-destination "$RUNNER_TEMP/release"
-          cd "$RUNNER_TEMP"
           zip -qr release/drydock-site.zip drydock-site
           zip -qrm release/drydock-portable.zip drydock-portable
-
-      # Whoever publishes the image must provide the sources of its GPL software, so a missing one stops the release.
-      - name: Collect the sources
-        run: |
-          npm run drydock -- sources "$RUNNER_TEMP/drydock-sources"
-          cd "$RUNNER_TEMP"
           # a release's file must be smaller than 2 GiB
           tar --create --remove-files drydock-sources | split --bytes 1900M --numeric-suffixes - release/drydock-sources.tar.
 
@@ -67,25 +76,30 @@ jobs:
         working-directory: ${{ runner.temp }}/release
         run: sha256sum drydock-* > SHA256SUMS
 
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: ${{ runner.temp }}/release
           compression-level: 0
           retention-days: 7
-      # v4 leaves out hidden files, which a site has
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/drydock-site
+          include-hidden-files: true
+
+      - if: failure()
+        uses: ./.github/actions/upload-logs
+        with:
+          name: logs-build
 
   release:
     if: github.ref_type == 'tag'
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - name: Publish the release
@@ -106,7 +120,7 @@ jobs:
       url: ${{ steps.pages.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
       - name: Say how to use the image
         env:
           URL: ${{ steps.pages.outputs.page_url }}
