@@ -56,6 +56,10 @@ const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteU
         root: ".",
         ...projectFiles[name],
         environment: "node",
+        // a guest keeps one core busy, and 600 MB
+        maxWorkers: 2,
+        // Vitest wants a group for each number of workers
+        sequence: { groupOrder: 1 },
         hookTimeout: 600_000,
         // Vitest's one second would judge by the clock: a guest shares the CPUs with another job.
         expect: { poll: { timeout: 60_000 } },
@@ -69,6 +73,7 @@ const unitProject = (options: ViteUserConfig["test"]): TestProjectConfiguration 
         root: ".",
         environment: "node",
         setupFiles: ["tests/unit/web/ui/set-up.ts"],
+        alias: { "bits-ui": join(import.meta.dirname, "tests/unit/web/ui/bits-ui.ts") },
         // These limits only catch hangs: the tests share two cores with a guest or an image build.
         testTimeout: 60_000,
         hookTimeout: 60_000,
@@ -124,17 +129,20 @@ export default defineConfig({
     worker: { format: "es", plugins: () => [viteEmbed(), notePackages()] },
     test: {
         root: ".",
+        // by default Vitest leaves one core free, which is half of two
+        maxWorkers: "100%",
+        tags: [{ name: "slow", description: "Not in the fixed set of `npm test`." }],
         projects: [
             unitProject({ name: "unit:node", ...projectFiles.unit, exclude: [...isolated, ...dom], isolate: false }),
             unitProject({ name: "unit:dom", include: dom, isolate: false }),
             unitProject({ name: "unit:isolated", include: isolated }),
-            // a guest keeps one core busy, and 600 MB
-            guestProject("machine", { maxWorkers: 2, testTimeout: 600_000 }),
-            guestProject("promises", { maxWorkers: 2, testTimeout: 600_000 }),
-            guestProject("courses", { maxWorkers: 2 }),
-            guestProject("e2e", { fileParallelism: false, testTimeout: 1_200_000 }),
-            guestProject("deployments", { fileParallelism: false, testTimeout: 1_200_000 }),
-            guestProject("endurance", { maxWorkers: 2, testTimeout: 3_600_000 }),
+            unitProject({ name: "integration", ...projectFiles.integration }),
+            guestProject("machine", { testTimeout: 600_000 }),
+            guestProject("promises", { testTimeout: 600_000 }),
+            guestProject("courses", {}),
+            guestProject("e2e", { testTimeout: 1_200_000 }),
+            guestProject("deployments", { testTimeout: 1_200_000 }),
+            guestProject("endurance", { testTimeout: 3_600_000 }),
         ],
     },
 });

@@ -32,7 +32,7 @@ test("a fresh clone builds, selects the same jobs, and passes npm test", { timeo
         for (const folder of [clone, cache]) rmSync(folder, { recursive: true, force: true });
     });
     const inherited = Object.entries(process.env).filter(
-        ([name]) => !/^(VITEST|NODE_ENV|TEST$|DRYDOCK_TRACE)/.test(name),
+        ([name]) => !/^(VITEST|NODE_ENV|TEST$)/.test(name),
     );
     const env = { ...Object.fromEntries(inherited), DRYDOCK_CACHE: cache };
     mkdirSync(LOGS, { recursive: true });

@@ -2,7 +2,7 @@
  * The main path at a classroom's plain http address, where browsers offer no clipboard, no locks, no private files, no
  * WebCrypto and no service worker: each has its fallback.
  */
-// @slow
+// @module-tag slow
 import { expect, onTestFinished, test } from "vitest";
 import { CLASSROOM } from "../browser/chromium";
 import { step } from "../browser/step";

@@ -1,5 +1,5 @@
 /** What browsers and networks do to a machine while a student works in it. */
-// @slow
+// @module-tag slow
 import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { delay } from "../../src/shared/async/abort";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @debian firefox-esr
 import { describe } from "vitest";
 import { openFirefox } from "../browser/firefox";

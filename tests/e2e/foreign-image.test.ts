@@ -2,7 +2,7 @@
  * An image from elsewhere, in Chromium: nothing that it brings along runs in the page except the emulator that the page
  * knows.
  */
-// @slow
+// @module-tag slow
 import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs memcached
 /** A lesson whose pack the image lacks, on the real server with its real build process. */
 import { execFile, spawn, type ChildProcessByStdio } from "node:child_process";

@@ -1,5 +1,5 @@
 /** The pages outside the lessons, and a lesson's page around its machine: they need no VM image, and get none. */
-// @slow
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { checkKinds } from "../../src/course/checks/registry";

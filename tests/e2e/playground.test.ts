@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @debian unzip
 /** The playground: a machine of the student's own, from the start page to the reload. */
 import { execFileSync } from "node:child_process";

@@ -1,5 +1,5 @@
 /** SCORM packages in scorm-again's SCORM 1.2 player. */
-// @slow
+// @module-tag slow
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -1,5 +1,5 @@
 /** Two sites under sub-paths of one `python3 -m http.server`, which sends no headers. */
-// @slow
+// @module-tag slow
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

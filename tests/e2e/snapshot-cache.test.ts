@@ -2,7 +2,7 @@
  * The unpacked state that Chromium keeps for the next visit: it is read instead of the snapshot, and ignored if it is
  * damaged.
  */
-// @slow
+// @module-tag slow
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

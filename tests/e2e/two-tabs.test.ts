@@ -1,5 +1,5 @@
 /** One lesson in two tabs: with Web Locks, and without them at a classroom's plain http address. */
-// @slow
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { CLASSROOM } from "../browser/chromium";

@@ -1,5 +1,5 @@
 /** One browser profile with a running container, while its site gets new images. */
-// @slow
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { currentImage } from "../../src/image/store/current-image";

@@ -1,6 +1,6 @@
 /** Links between real containers, cut and disturbed with the machine's own tools. */
 // @packs labstore
-// @slow
+// @module-tag slow
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { StoreWatch } from "../../src/sandbox/cluster-state/store-watch";
 import { createFaults } from "../../src/sandbox/network-faults/guest-faults";

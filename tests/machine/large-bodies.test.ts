@@ -1,5 +1,5 @@
 /** Large requests and responses through the VM's one port, which terminals share with them. */
-// @slow
+// @module-tag slow
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { until } from "../../src/shared/async/abort";
 import { decodeText, type Bytes } from "../../src/shared/bytes/bytes";

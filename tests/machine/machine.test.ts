@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { createHash } from "node:crypto";
 import { cp, mkdtemp, open, readFile, rm, symlink, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -2,7 +2,7 @@
  * The engine holds the layers of large images from the start and knows nothing of the images. labstore stands for them
  * all here; packs/ checks for each image that its layers are there.
  */
-// @slow
+// @module-tag slow
 // @packs labstore
 import { expect, test } from "vitest";
 import { containerImages } from "../../src/image/builder/stages/container-images";

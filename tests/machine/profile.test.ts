@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { expect, test } from "vitest";
 import { instructionsOf } from "../../src/machine/machine";
 import { buildSampler, startSampling } from "../bench/profile/sampling";

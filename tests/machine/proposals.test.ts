@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs redis
 /** Records the solutions of 20 steps, takes the ticked proposals unchanged, and tries them in fresh guests. Prints the figures. */
 import * as v from "valibot";

@@ -1,5 +1,5 @@
 /** What a student can break in the machine, and what is left of it. */
-// @slow
+// @module-tag slow
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { until } from "../../src/shared/async/abort";
 import { startWithInternet, type StartedMachine } from "./machine";

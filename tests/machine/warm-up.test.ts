@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { afterEach, expect, test } from "vitest";
 import { ownPythonHost } from "../../src/sandbox/internet/own-host";
 import { createWarmUp, type WarmUp } from "../../src/machine/guest/warm-up/warm-up";

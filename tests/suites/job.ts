@@ -1,5 +1,3 @@
-import type { RanIn } from "../../src/authoring/passes/pass";
-import type { Queued } from "./queue";
 import type { LessonEntry } from "./selection/project";
 import type { TestFile } from "./selection/test-files";
 import type { SuiteName } from "./suites";
@@ -10,18 +8,12 @@ export interface Outcome {
     failures: string[];
     /** Tests that skipped themselves, each with its reason. */
     skipped?: string[];
-    /** Neither a pass nor a failure, but worth a line in the summary. */
-    notes?: string[];
-    /** Only for a lesson. */
-    ranIn?: RanIn;
 }
 
 export interface JobContext {
     log(text: string): void;
-    /** Aborted when the run is interrupted. */
+    /** Aborted when the run is interrupted or its budget is spent. */
     signal: AbortSignal;
-    /** For the job's child processes. */
-    env?: Record<string, string>;
 }
 
 /** What must be installed or built before a job starts. */
@@ -39,24 +31,42 @@ export interface JobNeeds {
     debian?: readonly string[] | undefined;
 }
 
-/** What a job with a guest tests. */
-export type Subject = { kind: "test"; file: TestFile } | { kind: "lesson"; lesson: LessonEntry; ranIn: RanIn };
-
-export interface Job extends Queued {
+interface JobBase {
     suite: SuiteName | "setup";
+    name: string;
     needs?: JobNeeds;
+    /** Names of jobs that must pass first, if they are in the run. */
+    after?: readonly string[];
     /** It is not in the fixed set of `npm test`. */
     slow?: boolean;
-    subject?: Subject;
-    /** It tries only a part of what a record stands for: it can refute a pass, but not give one. */
+    /** It checks only a part of what its name stands for, so it can refute a recorded pass but not give one. */
     partial?: boolean;
+}
+
+/** A compiler, a linter, or `solve` with one lesson. */
+export interface ProgramJob extends JobBase {
+    lesson?: LessonEntry;
     run(context: JobContext): Promise<Outcome>;
+}
+
+/** Test files that pass or fail together. Vitest schedules the files of all such jobs. */
+export interface VitestJob extends JobBase {
+    files: readonly TestFile[];
+    /** Only the files that are among these modules, or import one of them. */
+    related?: readonly string[] | undefined;
+}
+
+export type Job = ProgramJob | VitestJob;
+
+export interface Finished extends Outcome {
+    job: Job;
+    seconds: number;
 }
 
 /** Something that this run leaves out. */
 export interface Omission {
     suite: SuiteName | "setup";
-    /** A job, a test file or a lesson; undefined for the whole suite. */
+    /** A job's name; undefined for the whole suite. */
     name?: string;
     why: string;
 }

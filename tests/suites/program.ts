@@ -32,14 +32,14 @@ export const script = (path: string, ...argv: string[]): string[] => [
 /** Rejects only if the program does not start. */
 export function runProgram(
     [program, ...argv]: readonly string[],
-    { log, signal, env: ofJob }: JobContext,
+    { log, signal }: JobContext,
     { cwd = root, env, capture = false }: ProgramOptions = {},
 ): Promise<ProgramResult> {
     return new Promise((resolve, reject) => {
         signal.throwIfAborted();
         const child = spawn(program!, argv, {
             cwd,
-            env: { ...process.env, ...ofJob, ...env },
+            env: { ...process.env, ...env },
             stdio: ["ignore", "pipe", "pipe"],
         });
         const stop = (): void => {

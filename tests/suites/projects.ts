@@ -1,10 +1,12 @@
 /** Which test files belong to which Vitest project. vite.config.ts and `npm test` both read this table. */
-export type ProjectName = "unit" | "machine" | "promises" | "courses" | "e2e" | "deployments" | "endurance";
+export type ProjectName =
+    "unit" | "integration" | "machine" | "promises" | "courses" | "e2e" | "deployments" | "endurance";
 
 const promises = ["tests/machine/image-contracts/{systems,web,stores}.test.ts"];
 
 export const projectFiles: Record<ProjectName, { include: string[]; exclude: string[] }> = {
     unit: { include: ["tests/unit/**/*.test.ts", "tests/architecture.test.ts"], exclude: [] },
+    integration: { include: ["tests/integration/**/*.test.ts"], exclude: [] },
     machine: { include: ["tests/machine/**/*.test.ts"], exclude: promises },
     promises: { include: promises, exclude: [] },
     courses: { include: ["tests/courses/**/*.test.ts"], exclude: [] },

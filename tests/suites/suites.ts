@@ -2,12 +2,13 @@
 export const suites = {
     types: "TypeScript and Svelte",
     style: "Prettier, ESLint, ShellCheck, Ruff and Checkstyle",
-    unit: "everything that needs no VM, including the agent's client against the native agent",
+    unit: "everything that needs only Node.js, including compatibility with the releases",
+    integration: "what needs the host's programs but no VM: Go, gcc, Python and pip, Maven, skopeo, git, dpkg",
     agent: "the guest's Go programs, natively",
     conformance: "the Docker Hub in the page: the OCI distribution specification's suite, our tests, two clients",
     lint: "the lessons",
     machine: "the guest under Node",
-    solve: "the lessons' solutions and texts; the fixed set has one lesson in the VM",
+    solve: "the lessons' solutions and texts; the fixed set has one lesson",
     e2e: "Chromium, as a student",
     deployments:
         "whole lessons from a static site, offline, the portable folder and the package; WebKit; a point release (slow)",

@@ -1,7 +1,5 @@
 /** The end of the output of `npm test`. */
-import type { Omission } from "./job";
-import type { Finished } from "./run-jobs";
-import { UNAFFECTED } from "./selection/plan";
+import type { Finished, Omission } from "./job";
 import { suiteNames } from "./suites";
 
 /** Its last line is "N passed, N failed", if anything ran. `seconds`: wall time of the whole run. */
@@ -15,13 +13,9 @@ export function summaryOf(finished: readonly Finished[], omitted: readonly Omiss
             "Skipped:",
             finished.flatMap(({ skipped = [] }) => skipped),
         ),
-        ...section(
-            "Notes:",
-            finished.flatMap(({ notes = [] }) => notes),
-        ),
         "",
         ...table(finished),
-        `${seconds} s in all, two jobs at a time`,
+        `${seconds} s in all`,
         ...failures.map(failure => `  failed: ${failure}`),
         "",
         finished.length === 0
@@ -43,11 +37,14 @@ function table(finished: readonly Finished[]): string[] {
             suite,
             sum(own, ({ passed }) => passed),
             sum(own, ({ failures }) => failures.length),
-            sum(own, ({ seconds }) => seconds),
+            Math.round(sum(own, ({ seconds }) => seconds)),
         );
     });
     return [row("suite", "passed", "failed", "seconds"), ...rows];
 }
+
+/** Longer lists would bury the failures. */
+const MOST_NAMED = 5;
 
 /** Whole suites by their reason, then single jobs by suite and reason. */
 export function omissionLines(omitted: readonly Omission[]): string[] {
@@ -56,8 +53,9 @@ export function omissionLines(omitted: readonly Omission[]): string[] {
     return [
         ...grouped(whole, ({ why }) => why).map(([why, all]) => `${all.map(({ suite }) => suite).join(", ")}: ${why}`),
         ...grouped(single, ({ suite, why }) => `${suite}: ${why}`).flatMap(([title, all]) =>
-            // these would be hundreds of lines
-            all[0]!.why === UNAFFECTED ? `${title} (${all.length})` : [title, ...all.map(({ name }) => `    ${name}`)],
+            all.length > MOST_NAMED
+                ? `${title} (${all.length} jobs)`
+                : [title, ...all.map(({ name }) => `    ${name}`)],
         ),
     ];
 }

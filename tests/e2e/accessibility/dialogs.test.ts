@@ -1,5 +1,5 @@
 /** axe on the pages, menus and dialogs that need no machine; ../pages.test.ts has the course pages. */
-// @slow
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { boardLink } from "../../../src/classroom/api/codes";

@@ -1,5 +1,5 @@
 /** Whole tasks by keyboard alone, at 200 % zoom, in forced colours and with reduced motion. */
-// @slow
+// @module-tag slow
 // @packs labstore
 import type { Page } from "playwright-core";
 import { afterEach, beforeEach, expect, test } from "vitest";

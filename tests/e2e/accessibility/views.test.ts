@@ -1,5 +1,5 @@
 /** Views that only a running cluster or machine fills, shown with sample data instead. */
-// @slow
+// @module-tag slow
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

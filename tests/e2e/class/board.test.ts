@@ -1,5 +1,5 @@
 /** The board with 200 simulated students, against the real server. */
-// @slow
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { boardLink } from "../../../src/classroom/api/codes";

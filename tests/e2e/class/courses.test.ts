@@ -1,5 +1,5 @@
 /** An instructor publishes a course from the board while a student's page is open. */
-// @slow
+// @module-tag slow
 import { zipSync } from "fflate";
 import { expect, onTestFinished, test } from "vitest";
 import { boardLink, joinLink } from "../../../src/classroom/api/codes";

@@ -1,5 +1,4 @@
 /** An exam from the board's form to verified marks. The test moves the server's clock, which the browser's never matches. */
-// @slow
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { promisify } from "node:util";

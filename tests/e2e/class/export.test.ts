@@ -1,5 +1,5 @@
 /** The board's export into a column of the LMS's gradebook. */
-// @slow
+// @module-tag slow
 import { expect, onTestFinished, test } from "vitest";
 import { encodeText } from "../../../src/shared/bytes/bytes";
 import { boardLink } from "../../../src/classroom/api/codes";

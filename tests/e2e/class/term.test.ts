@@ -1,5 +1,5 @@
 /** The systemd unit's own command with `--verify`, behind nginx with https and under a sub-path. */
-// @slow
+// @module-tag slow
 // @debian nginx systemd
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";

@@ -1,6 +1,6 @@
 // @tests-packs cassandra
 // @prebuilt playground/cassandra
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { listsItsNodes } from "./open-playground";
 

@@ -1,6 +1,6 @@
 // @tests-packs hdfs
 // @prebuilt playground/hdfs
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { listsItsNodes } from "./open-playground";
 

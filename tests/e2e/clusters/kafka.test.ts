@@ -1,6 +1,6 @@
 // @tests-packs kafka
 // @prebuilt playground/kafka
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { listsItsNodes } from "./open-playground";
 

@@ -1,6 +1,6 @@
 // @tests-packs kubernetes etcd nginx
 // @prebuilt playground/kubernetes
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { listsItsNodes } from "./open-playground";
 

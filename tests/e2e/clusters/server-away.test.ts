@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs kafka
 // @prebuilt playground/kafka
 /** A large cluster loads its disk on demand, from a base of its own. */

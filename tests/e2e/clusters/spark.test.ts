@@ -1,6 +1,6 @@
 // @tests-packs spark
 // @prebuilt playground/spark
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { listsItsNodes } from "./open-playground";
 

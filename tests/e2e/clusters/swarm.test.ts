@@ -1,5 +1,5 @@
 // @prebuilt playground/swarm
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { listsItsNodes } from "./open-playground";
 

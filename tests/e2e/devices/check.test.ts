@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { violations } from "../../browser/axe";

@@ -1,5 +1,5 @@
 /** Chromium as a tablet: taps, and only the keys that an on-screen keyboard has. */
-// @slow
+// @module-tag slow
 import { expect, onTestFinished, test } from "vitest";
 import { step } from "../../browser/step";
 import { SLOW, solution, Visit } from "../visit";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { expect, onTestFinished, test } from "vitest";
 import { completeFlask } from "../../deployments/lessons";
 import { Visit } from "../visit";

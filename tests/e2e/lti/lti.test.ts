@@ -1,4 +1,3 @@
-// @slow
 // @debian python3-pip
 /** Against lti1p3platform on another site, with third-party cookies blocked, and under a path behind a proxy. */
 import { mkdirSync, writeFileSync } from "node:fs";

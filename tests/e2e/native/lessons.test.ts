@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs redis labstore etcd
 import { test } from "vitest";
 import { completeCap, completeCounter } from "../../deployments/lessons";

@@ -1,5 +1,5 @@
 /** One student's downloads through their life, in order. tests/deployments/offline.test.ts has the lessons with their VM. */
-// @slow
+// @module-tag slow
 import { randomBytes } from "node:crypto";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";

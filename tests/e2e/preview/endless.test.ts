@@ -2,7 +2,7 @@
  * A page of the guest that never ends: the lesson continues, and the preview shows another page when the student asks
  * for one.
  */
-// @slow
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openStage, type Stage } from "./stage";

@@ -1,5 +1,5 @@
 /** The real command with a course for exams, on a real engine. */
-// @slow
+// @module-tag slow
 import { expect } from "vitest";
 import { fetchAbout } from "../../../src/classroom/api/client";
 import { joinLink, secretIn } from "../../../src/classroom/api/codes";

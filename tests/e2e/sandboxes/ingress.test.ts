@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs kubernetes etcd nginx
 import { expect } from "vitest";
 import { LessonPage } from "../../browser/lesson-page";

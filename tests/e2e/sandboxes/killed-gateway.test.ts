@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { expect } from "vitest";
 import type { LessonPage } from "../../browser/lesson-page";
 import { step, WHOLE_LESSON } from "../../browser/step";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Page } from "playwright-core";

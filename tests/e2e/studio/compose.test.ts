@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { test } from "vitest";
 import { WHOLE_LESSON } from "../../browser/step";
 import { Visit } from "../visit";

@@ -1,5 +1,5 @@
 /** The studio without a machine. */
-// @slow
+// @module-tag slow
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

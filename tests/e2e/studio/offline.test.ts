@@ -1,5 +1,5 @@
 /** The studio with the server gone. No VM starts. */
-// @slow
+// @module-tag slow
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

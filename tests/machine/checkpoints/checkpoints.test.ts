@@ -1,5 +1,5 @@
 /** Points of the real machine: kept, and continued in a new one. */
-// @slow
+// @module-tag slow
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

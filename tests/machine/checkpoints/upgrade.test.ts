@@ -1,5 +1,5 @@
 /** A checkpoint of the VM, after the site's image has changed. */
-// @slow
+// @module-tag slow
 import { link, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

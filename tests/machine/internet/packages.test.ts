@@ -1,5 +1,5 @@
 /** Packages as a student installs them in the real guest and in its containers, from what the image contains. */
-// @slow
+// @module-tag slow
 // @packs apt
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { nativeIfPossible, startWithInternet, type StartedMachine } from "../machine";

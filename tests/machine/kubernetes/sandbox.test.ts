@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @tests-packs kubernetes etcd nginx
 /** The cluster does what its API accepts, or warns. A sandbox is many times faster than the VM. */
 import { beforeAll, describe, expect, test } from "vitest";

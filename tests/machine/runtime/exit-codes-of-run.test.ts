@@ -3,7 +3,7 @@
  *
  * The oracle is runc in this same guest. A container started with `--runtime runc` belongs to it with all that follows.
  */
-// @slow
+// @module-tag slow
 import { afterAll, beforeAll, describe } from "vitest";
 import { IN_THE_VM, RUN } from "./exit-code-rows";
 import { nativeIfPossible } from "../machine";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { expect, test } from "vitest";
 import { nativeIfPossible } from "../machine";
 import { useGuest } from "../test-guest";

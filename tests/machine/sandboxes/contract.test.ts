@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { onTestFinished } from "vitest";
 import { sandboxSettings } from "../../../src/cli/sandboxes";
 import { openPool } from "../../../src/hosting/sandboxes/open";

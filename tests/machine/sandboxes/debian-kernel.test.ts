@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @alone
 // @debian qemu-system-x86
 import { describe, expect, onTestFinished, test, vi } from "vitest";

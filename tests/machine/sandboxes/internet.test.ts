@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @debian python3-pip
 import { randomUUID } from "node:crypto";
 import { gzipSync } from "node:zlib";

@@ -1,5 +1,4 @@
 /** Whatever a sandbox tries to reach here, the test has started in its own engine's namespaces. */
-// @slow
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { describe, expect, onTestFinished, test } from "vitest";
 import { WebSocket } from "ws";
 import { once } from "node:events";

@@ -4,7 +4,7 @@
  */
 import { appendFileSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { shortHash } from "../../../src/image/fingerprint/module";
+import { shortHash } from "../../../src/image/fingerprint/short-hash";
 import type { Outcome } from "../job";
 import { Dependencies, isSource } from "../selection/dependencies";
 

@@ -1,31 +1,35 @@
 /** Solves one lesson with the `solve` command. */
 import { packsOfLesson } from "../../../src/authoring/lesson-packs";
-import type { RanIn } from "../../../src/authoring/passes/pass";
 import type { SolvedLesson } from "../../../src/authoring/solve/solve-lesson";
-import type { Job, JobContext, Outcome } from "../job";
+import { runsForAlternatives } from "../../../src/authoring/solver/runs";
+import type { JobContext, Outcome, ProgramJob } from "../job";
 import { runProgram, script, type ProgramResult } from "../program";
 import type { LessonEntry } from "../selection/project";
 import { ownWorkProblems } from "./own-work";
-import { runsForAlternatives } from "../../../src/authoring/solver/runs";
 
-/** Guesses, used until a duration is recorded. */
-const SECONDS = { native: 90, vm: 900, cluster: 1_800, smoke: 150 };
+/** Solved once on every run. The e2e suite completes images/flask in the VM. */
+export const SMOKE_LESSON = "containers/data";
 
-/**
- * The solution, every accepted alternative and the text. "native": if possible, and in the VM if that fails. "vm": with ten
- * minutes between the steps of the text.
- */
-export function lessonJob(entry: LessonEntry, ranIn: RanIn): Job {
+export const nameInVm = ({ id }: LessonEntry): string => `${id} in the VM`;
+
+/** Without root, --quick uses the VM by itself. */
+const NATIVELY = process.env.DRYDOCK_NATIVE === "0" ? [] : ["--quick"];
+
+/** The solution, every accepted alternative and the text. In the VM, ten minutes pass between the steps of the text. */
+export function lessonJob(entry: LessonEntry, wantsVm: boolean): ProgramJob {
     const { id, chosen } = entry;
     const lesson = chosen?.lesson;
-    const inVm = ranIn === "vm";
-    const options = [inVm ? "--pause=600" : "--quick", "--prose", `--runs=${lesson ? runsForAlternatives(lesson) : 1}`];
+    const inVm = wantsVm || entry.vmOnly;
+    const options = [
+        ...(inVm ? ["--pause=600"] : NATIVELY),
+        "--prose",
+        `--runs=${lesson ? runsForAlternatives(lesson) : 1}`,
+    ];
     return {
         suite: "solve",
-        name: inVm ? `${id} in the VM` : id,
-        seconds: SECONDS[lesson?.cluster ? "cluster" : ranIn],
+        name: inVm ? nameInVm(entry) : id,
         slow: true,
-        subject: { kind: "lesson", lesson: entry, ranIn },
+        lesson: entry,
         needs: { packs: lesson ? packsOfLesson(lesson) : [], prebuilt: inVm ? [id] : [] },
         async run(context) {
             const outcome = await solve(id, options, context);
@@ -36,19 +40,14 @@ export function lessonJob(entry: LessonEntry, ranIn: RanIn): Job {
     };
 }
 
-/** The solution alone, once, in the VM. */
-export const smokeJob = (entry: LessonEntry): Job => ({
-    ...lessonJob(entry, "vm"),
-    name: `${entry.id}, once in the VM`,
-    seconds: SECONDS.smoke,
+/** The solution alone, once. */
+export const smokeJob = (entry: LessonEntry): ProgramJob => ({
+    ...lessonJob(entry, false),
+    name: `${entry.id}, once`,
     slow: false,
     partial: true,
-    run: context => solve(entry.id, ["--runs=1"], context),
+    run: context => solve(entry.id, [...NATIVELY, "--runs=1"], context),
 });
-
-/** Whether it solves in the VM a lesson that also runs natively. */
-export const isRepeatInVm = ({ subject, partial }: Job): boolean =>
-    subject?.kind === "lesson" && subject.ranIn === "vm" && !partial && !subject.lesson.chosen?.lesson.cluster;
 
 async function solve(id: string, options: readonly string[], context: JobContext): Promise<SolveOutcome> {
     const command = script("src/cli/main.ts", "solve", "--json", ...options, id);
@@ -75,12 +74,8 @@ export function solveOutcome(id: string, { code, text }: ProgramResult): SolveOu
     for (const [name, problem] of others) if (problem !== undefined) failures.push(`solve ${id}: ${name}: ${problem}`);
     const passed = results.tests.length + others.length - failures.length;
     if (code !== 0 && failures.length === 0) failures.push(`solve ${id}: exited with status ${code}`);
-    const forgiven = nativeFailure !== undefined && failures.length === 0;
-    return {
-        passed,
-        failures,
-        ranIn: solved.ranIn === "sandbox" ? undefined : solved.ranIn,
-        ownWork: prose.flatMap(({ step, ownWork }) => (ownWork ? [step] : [])),
-        notes: forgiven ? [`${id} passed in the VM but failed natively: ${nativeFailure}`] : [],
-    };
+    // it is a race in the lesson or a fault of the native guest, and the retry in the VM would hide either
+    if (nativeFailure !== undefined && failures.length === 0)
+        failures.push(`solve ${id}: passed in the VM, but failed natively: ${nativeFailure}`);
+    return { passed, failures, ownWork: prose.flatMap(({ step, ownWork }) => (ownWork ? [step] : [])) };
 }

@@ -1,6 +1,8 @@
 /** What the chosen jobs need: Debian packages first, then the image and the page as a job in the queue. */
 import { spawnSync } from "node:child_process";
 import { setUp, type Needs } from "../../../src/cli/set-up";
+import { withNeeds } from "../../../src/image/builder/packs/list";
+import { builtPacks } from "../../../src/image/builder/pipeline";
 import { findProgram, installDebianPackages } from "../../../src/shared/node/debian-packages";
 import type { Job, JobNeeds } from "../job";
 import { runCheck, script } from "../program";
@@ -17,7 +19,8 @@ const isMissing = (name: string): boolean =>
 export async function installTools(jobs: readonly Job[]): Promise<void> {
     if (needed(jobs, "shellcheck") && !findProgram("shellcheck")) installDebianPackages(["shellcheck"]);
     // an interrupted run finds its jobs' processes with it, and slim containers lack it
-    if (process.platform === "linux" && !findProgram("ps")) installDebianPackages(["procps"]);
+    if (jobs.some(({ suite }) => suite !== "unit") && process.platform === "linux" && !findProgram("ps"))
+        installDebianPackages(["procps"]);
     installDebianPackages([...new Set(jobs.flatMap(({ needs }) => needs?.debian ?? []))].filter(isMissing));
     await setUp({ agent: needed(jobs, "go"), skopeo: needed(jobs, "skopeo"), browser: needed(jobs, "page") });
 }
@@ -31,6 +34,14 @@ export function buildNeeds(jobs: readonly Job[]): Needs | undefined {
     return { image: true, page: needed(jobs, "page"), packs: all("packs"), prebuilt: all("prebuilt") };
 }
 
+/** For a run with a budget, which a long build could use up: the jobs that need only the core and built packs, then the rest. */
+export async function builtFirst(jobs: readonly Job[]): Promise<Job[][]> {
+    const built = withNeeds(await builtPacks());
+    const isReady = ({ needs: { packs = [], prebuilt = [] } = {} }: Job): boolean =>
+        prebuilt.length === 0 && packs.every(name => built.includes(name));
+    return [jobs.filter(isReady), jobs.filter(job => !isReady(job))];
+}
+
 /** Adds the job that builds them, and makes the others that need them wait for it. */
 export function withSetup(jobs: readonly Job[]): Job[] {
     const needs = buildNeeds(jobs);
@@ -40,8 +51,6 @@ export function withSetup(jobs: readonly Job[]): Job[] {
     const setup: Job = {
         suite: "setup",
         name: SETUP,
-        seconds: Infinity,
-        priority: Number.MAX_VALUE,
         needs: { packs: needs.packs },
         run: async context => ({ ...(await runCheck(SETUP, command, context)), passed: 0 }),
     };

@@ -1,82 +1,98 @@
-/** Runs test files with Vitest and reads its report. */
-import { randomUUID } from "node:crypto";
-import { existsSync, readFileSync, rmSync } from "node:fs";
+/** Runs the files of several jobs in one Vitest run, and reads each job's outcome from its report. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
-import { stripVTControlCharacters } from "node:util";
 import { root } from "../../../src/shared/node/project";
-import type { JobContext, Outcome } from "../job";
-import { npmProgram, runProgram, type ProgramResult } from "../program";
-import type { ProjectName } from "../projects";
+import type { Finished, JobContext, Outcome, VitestJob } from "../job";
+import { runProgram, script } from "../program";
+import { readText } from "../selection/project";
+import type { FileResult, RunResult, VitestRequest } from "./vitest-main";
 
 export interface VitestReport {
-    testResults: {
-        name: string;
-        status: string;
-        message: string;
-        assertionResults: { status: string; fullName: string; failureMessages: string[] }[];
-    }[];
+    lines: readonly (FileResult | RunResult)[];
+    /** Vitest's exit status; undefined if it was stopped. */
+    code: number | undefined;
 }
 
-/** With one worker: a job has one slot. */
-export async function runVitest(project: ProjectName, files: readonly string[], context: JobContext): Promise<Outcome> {
-    const file = join(tmpdir(), `drydock-vitest-${randomUUID()}.json`);
-    // --update=none: a missing snapshot fails instead of being written into the tree
-    const options = [
-        `--project=${project === "unit" ? "unit:*" : project}`,
-        "--maxWorkers=1",
-        "--update=none",
-        "--reporter=default",
-        "--reporter=json",
-    ];
-    let output = "";
-    const log = (text: string): void => {
-        output += text;
-        context.log(text);
+export async function runVitest(jobs: readonly VitestJob[], context: JobContext): Promise<Finished[]> {
+    const files = jobs.flatMap(job => job.files);
+    const absolute = (path: string): string => join(root, path);
+    const request: VitestRequest = {
+        projects: [...new Set(files.map(({ project }) => (project === "unit" ? "unit:*" : project)))],
+        files: files.map(({ path }) => absolute(path)),
+        related: jobs.some(job => job.related)
+            ? jobs.flatMap(job => job.related ?? job.files.map(({ path }) => path)).map(absolute)
+            : undefined,
     };
-    const { code } = await runProgram(
-        [npmProgram("vitest"), "run", ...options, `--outputFile.json=${file}`, ...files.map(path => join(root, path))],
-        { ...context, log },
-    );
-    const name = files.length === 1 ? files[0]! : project;
-    if (!existsSync(file)) return { passed: 0, failures: [`${name}: Vitest exited with status ${code} and no report`] };
-    const report = JSON.parse(readFileSync(file, "utf8")) as VitestReport;
-    rmSync(file);
-    return vitestOutcome(name, { code, text: output }, report, path => readFileSync(path, "utf8"));
+    const folder = mkdtempSync(join(tmpdir(), "drydock-vitest-"));
+    try {
+        writeFileSync(join(folder, "request.json"), JSON.stringify(request));
+        const { code } = await runProgram(script("tests/suites/jobs/vitest-main.ts", folder), context);
+        // what follows the last line break is empty, or was cut off
+        const written = readFileSync(join(folder, "results.jsonl"), { encoding: "utf8", flag: "a+" }).split("\n");
+        const lines = written.slice(0, -1).map(line => JSON.parse(line) as FileResult | RunResult);
+        return vitestOutcomes(jobs, { lines, code: context.signal.aborted ? undefined : code }, readText);
+    } finally {
+        rmSync(folder, { recursive: true });
+    }
 }
 
-/** `code` and `text`: Vitest's exit status and output. `sourceOf` reads a test file. */
-export function vitestOutcome(
-    name: string,
-    { code, text }: ProgramResult,
-    { testResults }: VitestReport,
-    sourceOf: (path: string) => string,
-): Outcome {
-    const outcome = { passed: 0, failures: [] as string[], skipped: [] as string[] };
-    for (const { name: path, status, message, assertionResults: tests } of testResults) {
-        const file = relative(root, path);
-        const failed = tests.filter(test => test.status === "failed");
-        const skipped = tests.filter(test => test.status !== "failed" && test.status !== "passed");
-        outcome.passed += tests.length - failed.length - skipped.length;
-        for (const test of failed)
-            outcome.failures.push(`${file}: ${test.fullName}\n${beginningOf(test.failureMessages)}`);
-        // a file that does not load, or whose beforeAll throws, has no failed test
-        if (status === "failed" && failed.length === 0)
-            outcome.failures.push(`${file}: ${message.split("\n")[0] || "failed outside its tests"}`);
-        if (skipped.length === 0) continue;
-        const why = status === "failed" && failed.length === 0 ? "its setup failed" : skipConditions(sourceOf(path));
-        outcome.skipped.push([`${file}: ${why}`, ...skipped.map(test => `      ${test.fullName}`)].join("\n"));
-    }
-    // an error outside any test is not in the report
-    if (code !== 0 && outcome.failures.length === 0) {
-        const error = /⎯ (?:Unhandled (?:Rejection|Error)|Uncaught Exception) ⎯+\n(.*)/s.exec(
-            stripVTControlCharacters(text),
-        );
-        outcome.failures.push(
-            `${name}: Vitest exited with status ${code}${error ? `\n${beginningOf([error[1]!])}` : ""}`,
-        );
-    }
-    return outcome;
+/** After a stop, a job whose files have not all finished is left out, unless one of them has failed. */
+export function vitestOutcomes(
+    jobs: readonly VitestJob[],
+    { lines, code }: VitestReport,
+    read: (path: string) => string,
+): Finished[] {
+    const results = new Map(lines.filter(line => "path" in line).map(line => [relative(root, line.path), line]));
+    const finished = jobs.flatMap((job): Finished[] => {
+        const own = job.files.flatMap(({ path }) => results.get(path) ?? []);
+        const outcomes = own.map(result => fileOutcome(result, read));
+        const failures = outcomes.flatMap(outcome => outcome.failures);
+        const missing = job.related ? [] : job.files.filter(({ path }) => !results.has(path));
+        if (code !== undefined) failures.push(...missing.map(({ path }) => `${path}: Vitest reported no result`));
+        else if (failures.length === 0 && own.length < job.files.length) return [];
+        return [
+            {
+                job,
+                passed: outcomes.reduce((sum, { passed }) => sum + passed, 0),
+                failures,
+                skipped: outcomes.flatMap(({ skipped }) => skipped),
+                seconds: own.reduce((sum, { seconds }) => sum + seconds, 0),
+            },
+        ];
+    });
+
+    const unhandled = lines.flatMap(line => ("unhandled" in line ? line.unhandled : []));
+    const failures = unhandled.map(error => `an error outside any test\n${beginningOf([error])}`);
+    if (code && failures.length === 0 && finished.every(one => one.failures.length === 0))
+        failures.push(`Vitest exited with status ${code}`);
+    if (failures.length === 0) return finished;
+    // any file may be the cause, so none gets a recorded pass
+    return finished.map((one, index) => ({
+        ...one,
+        job: { ...one.job, partial: true },
+        failures: index === 0 ? [...one.failures, ...failures] : one.failures,
+    }));
+}
+
+function fileOutcome({ path, errors, tests }: FileResult, read: (path: string) => string): Required<Outcome> {
+    const file = relative(root, path);
+    const failed = tests.filter(({ state }) => state === "failed");
+    const skipped = tests.filter(({ state }) => state === "skipped");
+    const unfinished = tests.filter(({ state }) => state === "pending");
+    const why = (): string => (errors.length > 0 ? "its setup failed" : skipConditions(read(file)));
+    return {
+        passed: tests.filter(({ state }) => state === "passed").length,
+        failures: [
+            ...(errors.length > 0 ? [`${file}: failed outside its tests\n${beginningOf(errors)}`] : []),
+            ...failed.map(test => `${file}: ${test.name}\n${beginningOf(test.errors)}`),
+            ...unfinished.map(test => `${file}: ${test.name}: did not finish`),
+        ],
+        skipped:
+            skipped.length === 0
+                ? []
+                : [[`${file}: ${why()}`, ...skipped.map(({ name }) => `      ${name}`)].join("\n")],
+    };
 }
 
 /** Vitest's report gives no reason for a skip, so the conditions are quoted from the source. */

@@ -1,23 +1,17 @@
 /** Which jobs a run has, and why it leaves out the rest. */
-import { isContent, isOfVm } from "../../../src/authoring/passes/inputs";
 import { usage } from "../../../src/shared/node/usage";
-import type { Evidence } from "../evidence/evidence";
 import type { Job, Omission } from "../job";
-import { isRepeatInVm, lessonJob, smokeJob } from "../jobs/lesson";
-import { testFileJob, unitJobs } from "../jobs/test-files";
+import { lessonJob, smokeJob, SMOKE_LESSON } from "../jobs/lesson";
+import { testFileJobs } from "../jobs/test-files";
 import { toolJobs, TSC } from "../jobs/tools";
 import type { TestOptions } from "../options";
 import { suiteNames } from "../suites";
 import type { LessonEntry, Project } from "./project";
-import { isOnRequest, type TestFile } from "./test-files";
+import { hasGuest, isOnRequest, type TestFile } from "./test-files";
 
-/** Solved in the VM on every run, from its prebuilt checkpoint. The e2e suite completes images/flask in Chromium. */
-export const SMOKE_LESSONS: readonly string[] = ["containers/data"];
-
-export const UNAFFECTED = "not affected by the changes";
-const PASSED = "has passed on today's content";
-const SLOW = "slow; `npm test -- --changed` runs what your changes affect, `npm test -- --all` everything";
-const IN_RELEASE_RUN = "the emulator has not changed since a pass in it, or it has none; `npm test -- --all` runs it";
+const UNAFFECTED = "not selected by the changes";
+const PASSED = "passed on today's content";
+const SLOW = "slow; name a file or a lesson to run it, or see `npm test -- --all --list`";
 
 export interface Plan {
     jobs: Job[];
@@ -25,87 +19,55 @@ export interface Plan {
 }
 
 type Choice = Pick<TestOptions, "all" | "due" | "only" | "words" | "record">;
-export type Known = Pick<Evidence, "standingOf" | "changesOf">;
 
-/** A reason to leave the job out; or how much it is affected, which decides the order under a budget. */
-type Verdict = string | number;
-
-/** Throws "cli.usage" for a word that names nothing in the chosen suites. The fixed set asks `evidence` nothing. */
-export function planRun(choice: Choice, project: Project, evidence: Known): Plan {
-    const chosen = ({ suite }: { suite: Job["suite"] }): boolean => choice.only?.some(one => one === suite) ?? true;
-    const tests = project.tests.filter(({ project: suite }) => chosen({ suite }));
-    const lessons = chosen({ suite: "solve" }) ? project.lessons : [];
+/** Throws "cli.usage" for a word that names nothing in the chosen suites. The fixed set never asks `hasRecord`. */
+export function planRun(choice: Choice, project: Project, hasRecord: (job: Job) => boolean): Plan {
+    const chosen = (suite: Job["suite"]): boolean => choice.only?.some(one => one === suite) ?? true;
+    const tests = project.tests.filter(file => chosen(file.project));
+    const lessons = chosen("solve") ? project.lessons : [];
     if (choice.words.length > 0) return planNamed(choice, { ...project, tests, lessons });
 
     const plan: Plan = {
         jobs: [],
-        omitted: suiteNames.filter(suite => !chosen({ suite })).map(suite => ({ suite, why: "not in --only" })),
-    };
-    const add = (job: Job, verdict: Verdict): void => {
-        if (typeof verdict === "number") plan.jobs.push({ ...job, priority: verdict });
-        else plan.omitted.push({ suite: job.suite, name: job.name, why: verdict });
+        omitted: suiteNames.filter(suite => !chosen(suite)).map(suite => ({ suite, why: "not in --only" })),
     };
     const { changes } = project;
-    const isFixed = (job: Job): boolean => !job.slow || (isOnRequest(job.suite) && choice.only !== undefined);
 
-    function judge(job: Job): Verdict {
-        if (choice.all) return evidence.standingOf(job).kind === "valid" ? PASSED : isFixed(job) ? FIRST : 0;
-        if (changes && job.subject) return sinceRevision(job, evidence);
-        if (isFixed(job) && !choice.due) return FIRST;
-        if (!job.slow) return "in the fixed set, which `npm test` runs";
-        return choice.due || choice.record ? sincePass(job, evidence) : SLOW;
+    function whyNot(job: Job, affected: boolean): string | undefined {
+        if (changes) return affected ? undefined : UNAFFECTED;
+        const isFixed = !job.slow || (isOnRequest(job.suite) && choice.only !== undefined);
+        if (isFixed && !choice.all && !choice.due) return undefined;
+        if (choice.due && !job.slow) return "in the fixed set, which `npm test` runs";
+        if (!choice.all && !choice.due && !choice.record) return SLOW;
+        return hasRecord(job) ? PASSED : undefined;
+    }
+    function add(job: Job, affected: boolean): void {
+        const why = whyNot(job, affected);
+        if (why === undefined) plan.jobs.push(job);
+        else plan.omitted.push({ suite: job.suite, name: job.name, why });
     }
 
     const tools = toolJobs(project);
-    for (const { job, affected } of tools.filter(({ job }) => chosen(job)))
-        add(job, affected ? judge(job) : UNAFFECTED);
+    for (const { job, affected } of tools) if (chosen(job.suite)) add(job, affected);
     // ESLint reads the declarations that tsc writes
     if (plan.jobs.some(({ after }) => after?.includes(TSC)) && !plan.jobs.some(({ name }) => name === TSC)) {
         plan.omitted = plan.omitted.filter(({ name }) => name !== TSC);
-        add({ ...tools.find(({ job }) => job.name === TSC)!.job, suite: "style" }, FIRST);
+        plan.jobs.unshift({ ...tools.find(({ job }) => job.name === TSC)!.job, suite: "style" });
     }
 
-    const unit = tests.filter(({ project: suite }) => suite === "unit");
-    const affected = unit.filter(file => changes?.affectsTest(file) ?? true);
-    for (const job of unitJobs(affected)) add(job, judge(job));
-    for (const { path } of unit.filter(file => !affected.includes(file)))
-        plan.omitted.push({ suite: "unit", name: path, why: UNAFFECTED });
+    for (const job of testFileJobs(tests)) {
+        const file = job.files[0]!;
+        if (file.slow || hasGuest(file.project)) add(job, changes?.affectsTest(file) ?? true);
+        else if (changes?.modules) add({ ...job, related: changes.modules, partial: true }, changes.paths.length > 0);
+        else add(job, true);
+    }
 
-    const guests = tests.filter(({ project: suite }) => suite !== "unit").map(testFileJob);
-    for (const job of [...guests, ...lessons.flatMap(lesson => jobsOfLesson(lesson, choice))]) add(job, judge(job));
+    const affected = changes?.lessonsAmong(lessons) ?? lessons;
+    for (const lesson of lessons) {
+        if (lesson.id === SMOKE_LESSON && !choice.all && !changes) add(smokeJob(lesson), true);
+        add(lessonJob(lesson, choice.all), affected.includes(lesson));
+    }
     return plan;
-}
-
-function jobsOfLesson(lesson: LessonEntry, { all }: Choice): Job[] {
-    const inVm = lessonJob(lesson, "vm");
-    if (all || !isRepeatInVm(inVm)) return [inVm];
-    return [...(SMOKE_LESSONS.includes(lesson.id) ? [smokeJob(lesson)] : []), lessonJob(lesson, "native"), inVm];
-}
-
-/** The fixed set goes before all slow jobs. */
-const FIRST = 1e6;
-/** A change to what a job is about outweighs any number of changes to the code that all jobs share. */
-const OWN = 100;
-
-const weightOf = (changed: readonly string[]): number =>
-    changed.reduce((sum, name) => sum + (isContent(name) || /^(the |code tests$)/.test(name) ? OWN : 1), 0);
-
-/** The native run of a lesson answers for every change but the emulator's. */
-const relevant = (job: Job, changed: readonly string[]): readonly string[] =>
-    isRepeatInVm(job) ? changed.filter(isOfVm) : changed;
-
-function sinceRevision(job: Job, evidence: Known): Verdict {
-    const changed = relevant(job, evidence.changesOf(job));
-    if (changed.length === 0) return UNAFFECTED;
-    if (!job.slow) return FIRST;
-    return evidence.standingOf(job).kind === "valid" ? PASSED : weightOf(changed);
-}
-
-function sincePass(job: Job, evidence: Known): Verdict {
-    const standing = evidence.standingOf(job);
-    if (standing.kind === "valid") return PASSED;
-    if (standing.kind === "none") return isRepeatInVm(job) ? IN_RELEASE_RUN : OWN;
-    return weightOf(relevant(job, standing.changes)) || IN_RELEASE_RUN;
 }
 
 function planNamed({ all, only, words }: Choice, project: Project): Plan {
@@ -122,13 +84,9 @@ function planNamed({ all, only, words }: Choice, project: Project): Plan {
         for (const lesson of namedLessons) lessons.add(lesson);
     }
     const jobs = [
-        // some of the unit tests are no evidence for a shard of all
-        ...unitJobs([...tests].filter(({ project: suite }) => suite === "unit")).map(job => ({
-            ...job,
-            partial: true,
-        })),
-        ...[...tests].filter(({ project: suite }) => suite !== "unit").map(testFileJob),
-        ...[...lessons].map(one => lessonJob(one, all || one.chosen?.lesson.cluster ? "vm" : "native")),
+        // some files of a suite do not prove the whole suite
+        ...testFileJobs([...tests]).map(job => ({ ...job, partial: job.name === job.suite })),
+        ...[...lessons].map(lesson => lessonJob(lesson, all)),
     ];
     const omitted = suiteNames.map(suite => ({
         suite,

@@ -10,7 +10,7 @@ import { root } from "../../../src/shared/node/project";
 import { imageSources, type ImageLinter } from "../jobs/image-linters/linters";
 import { exemptScripts, isShellScript } from "../jobs/shell-scripts";
 import type { TestOptions } from "../options";
-import { changesOf, type Changes } from "./changes";
+import { Changes } from "./changes";
 import { listFiles } from "./files";
 import { changedPaths } from "./git";
 import { findTestFiles, type TestFile } from "./test-files";
@@ -21,6 +21,8 @@ export interface LessonEntry {
     folder: string;
     /** undefined: it does not parse, and its job fails with the reason. */
     chosen: ChosenLesson | undefined;
+    /** It cannot pass on a native guest. */
+    vmOnly: boolean;
 }
 
 export interface Project {
@@ -35,8 +37,8 @@ export interface Project {
     pathOf(word: string): string;
 }
 
-/** Their tests may open lessons. */
-const WITH_GUEST = /solve|machine|e2e|deployments|promises|courses|endurance/;
+/** Besides those on clusters. A native guest does not limit a container's memory or CPU. */
+const VM_ONLY = ["containers/limits"];
 
 export const readText = (path: string): string => readFileSync(join(root, path), "utf8");
 
@@ -45,9 +47,9 @@ export async function readProject({ since, only }: Partial<Pick<TestOptions, "si
     const exempt = exemptScripts();
     return {
         files,
-        changes: since === undefined ? undefined : changesOf(changedPaths(since), files, readText),
+        changes: since === undefined ? undefined : new Changes(changedPaths(since), files, readText),
         tests: findTestFiles(files, readText),
-        lessons: (only?.some(suite => WITH_GUEST.test(suite)) ?? true) ? await readLessonEntries() : [],
+        lessons: (only?.includes("solve") ?? true) ? await readLessonEntries() : [],
         shellScripts: files.filter(path => !exempt.includes(path) && isShellScript(path)),
         imageSources: imageSources(files),
         pathOf: word => relative(root, callerPath(word)),
@@ -56,9 +58,8 @@ export async function readProject({ since, only }: Partial<Pick<TestOptions, "si
 
 async function readLessonEntries(): Promise<LessonEntry[]> {
     const [{ lessons }, files] = await Promise.all([chooseWithHidden([], []), readLessons()]);
-    return [...lessonFolders(files)].map(([id, folder]) => ({
-        id,
-        folder,
-        chosen: lessons.find(({ lesson }) => lesson.id === id),
-    }));
+    return [...lessonFolders(files)].map(([id, folder]) => {
+        const chosen = lessons.find(({ lesson }) => lesson.id === id);
+        return { id, folder, chosen, vmOnly: chosen?.lesson.cluster !== undefined || VM_ONLY.includes(id) };
+    });
 }

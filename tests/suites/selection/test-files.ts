@@ -10,17 +10,19 @@ export interface TestFile {
     project: ProjectName;
     /** `@packs`: packs that it only uses. */
     uses: string[];
-    /** `@tests-packs`: packs that it is there to test. It is slow too. */
+    /** `@tests-packs`: packs that it is there to test. */
     tests: string[];
     /** `@alone` */
     alone: boolean;
-    /** `@slow`: it is not in the fixed set. */
-    slow?: boolean;
+    /** It is not in the fixed set: by `@module-tag slow`, which Vitest reads too, by `@tests-packs`, or with its whole suite. */
+    slow: boolean;
     /** `@debian`: packages that it needs installed. */
-    debian?: string[];
+    debian: string[];
     /** `@prebuilt`: ids of lessons or playgrounds whose checkpoints it starts from. */
-    prebuilt?: string[];
+    prebuilt: string[];
 }
+
+export const hasGuest = (project: ProjectName): boolean => project !== "unit" && project !== "integration";
 
 export const inBrowser = (project: ProjectName): boolean => project === "e2e" || project === "deployments";
 
@@ -32,7 +34,9 @@ export const isOnRequest = (suite: string): boolean =>
 export function findTestFiles(paths: readonly string[], read: (path: string) => string): TestFile[] {
     return paths.flatMap(path => {
         const project = path.endsWith(".test.ts") ? projectOf(path) : undefined;
-        return project ? [{ path, project, ...directivesOf(path, read(path)) }] : [];
+        if (!project) return [];
+        const found = directivesOf(path, read(path));
+        return [{ path, project, ...found, slow: found.slow || found.tests.length > 0 || isOnRequest(project) }];
     });
 }
 
@@ -47,13 +51,14 @@ type Directives = Omit<TestFile, "path" | "project">;
 function directivesOf(path: string, source: string): Directives {
     const bad = (what: string, advice: string): DrydockError =>
         new DrydockError("test.bad-comment", `${path}: ${what}.`, advice);
-    const found: Directives = { uses: [], tests: [], alone: false };
+    const found: Directives = { uses: [], tests: [], alone: false, slow: false, debian: [], prebuilt: [] };
     for (const [, name, rest] of source.matchAll(/^\/\/ *@([\w-]+)(.*)$/gm)) {
         const words = rest!.match(/[^\s,]+/g) ?? [];
         if (name === "alone") found.alone = true;
-        else if (name === "slow") found.slow = true;
-        else if (name === "debian") found.debian = [...(found.debian ?? []), ...words];
-        else if (name === "prebuilt") found.prebuilt = [...(found.prebuilt ?? []), ...words];
+        else if (name === "module-tag") found.slow ||= words[0] === "slow";
+        else if (name === "slow") throw bad("@slow is unknown", "Write @module-tag slow.");
+        else if (name === "debian") found.debian.push(...words);
+        else if (name === "prebuilt") found.prebuilt.push(...words);
         else if (name === "packs" || name === "tests-packs") {
             const unknown = words.find(word => !allPacks.some(pack => pack.name === word));
             if (unknown !== undefined || words.length === 0)

@@ -5,16 +5,14 @@ import { lessonFolders } from "../../../src/course/format/read/lesson-folders";
 import { readLessons } from "../../../src/authoring/read-lessons";
 import { root } from "../../../src/shared/node/project";
 import { ADDED_IMAGES, CORE, packs } from "../../../src/image/builder/packs/list";
-import { Dependencies } from "../../suites/selection/dependencies";
+import { SMOKE_LESSON } from "../../suites/jobs/lesson";
 import { listFiles } from "../../suites/selection/files";
-import { SMOKE_LESSONS } from "../../suites/selection/plan";
-import { findTestFiles, inBrowser } from "../../suites/selection/test-files";
+import { findTestFiles } from "../../suites/selection/test-files";
 
 const files = listFiles();
 const read = (path: string) => readFileSync(join(root, path), "utf8");
 const testFiles = findTestFiles(files, read);
-const foldersNamedBy = (path: string) =>
-    [...new Dependencies(files, read).closure([path], ["named"])].filter(one => one.startsWith("lessons/"));
+const foldersNamedBy = (path: string) => read(path).match(/(?<=")lessons\/[\w-]+(?=["/])/g) ?? [];
 
 test("every pack has a test file that runs when the pack changes", () => {
     const tested = testFiles
@@ -30,18 +28,8 @@ test("every test file belongs to a suite", () => {
     expect(testFiles.map(({ path }) => path)).toEqual(all);
 });
 
-test("the lessons of the smoke test exist", async () => {
-    const lessons = lessonFolders(await readLessons());
-    expect(SMOKE_LESSONS.filter(id => !lessons.has(id))).toEqual([]);
-});
-
-// for a browser test, all lessons count as part of the page
-test("a headless test that solves our lessons names their folders, so that a change to them makes its pass stale", () => {
-    const solving = testFiles
-        .filter(({ project }) => project !== "unit" && !inBrowser(project))
-        .filter(({ path }) => /chooseLessons|lessonsIn|ownCourse|solved\(\[(?!"--course")/.test(read(path)));
-    expect(solving).not.toEqual([]);
-    expect(solving.filter(({ path }) => foldersNamedBy(path).length === 0)).toEqual([]);
+test("the lesson of the fixed set exists", async () => {
+    expect(lessonFolders(await readLessons()).has(SMOKE_LESSON)).toBe(true);
 });
 
 test("every part of the course has a test on sandboxes", () => {

@@ -1,111 +1,122 @@
 import { describe, expect, test } from "vitest";
-import type { Standing } from "../../../src/authoring/passes/pass";
 import { parseCourse } from "../../../src/course/format/parse/parse";
 import { imageSources } from "../../suites/jobs/image-linters/linters";
+import { SMOKE_LESSON as SMOKE } from "../../suites/jobs/lesson";
 import { buildNeeds, withSetup } from "../../suites/jobs/set-up";
 import { testOptions } from "../../suites/options";
-import { changesOf } from "../../suites/selection/changes";
-import { planRun, SMOKE_LESSONS, type Known, type Plan } from "../../suites/selection/plan";
+import { Changes } from "../../suites/selection/changes";
+import { planRun, type Plan } from "../../suites/selection/plan";
 import type { LessonEntry } from "../../suites/selection/project";
-import type { TestFile } from "../../suites/selection/test-files";
+import { findTestFiles } from "../../suites/selection/test-files";
 import { course, kinds } from "../course/format/fixture";
 
-const file = (project: TestFile["project"], name: string, more: Partial<TestFile> = {}): TestFile => ({
-    path: `tests/${project}/${name}.test.ts`,
-    project,
-    uses: [],
-    tests: [],
-    alone: false,
-    ...more,
-});
-const tests = [
-    file("unit", "a"),
-    file("machine", "core", { uses: ["redis"] }),
-    file("machine", "php", { tests: ["php"] }),
-    file("promises", "gcc", { tests: ["gcc"] }),
-    file("e2e", "page"),
-    file("e2e", "long", { slow: true }),
-    file("endurance", "swarm", { prebuilt: ["playground/swarm"] }),
-];
-const [, CORE, PHP, GCC, PAGE, LONG, SWARM] = tests.map(({ path }) => path) as [string, ...string[]];
-const SMOKE = SMOKE_LESSONS[0]!;
+const SLOW = "// @module-tag slow\n";
+const KIND = "src/course/checks/kinds/file/file.ts";
+const sources: Record<string, string> = {
+    "tests/unit/a.test.ts": "",
+    "tests/unit/b.test.ts": "",
+    "tests/integration/go.test.ts": "",
+    "tests/integration/kills.test.ts": SLOW,
+    "tests/machine/checks.test.ts": '// @packs redis\nimport "./helper";',
+    "tests/machine/php.test.ts": '// @tests-packs php\nimport "./helper";',
+    "tests/e2e/page.test.ts": `import "../../${KIND}";`,
+    "tests/e2e/long.test.ts": SLOW,
+    "tests/endurance/swarm.test.ts": "// @prebuilt playground/swarm",
+    "tests/machine/helper.ts": 'import "../../src/cli/a";\nimport type { T } from "../../src/cli/types";',
+    "src/cli/a.ts": "",
+    "src/cli/types.ts": "",
+    [KIND]: "",
+};
+const read = (path: string): string => sources[path] ?? "";
+const tests = findTestFiles(Object.keys(sources), read);
+const [KILLS, CHECKS, PHP, PAGE, LONG, SWARM] = tests.slice(3).map(({ path }) => path) as [string, ...string[]];
+
 const small = parseCourse(course(), kinds).course.parts[0]!.lessons[0]!;
 const lesson = (id: string, more = {}): LessonEntry => ({
     id,
     folder: `lessons/${id}`,
     chosen: { lesson: { ...small, id, ...more }, course: "lessons" },
+    vmOnly: "cluster" in more,
 });
-const lessons = [lesson(SMOKE), lesson("a/plain"), lesson("a/pods", { cluster: { kubernetes: true } })];
+const lessons = [
+    lesson("a/pods", { cluster: { kubernetes: true } }),
+    lesson(SMOKE, { steps: [] }),
+    lesson("a/redis", { requires: { ...small.requires, images: ["redis:8"] } }),
+    lesson("a/plain"),
+];
 
-const pass = { date: "", platform: "", seconds: 1, inputs: {}, checksum: "" };
-const VALID: Standing = { kind: "valid", pass };
-const NONE: Standing = { kind: "none", why: "" };
-const stale = (...changes: string[]): Standing => ({ kind: "stale", pass, changes });
-const known = (standings: Record<string, Standing>, others: Standing = VALID, changed: string[] = []): Known => ({
-    standingOf: ({ name }) => standings[name] ?? others,
-    changesOf: ({ subject }) =>
-        changed.filter(name => !name.startsWith("VM ") || subject?.kind !== "lesson" || subject.ranIn === "vm"),
-});
-const refuse = (): never => expect.fail("the fixed set must not ask for records");
+const refuse = (): never => expect.fail("this run must not ask for records");
 
-function plan(line: string, evidence: Known = { standingOf: refuse, changesOf: refuse }, changed: string[] = []): Plan {
+/** `due`: the jobs without a valid record. */
+function plan(line: string, { due, changed = [] }: { due?: string[] | "all"; changed?: string[] } = {}): Plan {
     const options = testOptions(line.split(" ").filter(Boolean));
-    const files = [...tests.map(({ path }) => path), ...changed];
-    const changes = options.since === undefined ? undefined : changesOf(changed, files, () => "");
-    return planRun(
-        options,
-        {
-            files,
-            tests,
-            lessons,
-            shellScripts: ["x.sh"],
-            imageSources: imageSources(["vm-images/x.py", "vm-images/X.java"], () => ""),
-            changes,
-            pathOf: word => word,
-        },
-        evidence,
-    );
+    const files = [...Object.keys(sources), ...changed];
+    const project = {
+        files,
+        tests,
+        lessons,
+        shellScripts: ["x.sh"],
+        imageSources: imageSources(["vm-images/x.py", "vm-images/X.java"], () => ""),
+        changes: options.since === undefined ? undefined : new Changes(changed, files, read),
+        pathOf: (word: string) => word,
+    };
+    return planRun(options, project, due ? ({ name }) => due !== "all" && !due.includes(name) : refuse);
 }
 const names = ({ jobs }: Plan): string[] => jobs.map(({ name }) => name);
 const withGuest = ({ jobs }: Plan): string[] => jobs.filter(({ needs }) => needs?.packs).map(({ name }) => name);
-const FIXED = [CORE, PAGE, `${SMOKE}, once in the VM`];
+const FIXED = [CHECKS, PAGE, `${SMOKE}, once`];
 
 describe("npm test", () => {
     test("runs a fixed set, without a look at any record", () => expect(withGuest(plan(""))).toEqual(FIXED));
 
-    test("names the rest, and the commands that run it", () => {
-        const { omitted } = plan("");
-        expect(omitted.map(({ name }) => name)).toEqual([
-            ...[PHP, GCC, LONG, SWARM],
-            ...[SMOKE, `${SMOKE} in the VM`, "a/plain", "a/plain in the VM", "a/pods in the VM"],
+    test("leaves out the slow jobs, and says so", () => {
+        expect(plan("").omitted.map(({ name }) => name)).toEqual([
+            ...[KILLS, PHP, LONG, SWARM],
+            ...["a/pods in the VM", SMOKE, "a/redis", "a/plain"],
         ]);
-        for (const { why } of omitted) expect(why).toMatch(/npm test -- --changed.*npm test -- --all/);
     });
 
     test("builds only what its jobs need, and only they wait for it", () => {
         const { jobs } = plan("");
-        expect(buildNeeds(jobs)).toEqual({ image: true, page: true, packs: ["redis"], prebuilt: [SMOKE] });
+        expect(buildNeeds(jobs)).toEqual({ image: true, page: true, packs: ["redis"], prebuilt: [] });
         const waiting = withSetup(jobs).filter(({ after }) => after?.includes("setup"));
         expect(waiting.map(({ name }) => name)).toEqual(["lint", ...FIXED]);
-        expect(buildNeeds(plan("--only types,style,unit,agent,conformance,lint").jobs)).toBeUndefined();
+        expect(buildNeeds(plan("--only types,style,unit,integration,agent,conformance,lint").jobs)).toBeUndefined();
+    });
+
+    test("the unit tests need nothing installed, and the integration tests need Go", () => {
+        expect(plan("--only unit,integration").jobs.map(({ name, needs }) => [name, needs])).toEqual([
+            ["unit", {}],
+            ["integration", expect.objectContaining({ go: true })],
+        ]);
     });
 
     test("tsc runs once, also for ESLint alone", () => {
         for (const line of ["", "--only style", "--only types"])
             expect(names(plan(line)).filter(name => name === "tsc")).toHaveLength(1);
-        expect(names(plan("--all", known({ eslint: NONE })))).toEqual(["eslint", "tsc"]);
+        expect(names(plan("--all", { due: ["eslint"] }))).toEqual(["tsc", "eslint"]);
     });
 
     test("a slow suite runs whole when it is named, with the checkpoints that it starts from", () => {
-        const named = plan("--only promises,endurance");
-        expect(names(named)).toEqual([GCC, SWARM]);
+        const named = plan("--only endurance");
+        expect(names(named)).toEqual([SWARM]);
         expect(buildNeeds(named.jobs)?.prebuilt).toEqual(["playground/swarm"]);
         expect(named.omitted).toContainEqual({ suite: "unit", why: "not in --only" });
     });
 
-    test("files, folders and lessons that are named run whether or not they have changed", () => {
-        expect(names(plan(`${PHP} tests/promises a/plain a/pods`))).toEqual([PHP, GCC, "a/plain", "a/pods in the VM"]);
+    test("files, folders and lessons that are named run whether or not they are slow", () => {
+        expect(names(plan(`${PHP} tests/e2e a/plain a/pods`))).toEqual([
+            PHP,
+            PAGE,
+            LONG,
+            "a/plain",
+            "a/pods in the VM",
+        ]);
         expect(names(plan("--all a/plain"))).toEqual(["a/plain in the VM"]);
+    });
+
+    test("one unit test file does not stand for the suite", () => {
+        expect(plan("tests/unit/a.test.ts").jobs).toMatchObject([{ name: "unit", partial: true }]);
     });
 
     test.each([
@@ -121,81 +132,72 @@ describe("npm test", () => {
     ])("refuses %s", (line, message) => expect(() => plan(line)).toThrow(message));
 });
 
-describe("--all", () => {
-    test("leaves nothing out, and solves every lesson in the VM", () => {
-        const all = plan("--all", known({}, NONE));
+describe("with records", () => {
+    test("--all leaves nothing out, and solves every lesson in the VM", () => {
+        const all = plan("--all", { due: "all" });
         expect(all.omitted).toEqual([]);
-        expect(withGuest(all)).toEqual([
-            ...[CORE, PHP, GCC, PAGE, LONG, SWARM],
-            ...lessons.map(({ id }) => `${id} in the VM`),
-        ]);
+        expect(withGuest(all)).toEqual([CHECKS, PHP, PAGE, LONG, SWARM, ...lessons.map(({ id }) => `${id} in the VM`)]);
     });
 
-    test("records, and resumes with what has not passed on today's content", () => {
+    test("--all records, and resumes with what has not passed on today's content", () => {
         expect(testOptions(["--all"]).record).toBe(true);
-        const rest = known({ [PAGE!]: stale("page"), "a/plain in the VM": NONE });
-        expect(names(plan("--all", rest))).toEqual([PAGE, "a/plain in the VM"]);
-    });
-});
-
-describe("--due", () => {
-    const evidence = known({
-        [CORE!]: NONE,
-        [PHP!]: stale("code src/machine/agent", "code src/machine/docker"),
-        [GCC!]: stale("image gcc"),
-        [LONG!]: stale("page"),
-        [`${SMOKE} in the VM`]: stale("VM emulator", "code src/machine/agent", "VM code", "VM snapshot"),
-        "a/plain": stale("the lesson", "code src/machine/agent"),
-        "a/plain in the VM": stale("the lesson", "code src/machine/agent"),
+        const due = [PAGE!, "a/plain in the VM"];
+        expect(names(plan("--all", { due }))).toEqual(due);
     });
 
-    test("runs the slow jobs without a valid pass, the most affected first", () => {
-        const { jobs } = plan("--due", evidence);
-        expect(jobs.toSorted((one, other) => other.priority! - one.priority!).map(({ name }) => name)).toEqual([
-            "a/plain",
-            GCC,
-            `${SMOKE} in the VM`,
-            PHP,
-            LONG,
-        ]);
+    const due = [CHECKS!, PHP!, "a/plain"];
+
+    test("--due runs the slow jobs without a valid pass", () => {
+        expect(names(plan("--due", { due }))).toEqual([PHP, "a/plain"]);
     });
 
     test("--record alone adds them to the fixed set", () => {
-        const both = [...names(plan("")), ...names(plan("--due", evidence))];
-        expect(names(plan("--record", evidence)).sort()).toEqual(both.sort());
+        expect(names(plan("--record", { due })).sort()).toEqual([...names(plan("")), PHP, "a/plain"].sort());
     });
 });
 
 describe("--changed", () => {
-    test.each<[string[], string[]]>([
-        [[], []],
-        [["docs/reference/hub.md"], ["prettier"]],
-        [["x.sh"], ["prettier", "shellcheck"]],
-        [["vm-images/x.py"], ["prettier", "ruff"]],
-        [["vm-images/X.java"], ["prettier", "checkstyle"]],
-        [["tests/suites/jobs/image-linters/exempt.txt"], ["prettier", "ruff", "checkstyle"]],
-        [["tests/unit/a.test.ts"], ["tsc", "svelte-check", "prettier", "eslint", "unit"]],
-        [["vm-images/agent/link_test.go"], ["prettier", "go test agent"]],
-    ])("%j runs %j", (changed, expected) => {
-        expect(names(plan("--changed", known({}, NONE), changed))).toEqual(expected);
+    const TOOLS = "--changed --only types,style,agent,conformance,lint";
+
+    test("runs nothing without a change", () => expect(names(plan("--changed"))).toEqual([]));
+
+    test.each([
+        ["docs/reference/hub.md", ["prettier"]],
+        ["x.sh", ["prettier", "shellcheck"]],
+        ["vm-images/x.py", ["prettier", "ruff"]],
+        ["vm-images/X.java", ["prettier", "checkstyle"]],
+        ["tests/suites/jobs/image-linters/exempt.txt", ["prettier", "conformance", "ruff", "checkstyle"]],
+        ["tests/unit/a.test.ts", ["tsc", "eslint", "prettier", "svelte-check"]],
+        ["vm-images/agent/link_test.go", ["prettier", "go test agent"]],
+        ["lessons/a/plain/lesson.yaml", ["prettier", "lint"]],
+    ])("%s runs the tools %j", (path, expected) => {
+        expect(names(plan(TOOLS, { changed: [path] }))).toEqual(expected);
     });
 
-    test("runs slow jobs too, unless they have passed with the change", () => {
-        expect(withGuest(plan("--changed", known({ [GCC!]: VALID }, NONE, ["code src/machine/agent"])))).toEqual([
-            ...[CORE, PHP, PAGE, LONG, SWARM],
-            ...[`${SMOKE}, once in the VM`, SMOKE, "a/plain", "a/pods in the VM"],
-        ]);
+    test.each([
+        ["docs/reference/hub.md", []],
+        ["src/cli/types.ts", []],
+        ["src/cli/a.ts", [CHECKS]],
+        ["src/web/ui/Page.svelte", [PAGE]],
+        ["tests/machine/helper.ts", [CHECKS, PHP]],
+        [LONG!, [LONG]],
+        ["vm-images/rootfs/etc/profile", [CHECKS, PAGE]],
+        ["vm-images/hub/php/install.sh", [CHECKS, PHP, PAGE]],
+        ["lessons/a/pods/lesson.yaml", ["a/pods in the VM"]],
+        [KIND, [CHECKS, "a/plain"]],
+    ])("%s runs %j with a guest", (path, expected) => {
+        expect(withGuest(plan("--changed", { changed: [path] }))).toEqual(expected);
     });
 
-    test("a change to the emulator solves the lessons in it, and none natively", () => {
-        expect(withGuest(plan("--changed --only solve", known({}, NONE, ["VM emulator"])))).toEqual([
-            `${SMOKE}, once in the VM`,
-            ...lessons.map(({ id }) => `${id} in the VM`),
-        ]);
+    test("Vitest finds the unit tests of a changed module, but any test may read another file", () => {
+        const unit = (...changed: string[]) => plan("--changed --only unit", { changed }).jobs[0];
+        expect(unit(KIND)).toMatchObject({ related: [KIND, "tests/architecture.test.ts"], partial: true });
+        for (const path of ["docs/README.md", "tests/unit/fixtures/old.json", "vite.config.ts"])
+            expect(unit(KIND, path)).not.toHaveProperty("related");
     });
 
-    test("a change of the tools affects every tool and unit test", () => {
-        const only = "--only types,style,unit,agent,conformance,lint";
-        expect(names(plan(`--changed ${only}`, known({}), ["package-lock.json"]))).toEqual(names(plan(only)));
+    test("a change of the tools runs every tool and the fixed set's test files", () => {
+        const only = "--only types,style,unit,integration,agent,conformance,lint,machine,e2e";
+        expect(names(plan(`--changed ${only}`, { changed: ["package-lock.json"] }))).toEqual(names(plan(only)));
     });
 });

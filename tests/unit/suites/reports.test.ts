@@ -1,46 +1,59 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { root } from "../../../src/shared/node/project";
-import type { Job } from "../../suites/job";
+import type { VitestJob } from "../../suites/job";
 import { goOutcome } from "../../suites/jobs/go";
 import { solveOutcome } from "../../suites/jobs/lesson";
-import { vitestOutcome } from "../../suites/jobs/vitest";
-import { runJobs } from "../../suites/run-jobs";
-import { summaryOf } from "../../suites/summary";
+import { testFileJobs } from "../../suites/jobs/test-files";
+import { vitestOutcomes, type VitestReport } from "../../suites/jobs/vitest";
+import { findTestFiles } from "../../suites/selection/test-files";
 
-function vitest(code: number, status: string, ...statuses: string[]) {
-    const assertionResults = statuses.map(one => ({ status: one, fullName: `is ${one}`, failureMessages: ["why"] }));
-    const testResults = [{ name: join(root, "a.test.ts"), status, message: "", assertionResults }];
-    return vitestOutcome(
-        "unit",
-        { code, text: "" },
-        { testResults },
-        () => 'describe.skipIf(!has("pip"))("pip", () => {});',
-    );
-}
+const [A, B, C] = ["tests/unit/a.test.ts", "tests/unit/b.test.ts", "tests/machine/c.test.ts"];
+const jobs = testFileJobs(findTestFiles([A, B, C], () => ""));
 
-test("Vitest: a skipped test is named with its condition", () => {
-    expect(vitest(0, "passed", "passed", "skipped")).toEqual({
-        passed: 1,
-        failures: [],
-        skipped: ['a.test.ts: skipIf(!has("pip"))\n      is skipped'],
-    });
+const result = (path: string, states: string[], errors: string[] = []) => ({
+    path: join(root, path),
+    seconds: 2,
+    errors,
+    tests: states.map(state => ({ name: `is ${state}`, state, errors: state === "failed" ? ["why"] : [] })),
+});
+const vitest = (code: number | undefined, lines: VitestReport["lines"], own: VitestJob[] = jobs) =>
+    vitestOutcomes(own, { code, lines }, () => 'describe.skipIf(!has("pip"))("pip", () => {});');
+const passing = [A, B, C].map(path => result(path, ["passed"]));
+const failuresOf = (...report: Parameters<typeof vitest>) => vitest(...report).flatMap(({ failures }) => failures);
+
+test("Vitest: each job gets the results of its files, and a skipped test is named with its condition", () => {
+    expect(vitest(0, [result(C, ["passed", "skipped"]), ...passing.slice(0, 2)])).toEqual([
+        { job: jobs[0], passed: 2, failures: [], skipped: [], seconds: 4 },
+        { job: jobs[1], passed: 1, failures: [], skipped: [`${C}: skipIf(!has("pip"))\n      is skipped`], seconds: 2 },
+    ]);
 });
 
-test("Vitest: a failed test, a failed hook and an error outside any test each count once", () => {
-    expect(vitest(1, "failed", "failed").failures).toEqual(["a.test.ts: is failed\n    why"]);
-    expect(vitest(1, "failed", "skipped").failures).toEqual(["a.test.ts: failed outside its tests"]);
-    expect(vitest(1, "passed", "passed").failures).toEqual(["unit: Vitest exited with status 1"]);
+test("Vitest: a failed test, a failed hook, an unfinished test and a lost file each count once", () => {
+    const rest = passing.slice(1);
+    expect(failuresOf(1, [result(A, ["failed"]), ...rest])).toEqual([`${A}: is failed\n    why`]);
+    expect(failuresOf(1, [result(A, ["skipped"], ["no"]), ...rest])).toEqual([
+        `${A}: failed outside its tests\n    no`,
+    ]);
+    expect(failuresOf(1, [result(A, ["pending"]), ...rest])).toEqual([`${A}: is pending: did not finish`]);
+    expect(failuresOf(0, rest)).toEqual([`${A}: Vitest reported no result`]);
+    expect(failuresOf(1, passing)).toEqual(["Vitest exited with status 1"]);
 });
 
-test("Vitest: an error outside any test is quoted from the output", () => {
-    const text =
-        "⎯⎯ Unhandled Errors ⎯⎯\n\nCaught 1.\n\n\x1b[31m⎯⎯\x1b[39m Unhandled Rejection \x1b[31m⎯⎯\x1b[39m\nError: aborted";
-    expect(vitestOutcome("unit", { code: 1, text }, { testResults: [] }, () => "").failures).toEqual([
-        "unit: Vitest exited with status 1\n    Error: aborted",
+test("Vitest: an error outside any test is quoted, and no job of the run can be recorded", () => {
+    const finished = vitest(1, [...passing, { unhandled: ["Error: aborted"] }]);
+    expect(finished.flatMap(({ failures }) => failures)).toEqual(["an error outside any test\n    Error: aborted"]);
+    expect(finished.map(({ job }) => job.partial)).toEqual([true, true]);
+});
+
+test("Vitest: a run that was stopped keeps its finished jobs and its failures", () => {
+    expect(vitest(undefined, passing.slice(1)).map(({ job }) => job.name)).toEqual([C]);
+    expect(failuresOf(undefined, [result(A, ["failed"])])).toHaveLength(1);
+});
+
+test("Vitest: a file that is not related to the changes is not missed", () => {
+    expect(vitest(0, passing.slice(0, 1), [{ ...jobs[0]!, related: [A] }])).toMatchObject([
+        { passed: 1, failures: [] },
     ]);
 });
 
@@ -60,14 +73,12 @@ test("Go: a skipped test is named with its reason, and a failed build fails", ()
     });
 });
 
-test("solve: a native failure that the VM passes is noted, and no report is a failure", () => {
+test("solve: a native failure that the VM passes is a failure, and so is no report", () => {
     const solved = { ranIn: "vm", nativeFailure: "no cgroups", results: { tests: [{ name: "t", status: "pass" }] } };
     expect(solveOutcome("a/b", { code: 0, text: JSON.stringify({ lessons: [solved] }) })).toEqual({
         passed: 1,
-        failures: [],
-        ranIn: "vm",
+        failures: ["solve a/b: passed in the VM, but failed natively: no cgroups"],
         ownWork: [],
-        notes: ["a/b passed in the VM but failed natively: no cgroups"],
     });
     expect(solveOutcome("a/b", { code: 1, text: "" }).failures).toHaveLength(1);
 });
@@ -83,54 +94,4 @@ test("solve: a false claim in the text is a failure, and the steps that needed w
         failures: ["solve a/b: the text of two: it is false"],
         ownWork: ["one"],
     });
-});
-
-test("each job's output comes in one piece, and the summary names what failed, was skipped or did not run", async () => {
-    const logs = mkdtempSync(join(tmpdir(), "drydock-logs-"));
-    onTestFinished(() => rmSync(logs, { recursive: true }));
-    const chatty = (name: string): Job => ({
-        suite: "unit",
-        name,
-        seconds: 9,
-        async run({ log }) {
-            log(`${name} begins\n`);
-            await setImmediate();
-            log(`${name} ends\n`);
-            return { passed: 2, failures: [], skipped: [`${name}: no pip`] };
-        },
-    });
-    const jobs: Job[] = [
-        chatty("a"),
-        chatty("b"),
-        { suite: "types", name: "tsc", seconds: 1, run: () => Promise.reject(new Error("not found")) },
-        { ...chatty("eslint"), suite: "style", seconds: 1, after: ["tsc"] },
-    ];
-    let printed = "";
-    const { finished, blocked } = await runJobs(jobs, {
-        logs,
-        print: text => void (printed += text),
-        onFinished: () => undefined,
-        signal: new AbortController().signal,
-    });
-    expect(printed).toContain("a begins\na ends\n");
-    expect(printed).toContain("b begins\nb ends\n");
-    const timed = finished.map(one => ({ ...one, seconds: 3 }));
-    expect(summaryOf(timed, blocked, 6)).toMatchInlineSnapshot(`
-      "
-      Not run:
-        style: tsc failed
-            eslint
-
-      Skipped:
-        a: no pip
-        b: no pip
-
-      suite         passed   failed  seconds
-      types              0        1        3
-      unit               4        0        6
-      6 s in all, two jobs at a time
-        failed: tsc: not found
-
-      4 passed, 1 failed"
-    `);
 });

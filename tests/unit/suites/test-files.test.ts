@@ -12,12 +12,15 @@ describe("the comments of a test file", () => {
                 uses: ["redis", "nginx"],
                 tests: ["php"],
                 alone: true,
+                slow: true,
+                debian: [],
+                prebuilt: [],
             },
         ]);
         expect(found("// @vitest-environment node\n")).toMatchObject([{ uses: [], tests: [], alone: false }]);
     });
 
-    test("take it out of the fixed set", () => expect(found("// @slow\n")).toMatchObject([{ slow: true }]));
+    test("take it out of the fixed set", () => expect(found("// @module-tag slow\n")).toMatchObject([{ slow: true }]));
 
     test("name the checkpoints that it starts from", () => {
         expect(found("// @prebuilt playground/swarm a/b\n")).toMatchObject([{ prebuilt: ["playground/swarm", "a/b"] }]);
@@ -25,6 +28,7 @@ describe("the comments of a test file", () => {
 
     test.each([
         ["// @packs redis reddis", 'tests/machine/a.test.ts: there is no pack "reddis"'],
+        ["// @slow", "@slow is unknown"],
         ["// @tests-packs", "names no pack"],
         ["// @test-packs redis", "@test-packs is unknown"],
     ])("%s is refused", (source, message) => expect(() => found(source)).toThrow(message));

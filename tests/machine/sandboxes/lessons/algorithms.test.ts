@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs etcd
 import { test } from "vitest";
 import { useEngine } from "./engine";

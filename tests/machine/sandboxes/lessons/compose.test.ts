@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs alpine-like redis nginx
 import { test } from "vitest";
 import { useEngine } from "./engine";

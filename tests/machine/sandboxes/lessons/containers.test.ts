@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs alpine-like memcached node
 import { test } from "vitest";
 import { useEngine } from "./engine";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs alpine-like openjdk kafka
 /** Apart from the other data lessons, because it takes longer than they do together. */
 import { test } from "vitest";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs alpine-like openjdk kafka cassandra hdfs spark
 import { test } from "vitest";
 import { useEngine } from "./engine";

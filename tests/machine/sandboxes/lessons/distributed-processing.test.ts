@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs labstore nats
 import { test } from "vitest";
 import { useEngine } from "./engine";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs labstore alpine-like redis etcd
 import { test } from "vitest";
 import { useEngine } from "./engine";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { rmSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";

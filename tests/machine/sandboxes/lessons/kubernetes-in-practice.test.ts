@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @packs kubernetes etcd alpine-like nginx
 import { test } from "vitest";
 import { useEngine } from "./engine";

@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 import { parseArgs } from "node:util";
 import { expect, test } from "vitest";
 import { sandboxFlags, sandboxSettings, withSandboxMachines } from "../../../../src/cli/sandboxes";
