@@ -5,7 +5,6 @@ import { openShell, resumeShell, type Shell } from "../../src/machine/agent/shel
 import { openGuest } from "../../src/machine/guest/guest";
 import { currentImage } from "../../src/image/store/current-image";
 import { createFileBundle } from "../../src/image/store/file-bundle";
-import { tracedGuest } from "../../src/image/trace/traced-guest";
 import { createInternet } from "../../src/sandbox/internet/router";
 import { capability, instructionsOf, type Machine } from "../../src/machine/machine";
 import { nativeIfPossible } from "./machine";
@@ -50,9 +49,9 @@ export function machineContract(kind: string, create: () => Promise<Machine>) {
         });
 
         test("its guest has files, the engine and the sandbox's internet", async () => {
-            const { folder, manifest } = await currentImage();
+            const { folder } = await currentImage();
             const internet = kind.endsWith("gateway") ? undefined : createInternet(createFileBundle(folder));
-            const guest = tracedGuest(await openGuest(await fresh(), { internet }), { manifest, native });
+            const guest = await openGuest(await fresh(), { internet });
             onTestFinished(guest.close);
             const { agent } = guest;
             const bytes = randomBytes(3 << 20);

@@ -10,7 +10,6 @@ import { createInternet } from "../../src/sandbox/internet/router";
 import type { Machine, MachineOptions } from "../../src/machine/machine";
 import { createNodeMachine, type EmulatedMachine } from "../../src/machine/emulator/node/start";
 import { canRunNatively, NativeMachine } from "../../src/machine/native/native-machine";
-import { tracedGuest } from "../../src/image/trace/traced-guest";
 import { stagesFolder } from "../../src/shared/node/cache";
 
 /**
@@ -55,11 +54,7 @@ export async function startMachine(options: StartOptions & { native?: boolean } 
         ? new NativeMachine({ image: await currentImage(), disks: stagesFolder() })
         : createNodeMachine({ ...rest, image });
     try {
-        const guest = tracedGuest(await openGuest(machine, { internet }), {
-            manifest: (await currentImage()).manifest,
-            native,
-            prepared: rest.prepared,
-        });
+        const guest = await openGuest(machine, { internet });
         return {
             machine,
             agent: guest.agent,

@@ -3,10 +3,10 @@ import { execFileSync } from "node:child_process";
 import { arch, availableParallelism, cpus, platform } from "node:os";
 import { isDeepStrictEqual } from "node:util";
 import * as v from "valibot";
-import { shortHash } from "../../image/fingerprint/module";
+import { shortHash } from "../../image/fingerprint/short-hash";
 import { readPins } from "../../image/builder/pins/pins";
 import { repositoryPins } from "./image-inputs";
-import { differences, narrowed, usedIn, type Inputs } from "./inputs";
+import { differences, type Inputs } from "./inputs";
 
 export const passSchema = v.object({
     /** Absent outside a git repository. It ends in "-dirty" if the working tree had changes. */
@@ -32,7 +32,7 @@ function commitIn(folder: string): string | undefined {
     const git = (...argv: string[]): string =>
         execFileSync("git", argv, { cwd: folder, encoding: "utf8", stdio: "pipe" }).trim();
     try {
-        const changes = git("status", "--porcelain", "--", ":/", ":!/*passes.json", ":!/*durations.json");
+        const changes = git("status", "--porcelain", "--", ":/", ":!/*passes.json");
         return git("rev-parse", "--short=12", "HEAD") + (changes === "" ? "" : "-dirty");
     } catch {
         return undefined; // no git, or no repository
@@ -70,7 +70,7 @@ export type Standing =
 export function standingOf(name: string, pass: Pass | undefined, now: Inputs): Standing {
     if (!pass) return { kind: "none", why: "has no recorded pass" };
     if (pass.checksum !== checksumOf(name, pass)) return { kind: "none", why: "its record was not written by a run" };
-    const changes = differences(pass.inputs, narrowed(now, usedIn(pass.inputs)));
+    const changes = differences(pass.inputs, now);
     return changes.length === 0 ? { kind: "valid", pass } : { kind: "stale", pass, changes };
 }
 

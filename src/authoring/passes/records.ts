@@ -1,9 +1,7 @@
 /** The recorded passes of the lessons that are to be solved: which of them are due, and what their runs proved. */
 import type { ChosenLesson } from "../solve/solve-choice";
-import { codeInputs } from "./code-inputs";
-import { imageInputs } from "./image-inputs";
-import { narrowed, type Inputs, type Used } from "./inputs";
-import { declaredBy, lessonInputs } from "./lesson-inputs";
+import { imageInputs, type ImageInputs } from "./image-inputs";
+import { lessonInputs, VERSION_INPUT } from "./lesson-inputs";
 import { makePass, originOfRun, standingOf, type RanIn, type Standing } from "./pass";
 import { isEarlier, passFile, readPasses, recordPass } from "./pass-file";
 
@@ -11,35 +9,34 @@ import { isEarlier, passFile, readPasses, recordPass } from "./pass-file";
 export interface Proof {
     ranIn: RanIn;
     seconds: number;
-    used: Used;
 }
 
+const FROM_EARLIER_RELEASE: Standing = { kind: "none", why: "its pass was recorded by an earlier Drydock" };
+
 export class PassRecords {
-    constructor(
-        readonly image: Inputs,
-        readonly code = codeInputs(),
-    ) {}
+    constructor(private readonly images: ImageInputs) {}
 
     static async open(): Promise<PassRecords> {
         return new PassRecords(await imageInputs());
-    }
-
-    /** All that a run of it could depend on. */
-    inputsOf(chosen: ChosenLesson): Inputs {
-        return { ...this.image, ...lessonInputs(chosen, this.code) };
     }
 
     /** A pass in the VM also answers for a native run, but not the other way round. */
     standingOf(chosen: ChosenLesson, wanted: RanIn): Standing {
         const { id } = chosen.lesson;
         const recorded = readPasses(passFile(chosen.course))[id] ?? {};
-        if (isEarlier(recorded)) return { kind: "none", why: "its pass was recorded by an earlier Drydock" };
-        const now = this.inputsOf(chosen);
-        const inVm = standingOf(`${id} vm`, recorded.vm, now);
+        if (isEarlier(recorded)) return FROM_EARLIER_RELEASE;
+        const now = lessonInputs(chosen, this.images);
+        const standingIn = (ranIn: RanIn): Standing => {
+            const pass = recorded[ranIn];
+            // 1.0.0 keyed a pass on other inputs, so a list of the differences would mean nothing
+            if (pass && !(VERSION_INPUT in pass.inputs)) return FROM_EARLIER_RELEASE;
+            return standingOf(`${id} ${ranIn}`, pass, now);
+        };
+        const inVm = standingIn("vm");
         if (wanted === "vm" && !recorded.vm && recorded.native)
             return { kind: "none", why: "has no recorded pass in the VM" };
         if (wanted === "vm" || !recorded.native) return inVm;
-        const native = standingOf(`${id} native`, recorded.native, now);
+        const native = standingIn("native");
         return native.kind !== "valid" && inVm.kind === "valid" ? inVm : native;
     }
 
@@ -49,15 +46,10 @@ export class PassRecords {
      */
     async recorder(chosen: ChosenLesson): Promise<(proof: Proof | undefined) => void> {
         const { lesson, course } = chosen;
-        const [inputs, origin] = [this.inputsOf(chosen), await originOfRun(course)];
-        const passOf = ({ ranIn, seconds, used }: Proof) => ({
+        const [inputs, origin] = [lessonInputs(chosen, this.images), await originOfRun(course)];
+        const passOf = ({ ranIn, seconds }: Proof) => ({
             ranIn,
-            pass: makePass(
-                `${lesson.id} ${ranIn}`,
-                origin,
-                seconds,
-                narrowed(inputs, [...used, ...declaredBy(lesson)]),
-            ),
+            pass: makePass(`${lesson.id} ${ranIn}`, origin, seconds, inputs),
         });
         return proof => recordPass(passFile(course), lesson.id, proof && passOf(proof));
     }

@@ -15,7 +15,6 @@ import { packsOfLesson } from "../../authoring/lesson-packs";
 import { dueOf, dueTable } from "../../authoring/passes/due";
 import type { RanIn } from "../../authoring/passes/pass";
 import { PassRecords } from "../../authoring/passes/records";
-import { usedBy } from "../../authoring/passes/used";
 import { followChanges } from "../../authoring/folder-changes";
 import { lessonsFolder } from "../../authoring/read-lessons";
 import { locate } from "../../authoring/course-folder";
@@ -27,7 +26,6 @@ import { throttleMachines } from "../../machine/emulator/node/throttle";
 import { interrupted } from "../../shared/node/interrupted";
 import { requireCheckout } from "../../shared/node/project";
 import { roomForMachines } from "../../shared/node/vm-capacity";
-import { withTrace, type Touched } from "../../image/trace/trace";
 import { chooseLessons, type ChosenLesson } from "../../authoring/solve/solve-choice";
 import { costsTable, keptSizes } from "../../authoring/solve/solve-costs";
 import {
@@ -66,8 +64,8 @@ Exits with status 0 if every lesson passes, and with 1 if one is broken or if ca
                     room for now (default with --watch). With more than one, a lesson's lines are printed when it is done.
                     Times and timeouts are those of a busy computer then
   --record          write each lesson that passes to passes.json in the course's folder, with the commit, the platform, the duration,
-                    and hashes of what it depends on: its solution, checks and blocks, the images and package indexes that it used,
-                    the guest, and the code that ran. A lesson that fails is removed there. Implies --prose
+                    and what the pass holds for: its solution, checks and blocks, the packs with its images, and Drydock's version.
+                    A lesson that fails is removed there. Implies --prose
   --due             solve only what has no valid record there; as with --quick, unless --record or --reloads is given, and then only
                     a pass in the VM counts. Implies --prose
   --prose           afterwards follow the lesson's text in a fresh VM: type every \`run\` block and save every \`save=\` block. Each
@@ -216,7 +214,6 @@ async function solveAll(
     const solveOne = async (chosen: ChosenLesson): Promise<SolvedLesson> => {
         const { lesson, variants, classmate } = chosen;
         const recorded = record ? await records?.recorder(chosen) : undefined;
-        const touched: Touched[] = [];
         const runs = Math.max(options.runs, options.allAlternatives ? runsForAlternatives(lesson) : 1);
         const solved = await followed(lesson.id, voice, jobs > 1, news => {
             const attempt = (natively: boolean, more?: SolvingOptions): Promise<SolvedLesson> =>
@@ -238,12 +235,10 @@ async function solveAll(
                         return { ...(await attempt(false, { inRoom: pLimit(1) })), notOnSandbox: why };
                     },
                 });
-            const solve = (): Promise<SolvedLesson> =>
-                quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
-            return record ? withTrace(one => touched.push(one), solve) : solve();
+            return quick && !lesson.cluster ? solveQuickly(chosen.course, attempt, news.say) : attempt(native);
         });
         const { passed, ranIn, seconds } = solved;
-        if (ranIn !== "sandbox") recorded?.(passed ? { ranIn, seconds, used: await usedBy(touched) } : undefined);
+        if (ranIn !== "sandbox") recorded?.(passed ? { ranIn, seconds } : undefined);
         return solved;
     };
     // otherwise each lesson's run by its text would wait behind all other lessons, and so would its record

@@ -25,7 +25,7 @@ const SILENT_ATTEMPTS = 25;
 function fingerprint(): string {
     const hash = createHash("sha256");
     const visit = (path: string): void => {
-        if (path === "lessons/passes.json") return; // `npm test -- --record` writes it while the page is served
+        if (path === "lessons/passes.json") return; // `solve --record` writes it while the page is served
         const full = join(root, path);
         if (statSync(full).isDirectory()) for (const name of readdirSync(full).sort()) visit(`${path}/${name}`);
         else hash.update(`${path}\0`).update(readFileSync(full));

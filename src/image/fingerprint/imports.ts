@@ -1,4 +1,4 @@
-/** The import scanner behind build keys, recorded passes, the selection of tests and the architecture test. */
+/** The import scanner behind build keys, the cache of the linters and the architecture test. */
 import { posix } from "node:path";
 import { parse } from "es-module-lexer";
 

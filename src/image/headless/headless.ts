@@ -13,7 +13,6 @@ import { currentImage, type BuiltImage } from "../store/current-image";
 import { createNodeInternet, type NodeInternetOptions } from "./headless-internet";
 import { frozenCoursesInScope } from "./frozen/scope";
 import { NativeMachine } from "../../machine/native/native-machine";
-import { tracedGuest } from "../trace/traced-guest";
 import { stagesFolder } from "../../shared/node/cache";
 
 export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<NodeInternetOptions, "buildPack"> {
@@ -82,18 +81,13 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             ? new NativeMachine({ image, disks: stagesFolder() })
             : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } }));
     try {
-        const guest = await openGuest(machine, {
+        return await openGuest(machine, {
             internet: watch(
                 withMirror(internet, mirror, { architecture, standIns: new Store(standIns && !mirrorFirst) }),
             ),
             signal,
             page,
             setClock,
-        });
-        return tracedGuest(guest, {
-            manifest: image.manifest,
-            native: native || sandbox !== undefined,
-            prepared: machineOptions.prepared,
         });
     } catch (thrown) {
         await machine.stop();

@@ -5,11 +5,9 @@ import { DrydockError } from "../../shared/errors";
 import type { Bundle } from "../../sandbox/internet/internet";
 import { locate } from "../../shared/node/file-serving/files";
 import { webStream } from "../../shared/node/file-serving/web-stream";
-import { currentTrace } from "../trace/trace";
 
 /** `folder` holds image.json. */
 export function createFileBundle(folder: string): Bundle {
-    const trace = currentTrace();
     return {
         async open(path, signal) {
             signal?.throwIfAborted();
@@ -20,7 +18,6 @@ export function createFileBundle(folder: string): Bundle {
                     `The bundle has no file ${path}.`,
                     "Build the VM image again.",
                 );
-            trace?.({ kind: "file", folder, path });
             const { size } = await stat(file);
             return { bytes: size, body: webStream(createReadStream(file, { signal })) };
         },

@@ -26,8 +26,6 @@ export interface Stage {
     name: string;
     /** Identifies the output: hash of everything that goes in. */
     key: string;
-    /** The same without the earlier stages. */
-    ownKey: string;
     needs: readonly Stage[];
     /** Where the output is, or will be. */
     folder: string;
@@ -104,7 +102,6 @@ export function defineStage(workshop: Workshop, recipe: StageRecipe): Stage {
     return {
         name: recipe.name,
         key,
-        ownKey: hashOf(...own).slice(0, 20),
         needs: recipe.needs,
         folder,
         make: () => (made ??= make(workshop, recipe, folder)),

@@ -1,29 +1,19 @@
 import { expect, test } from "vitest";
 import { dueOf, dueTable } from "../../../../src/authoring/passes/due";
-import { narrowed } from "../../../../src/authoring/passes/inputs";
 import { makePass, standingOf } from "../../../../src/authoring/passes/pass";
 import type { Step } from "../../../../src/course/format/lesson";
 import { runsForAlternatives } from "../../../../src/authoring/solver/runs";
 
 const origin = { commit: "abc", date: "2026-01-02", platform: "linux x64" };
-const now = {
-    "the lesson": "1",
-    "code src/machine/agent": "2",
-    "image redis": "3",
-    "index pip": "4",
-    "VM emulator": "5",
-};
-const passWith = (...used: string[]) => makePass("a/b", origin, 7, narrowed(now, used));
+const now = { "the lesson": "1", "pack redis": "2" };
+const pass = makePass("a/b", origin, 7, now);
 
-test.each<[string[], Record<string, string>, string | undefined]>([
-    [[], { "the lesson": "x", "code src/machine/agent": "x" }, "code src/machine/agent, the lesson"],
-    [[], { "code src/course/checks/kinds/file": "x" }, "code src/course/checks/kinds/file"],
-    [["image redis"], { "image redis": "x", "index pip": "x" }, "image redis"],
-    [["VM"], { "VM emulator": "x" }, "VM emulator"],
-    [["VM"], { "VM package v86": "x" }, "VM package v86"],
-    [["index pip"], { "image redis": "x", "image new": "x", "VM emulator": "x" }, undefined],
-])("after a run that used %j, a change of %j is due for: %s", (used, change, why) => {
-    expect(dueOf("a/b", standingOf("a/b", passWith(...used), { ...now, ...change }))).toEqual({
+test.each<[Record<string, string>, string | undefined]>([
+    [{ "the lesson": "x", "pack redis": "x" }, "the lesson, pack redis"],
+    [{ "pack nginx": "x" }, "pack nginx"],
+    [{}, undefined],
+])("a change of %j is due for: %s", (change, why) => {
+    expect(dueOf("a/b", standingOf("a/b", pass, { ...now, ...change }))).toEqual({
         lesson: "a/b",
         due: why !== undefined,
         why: why ? `changed since its recorded pass: ${why}` : "nothing has changed since its recorded pass",
@@ -31,10 +21,9 @@ test.each<[string[], Record<string, string>, string | undefined]>([
 });
 
 test("a record that was edited or copied by hand is no pass", () => {
-    const pass = passWith();
     const changed = { ...now, "the lesson": "x" };
     const notByRun = { kind: "none", why: "its record was not written by a run" };
-    expect(standingOf("a/b", { ...pass, inputs: narrowed(changed, []) }, changed)).toEqual(notByRun);
+    expect(standingOf("a/b", { ...pass, inputs: changed }, changed)).toEqual(notByRun);
     expect(standingOf("a/b", { ...pass, commit: "def" }, now)).toEqual(notByRun);
     expect(standingOf("a/other", pass, now)).toEqual(notByRun);
 });
@@ -46,7 +35,7 @@ test("there is a run for the solution and one for each alternative of the step t
 });
 
 test("the list says what is solved, what is left out, and why", () => {
-    const all = [dueOf("a/new", standingOf("a/new", undefined, now)), dueOf("a/b", standingOf("a/b", passWith(), now))];
+    const all = [dueOf("a/new", standingOf("a/new", undefined, now)), dueOf("a/b", standingOf("a/b", pass, now))];
     expect(dueTable(all)).toMatchInlineSnapshot(`
       "Solving 1 of 2 lessons:
         a/new  has no recorded pass

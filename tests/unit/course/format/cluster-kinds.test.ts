@@ -27,12 +27,12 @@ test.each(LARGE_KINDS)("%s has a pack of its name", kind => {
     expect(packNamed(kind).name).toBe(kind);
 });
 
-test("no kind counts for the code that all checkpoints and rehearsals share", () => {
+test("no kind's setup counts for the code that all checkpoints and rehearsals share", () => {
     const files = stageFiles([
         "src/authoring/prebuilt/make-checkpoint.ts",
         "src/authoring/prebuilt/precompile/main.ts",
     ]);
-    expect([...files.keys()].filter(path => /cluster[/-](kinds|registry)/.test(path))).toEqual([]);
+    expect([...files.keys()].filter(path => /cluster-setup\/(kinds|registry)/.test(path))).toEqual([]);
 });
 
 const entry = join(root, "src/course/format/cluster-setup/registry.ts");

@@ -42,7 +42,10 @@ test.each([
     ["container-image", "src/image/builder/stages/container-images.ts", false],
     ["container-image", "src/image/builder/stages/kubernetes.ts", false],
     ["kernel/kernel", "src/image/builder/stage-runner/reporter.ts", false],
-    ["snapshot", "src/machine/agent/connect.ts", false],
+    ["kernel/kernel", "src/image/builder/stage-runner/program.ts", true],
+    ["debian-root", "src/image/builder/pins/debian.ts", true],
+    ["snapshot", "src/machine/agent/connect.ts", true],
+    ["snapshot", "src/course/checks/registry.ts", false],
 ])("the code of the stage %s includes %s: %s", (stage, file, included) => {
     expect(stageFiles([`src/image/builder/stages/${stage}.ts`]).has(file)).toBe(included);
 });
