@@ -1,4 +1,5 @@
 /** The page of `npm start` before the VM image exists. The builder is a fake, which ends by linking the real image. */
+// @module-tag slow
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
 /** The machine survives a reload with all that the student did in it, and can be taken back to an earlier step. */
+// @module-tag slow
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { SLOW, Visit } from "./visit";
 

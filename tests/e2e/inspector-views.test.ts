@@ -1,4 +1,5 @@
 /** The lab's views of calls and layers, beside a terminal in which a student works. */
+// @module-tag slow
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Student } from "../browser/student";

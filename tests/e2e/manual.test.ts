@@ -1,4 +1,5 @@
 /** The manual on a static site below a path, and offline. No VM starts. */
+// @module-tag slow
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
 /** Chromium with features taken away, as an old or locked-down browser. No VM starts. */
+// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { checkKinds } from "../../src/course/checks/registry";

@@ -1,10 +1,11 @@
+// @module-tag slow
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { Agent } from "../../src/machine/agent/agent";
 import { connectAgent } from "../../src/machine/agent/connect";
 import { openShell } from "../../src/machine/agent/shell";
 import { until } from "../../src/shared/async/abort";
 import { encodeText } from "../../src/shared/bytes/bytes";
-import { describeAgent } from "../unit/machine/agent/agent-suite";
+import { describeAgent } from "../integration/machine/agent/agent-suite";
 import { startMachine, type StartedMachine } from "./machine";
 
 const AGENT_PORT = 1;

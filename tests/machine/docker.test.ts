@@ -1,3 +1,4 @@
+// @module-tag slow
 import { statSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { dockerSuite, preparation } from "../unit/machine/docker/engine-suite";

@@ -1,4 +1,5 @@
 /** `grades --verify` in the emulated VM. */
+// @module-tag slow
 import { test } from "vitest";
 import { expectVerdicts } from "./verdicts";
 

@@ -1,4 +1,5 @@
 /** The container images of the core. Those of the other packs are tested in packs/. */
+// @module-tag slow
 import { describe, expect, test } from "vitest";
 import { CORE } from "../../src/image/builder/packs/list";
 import { nativeIfPossible } from "./machine";

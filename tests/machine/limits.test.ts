@@ -2,6 +2,7 @@
  * Programs that multiply without end hit a limit, and the machine keeps running: in a container and in the student's
  * own shell.
  */
+// @module-tag slow
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { decodeText } from "../../src/shared/bytes/bytes";
 import { startMachine, type StartedMachine } from "./machine";

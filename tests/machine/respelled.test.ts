@@ -1,4 +1,5 @@
 /** Lessons solved on the real engine with their solutions respelled: proves that the spellings really do the same. */
+// @module-tag slow
 import { expect, test } from "vitest";
 import { packsOfLesson } from "../../src/authoring/lesson-packs";
 import { chooseLessons } from "../../src/authoring/solve/solve-choice";

@@ -2,6 +2,7 @@
  * Two students and an instructor, from joining to the gradebook, at plain http addresses. Ada and Ben share a lab
  * computer; Ada finishes in another browser profile at another address. One VM runs at a time.
  */
+// @module-tag slow
 import { parse } from "csv-parse/sync";
 import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";

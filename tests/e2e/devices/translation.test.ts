@@ -1,4 +1,5 @@
 /** The page while the browser translates it. No VM starts. */
+// @module-tag slow
 import { expect, onTestFinished, test } from "vitest";
 import { openBrowser } from "../../browser/chromium";
 import { gradedCourse } from "../graded-course";

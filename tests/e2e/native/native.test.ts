@@ -1,4 +1,5 @@
 /** The page on a native guest, as `preview --native` serves it. */
+// @module-tag slow
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import type { BrowserContext } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { siteSuite } from "./site-suite";

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect } from "vitest";
 import { violations } from "../../browser/axe";
 import { step, WHOLE_LESSON } from "../../browser/step";

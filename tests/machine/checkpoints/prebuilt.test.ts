@@ -1,4 +1,5 @@
 /** The state of a lesson whose scene is set ahead: made, and gone on from in another machine. */
+// @module-tag slow
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
 /** The names that courses use, typed into the real guest: what is missing says so, what stands in says so, # syntax lines work. */
+// @module-tag slow
 // @packs dockerfile
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { MissingImage, StandIn } from "../../../src/shared/domain/missing-image";
