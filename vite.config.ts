@@ -73,7 +73,11 @@ const unitProject = (options: ViteUserConfig["test"]): TestProjectConfiguration 
         root: ".",
         environment: "node",
         setupFiles: ["tests/unit/web/ui/set-up.ts"],
-        alias: { "bits-ui": join(import.meta.dirname, "tests/unit/web/ui/bits-ui.ts") },
+        alias: {
+            "bits-ui": join(import.meta.dirname, "tests/unit/web/ui/bits-ui.ts"),
+            // these projects resolve packages as a browser does, and ws has only a stub for browsers
+            ws: join(import.meta.dirname, "node_modules/ws/wrapper.mjs"),
+        },
         // These limits only catch hangs: the tests share two cores with a guest or an image build.
         testTimeout: 60_000,
         hookTimeout: 60_000,

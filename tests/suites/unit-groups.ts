@@ -6,8 +6,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { posix, sep } from "node:path";
 import { resolveImport, scanImports } from "../../src/image/fingerprint/imports.ts";
 
-const CHANGES_PROCESS =
-    /\bvi\.(mock|doMock|resetModules|stubGlobal|stubEnv)\(|\b(globalThis|process\.env)\.\w+ = |"fake-indexeddb\/auto"/;
+/** Vitest's stubs and IndexedDB are not among these: tests/unit/web/ui/set-up.ts resets them before each file. */
+const CHANGES_PROCESS = /\bvi\.(mock|doMock|resetModules)\(|\b(globalThis|process\.env)\.(?!indexedDB\b)\w+ = /;
 
 export interface UnitGroups {
     /** They need a process each, for their own code or for a helper's in tests/. */

@@ -6,7 +6,8 @@ import { checkKinds } from "../../../src/course/checks/registry";
 import { parseDocument } from "../../../src/course/format/markdown/document";
 import { YamlFile } from "../../../src/course/format/yaml/yaml-file";
 
-const validator = (name: SchemaName): ValidateFunction => new Ajv().compile(jsonSchemaOf(name));
+const compiled: Partial<Record<SchemaName, ValidateFunction>> = {};
+const validator = (name: SchemaName): ValidateFunction => (compiled[name] ??= new Ajv().compile(jsonSchemaOf(name)));
 const yaml = (text: string) => new YamlFile("test.yaml", text).value;
 const files = await readLessons();
 const named = (end: string) =>

@@ -1,9 +1,9 @@
 /** What Drydock's own course promises beyond the linter's rules. */
 import { expect, test } from "vitest";
-import { chooseLessons } from "../../../src/authoring/solve/solve-choice";
 import { ownWorkProblems, stepsWithoutBlocks } from "../../suites/jobs/own-work";
+import { lessonsToSolve } from "./cached-course";
 
-const lessons = (await chooseLessons([], [])).lessons.map(({ lesson }) => lesson);
+const lessons = lessonsToSolve();
 
 test("each part ends with a challenge, but for those whose lessons share no system", () => {
     const last = new Map(lessons.map(lesson => [lesson.id.split("/")[0], lesson]));

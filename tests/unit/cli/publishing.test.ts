@@ -13,6 +13,9 @@ import { measure } from "../../../src/hosting/site/content";
 import { parseSiteFile } from "../../../src/hosting/site/site-file";
 import { writeIn, writeTinyImage } from "../web/offline/tiny-image";
 import { checkpointPack } from "../../../src/shared/domain/pack-status";
+import { reuseOwnCourse } from "../authoring/cached-course";
+
+reuseOwnCourse();
 
 const top = mkdtempSync(join(tmpdir(), "drydock-only-"));
 afterAll(() => rmSync(top, { recursive: true }));

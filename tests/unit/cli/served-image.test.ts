@@ -2,29 +2,31 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { preparedName } from "../../../src/authoring/prebuilt/name";
 import { deferred } from "../../../src/shared/async/deferred";
 import { DrydockError } from "../../../src/shared/errors";
+import * as builder from "../../../src/cli/build/builder";
 import type { InstallTools } from "../../../src/cli/build/core-build";
 import { backgroundPacks } from "../../../src/cli/build/costs";
 import { usesLargeCheckpoint } from "../../../src/cli/build/large-checkpoints";
 import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { openServedImage } from "../../../src/cli/build/served-image";
+import * as store from "../../../src/image/store/current-image";
 import type { BuiltImage } from "../../../src/image/store/current-image";
 import type { BuildRequest } from "../../../src/image/builder/pipeline";
 import type { Reporter } from "../../../src/image/builder/stage-runner/reporter";
 import { playgroundId } from "../../../src/course/format/lesson-address";
 import { playgroundOf } from "../../../src/course/format/playground/playground";
 import { preparedPath } from "../../../src/machine/machine";
+import { reuseOwnCourse } from "../authoring/cached-course";
 
-const current = vi.hoisted(() => ({ folder: "", manifest: { packs: [] as { name: string }[] } }));
-vi.mock("../../../src/image/store/current-image", () => ({ currentImage: async () => structuredClone(current) }));
-vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => true }));
-// reading the course takes seconds
-vi.mock(import("../../../src/cli/build/own-lessons"), async original => {
-    const lessons = await (await original()).ownLessons();
-    return { ownLessons: async () => lessons };
+reuseOwnCourse();
+
+const current = { folder: "", manifest: { packs: [] as { name: string }[] } };
+beforeEach(() => {
+    vi.spyOn(store, "currentImage").mockImplementation(async () => structuredClone(current) as unknown as BuiltImage);
+    vi.spyOn(builder, "canAddPacks").mockResolvedValue(true);
 });
 
 interface Fakes {

@@ -1,15 +1,17 @@
 import { setTimeout } from "node:timers/promises";
 import { expect, test, vi } from "vitest";
-import { solveLesson } from "../../../src/authoring/solve/solve-lesson";
+import * as solver from "../../../src/authoring/solve/solve-lesson";
 import { resultsOf } from "../../../src/authoring/solver/solve-run";
 import { solve } from "../../../src/cli/commands/solve";
+import * as setUp from "../../../src/cli/set-up";
+import { reuseOwnCourse } from "../authoring/cached-course";
 
-vi.mock("../../../src/authoring/solve/solve-lesson");
-vi.mock("../../../src/cli/set-up");
+reuseOwnCourse();
 
 test("a lesson is finished before the next one gets the VM", async () => {
     const order: string[] = [];
-    vi.mocked(solveLesson).mockImplementation(async (lesson, _how, _news, options) => {
+    for (const step of ["setUp", "ensurePacks", "setUpUnlessFixed"] as const) vi.spyOn(setUp, step).mockResolvedValue();
+    vi.spyOn(solver, "solveLesson").mockImplementation(async (lesson, _how, _news, options) => {
         for (const run of ["solution", "text"]) order.push(await options!.inRoom!(() => setTimeout(200, run)));
         const results = resultsOf(lesson, []);
         return {

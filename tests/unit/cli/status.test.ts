@@ -4,19 +4,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { BuildStatus } from "../../../src/cli/build/build-status";
+import * as builder from "../../../src/cli/build/builder";
 import { status } from "../../../src/cli/commands/status";
 import { makeCurrent } from "../../../src/image/store/current-image";
 import { noteOrigin } from "../../../src/image/store/image-origin";
 import { tryBuildLock } from "../../../src/image/builder/stage-runner/build-lock";
 import { IMAGE_FORMAT } from "../../../src/machine/image/image";
+import { reuseOwnCourse } from "../authoring/cached-course";
 
-const host = vi.hoisted(() => ({ isUpToDate: true }));
-vi.mock("../../../src/cli/build/builder", () => ({ canAddPacks: async () => host.isUpToDate }));
-// reading the course takes seconds
-vi.mock(import("../../../src/cli/build/own-lessons"), async original => {
-    const lessons = await (await original()).ownLessons();
-    return { ownLessons: async () => lessons };
-});
+reuseOwnCourse();
+
+const host = { isUpToDate: true };
 
 let cache: string;
 beforeEach(() => {
@@ -24,6 +22,7 @@ beforeEach(() => {
     vi.stubEnv("DRYDOCK_CACHE", cache);
     vi.spyOn(process, "arch", "get").mockReturnValue("x64");
     host.isUpToDate = true;
+    vi.spyOn(builder, "canAddPacks").mockImplementation(async () => host.isUpToDate);
 });
 afterEach(() => {
     vi.unstubAllEnvs();

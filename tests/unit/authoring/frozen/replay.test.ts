@@ -41,6 +41,9 @@ import {
     type Served,
 } from "../../hosting/mirror/upstream";
 import { freezeRequests, newCourse } from "./course";
+import { reuseOwnCourse } from "../cached-course";
+
+reuseOwnCourse();
 
 const JAR = "http://mirror.lab/maven2/g/a/1/a-1.jar";
 const tarball = (version: string) => `http://node.lab/left/-/left-${version}.tgz`;

@@ -9,6 +9,9 @@ import { readRoster } from "../../../../src/classroom/grades/roster/roster";
 import { readSubmissions } from "../../../../src/classroom/grades/submissions/submissions";
 import { readCatalog } from "../../../../src/classroom/verify/catalog";
 import { fileOf, folderWith, tinyCourse, type Work } from "./tiny-course";
+import { reuseOwnCourse } from "../../authoring/cached-course";
+
+reuseOwnCourse();
 
 type Files = Record<string, string | Uint8Array>;
 

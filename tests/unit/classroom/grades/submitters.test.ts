@@ -11,6 +11,9 @@ import { readSubmissions } from "../../../../src/classroom/grades/submissions/su
 import { readCatalog } from "../../../../src/classroom/verify/catalog";
 import * as lms from "./lms-exports";
 import { fileOf, folderWith, tinyCourse } from "./tiny-course";
+import { reuseOwnCourse } from "../../authoring/cached-course";
+
+reuseOwnCourse();
 
 const course = folderWith(tinyCourse);
 const catalog = await readCatalog([course]);

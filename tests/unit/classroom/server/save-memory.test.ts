@@ -9,7 +9,7 @@ const script = (isSaving: boolean) => `
     const size = () => getHeapSpaceStatistics().find(space => space.space_name === "new_space").space_size;
     if (${isSaving}) saveMemory();
     const before = size();
-    globalThis.kept = Array.from({ length: 1e6 }, (_, index) => ({ index }));
+    export const kept = Array.from({ length: 1e6 }, (_, index) => ({ index }));
     console.log(size() / before);
 `;
 

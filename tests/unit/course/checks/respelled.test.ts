@@ -1,16 +1,15 @@
 /** A property of every `command` check in Drydock's course: it accepts its step's solution in any spelling. */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { chooseLessons } from "../../../../src/authoring/solve/solve-choice";
 import type { CommandSpec } from "../../../../src/course/checks/kinds/command/spec";
 import { solveActions } from "../../../../src/course/format/solve-script";
+import { lessonsToSolve } from "../../authoring/cached-course";
 import { check, type World } from "./fakes";
 import { respell } from "./respell";
 
 const SEEDS = 40;
 
-const { lessons } = await chooseLessons([], []);
-const cases = lessons.flatMap(({ lesson }) =>
+const cases = lessonsToSolve().flatMap(lesson =>
     lesson.steps.flatMap(step =>
         step.expect.flatMap(({ kind, spec }) => {
             const lines = solveActions(step.solve).flatMap(action => (action.kind === "type" ? [action.line] : []));

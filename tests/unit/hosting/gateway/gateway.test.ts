@@ -14,14 +14,6 @@ import { MESSAGE_BYTES, WINDOW } from "../../../../src/machine/remote/resumable-
 import { TestGateway } from "../../../gateway/test-gateway";
 import { HELLO_TIMEOUT } from "../../../../src/hosting/gateway/endpoint";
 
-// this project resolves packages as a browser does, and ws has only a stub for browsers
-vi.mock("ws", async () => {
-    const { WebSocket, WebSocketServer } = (await import("node:module")).createRequire(import.meta.url)(
-        `${process.cwd()}/node_modules/ws`,
-    ) as typeof import("ws");
-    return { WebSocket, WebSocketServer };
-});
-
 class Echo extends MachineLifecycle {
     readonly #stream = new TransformStream<Bytes, Bytes>();
     constructor(readonly network: GuestNetwork) {

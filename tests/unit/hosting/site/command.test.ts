@@ -5,6 +5,9 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { site } from "../../../../src/cli/commands/site/site";
 import { root } from "../../../../src/shared/node/project";
+import { reuseOwnCourse } from "../../authoring/cached-course";
+
+reuseOwnCourse();
 
 const folder = mkdtempSync(join(tmpdir(), "drydock-site-command-"));
 const out = join(folder, "out");

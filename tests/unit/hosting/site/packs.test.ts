@@ -8,6 +8,9 @@ import { packs } from "../../../../src/image/builder/packs/list";
 import { packageList } from "../../../../src/hosting/site/image/debian-part";
 import { packOfImage } from "../../../../src/hosting/site/image/hub-part";
 import { withDependencies } from "../../../../src/hosting/site/image/debian-dependencies";
+import { reuseOwnCourse } from "../../authoring/cached-course";
+
+reuseOwnCourse();
 
 const MONITORING = "production/monitoring";
 

@@ -13,7 +13,7 @@ import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { LARGEST_FILE, partPath, pointerTo } from "../../../../src/shared/bytes/split-file";
 import { canAddPacks } from "../../../../src/cli/build/builder";
 import { fixedImage } from "../../../../src/cli/build/fixed-image";
@@ -34,6 +34,8 @@ const PACKAGE = "internet/debian/pool/g++_1~2 #3%.deb";
 const HALVES = ["the first half, ", "the second half"].map(text => Buffer.from(text));
 const SECOND_HALF = partPath("vm/snapshot.zst", fingerprintOf(HALVES[1]!));
 
+const realEmulator = { ...KNOWN_EMULATOR };
+afterAll(() => void Object.assign(KNOWN_EMULATOR, realEmulator));
 Object.assign(KNOWN_EMULATOR, {
     module: fingerprintOf(Buffer.from("module")).sha256,
     wasm: fingerprintOf(Buffer.from("wasm")).sha256,

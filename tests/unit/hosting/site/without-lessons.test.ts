@@ -1,12 +1,14 @@
 import { expect, test } from "vitest";
-import { packLessons } from "../../../../src/authoring/pack-lessons";
+import { checkKinds } from "../../../../src/course/checks/registry";
 import { INDEX_PATH, lessonPath, picturePath, SEARCH_PATH } from "../../../../src/course/format/lesson-address";
+import { packCourse } from "../../../../src/course/format/packaging/pack-course";
 import { readIndex, readPacked } from "../../../../src/course/format/packaging/packed-course";
 import { readSearchTexts } from "../../../../src/course/format/search-texts";
 import { removeLessons } from "../../../../src/hosting/site/without-lessons";
+import { ownParts } from "../../authoring/cached-course";
 
 test("lessons that a site leaves out are gone from its files, its index, its search and their neighbours", async () => {
-    const { files } = await packLessons();
+    const { files } = packCourse(ownParts("01-containers", "02-images", "03-compose"), checkKinds);
     const read = (path: string): unknown => JSON.parse(files.get(path) as string);
     const parts = () => readIndex(read(INDEX_PATH)).parts.map(({ lessons }) => lessons.map(({ id }) => id));
     const before = parts();

@@ -4,23 +4,18 @@ import { prebuiltLesson } from "../../../../src/authoring/prebuilt/name";
 import { BARE_BASE_IMAGES } from "../../../../src/image/builder/packs/bare-images";
 import { planImage } from "../../../../src/image/builder/plan";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
-import type * as stage from "../../../../src/image/builder/stage-runner/stage";
+import * as stage from "../../../../src/image/builder/stage-runner/stage";
 import { setupOf } from "../../../../src/course/format/cluster-setup/cluster";
 import { clusterPlaygrounds } from "../../../../src/course/format/playground/playground";
 
-/** The folder in vm-images/hub that counts as edited. */
-const edited = vi.hoisted(() => ({ folder: "" }));
-vi.mock("../../../../src/image/builder/stage-runner/stage", async original => {
-    const real = await original<typeof stage>();
-    const hashPath: typeof real.hashPath = async (path, skip) =>
-        path.endsWith(`/hub/${edited.folder}`) ? "edited" : real.hashPath(path, skip);
-    return { ...real, hashPath };
-});
-
+const { hashPath } = stage;
 const pulled = new Set(clusterPlaygrounds.flatMap(lesson => prebuiltLesson(lesson)!.requires.images));
 
+/** `folder`: the one in vm-images/hub that counts as edited. */
 async function keysAfterEditing(folder: string): Promise<Record<string, string>> {
-    edited.folder = folder;
+    vi.spyOn(stage, "hashPath").mockImplementation(async (path, skip) =>
+        path.endsWith(`/hub/${folder}`) ? "edited" : hashPath(path, skip),
+    );
     const plan = await planImage({ report: silentReporter, signal: new AbortController().signal });
     const images = [...plan.images].filter(([{ ref }]) => pulled.has(ref));
     expect(images).toHaveLength(pulled.size);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { tryBuildLock, withBuildLock } from "../../../../src/image/builder/stage-runner/build-lock";
 import { currentImage, imagesInUse, makeCurrent } from "../../../../src/image/store/current-image";
 import { IMAGE_FORMAT } from "../../../../src/machine/image/image";
@@ -13,15 +13,13 @@ import { planPruning, prune } from "../../../../src/image/builder/stage-runner/p
 import { createReporter, seconds } from "../../../../src/image/builder/stage-runner/reporter";
 
 let folder: string;
-const before = process.env.DRYDOCK_CACHE;
 
 beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), "drydock-build-"));
-    process.env.DRYDOCK_CACHE = folder;
+    vi.stubEnv("DRYDOCK_CACHE", folder);
 });
 afterEach(() => {
-    if (before === undefined) delete process.env.DRYDOCK_CACHE;
-    else process.env.DRYDOCK_CACHE = before;
+    vi.unstubAllEnvs();
     rmSync(folder, { recursive: true });
 });
 

@@ -2,24 +2,22 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type * as bundleLock from "../../../../src/image/builder/pins/bundle-lock";
+import * as bundleLock from "../../../../src/image/builder/pins/bundle-lock";
 import { checkingDownloads } from "../../../../src/image/builder/pins/check-downloads";
 import { parseSourceVersions, type Debian, type DebianPackage } from "../../../../src/image/builder/pins/debian";
 import { pinnedPackages, readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
 import { checkPins, readPins, renewPins } from "../../../../src/image/builder/pins/pins";
 
 /** Stands in for vm-images/bundle.lock.json. */
-const bundle = vi.hoisted((): bundleLock.BundleLock => ({ format: 1, items: [] }));
-vi.mock("../../../../src/image/builder/pins/bundle-lock", async original => {
-    const real = await original<typeof bundleLock>();
-    return { ...real, readBundleLock: async (path?: string) => (path ? real.readBundleLock(path) : bundle) };
-});
+const bundle: bundleLock.BundleLock = { format: 1, items: [] };
+const { readBundleLock } = bundleLock;
 
 let cache: string;
 
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-pins-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
+    vi.spyOn(bundleLock, "readBundleLock").mockImplementation(async path => (path ? readBundleLock(path) : bundle));
 });
 
 afterEach(() => {

@@ -12,8 +12,10 @@ import { createFileBundle } from "../../../../src/image/store/file-bundle";
 import { storedImages } from "../../../../src/image/store/stored-images";
 import { packs, type Pack } from "../../../../src/image/builder/packs/list";
 import { packStage } from "../../../../src/image/builder/packs/pack-stage";
-import { checkAvailable } from "../../../../src/image/builder/pins/debian";
+import { checkAvailable, type Debian } from "../../../../src/image/builder/pins/debian";
+import * as pins from "../../../../src/image/builder/pins/pins";
 import { buildImage, isBuilt, type BuildRequest } from "../../../../src/image/builder/pipeline";
+import * as planner from "../../../../src/image/builder/plan";
 import { planImage, type BaseStages, type Plan } from "../../../../src/image/builder/plan";
 import { repositoryOf, type ContainerImage } from "../../../../src/image/builder/stages/container-images";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
@@ -35,18 +37,15 @@ let broken: string | undefined;
 /** The stage whose pin the mirror has replaced. */
 let gone: string | undefined;
 
-const renewPins = vi.hoisted(() => vi.fn(async (): Promise<string[]> => []));
-vi.mock("../../../../src/image/builder/pins/pins", async original => ({ ...(await original<object>()), renewPins }));
-vi.mock("../../../../src/image/builder/plan", async original => ({
-    ...(await original<object>()),
-    openAptIn: vi.fn(),
-}));
+const renewPins = vi.fn(async (): Promise<string[]> => []);
 
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-pipeline-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
     [ran, versions, broken, gone] = [[], {}, undefined, undefined];
     renewPins.mockClear();
+    vi.spyOn(pins, "renewPins").mockImplementation(() => renewPins());
+    vi.spyOn(planner, "openAptIn").mockResolvedValue({} as Debian);
 });
 afterEach(() => {
     vi.unstubAllEnvs();

@@ -1,14 +1,12 @@
 /** Whoever opens a guest, the page or a command, gets the same handling of its clock. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { Agent } from "../../../../src/machine/agent/agent";
-import { connectAgent } from "../../../../src/machine/agent/connect";
+import * as connect from "../../../../src/machine/agent/connect";
 import { Store } from "../../../../src/shared/state/store";
 import { clockSetterFor } from "../../../../src/machine/guest/clock";
 import { openGuest, type Guest, type GuestOptions } from "../../../../src/machine/guest/guest";
 import { definitionOf } from "../../../../src/course/format/cluster-setup/cluster";
 import type { Machine, MachineState } from "../../../../src/machine/machine";
-
-vi.mock("../../../../src/machine/agent/connect", () => ({ connectAgent: vi.fn() }));
 
 const START = Date.UTC(2030, 0, 1);
 const HOUR = 3_600_000;
@@ -25,7 +23,7 @@ interface Opened {
 
 async function opened(options: Partial<GuestOptions> = {}, hasClock = true): Promise<Opened> {
     const times: number[] = [];
-    vi.mocked(connectAgent).mockResolvedValue({
+    vi.spyOn(connect, "connectAgent").mockResolvedValue({
         setTime: async (milliseconds: number) => void times.push(milliseconds),
         exec: async () => ({ stdout: String(times.at(-1) ?? 0) }),
         reseed: async () => undefined,

@@ -1,17 +1,16 @@
 // @vitest-environment happy-dom
 import { render, screen } from "@testing-library/svelte";
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import * as site from "../../../../src/shared/browser/site";
 import HelpDialog from "../../../../src/web/ui/header/HelpDialog.svelte";
 import { expectAccessible } from "./accessible";
 import Bench from "./Bench.svelte";
 import { makeLesson, makeStep, makeWorkbench } from "./fakes";
 
 // a site below a path, where a link to /NOTICES.txt would miss
-vi.mock("../../../../src/shared/browser/site", async original => ({
-    ...(await original<object>()),
-    siteUrl: (relative: string) => new URL(relative, "https://school.test/docker/"),
-}));
-
+beforeEach(() => {
+    vi.spyOn(site, "siteUrl").mockImplementation(relative => new URL(relative, "https://school.test/docker/"));
+});
 afterEach(() => void vi.unstubAllEnvs());
 
 async function shown({ development }: { development: boolean }): Promise<HTMLElement> {

@@ -14,14 +14,6 @@ import type { Driver } from "../../../../../src/hosting/sandboxes/drivers/driver
 import { openKubernetesDriver } from "../../../../../src/hosting/sandboxes/drivers/kubernetes";
 import { containerOf, sandboxPod } from "../../../../../src/hosting/sandboxes/drivers/kubernetes-pod";
 
-// this project resolves packages as a browser does, and ws has only a stub for browsers
-vi.mock("ws", async () => {
-    const { WebSocket, WebSocketServer } = (await import("node:module")).createRequire(import.meta.url)(
-        `${process.cwd()}/node_modules/ws`,
-    ) as typeof import("ws");
-    return { WebSocket, WebSocketServer };
-});
-
 const SPEC = {
     fingerprint: "",
     image: "drydock/sandbox:1",

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Agent } from "../../../../../src/machine/agent/agent";
 import { Session, type SessionOptions } from "../../../../../src/web/app/session/session";
 import { startMachine } from "../../../../../src/web/app/startup/starting";
@@ -96,6 +96,7 @@ async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<
         },
         ...options,
     });
+    onTestFinished(() => session.stop());
     const states: SandboxState[] = [];
     session.subscribe(state => states.push(state));
     const started = session.start(startMachine(createMachine()));
@@ -120,7 +121,6 @@ async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<
 }
 
 beforeEach(() => void vi.stubGlobal("document", { hidden: false }));
-afterEach(() => void vi.unstubAllGlobals());
 
 describe("session", () => {
     test("goes from the machine to files and engine, and reports each step", async () => {
