@@ -1,17 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { describePublication } from "../../../../src/authoring/publication";
-import { readLessons } from "../../../../src/authoring/read-lessons";
-import { checkKinds } from "../../../../src/course/checks/registry";
 import type { FileContent } from "../../../../src/course/format/file-tree";
 import type { Lesson } from "../../../../src/course/format/lesson";
 import { lessonPath, SEARCH_PATH } from "../../../../src/course/format/lesson-address";
 import { packCourse, unpackLesson, type PackedCourse } from "../../../../src/course/format/packaging/pack-course";
 import { readPacked } from "../../../../src/course/format/packaging/packed-course";
-import { parseCourse } from "../../../../src/course/format/parse/parse";
 import { usesCompose } from "../../../../src/course/format/requirements/uses-compose";
-import { usesFiles } from "../../../../src/course/format/requirements/uses-files";
 import { indexesUsedBy } from "../../../../src/course/format/requirements/uses-packages";
-import { unsolved } from "./unsolved";
 import { checksYaml, course, kinds, lessonMd, solveSh } from "./fixture";
 
 const SMALL = "02-images/01-small";
@@ -166,23 +161,6 @@ describe("withheld solutions", () => {
             ]);
         expect(describePublication("mine", packed.publication)).toContain(
             "images/next starts from a withheld solution, so it publishes app.py.",
-        );
-    });
-
-    test("Drydock's own lessons lose nothing but their solutions", async () => {
-        const files = await readLessons();
-        files.set("lessons/course.yaml", WITHHOLDING);
-        const { publication } = packCourse(files, checkKinds);
-        expect(publication.unused).toEqual(["lessons/README.md"]);
-        const lessonsIn = (from: Map<string, FileContent>) =>
-            parseCourse(from, checkKinds, { seed: "another" }).course.parts.flatMap(part => part.lessons);
-        expect(lessonsIn(publication.files)).toEqual(
-            lessonsIn(files).map(lesson => ({
-                ...lesson,
-                withheld: { files: usesFiles(lesson), compose: usesCompose(lesson), indexes: indexesUsedBy(lesson) },
-                solution: {},
-                steps: lesson.steps.map(unsolved),
-            })),
         );
     });
 });

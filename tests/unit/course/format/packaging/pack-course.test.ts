@@ -1,15 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { checkKinds } from "../../../../../src/course/checks/registry";
-import { readLessons } from "../../../../../src/authoring/read-lessons";
 import type { FileContent } from "../../../../../src/course/format/file-tree";
 import type { Lesson } from "../../../../../src/course/format/lesson";
 import { packCourse, unpackLesson } from "../../../../../src/course/format/packaging/pack-course";
 import { INDEX_PATH, lessonPath, SEARCH_PATH } from "../../../../../src/course/format/lesson-address";
 import { readIndex, readPacked } from "../../../../../src/course/format/packaging/packed-course";
-import { parseCourse } from "../../../../../src/course/format/parse/parse";
-import { shuffleChoices } from "../../../../../src/course/format/shuffle-choices";
+import { ownParts } from "../../../authoring/cached-course";
 import { course as small, kinds as smallKinds } from "../fixture";
-import { unsolved } from "../unsolved";
 
 const read = (files: Map<string, string | Uint8Array>, path: string): unknown => JSON.parse(files.get(path) as string);
 
@@ -36,29 +33,8 @@ function unpacked(files: ReadonlyMap<string, FileContent>): Lesson {
 }
 
 describe("a packed course", () => {
-    test("each lesson unpacks to what the linter reads; a challenge, without its solution", async () => {
-        const files = await readLessons();
-        const { course } = parseCourse(files, checkKinds, { seed: "somebody" });
-        const packed = packCourse(files, checkKinds);
-        expect(packed.problems).toEqual([]);
-        const lessons = course.parts.flatMap(part => part.lessons);
-        expect(lessons.length).toBeGreaterThan(1);
-        for (const lesson of lessons) {
-            const own = readPacked(read(packed.files, lessonPath(lesson.id)));
-            const { steps, ...rest } = shuffleChoices(lesson, "somebody");
-            expect(unpackLesson(own, checkKinds, "somebody")).toEqual({
-                ...rest,
-                steps: lesson.challenge ? steps.map(unsolved) : steps,
-                ...(lesson.challenge && { solution: {}, withheld: expect.any(Object) }),
-                language: "en",
-                practice: false,
-            });
-        }
-        expect(packed.start.first).toBe(lessons[0]!.id);
-    });
-
-    test("the index has headers and steps; a lesson knows its part and its neighbours", async () => {
-        const files = await readLessons();
+    test("the index has headers and steps; a lesson knows its part and its neighbours", () => {
+        const files = ownParts("01-containers", "02-images");
         const packed = packCourse(files, checkKinds);
         const { parts } = readIndex(read(packed.files, INDEX_PATH));
         const lessons = parts.flatMap(part => part.lessons);
@@ -85,8 +61,8 @@ describe("a packed course", () => {
         expect(last.previous).toEqual({ id: lessons.at(-2)!.id, title: lessons.at(-2)!.title });
     });
 
-    test("bytes come back as they were; a picture of the prose is a file of its own, one of the workspace is not", async () => {
-        const files = await readLessons();
+    test("bytes come back as they were; a picture of the prose is a file of its own, one of the workspace is not", () => {
+        const files = ownParts("01-containers", "02-images");
         const bytes = Uint8Array.from({ length: 20_000 }, (_, index) => index % 256);
         files.set("lessons/02-images/02-flask/start/logo.png", bytes);
         files.set("lessons/02-images/02-flask/pictures/layers.png", bytes);
@@ -99,8 +75,8 @@ describe("a packed course", () => {
         expect(readPacked(read(packed.files, lessonPath("images/flask"))).files["pictures/layers.png"]).toBeUndefined();
     });
 
-    test("a lesson that cannot be read is left out and named; its neighbours stay", async () => {
-        const files = await readLessons();
+    test("a lesson that cannot be read is left out and named; its neighbours stay", () => {
+        const files = ownParts("01-containers", "02-images");
         files.set("lessons/02-images/02-flask/checks.yaml", "build: [");
         const packed = packCourse(files, checkKinds);
         expect(packed.files.has(lessonPath("images/flask"))).toBe(false);

@@ -1,0 +1,52 @@
+/** Lessons of Drydock's own course, packed or published and then read again. */
+import { expect, test } from "vitest";
+import { checkKinds } from "../../../../src/course/checks/registry";
+import type { FileContent } from "../../../../src/course/format/file-tree";
+import { lessonPath } from "../../../../src/course/format/lesson-address";
+import { packCourse, unpackLesson } from "../../../../src/course/format/packaging/pack-course";
+import { readPacked } from "../../../../src/course/format/packaging/packed-course";
+import { parseCourse } from "../../../../src/course/format/parse/parse";
+import { usesCompose } from "../../../../src/course/format/requirements/uses-compose";
+import { usesFiles } from "../../../../src/course/format/requirements/uses-files";
+import { indexesUsedBy } from "../../../../src/course/format/requirements/uses-packages";
+import { shuffleChoices } from "../../../../src/course/format/shuffle-choices";
+import { unsolved } from "./unsolved";
+
+export function roundTripSuite(own: ReadonlyMap<string, FileContent>): void {
+    test("each lesson unpacks to what the linter reads; a challenge, without its solution", () => {
+        const { course } = parseCourse(own, checkKinds, { seed: "somebody" });
+        const packed = packCourse(own, checkKinds);
+        expect(packed.problems).toEqual([]);
+        const lessons = course.parts.flatMap(part => part.lessons);
+        expect(lessons.length).toBeGreaterThan(1);
+        for (const lesson of lessons) {
+            const stored = readPacked(JSON.parse(packed.files.get(lessonPath(lesson.id)) as string));
+            const { steps, ...rest } = shuffleChoices(lesson, "somebody");
+            expect(unpackLesson(stored, checkKinds, "somebody")).toEqual({
+                ...rest,
+                steps: lesson.challenge ? steps.map(unsolved) : steps,
+                ...(lesson.challenge && { solution: {}, withheld: expect.any(Object) }),
+                language: "en",
+                practice: false,
+            });
+        }
+        expect(packed.start.first).toBe(lessons[0]!.id);
+    });
+
+    test("with solutions withheld, the lessons lose nothing else", () => {
+        const files = new Map(own);
+        files.set("lessons/course.yaml", "id: lab\ntitle: Lab\nsummary: What it is.\nwithholdSolutions: true\n");
+        const { publication } = packCourse(files, checkKinds);
+        expect(publication.unused).toEqual(["lessons/README.md"]);
+        const lessonsIn = (from: Map<string, FileContent>) =>
+            parseCourse(from, checkKinds, { seed: "another" }).course.parts.flatMap(part => part.lessons);
+        expect(lessonsIn(publication.files)).toEqual(
+            lessonsIn(files).map(lesson => ({
+                ...lesson,
+                withheld: { files: usesFiles(lesson), compose: usesCompose(lesson), indexes: indexesUsedBy(lesson) },
+                solution: {},
+                steps: lesson.steps.map(unsolved),
+            })),
+        );
+    });
+}
