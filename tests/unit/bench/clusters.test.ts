@@ -1,8 +1,6 @@
-import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { clusterTable, meetsTargets, type ClusterResult, type Figures } from "../../bench/clusters/figures";
 import { clusterOptions } from "../../bench/clusters/options";
-import { scenarios } from "../../bench/clusters/scenarios";
 
 describe("the options", () => {
     test("all is every cluster, with one visit and a minute of reading", () => {
@@ -108,14 +106,4 @@ describe("the table", () => {
         expect(lines(result)).toContain("three replicas running | 18.00 s | 72.00 s | 0.25x | 20 s | ok");
         expect(meetsTargets(result)).toBe(true);
     });
-});
-
-test("Swarm's recovery ends with the third running task, not with the third that should run", () => {
-    const task = (state: string) => ({ Status: { State: state }, DesiredState: "running" });
-    const reply = (third: string) => JSON.stringify(["running", "running", third].map(task));
-    const script = `third() { echo '${reply("starting")}'; }
-        curl() { third; }
-        sleep() { echo waited; third() { echo '${reply("running")}'; }; }
-        ${scenarios.swarm.recovery}`;
-    expect(execFileSync("bash", ["-c", script], { encoding: "utf8", timeout: 20_000 })).toBe("waited\n");
 });

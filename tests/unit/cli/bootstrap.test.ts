@@ -106,11 +106,15 @@ test("a second command waits for the first one's install, and does not repeat it
     for (const path of ["package.json", "package-lock.json", ...SCRIPTS]) cpSync(join(root, path), join(folder, path));
     writeFileSync(join(folder, "src/cli/main.ts"), "");
     // It installs a tsx that ends the command, once the other command waits or installs too.
-    const npm = `#!/bin/sh
-        echo install >> installs
-        until [ -e waiting ] || [ "$(wc -l < installs)" -gt 1 ]; do sleep 0.1; done
-        mkdir -p node_modules/tsx
-        echo 'console.log("ran"); process.exit(0)' > node_modules/tsx/index.js`;
+    const npm = `#!${process.execPath}
+        const fs = process.getBuiltinModule("node:fs");
+        fs.appendFileSync("installs", "install\\n");
+        const timer = setInterval(() => {
+            if (!fs.existsSync("waiting") && fs.readFileSync("installs", "utf8") === "install\\n") return;
+            clearInterval(timer);
+            fs.mkdirSync("node_modules/tsx", { recursive: true });
+            fs.writeFileSync("node_modules/tsx/index.js", 'console.log("ran"); process.exit(0)');
+        }, 50);`;
     writeFileSync(join(folder, "npm"), npm, { mode: 0o755 });
     const commands = ["status", "lint"].map(command => {
         const env = { PATH: `${folder}:${process.env.PATH}` };

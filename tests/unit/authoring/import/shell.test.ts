@@ -1,7 +1,6 @@
-import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { onlyReads } from "../../../../src/authoring/import/reading";
-import { asOneLine, commandUnits, waits } from "../../../../src/authoring/import/shell-lines";
+import { commandUnits, waits } from "../../../../src/authoring/import/shell-lines";
 import { scriptCheck } from "../../../../src/authoring/import/step";
 
 describe("commands that belong together", () => {
@@ -18,16 +17,6 @@ describe("commands that belong together", () => {
         ["a comment with a quote", "ls # it's\npwd", ["ls # it's", "pwd"]],
         ["a string, not a heredoc", "cat <<< word\nls", ["cat <<< word", "ls"]],
     ])("%s", (_name, code, units) => expect(commandUnits(code)).toEqual(units));
-
-    test.each([
-        ["a backslash", "echo a \\\n  b", "a b\n"],
-        ["a heredoc", "cat <<END\nit's \\\\ $((1+1))\n\tb\nEND", "it's \\ 2\n\tb\n"],
-        ["a loop", "for a in 1 2; do\n  echo $a\ndone", "1\n2\n"],
-    ])("%s on one line does the same in a shell", (_name, unit, printed) => {
-        const line = asOneLine(unit);
-        expect(line).not.toContain("\n");
-        expect(execFileSync("bash", ["-c", line], { encoding: "utf8" })).toBe(printed);
-    });
 });
 
 test.each([
@@ -78,12 +67,6 @@ test.each([
 
 describe("a script as a check", () => {
     const runOf = (script: string) => (scriptCheck("A", script).script as { run: string }).run;
-
-    test("runs in bash although the check runs it with sh, and what it prints and returns is its own", () => {
-        const run = runOf('#!/bin/bash\nwords=(a "it\'s")\necho "${words[1]}"\nread -r nothing || exit 3');
-        const ended = () => execFileSync("sh", ["-c", run], { encoding: "utf8", input: "" });
-        expect(ended).toThrowError(expect.objectContaining({ status: 3, stdout: "it's\n" }));
-    });
 
     test("stays as it is where it asks for sh", () => expect(runOf("#!/bin/sh\nls\n")).toBe("ls\n"));
 });

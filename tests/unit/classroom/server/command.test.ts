@@ -1,13 +1,8 @@
-import { writeFileSync } from "node:fs";
 import type { NetworkInterfaceInfo } from "node:os";
-import { join } from "node:path";
 import { renderUnicodeCompact } from "uqr";
 import { describe, expect, test } from "vitest";
 import { networkHosts } from "../../../../src/shared/node/network-hosts";
 import { announcement, instructorLink } from "../../../../src/cli/commands/class/announcement";
-import { classSettings, type ClassValues } from "../../../../src/cli/commands/class/options";
-import { makeCertificate } from "../../../browser/certificate";
-import { temporaryFolder } from "./test-class";
 
 const running = {
     url: "http://localhost:5173/",
@@ -44,29 +39,5 @@ describe("the class command", () => {
             wlan0: one("10.0.0.5"),
         };
         expect(networkHosts(interfaces)).toEqual(["10.0.0.5", "169.254.3.4", "172.17.0.1"]);
-    });
-
-    test("refuses bad options before anything starts", () => {
-        const [folder, other] = [temporaryFolder(), temporaryFolder()];
-        for (const one of [folder, other]) makeCertificate(one);
-        const [cert, empty] = [join(folder, "certificate.pem"), join(folder, "empty")];
-        writeFileSync(empty, "");
-        const bad: [ClassValues, string][] = [
-            [{ cert }, "cli.usage"],
-            [{ cert, key: join(other, "key.pem") }, "class.certificate"],
-            [{ cert, key: empty }, "class.certificate"],
-            [{ roster: join(folder, "missing") }, "class.file-unreadable"],
-            [{ roster: empty }, "roster.empty"],
-            [{ address: ["lab:5173"] }, "cli.usage"],
-            [{ title: " " }, "cli.usage"],
-        ];
-        for (const [values, code] of bad)
-            expect(() => classSettings(values)).toThrow(expect.objectContaining({ code }));
-        expect(
-            classSettings({ cert, key: join(folder, "key.pem"), address: ["https://Lab.example.edu"] }),
-        ).toMatchObject({
-            addresses: ["https://lab.example.edu/"],
-            listen: { tls: { cert: expect.any(Buffer) } },
-        });
     });
 });

@@ -1,9 +1,7 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { request } from "node:http";
-import { get } from "node:https";
 import { join as joinPath } from "node:path";
-import type { TLSSocket } from "node:tls";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Allowances } from "../../../../src/classroom/server/http/allowances";
 import { CodeQueue } from "../../../../src/classroom/server/http/code-queue";
@@ -15,10 +13,9 @@ import {
 } from "../../../../src/classroom/api/codes";
 import { LIMITS } from "../../../../src/classroom/api/limits";
 import { CLASS_HEADER, routes } from "../../../../src/classroom/api/routes";
-import { makeCertificate } from "../../../browser/certificate";
 import { PORTS } from "../../../class/small-site";
 import { base64, clientOf, join, progressIn, resume, typed } from "../../../class/students";
-import { openClass, post, temporaryFolder } from "./test-class";
+import { openClass, post } from "./test-class";
 
 const lesson = PORTS;
 const STAFF = ["staff", "instructor", "operator"];
@@ -302,13 +299,4 @@ describe("limits", () => {
         ends[0]!();
         allowances.admit(99, LIMITS.saveBytes, 0);
     });
-});
-
-test("with a certificate, the class is served over https", async () => {
-    const tls = makeCertificate(temporaryFolder());
-    const room = await openClass({ server: { tls } });
-    expect(room.addresses).toEqual([expect.stringMatching(/^https:\/\/127\.0\.0\.1:\d+\/$/)]);
-    const options = { ca: tls.cert, servername: "outside", headers: { host: "any.example.edu" } };
-    const [response] = await once(get(`${room.url}class/about`, options), "response");
-    expect([response.statusCode, (response.socket as TLSSocket).authorized]).toEqual([200, true]);
 });

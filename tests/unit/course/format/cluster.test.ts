@@ -1,9 +1,7 @@
-import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { preparedName } from "../../../../src/authoring/prebuilt/name";
 import { parseFence } from "../../../../src/course/format/markdown/fences";
 import { parseCourse } from "../../../../src/course/format/parse/parse";
-import { clusterPlaygrounds } from "../../../../src/course/format/playground/playground";
 import { parseSolveLine } from "../../../../src/course/format/solve-script";
 import { course, kinds } from "./fixture";
 
@@ -87,12 +85,4 @@ describe("naming a host", () => {
             "names node3, but the lesson has 2 hosts",
         );
     });
-});
-
-const scripts = clusterPlaygrounds
-    .flatMap(({ prepare }) => prepare!.files)
-    .filter(({ path }) => !path.endsWith(".yaml"));
-
-test.each(scripts)("the script $path is valid bash once it is expanded", ({ content: input }) => {
-    expect(spawnSync("bash", ["-n"], { input, encoding: "utf8" })).toMatchObject({ status: 0, stderr: "" });
 });

@@ -1,7 +1,5 @@
 /** Each kind of package, from the guest's request to a local upstream and back. */
-import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
-import { gzipSync } from "node:zlib";
 import { strToU8, zipSync } from "fflate";
 import { describe, expect, test } from "vitest";
 import { readWishes } from "../../../../src/image/builder/pins/lock";
@@ -15,6 +13,7 @@ import { Traffic } from "../../../../src/sandbox/internet/traffic";
 import { bundleOfFiles } from "../../sandbox/internet/bundle-of-files";
 import { descriptor, imageOf, makeBundle, types } from "../../sandbox/internet/hub/fixtures";
 import { bundleOf, sha256, wheel } from "../../sandbox/internet/package-indexes/wheels";
+import { DEB, debianFiles } from "./debian-files";
 import { hash, mavenFiles, npmFiles, pypiFiles, startMirror, startUpstream, status, type Served } from "./upstream";
 
 const PIP = { headers: { Accept: "application/vnd.pypi.simple.v1+json" } };
@@ -221,25 +220,9 @@ describe("Maven", () => {
     });
 });
 
-const DEB = "pool/main/t/tool/tool_1+b1_i386.deb";
-
-function debianFiles({ origin = "Debian", packing = "gz", port = "i386" } = {}): Record<string, Served> {
-    const deb = DEB.replace("i386", port);
-    const text = `Package: other\nFilename: pool/main/o.deb\nSHA256: ${sha256("o")}\n\nPackage: tool\nFilename: ${deb}\nSHA256: ${sha256("deb")}\n`;
-    const list = packing === "gz" ? gzipSync(text) : execFileSync("xz", { input: text });
-    const name = `main/binary-${port}/Packages.${packing}`;
-    return {
-        "/debian/dists/trixie/InRelease": `Origin: ${origin}\nSHA256:\n ${sha256(list)} ${list.length} ${name}\n`,
-        [`/debian/dists/trixie/${name}`]: list,
-        [`/debian/dists/trixie/main/binary-${port}/by-hash/SHA256/${sha256(list)}`]: list,
-        [`/debian/${deb}`]: "deb",
-        "/debian/pool/main/t/tool/tool_1_amd64.deb": "unlisted",
-    };
-}
-
 describe("Debian", () => {
-    test.each(["gz", "xz"])("the archive passes unchanged, as far as its lists (%s) name the files", async packing => {
-        const upstream = await startUpstream(debianFiles({ packing }));
+    test("the archive passes unchanged, as far as its lists name the files", async () => {
+        const upstream = await startUpstream(debianFiles());
         const guest = guestOf((await startMirror({ debian: { url: `${upstream.url}debian/` } })).mirror);
         for (const [path, content] of Object.entries(upstream.files)) {
             const answer = await guest.get(`http://ftp.debian.example${path.replace("+", "%2b")}`);

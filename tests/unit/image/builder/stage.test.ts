@@ -10,7 +10,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { run } from "../../../../src/image/builder/stage-runner/program";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
 import {
@@ -23,16 +23,14 @@ import { DrydockError } from "../../../../src/shared/errors";
 
 let folder: string;
 let stop: AbortController;
-const before = process.env.DRYDOCK_CACHE;
 
 beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), "drydock-stage-"));
-    process.env.DRYDOCK_CACHE = folder;
+    vi.stubEnv("DRYDOCK_CACHE", folder);
     stop = new AbortController();
 });
 afterEach(() => {
-    if (before === undefined) delete process.env.DRYDOCK_CACHE;
-    else process.env.DRYDOCK_CACHE = before;
+    vi.unstubAllEnvs();
     rmSync(folder, { recursive: true });
 });
 
@@ -94,8 +92,9 @@ describe("stage", () => {
     });
 
     test("a program's failure shows the end of its output and the log's name", async () => {
+        const fail = `console.error(["all", "is", "lost"].join(" ")); process.exitCode = 3`;
         const failing = stage({
-            run: ({ log }) => run("sh", ["-c", "echo all is lost >&2; exit 3"], { log }).then(() => undefined),
+            run: ({ log }) => run(process.execPath, ["-e", fail], { log }).then(() => undefined),
         });
         const thrown: unknown = await failing.make().catch((error: unknown) => error);
         expect(thrown).toBeInstanceOf(DrydockError);
@@ -129,7 +128,7 @@ describe("stage", () => {
     test("an abort ends the program and rejects with its reason", async () => {
         const long = stage({
             run: ({ log, signal }) =>
-                run("sh", ["-c", "echo started; exec sleep 100"], {
+                run(process.execPath, ["-e", "console.log(1); setTimeout(() => {}, 100_000)"], {
                     log,
                     signal,
                     onLine: () => stop.abort(new Error("enough")),

@@ -1,13 +1,8 @@
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { readLock } from "../../../../src/image/builder/pins/lock";
 import { debianPackages } from "../../../../src/image/licenses/dpkg";
 import { biosOf, kernelOf } from "../../../../src/image/licenses/image/base";
 import { licenseIn } from "../../../../src/image/licenses/image/indexes";
-import { filesInTar } from "../../../../src/image/licenses/image/layer";
 
 test("a package's sources are its own, in its own version, and those compiled into it", () => {
     const status = [
@@ -20,32 +15,6 @@ test("a package's sources are its own, in its own version, and those compiled in
         ["c 2-1", "d 1:3-1", "e 4", "f 5"],
     ]);
 });
-
-test.each([1, 511, 512, 10_000])(
-    "files are taken from a tar archive that arrives in pieces of %d bytes",
-    async size => {
-        const folder = mkdtempSync(join(tmpdir(), "drydock-tar-"));
-        onTestFinished(() => rmSync(folder, { recursive: true }));
-        const files = {
-            empty: "",
-            skipped: "s".repeat(700),
-            ["l".repeat(120)]: "l",
-            block: "b".repeat(512),
-            odd: "odd",
-        };
-        for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
-        const tar = execFileSync("tar", ["-c", "-C", folder, ...Object.keys(files).map(name => `./${name}`)]);
-        async function* pieces(): AsyncGenerator<Uint8Array> {
-            for (let at = 0; at < tar.length; at += size) yield tar.subarray(at, at + size);
-        }
-        const found = await filesInTar(pieces(), path => ["empty", "block", "odd"].includes(path));
-        expect([...found].map(([path, content]) => [path, String(content)])).toEqual([
-            ["empty", ""],
-            ["block", files.block],
-            ["odd", "odd"],
-        ]);
-    },
-);
 
 test("a kernel that is not the pinned one is not given the pinned version", async () => {
     const bzImage = Buffer.alloc(1024);

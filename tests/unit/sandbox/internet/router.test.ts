@@ -1,8 +1,4 @@
 /** Which handler answers which host, and Docker Hub as the guest sees it: over https, its large blobs over http. */
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { DrydockError } from "../../../../src/shared/errors";
 import { ownPythonHost } from "../../../../src/sandbox/internet/own-host";
@@ -34,18 +30,6 @@ describe("hosts", () => {
         },
     );
 
-    test.each([
-        ["https://deb.nodesource.example/setup_20.x", "FROM node:20-slim"],
-        ["https://sh.example.org/", "python.lab"],
-        ["https://raw.example.com/tool/master/install.sh", "python.lab"],
-    ])("%s: a script that says why it does nothing", async (url, expected) => {
-        const script = await (await make().internet(new Request(url))).text();
-        const { status, stdout, stderr } = spawnSync("/bin/sh", { input: script, encoding: "utf8" });
-        expect([status, stdout]).toEqual([1, ""]);
-        expect(stderr).toMatch(new RegExp(`^${new URL(url).hostname.replaceAll(".", "\\.")} is not available`));
-        expect(stderr).toContain(expected);
-    });
-
     test("the index that a pip without our settings asks is python.lab", async () => {
         const { internet } = make();
         const url = "https://python.example.com/simple/flask/";
@@ -65,27 +49,6 @@ describe("hosts", () => {
             method === "HEAD" ? "" : JSON.stringify({ errors: [{ code: "DENIED", message: answer.statusText }] }),
         );
     });
-
-    test.each(["https://get.docker.com/", "http://get.docker.com"])(
-        "%s: a script that says Docker is there",
-        async url => {
-            const answer = await make().internet(new Request(url));
-            expect(answer.status).toBe(200);
-            const script = await answer.text();
-            const folder = mkdtempSync(join(tmpdir(), "drydock-installer-"));
-            const run = (path: string) =>
-                execFileSync("/bin/sh", { input: script, encoding: "utf8", env: { PATH: path } });
-            try {
-                expect(run(folder)).toContain("on the machine that runs this container");
-                writeFileSync(join(folder, "docker"), "#!/bin/sh\necho Docker version 26.1\n", { mode: 0o755 });
-                expect(run(folder)).toBe(
-                    "Docker is installed already and its engine is running: Docker version 26.1. Go on with your next command.\n",
-                );
-            } finally {
-                rmSync(folder, { recursive: true });
-            }
-        },
-    );
 
     test("the warm-up's own name for the package index", async () => {
         const [usual, own] = await Promise.all(

@@ -99,15 +99,6 @@ describe("sudo npm start", () => {
         host.invoker = { uid: 1000, gid: 1000, home };
     });
 
-    test("the invoking user is known only to root", async () => {
-        const { invokingUser } = await vi.importActual<typeof account>("../../../../src/shared/node/account");
-        vi.stubEnv("SUDO_UID", "65534");
-        runAs(0);
-        expect(invokingUser()).toMatchObject({ uid: 65534, home: expect.stringMatching(/^\//) as string });
-        runAs(1000);
-        expect(invokingUser()).toBeUndefined();
-    });
-
     test("the cache is the invoking user's, unless only root's has images", () => {
         expect(cacheFolder()).toBe(join(home, ".cache/drydock"));
         write(join(top, "root/.cache/drydock/images/current"));

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * The package as npm would pack it, beside nothing but its declared dependencies. tests/deployments/package.test.ts
  * installs it for real.

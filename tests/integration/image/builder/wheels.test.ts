@@ -1,3 +1,4 @@
+// @debian python3-pip
 /**
  * Bytecode in wheels, with this machine's Python: pip must accept them, prefer them, and have nothing left to compile.
  */
@@ -8,7 +9,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { writeWheelIndex } from "../../../../src/image/builder/pins/wheels";
 import { root } from "../../../../src/shared/node/project";
-import { wheel } from "../../sandbox/internet/package-indexes/wheels";
+import { wheel } from "../../../unit/sandbox/internet/package-indexes/wheels";
 
 let scratch: string;
 beforeEach(() => {

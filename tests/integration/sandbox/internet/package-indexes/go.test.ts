@@ -8,8 +8,8 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { findHostProgram } from "../../../../../src/image/builder/stage-runner/host-packages";
 import { fetchGoModules, resolveGoModules } from "../../../../../src/image/builder/pins/go-modules";
 import { createInternet } from "../../../../../src/sandbox/internet/router";
-import { bundleOfFiles } from "../bundle-of-files";
-import { serveInternet, type Served } from "../node-server";
+import { bundleOfFiles } from "../../../../unit/sandbox/internet/bundle-of-files";
+import { serveInternet, type Served } from "../../../../unit/sandbox/internet/node-server";
 
 /** `lab.test/Words` has two versions; `lab.test/greet` needs the lower one. */
 const modules = [

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { splitSolveScript } from "../../../../src/course/format/solve-script";
-import { edit, inPage, realCourse, said } from "./saved";
+import { edit, inPage, realCourse, said } from "../../../unit/course/format/saved";
 
 const commandsOf = (script: string) => splitSolveScript(`## step: a\n${script}`).sections[0]!.lines;
 

@@ -6,7 +6,7 @@ import { checkKinds } from "../../../../../src/course/checks/registry";
 import type { FileContent } from "../../../../../src/course/format/file-tree";
 import type { Expectation } from "../../../../../src/course/format/lesson";
 import { publishLesson } from "../../../../../src/course/format/publish/lesson-files";
-import { FOLDER, tinyCourse } from "../../../classroom/grades/tiny-course";
+import { FOLDER, tinyCourse } from "../../../../unit/classroom/grades/tiny-course";
 
 /** The tiny course with these fields in its first check, and these files in its lesson. */
 function linted(fields: string, more: Record<string, FileContent>) {

@@ -1,3 +1,5 @@
+// @module-tag slow
+// @debian python3-pip
 /** The start of pip in the python image, with this machine's Python and pip. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -6,7 +8,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { root } from "../../../src/shared/node/project";
-import { wheel } from "../sandbox/internet/package-indexes/wheels";
+import { wheel } from "../../unit/sandbox/internet/package-indexes/wheels";
 
 const source = join(root, "vm-images/hub/python/pip");
 let scratch: string;

@@ -1,10 +1,11 @@
+// @module-tag slow
 // @debian python3-pip
 import { beforeAll, expect, test } from "vitest";
 import { allStudents } from "../../../../src/classroom/server/data/students";
 import { PORTS } from "../../../class/small-site";
 import { addLink, enter, pass } from "../../../lti/browser";
 import { installPlatform, startPlatform } from "../../../lti/outside-platform";
-import { openClass } from "../server/test-class";
+import { openClass } from "../../../unit/classroom/server/test-class";
 
 beforeAll(() => installPlatform("lti1p3platform"), 600_000);
 

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { smallClass, spawnClass } from "../../../class/class-process";
 import { PORTS } from "../../../class/small-site";
 import { clientOf, join, progressIn } from "../../../class/students";
-import { temporaryFolder } from "./test-class";
+import { temporaryFolder } from "../../../unit/classroom/server/test-class";
 
 test("a portable folder's start file runs a class, and does not serve a data folder inside it", async () => {
     const folder = temporaryFolder();

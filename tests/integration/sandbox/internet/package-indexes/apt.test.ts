@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { root as projectRoot } from "../../../../../src/shared/node/project";
 import { createInternet } from "../../../../../src/sandbox/internet/router";
-import { bundleOfFiles } from "../bundle-of-files";
+import { bundleOfFiles } from "../../../../unit/sandbox/internet/bundle-of-files";
 import { makeDebRepository, type DebRepository } from "./debs";
-import { serveInternet, type Served } from "../node-server";
+import { serveInternet, type Served } from "../../../../unit/sandbox/internet/node-server";
 
 const greeting = `#!/bin/sh\n${"echo hello\n".repeat(1000)}`;
 const packages = {

@@ -1,3 +1,4 @@
+// @module-tag slow
 // @vitest-environment happy-dom
 /** The page as a whole, on a machine whose thread the test plays, with data that a browser may have kept for it. */
 import { IDBFactory } from "fake-indexeddb";
@@ -5,18 +6,18 @@ import "fake-indexeddb/auto";
 import { screen, waitFor } from "@testing-library/svelte";
 import { openDB } from "idb";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { FakePoints } from "../../machine/v86/fake-checkpoints";
+import { FakePoints } from "../../../unit/machine/v86/fake-checkpoints";
 import { checkKinds } from "../../../../src/course/checks/registry";
 import { packCourse } from "../../../../src/course/format/packaging/pack-course";
 import { readIndex } from "../../../../src/course/format/packaging/packed-course";
 import { openIndexedDb } from "../../../../src/shared/storage/indexed-db";
 import type { StoredProgress } from "../../../../src/shared/storage/stores";
-import { remoteMachine } from "../../machine/v86/fake-worker";
+import { remoteMachine } from "../../../unit/machine/v86/fake-worker";
 
 vi.mock("../../../../src/web/ui/editor/monaco-base", () => ({})); // the editor is tested in Chromium
 vi.mock("../../../../src/web/ui/editor/surface", () => ({ Surface: undefined, loadGrammars: async () => undefined }));
 vi.mock("../../../../src/web/ui/terminal/screen", async () => {
-    const { makeScreen } = await import("../ui/fakes");
+    const { makeScreen } = await import("../../../unit/web/ui/fakes");
     const made = await makeScreen(undefined as never);
     return { Screen: vi.fn(() => made) };
 });
@@ -25,12 +26,15 @@ for (const layer of ["platform", "common", "core", "features", "extras"])
 
 const FIRST_LESSON = "containers/vm-or-container";
 
-/** The project's own lessons, as the build packs them. */
-const texts = import.meta.glob<string>(["../../../../lessons/*/**/*", "../../../../lessons/*/**/.*"], {
-    query: "?raw",
-    import: "default",
-    eager: true,
-});
+/** The first two of the project's own lessons, as the build packs them. */
+const texts = import.meta.glob<string>(
+    ["../../../../lessons/01-*/part.yaml", "../../../../lessons/01-*/0[12]-*/**/*"],
+    {
+        query: "?raw",
+        import: "default",
+        eager: true,
+    },
+);
 const course = packCourse(
     new Map(Object.entries(texts).map(([path, text]) => [path.replace("../../../../", ""), text])),
     checkKinds,

@@ -1,21 +1,13 @@
+// @debian python3-pip
 /** Real pip against the router, without this machine's proxy settings and pip configuration. */
-import { execFile, execFileSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { createInternet } from "../../../../../src/sandbox/internet/router";
-import { serveInternet, type Served } from "../node-server";
-import { bundleOf, sha256, wheel } from "./wheels";
-
-const hasPip = (() => {
-    try {
-        execFileSync("python3", ["-m", "pip", "--version"], { stdio: "ignore" });
-        return true;
-    } catch {
-        return false; // no pip on this machine: the machine suite runs the guest's
-    }
-})();
+import { serveInternet, type Served } from "../../../../unit/sandbox/internet/node-server";
+import { bundleOf, sha256, wheel } from "../../../../unit/sandbox/internet/package-indexes/wheels";
 
 const packages = {
     flask: [
@@ -64,7 +56,7 @@ function pip(...argv: string[]): Promise<{ code: number; output: string }> {
     );
 }
 
-describe.skipIf(!hasPip)("pip", () => {
+describe("pip", () => {
     test(
         "resolves from metadata, downloads only what it installs, and skips what wants another Python",
         { timeout: 60_000 },

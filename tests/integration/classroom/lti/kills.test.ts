@@ -1,4 +1,4 @@
-// @slow
+// @module-tag slow
 // @debian python3-pip
 import { randomInt } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
@@ -9,7 +9,7 @@ import { PORTS } from "../../../class/small-site";
 import { clientOf } from "../../../class/students";
 import { addLink, enter, pass, type Entered } from "../../../lti/browser";
 import { startPlatform, type ReceivedScore } from "../../../lti/outside-platform";
-import { temporaryFolder } from "../server/test-class";
+import { temporaryFolder } from "../../../unit/classroom/server/test-class";
 
 const KILLS = 50;
 const STUDENTS = 10;

@@ -1,3 +1,5 @@
+// @module-tag slow
+// @debian python3-pip
 /** What pip says, as the python image starts it, of what python.lab lacks: this machine's Python and pip against the real router. */
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -7,8 +9,8 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { Store } from "../../../src/shared/state/store";
 import { root } from "../../../src/shared/node/project";
 import { createInternet } from "../../../src/sandbox/internet/router";
-import { serveInternet, type Served } from "../sandbox/internet/node-server";
-import { bundleOf, sha256, wheel } from "../sandbox/internet/package-indexes/wheels";
+import { serveInternet, type Served } from "../../unit/sandbox/internet/node-server";
+import { bundleOf, sha256, wheel } from "../../unit/sandbox/internet/package-indexes/wheels";
 
 const source = join(root, "vm-images/hub/python/pip");
 const start = `
