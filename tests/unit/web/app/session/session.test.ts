@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Agent } from "../../../../../src/machine/agent/agent";
 import { Session, type SessionOptions } from "../../../../../src/web/app/session/session";
 import { startMachine } from "../../../../../src/web/app/startup/starting";
@@ -121,6 +121,10 @@ async function makeSession(options: Partial<SessionOptions> = {}, more: Partial<
 }
 
 beforeEach(() => void vi.stubGlobal("document", { hidden: false }));
+
+// A command's end sets a timer for the warm-up, which outlives the session and would read `document` in a later file.
+const timers = vi.spyOn(globalThis, "setTimeout");
+afterAll(() => timers.mock.results.forEach(({ value }) => clearTimeout(value as number)));
 
 describe("session", () => {
     test("goes from the machine to files and engine, and reports each step", async () => {
