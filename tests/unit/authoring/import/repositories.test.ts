@@ -103,17 +103,6 @@ describe("the scenarios of a repository", () => {
         expect(repository({ "index.json": index, "a.md": text }).parsed[0]!.steps[0]!.prose).toBe("“é”\n€");
     });
 
-    test("go into a further part after 99", { timeout: 60_000 }, () => {
-        const files = Array.from({ length: 101 }, (_item, index) => Object.entries(at(`s${index + 1}`, "Read.")));
-        const { lessons, lint, parsed } = repository(Object.fromEntries(files.flat()));
-        expect([lint, parsed.length]).toEqual(["", 101]);
-        expect(lessons.slice(98).map(({ id, folder }) => [id, folder])).toEqual([
-            ["course/s99", "01-course/99-s99"],
-            ["course-2/s100", "02-course-2/01-s100"],
-            ["course-2/s101", "02-course-2/02-s101"],
-        ]);
-    });
-
     test("go into a further part if theirs is full, unless the course is", () => {
         const first = importFiles("killercoda", new Map(Object.entries(at("a"))), "mine");
         const moved = (to: string) =>

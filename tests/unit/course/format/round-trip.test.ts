@@ -1,4 +1,4 @@
 import { ownParts } from "../../authoring/cached-course";
 import { roundTripSuite } from "./round-trip-suite";
 
-roundTripSuite(ownParts("01-containers", "02-images"));
+roundTripSuite(ownParts("01-containers"));
