@@ -27,6 +27,8 @@ export interface Stage {
     /** Identifies the output: hash of everything that goes in. */
     key: string;
     needs: readonly Stage[];
+    /** Building it needs x86-64 Linux and root. */
+    needsRoot?: true;
     /** Where the output is, or will be. */
     folder: string;
     /** The output's folder. Builds what is missing, once, however many ask. */
@@ -46,6 +48,8 @@ export interface StageRecipe {
     needs: readonly Stage[];
     /** Waits for this stage's turn among others of its kind, which would slow each other down. */
     turn?: <T>(job: () => Promise<T>) => Promise<T>;
+    /** It runs guest code on the host, which needs x86-64 Linux and root. */
+    needsRoot?: true;
     /** Not built again by force or for changed code: earlier bases depend on this very output. */
     permanent?: true;
     run(context: StageContext): Promise<void>;
@@ -103,6 +107,7 @@ export function defineStage(workshop: Workshop, recipe: StageRecipe): Stage {
         name: recipe.name,
         key,
         needs: recipe.needs,
+        needsRoot: recipe.needsRoot,
         folder,
         make: () => (made ??= make(workshop, recipe, folder)),
         isBuilt: () => existsSync(folder),
