@@ -1,17 +1,8 @@
 /** zstd, xz and gzip without programs of the host. The libraries load on first use, because planning needs none. */
-import { setImmediate } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 
-const asBuffer = (bytes: Uint8Array): Buffer => Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-
-/** One frame that states its size. It blocks this thread until it is done. The bytes are the same on every system. */
-export async function compressZstd(bytes: Uint8Array, level: number): Promise<Buffer> {
-    const { Zstd } = await import("@hpcc-js/wasm-zstd");
-    const zstd = await Zstd.load();
-    await setImmediate(); // otherwise a loop of calls would never let the event loop turn
-    return asBuffer(zstd.compress(bytes, level));
-}
+export { compressZstd } from "./zstd-threads";
 
 async function decompressZstd(bytes: Uint8Array): Promise<Buffer> {
     const { ZSTDDecoder } = await import("zstddec/stream");

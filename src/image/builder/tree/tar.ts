@@ -44,6 +44,9 @@ export function readTar(archive: Buffer): ReadEntry[] {
     for (let at = 0; at < archive.length;) {
         const header = new Header(archive, at);
         if (header.nullBlock) break;
+        // the library reads these from POSIX headers only, not from GNU's
+        header.devmaj = parseInt(archive.toString("latin1", at + 329, at + 337), 8) || 0;
+        header.devmin = parseInt(archive.toString("latin1", at + 337, at + 345), 8) || 0;
         const [offset, size] = [at + BLOCK, header.size ?? 0];
         if (!header.cksumValid || offset + size > archive.length) throw new Error(`the tar is damaged at byte ${at}`);
         const data = archive.subarray(offset, offset + size);
