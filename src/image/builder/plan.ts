@@ -8,8 +8,10 @@ import { BARE_BASE_IMAGES } from "./packs/bare-images";
 import { ADDED_IMAGES, packs, withNeeds, type Pack, type PackageIndex } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
 import { checkingDownloads } from "./pins/check-downloads";
-import { openDebian, type Debian } from "./pins/debian";
-import { checkPins, readPins, type Pins } from "./pins/pins";
+import { openDebian } from "./pins/archive/open";
+import type { Debian } from "./pins/debian";
+import type { ImageLock } from "./pins/lock";
+import { readPins, type Pins } from "./pins/pins";
 import { BY_PACK } from "./precompile/commands";
 import { rehearsalStage } from "./precompile/stage";
 import { baseStage, chunksStage } from "./stages/base";
@@ -24,7 +26,7 @@ import { emulatorStage } from "./stages/emulator";
 import { goModulesStage } from "./stages/go-modules";
 import { guestGitStage } from "./stages/guest-git";
 import { imageDebsStage } from "./stages/image-debs";
-import { containerImageStages } from "./stages/image-stages";
+import { containerImageStages } from "./hub/image-stages";
 import type { Inputs } from "./stages/inputs";
 import { kernelStage } from "./stages/kernel/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
@@ -67,21 +69,19 @@ export interface Planning extends Workshop {
     onlyAdd?: boolean;
 }
 
-export async function openAptIn(log: string, signal?: AbortSignal): Promise<Debian> {
+export async function openAptIn(log: string, signal?: AbortSignal, lock?: ImageLock): Promise<Debian> {
     await mkdir(join(cacheFolder(), "logs"), { recursive: true });
-    return openDebian({ log: join(cacheFolder(), "logs", log), signal });
+    return openDebian({ log: join(cacheFolder(), "logs", log), signal, lock });
 }
 
 /** `pins`: this computer's when left out. */
 export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> {
     const { lock, wishes, bundle } = pins ?? (await readPins());
     let opened: Promise<Debian> | undefined;
-    const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openAndCheck()) };
-    async function openAndCheck(): Promise<Debian> {
-        const debian = await openAptIn("apt.log", workshop.signal);
-        if (workshop.onlyAdd) return checkingDownloads(debian);
-        await checkPins(lock, debian);
-        return debian;
+    const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openArchive()) };
+    async function openArchive(): Promise<Debian> {
+        const debian = await openAptIn("apt.log", workshop.signal, lock);
+        return workshop.onlyAdd ? checkingDownloads(debian) : debian;
     }
 
     const trust = trustStage(inputs);

@@ -7,8 +7,8 @@ import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { resolveDebItem } from "../pins/pins";
-import { openDebian } from "../pins/debian";
+import { resolveDebItem } from "../pins/resolve-debian";
+import { openDebian } from "../pins/archive/open";
 import { pipPython } from "../stage-runner/host-packages";
 import { readLock, readWishes } from "../pins/lock";
 import { fetchNpmPackages, resolveNpmPackages } from "../pins/npm-packages";
@@ -103,9 +103,8 @@ async function wheelForThisHost(name: string, folder: string, context: Context):
 
 /** What installing `name` adds to the base image. Rejects with "bundle.no-deb". */
 export async function resolveDeb(name: string, context: Context): Promise<BundleItem> {
-    const [lock, debian] = await Promise.all([readLock(), openDebian(context)]);
-    const available = await debian.available();
-    if (!available.has(name))
+    const [lock, debian] = [await readLock(), openDebian(context)];
+    if (!(await debian.lists()).packages.has(name))
         throw new DrydockError(
             "bundle.no-deb",
             `Debian has no package ${name} for i386.`,

@@ -8,6 +8,9 @@ import { spawn } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { DrydockError } from "../../../shared/errors";
 import { run } from "../stage-runner/program";
+import { readTar, type TarEntry } from "../tree/tar";
+import { decompress } from "./compression";
+import { fieldsOf } from "./deb-repository";
 
 const MAGIC = Buffer.from("!<arch>\n");
 const HEADER = 60;
@@ -17,22 +20,24 @@ export interface Member {
     content: Buffer;
 }
 
+const damaged = (name: string, cause?: unknown): DrydockError =>
+    new DrydockError(
+        "image.deb-damaged",
+        `${name} is not a complete Debian package.`,
+        "Build again, which downloads it again.",
+        { cause },
+    );
+
 /** Throws "image.deb-damaged" if the bytes are not an archive or end too early. */
 export function readArchive(bytes: Buffer, name: string): Member[] {
-    const damaged = () =>
-        new DrydockError(
-            "image.deb-damaged",
-            `${name} is not a complete Debian package.`,
-            "Build again, which downloads it again.",
-        );
-    if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) throw damaged();
+    if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) throw damaged(name);
     const members: Member[] = [];
     for (let at = MAGIC.length; at < bytes.length;) {
         const header = bytes.toString("latin1", at, at + HEADER);
         const size = Number(header.slice(48, 58));
         const start = at + HEADER;
         if (header.length < HEADER || !header.endsWith("`\n") || !Number.isInteger(size) || start + size > bytes.length)
-            throw damaged();
+            throw damaged(name);
         members.push({
             name: header.slice(0, 16).trimEnd().replace(/\/$/, ""),
             content: bytes.subarray(start, start + size),
@@ -40,6 +45,42 @@ export function readArchive(bytes: Buffer, name: string): Member[] {
         at = start + size + (size % 2); // members begin at even offsets
     }
     return members;
+}
+
+export interface Deb {
+    name: string;
+    version: string;
+    /** The fields of its control file. */
+    control: Map<string, string>;
+    /** All files of its control archive, by name: "control", "postinst", "md5sums". */
+    controlFiles: Map<string, Buffer>;
+    /** What it installs, in the order of the archive. */
+    entries: TarEntry[];
+}
+
+/** Rejects with "image.deb-damaged". */
+export async function readDeb(path: string): Promise<Deb> {
+    const members = readArchive(await readFile(path), path);
+    const [controlEntries, entries] = await Promise.all([
+        tarIn(members, "control", path),
+        tarIn(members, "data", path),
+    ]);
+    const controlFiles = new Map<string, Buffer>();
+    for (const { path, node } of controlEntries) if (node.kind === "file") controlFiles.set(path.slice(1), node.data);
+    const control = fieldsOf(controlFiles.get("control")?.toString() ?? "");
+    const [name, version] = [control.get("Package"), control.get("Version")];
+    if (!name || !version) throw damaged(path);
+    return { name, version, control, controlFiles, entries };
+}
+
+async function tarIn(members: readonly Member[], part: "control" | "data", path: string): Promise<TarEntry[]> {
+    const member = members.find(({ name }) => name.startsWith(`${part}.tar`));
+    if (!member) throw damaged(path);
+    try {
+        return readTar(await decompress(member.content));
+    } catch (cause) {
+        throw damaged(path, cause);
+    }
 }
 
 export function writeArchive(members: readonly Member[]): Buffer {

@@ -7,6 +7,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
+import { fileLine, pinOf } from "./archive/pinned-files";
 import type { ImageLock } from "./lock";
 import { refuseNewerLock } from "./lock-format";
 import { npmPackage } from "./pinned";
@@ -35,11 +36,11 @@ const item = v.variant("kind", [
             v.object({ filename: v.string(), sha256: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)), bytes }),
         ),
     }),
-    /** By name; Debian's archive never changes the bytes of a version, and signs the list that holds their hash. */
+    /** By name. Earlier releases wrote no `file`; then the hash comes from the mirror's signed list. */
     v.object({
         kind: v.literal("deb"),
         name,
-        packages: v.record(v.string(), v.object({ version: v.string(), bytes })),
+        packages: v.record(v.string(), v.object({ version: v.string(), bytes, file: v.optional(fileLine) })),
     }),
     v.object({
         kind: v.literal("npm"),
@@ -117,6 +118,7 @@ export function withBundle(lock: ImageLock, { items }: BundleLock): ImageLock {
     const wheels = new Map(lock.wheels.map(wheel => [wheel.filename, wheel]));
     const npm = new Map(lock.npm.map(one => [`${one.name}@${one.version}`, one]));
     const archive: Record<string, string> = {};
+    const files: Record<string, string> = {};
     for (const item of items) {
         if (item.kind === "wheel")
             for (const { filename, sha256 } of item.wheels) wheels.set(filename, { filename, sha256 });
@@ -124,13 +126,20 @@ export function withBundle(lock: ImageLock, { items }: BundleLock): ImageLock {
             for (const { name, version, integrity, otherPlatform } of item.packages)
                 npm.set(`${name}@${version}`, { name, version, integrity, ...(otherPlatform && { otherPlatform }) });
         if (item.kind === "deb")
-            for (const [name, { version }] of Object.entries(item.packages)) archive[name] = version;
+            for (const [name, { version, file }] of Object.entries(item.packages)) {
+                archive[name] = version;
+                if (file) files[pinOf(name, version)] = file;
+            }
     }
     // a package that the image pins too keeps the image's version: a suite has one version of each
     return {
         ...lock,
         wheels: [...wheels.values()],
         npm: [...npm.values()],
-        debian: { ...lock.debian, archive: { ...archive, ...lock.debian.archive } },
+        debian: {
+            ...lock.debian,
+            archive: { ...archive, ...lock.debian.archive },
+            files: { ...files, ...lock.debian.files },
+        },
     };
 }

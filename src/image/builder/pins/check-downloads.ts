@@ -1,34 +1,20 @@
-/** For a build that must not re-pin: a pin that Debian has replaced fails only the stage that downloads it. */
+/** For a build that must not re-pin, because it only adds to the image of a running server. */
 import { DrydockError } from "../../../shared/errors";
-import { checkAvailable, type Debian, type Versions } from "./debian";
+import type { Debian } from "./debian";
 
-/** The same mirror, whose downloads reject with "image.version-gone" if it lacks one of their versions. */
-export function checkingDownloads(debian: Debian): Debian {
-    return {
-        ...debian,
-        async download(versions, folder) {
-            check(versions, await debian.available());
-            await debian.download(versions, folder);
-        },
-        async downloadSource(name, version, folder) {
-            const offered = await debian.sourceVersions(name);
-            const nearest = offered.includes(version) ? version : offered[0];
-            const source = `${name} (source)`;
-            check({ [source]: version }, new Map(nearest === undefined ? [] : [[source, { version: nearest }]]));
-            await debian.downloadSource(name, version, folder);
-        },
-    };
-}
+/** The same archive, whose "image.version-gone" says what to do on a server. */
+export const checkingDownloads = (debian: Debian): Debian => ({
+    ...debian,
+    files: versions => debian.files(versions).catch(advise),
+    download: (versions, folder) => debian.download(versions, folder).catch(advise),
+    downloadSource: (name, version, folder) => debian.downloadSource(name, version, folder).catch(advise),
+});
 
-function check(pinned: Versions, available: ReadonlyMap<string, { version: string }>): void {
-    try {
-        checkAvailable(pinned, available);
-    } catch (thrown) {
-        const { code, message } = thrown as DrydockError;
-        throw new DrydockError(
-            code,
-            message,
-            "On the server, run `npm run drydock -- image build --all` outside class hours. It pins Debian's current versions and may rebuild the whole image. The packs that are built keep working until then.",
-        );
-    }
+function advise(thrown: unknown): never {
+    if (!(thrown instanceof DrydockError) || thrown.code !== "image.version-gone") throw thrown;
+    throw new DrydockError(
+        thrown.code,
+        thrown.message,
+        "On the server, run `npm run drydock -- image build --all` outside class hours. It pins Debian's current versions and may rebuild the whole image. The packs that are built keep working until then.",
+    );
 }

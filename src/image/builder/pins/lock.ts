@@ -8,7 +8,8 @@ import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
 import { refuseNewerLock } from "./lock-format";
 import { root } from "../../../shared/node/project";
-import type { Debian, Versions } from "./debian";
+import { fileLine } from "./archive/pinned-files";
+import type { Versions } from "./debian";
 import { jarPins, jarWishes, npmPackage, pipPins, pipWishes, wheel, type PinnedNpmPackage } from "./pinned";
 
 const versions = v.record(v.string(), v.string());
@@ -33,6 +34,10 @@ const wishesSchema = v.object({
     /** The source package that the busybox image is built from. */
     busybox: v.string(),
     kernelSource: v.string(),
+    /** The metapackage of KERNEL_SUITE that depends on its prebuilt kernel. */
+    kernel: v.string(),
+    /** Packages from which the build takes files, without their dependencies: the BIOS, and what C programs link with. */
+    tools: v.array(v.string()),
     /** What debian.lab offers. */
     archive: v.array(v.string()),
     /** All that some of these need here, in place of Debian's list, which would bring along tens of megabytes to unpack. */
@@ -60,8 +65,14 @@ const lockSchema = v.object({
         images: v.record(v.string(), versions),
         busybox: versions,
         kernelSource: versions,
+        /** Debian's prebuilt kernel: one package, of KERNEL_SUITE. */
+        kernel: v.optional(versions, {}),
+        tools: v.optional(versions, {}),
         /** What the packages wanted for debian.lab need beyond the base. */
         archive: versions,
+        /** The file of each package above, by "name=version", and the files of each source package. */
+        files: v.optional(v.record(v.string(), fileLine), {}),
+        sourceFiles: v.optional(v.record(v.string(), v.array(fileLine)), {}),
     }),
     wheels: v.array(wheel),
     pip: v.optional(pipPins),
@@ -107,57 +118,6 @@ async function read<S extends v.GenericSchema>(path: string, schema: S): Promise
 export const readWishes = (): Promise<Wishes> => read(wishesPath, wishesSchema);
 export const readLock = (path = lockPath): Promise<ImageLock> => read(path, lockSchema);
 
-/** The mirror's current versions of everything wanted, and of all dependencies. */
-export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
-    const available = await debian.available();
-    const smallest = [...available].filter(([, found]) => found.required).map(([name]) => name);
-    const exact = (name: string) => {
-        const found = available.get(name);
-        if (!found)
-            throw new DrydockError(
-                "image.no-package",
-                `The Debian mirror has no package ${name}.`,
-                "Correct vm-images/packages.json.",
-            );
-        return { [name]: found.version };
-    };
-    const exactSource = async (name: string) => {
-        const [version] = await debian.sourceVersions(name);
-        if (version === undefined)
-            throw new DrydockError(
-                "image.no-package",
-                `The Debian mirror has no source package ${name}.`,
-                "Correct vm-images/packages.json.",
-            );
-        return { [name]: version };
-    };
-    const base = await debian.resolve([...smallest, "apt", ...wishes.base]);
-    const beyondBase = async (names: readonly string[]) =>
-        Object.fromEntries(
-            Object.entries(await debian.resolve([...smallest, "apt", ...wishes.base, ...names])).filter(
-                ([name]) => !(name in base),
-            ),
-        );
-    const images: Record<string, Versions> = {};
-    for (const [image, names] of Object.entries(wishes.images))
-        images[image] = wishes.filesOnly.includes(image)
-            ? Object.assign({}, ...names.toSorted().map(exact))
-            : await beyondBase(names);
-    const ownNeeds = Object.keys(wishes.archiveNeeds);
-    const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
-    return {
-        guest: await debian.resolve([...smallest, "apt", ...wishes.guest]),
-        base,
-        images,
-        busybox: await exactSource(wishes.busybox),
-        kernelSource: exact(wishes.kernelSource),
-        archive: {
-            ...(await beyondBase([...plain, ...Object.values(wishes.archiveNeeds).flat()])),
-            ...Object.assign({}, ...ownNeeds.map(exact)),
-        },
-    };
-}
-
 /** The date for a new lock. */
 export const today = (): string => new Date().toISOString().slice(0, 10);
 
@@ -177,8 +137,17 @@ export const nodePrograms = ({ npmProgram, yarnProgram }: ImageLock): PinnedNpmP
 export const epochOf = (lock: ImageLock): string => String(Date.parse(lock.date) / 1000);
 
 /** The lists of packages, each with its name. */
-const sectionsOf = ({ images, ...others }: ImageLock["debian"]): [string, Versions][] => [
-    ...Object.entries(others),
+const sectionsOf = ({
+    guest,
+    base,
+    busybox,
+    kernelSource,
+    kernel,
+    tools,
+    archive,
+    images,
+}: ImageLock["debian"]): [string, Versions][] => [
+    ...Object.entries({ guest, base, busybox, kernelSource, kernel, tools, archive }),
     ...Object.entries(images),
 ];
 
@@ -186,7 +155,7 @@ const sectionsOf = ({ images, ...others }: ImageLock["debian"]): [string, Versio
  * All packages that the lock names, except source packages. A package has the same version in every list, because they are
  * resolved together.
  */
-export const pinnedPackages = (lock: ImageLock): Versions =>
+export const pinnedPackages = (lock: Pick<ImageLock, "debian">): Versions =>
     Object.assign(
         {},
         ...sectionsOf(lock.debian)

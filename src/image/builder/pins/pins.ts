@@ -9,18 +9,9 @@ import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readBundleLock, withBundle, writeBundleLock, type BundleItem, type BundleLock } from "./bundle-lock";
 import { cacheFolder } from "../../../shared/node/cache";
-import { checkAvailable, type Debian, type Versions } from "./debian";
-import {
-    differences,
-    pinnedPackages,
-    readLock,
-    readWishes,
-    resolveDebian,
-    saveLock,
-    today,
-    type ImageLock,
-    type Wishes,
-} from "./lock";
+import type { Debian } from "./debian";
+import { differences, readLock, readWishes, saveLock, today, type ImageLock, type Wishes } from "./lock";
+import { resolveDebian, resolveDebItem } from "./resolve-debian";
 import { hashOf } from "../stage-runner/stage";
 
 export interface Pins {
@@ -59,29 +50,6 @@ export async function readPins(): Promise<Pins> {
     const [lock, wishes, bundle] = await Promise.all([readLock(), readWishes(), readBundleLock()]);
     const items = await Promise.all(bundle.items.map(localItem));
     return { wishes, bundle, lock: withBundle(await localLock(lock, bundle), { ...bundle, items }) };
-}
-
-/** Rejects with "image.version-gone" unless the mirror has every binary and source package that `lock` pins. */
-export async function checkPins(lock: ImageLock, debian: Debian): Promise<void> {
-    const pinned = pinnedPackages(lock);
-    const available = new Map<string, { version: string }>(await debian.available());
-    for (const [name, version] of Object.entries(lock.debian.busybox)) {
-        const versions = await debian.sourceVersions(name);
-        const offered = versions.includes(version) ? version : versions[0];
-        pinned[`${name} (source)`] = version;
-        if (offered !== undefined) available.set(`${name} (source)`, { version: offered });
-    }
-    checkAvailable(pinned, available);
-}
-
-/** The bundle's item for the Debian package `name`: the mirror's versions of what installing it adds to `base`. */
-export async function resolveDebItem(debian: Debian, base: Versions, name: string): Promise<BundleItem> {
-    const available = await debian.available();
-    const closure = await debian.resolve([...Object.keys(base), name]);
-    const packages = Object.entries(closure)
-        .filter(([needed]) => !(needed in base) || needed === name)
-        .map(([needed, version]) => [needed, { version, bytes: available.get(needed)?.bytes ?? 0 }] as const);
-    return { kind: "deb", name, packages: Object.fromEntries(packages) };
 }
 
 /**

@@ -1,14 +1,16 @@
 /** Resolves vm-images/packages.json into vm-images/image.lock.json. */
+import { isDeepStrictEqual } from "node:util";
 import satisfies from "semver/functions/satisfies";
 import { DrydockError } from "../../../shared/errors";
-import { openDebian } from "./debian";
+import { openDebian } from "./archive/open";
 import { resolveGoModules } from "./go-modules";
 import { resolveJars } from "./jars";
-import { differences, lockPath, readLock, readWishes, resolveDebian, saveLock, today, type ImageLock } from "./lock";
+import { differences, lockPath, readLock, readWishes, saveLock, today, type ImageLock } from "./lock";
 import { resolveNpmPackages, type NpmContext } from "./npm-packages";
 import { resolveNpmProgram } from "./npm-program";
 import type { PinnedNpmPackage } from "./pinned";
 import { resolvePip, resolveSources } from "./pip";
+import { resolveDebian } from "./resolve-debian";
 import { resolveWheels } from "./wheels";
 
 /**
@@ -26,7 +28,7 @@ export async function writeLock(
     });
     const kept = keep ? before : undefined;
     context.progress("resolving Debian packages");
-    const debian = await resolveDebian(await openDebian(context), wishes);
+    const debian = await resolveDebian(openDebian(context), wishes);
     context.progress("resolving wheels");
     const wheels = kept?.wheels ?? (await resolveWheels(wishes.wheels, context));
     const pip = await resolvePip(wishes.pip, { python: wishes.wheels.python, wheels }, context);
@@ -60,7 +62,7 @@ export async function writeLock(
         imageSources,
     };
     const changes = differences(before, lock);
-    if (changes.length > 0) await saveLock(lock, lockPath);
+    if (changes.length > 0 || !isDeepStrictEqual(before?.debian, debian)) await saveLock(lock, lockPath);
     return changes;
 }
 

@@ -1,0 +1,106 @@
+/** The signed lists of a suite, without apt or gpg. They are kept in the pool, by their hashes. */
+import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { DrydockError } from "../../../../shared/errors";
+import { decompress } from "../../formats/compression";
+import { readDeb } from "../../formats/deb-file";
+import { ARCHITECTURE, type ArchiveFile, type SuiteLists } from "../debian";
+import { unreachableAdvice } from "./download-error";
+import { parseFileLine } from "./pinned-files";
+import { Pool, type PoolContext } from "./pool";
+import { FINGERPRINTS, readableKeyring, verifyRelease } from "./signature";
+import { fieldOf, parsePackages, parseSources } from "./stanzas";
+import { withoutCredentials, type Failure } from "./transport";
+
+export interface ListsContext extends Omit<PoolContext, "isMirror"> {
+    fingerprints?: readonly string[];
+}
+
+const PACKAGES = `main/binary-${ARCHITECTURE}/Packages`;
+const SOURCES = "main/source/Sources";
+const KEYRING = "debian-archive-keyring";
+
+/**
+ * Uses the first mirror whose lists carry Debian's signature. Rejects with "image.no-mirror", or with the first
+ * mirror's "image.mirror-unreachable", "image.download-damaged" or "image.unknown-signature".
+ */
+export async function openLists(suite: string, context: ListsContext): Promise<SuiteLists> {
+    const failures: DrydockError[] = [];
+    for (const mirror of await context.mirrors()) {
+        try {
+            return await openMirror(mirror, suite, context);
+        } catch (thrown) {
+            if (!(thrown instanceof DrydockError)) throw thrown;
+            failures.push(thrown);
+        }
+    }
+    const [first] = failures as [DrydockError];
+    throw new DrydockError(first.code, failures.map(failure => failure.message).join("\n"), first.advice);
+}
+
+/** The text of the suite's InRelease file, not verified. */
+export async function fetchRelease(mirror: string, suite: string, context: ListsContext): Promise<string | Failure> {
+    const { transport, log, signal } = context;
+    const folder = await mkdtemp(join(tmpdir(), "drydock-release-"));
+    try {
+        const transfer = { path: `dists/${suite}/InRelease`, to: join(folder, "InRelease") };
+        const failures = await transport(mirror, [transfer], { log, signal });
+        return failures.get(transfer.path) ?? (await readFile(transfer.to, "utf8"));
+    } finally {
+        await rm(folder, { recursive: true, force: true });
+    }
+}
+
+async function openMirror(mirror: string, suite: string, context: ListsContext): Promise<SuiteLists> {
+    const shown = withoutCredentials(mirror);
+    const noList = (why: string) =>
+        new DrydockError(
+            "image.mirror-unreachable",
+            `The Debian mirror ${shown} did not provide a package list for ${suite}: ${why}`,
+            unreachableAdvice(context.log),
+        );
+    // a file that the mirror's own lists name is not a replaced version when it is missing
+    const pool = new Pool({ ...context, mirrors: async () => [mirror], isMirror: async () => false });
+    function listIn(release: string, name: string): ArchiveFile {
+        const listed = (fieldOf(release, "SHA256")?.split("\n") ?? []).map(parseFileLine);
+        const file = [".xz", ".gz", ""].flatMap(ending => listed.filter(({ path }) => path === name + ending))[0];
+        if (!file || !/^[0-9a-f]{64}$/.test(file.sha256)) throw noList(`its InRelease does not name ${name}`);
+        return { ...file, path: `dists/${suite}/${file.path}` };
+    }
+    const read = async (file: ArchiveFile): Promise<string> =>
+        (await decompress(await readFile((await pool.get([file]))[0]!))).toString();
+
+    const inRelease = await fetchRelease(mirror, suite, context);
+    if (typeof inRelease !== "string") throw noList(inRelease.reason);
+    // The keys are in a package of the suite itself. Nothing is trusted yet, so only the pinned ones are taken from it.
+    const claimed = listIn(inRelease, PACKAGES);
+    const packages = parsePackages(await read(claimed));
+    const keyring = packages.get(KEYRING)?.file;
+    const keys = keyring && /^[0-9a-f]{64}$/.test(keyring.sha256) && (await keysIn((await pool.get([keyring]))[0]!));
+    const verified = keys && (await verifyRelease(inRelease, keys, context.fingerprints ?? FINGERPRINTS));
+    if (
+        !verified ||
+        fieldOf(verified.text, "Codename") !== suite ||
+        listIn(verified.text, PACKAGES).sha256 !== claimed.sha256
+    )
+        throw new DrydockError(
+            "image.unknown-signature",
+            `The package list at ${shown} is not one that Debian has signed for ${suite}.`,
+            "Set another mirror with DRYDOCK_DEBIAN_MIRROR.",
+        );
+
+    let sources: Promise<string> | undefined;
+    return {
+        packages,
+        sources: async name => parseSources(await (sources ??= read(listIn(verified.text, SOURCES))), name),
+        sourceLine: () => `deb [signed-by=${readableKeyring(verified.keyring)}] ${mirror} ${suite} main`,
+    };
+}
+
+/** The file ends in .gpg in bookworm. In trixie, that is a link to the one that ends in .pgp. */
+async function keysIn(deb: string): Promise<Buffer | undefined> {
+    for (const { path, node } of (await readDeb(deb)).entries)
+        if (node.kind === "file" && path.startsWith(`/usr/share/keyrings/${KEYRING}.`)) return node.data;
+    return undefined;
+}

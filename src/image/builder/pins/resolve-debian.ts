@@ -1,0 +1,75 @@
+/** Turns wishes for Debian packages into pins, from the mirror's signed lists. */
+import { DrydockError } from "../../../shared/errors";
+import { parseRelations } from "../formats/deb-relations";
+import { lineOf, pinOf } from "./archive/pinned-files";
+import { Resolver } from "./archive/resolve";
+import { fieldOf } from "./archive/stanzas";
+import type { BundleItem } from "./bundle-lock";
+import { KERNEL_SUITE, type Debian, type DebianPackage, type SuiteLists, type Versions } from "./debian";
+import { pinnedPackages, type ImageLock, type Wishes } from "./lock";
+
+const noPackage = (what: string): DrydockError =>
+    new DrydockError("image.no-package", `The Debian mirror has no ${what}.`, "Correct vm-images/packages.json.");
+
+function packageOf({ packages }: SuiteLists, name: string): DebianPackage {
+    const found = packages.get(name);
+    if (!found) throw noPackage(`package ${name}`);
+    return found;
+}
+
+/** The mirror's current versions of everything wanted and of all dependencies, with their files. */
+export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
+    const [lists, kernelLists] = [await debian.lists(), await debian.lists(KERNEL_SUITE)];
+    const resolver = new Resolver(lists.packages);
+    const smallest = [...[...lists.packages].filter(([, found]) => found.required).map(([name]) => name), "apt"];
+    const exact = (names: readonly string[]): Versions =>
+        Object.fromEntries(names.map(name => [name, packageOf(lists, name).version]));
+    const base = resolver.resolve([...smallest, ...wishes.base]);
+    const beyondBase = (names: readonly string[]): Versions =>
+        Object.fromEntries(
+            Object.entries(resolver.resolve([...smallest, ...wishes.base, ...names])).filter(
+                ([name]) => !(name in base),
+            ),
+        );
+    const images: Record<string, Versions> = {};
+    for (const [image, names] of Object.entries(wishes.images))
+        images[image] = wishes.filesOnly.includes(image) ? exact(names.toSorted()) : beyondBase(names);
+    const ownNeeds = Object.keys(wishes.archiveNeeds);
+    const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
+
+    const [busybox] = await lists.sources(wishes.busybox);
+    if (!busybox) throw noPackage(`source package ${wishes.busybox}`);
+    // the package with the kernel has its ABI number in its name, so only the metapackage's name lasts
+    const kernelName = parseRelations(fieldOf(packageOf(kernelLists, wishes.kernel).stanza, "Depends"))[0]?.[0]?.name;
+    const kernel = packageOf(kernelLists, kernelName ?? `that ${wishes.kernel} depends on`);
+
+    const pins: ImageLock["debian"] = {
+        guest: resolver.resolve([...smallest, ...wishes.guest]),
+        base,
+        images,
+        busybox: { [wishes.busybox]: busybox.version },
+        kernelSource: exact([wishes.kernelSource]),
+        kernel: { [kernelName!]: kernel.version },
+        tools: exact(wishes.tools.toSorted()),
+        archive: { ...beyondBase([...plain, ...Object.values(wishes.archiveNeeds).flat()]), ...exact(ownNeeds) },
+        files: {},
+        sourceFiles: { [pinOf(wishes.busybox, busybox.version)]: busybox.files.map(lineOf) },
+    };
+    for (const name of Object.keys(pinnedPackages({ debian: pins })).sort()) {
+        const { version, file } = name === kernelName ? kernel : packageOf(lists, name);
+        pins.files[pinOf(name, version)] = lineOf(file);
+    }
+    return pins;
+}
+
+/** The bundle's item for the Debian package `name`: the mirror's versions of what installing it adds to `base`. */
+export async function resolveDebItem(debian: Debian, base: Versions, name: string): Promise<BundleItem> {
+    const { packages } = await debian.lists();
+    const added = Object.keys(new Resolver(packages).resolve([...Object.keys(base), name]))
+        .filter(needed => !(needed in base) || needed === name)
+        .map(needed => {
+            const { version, file } = packages.get(needed)!;
+            return [needed, { version, bytes: file.bytes, file: lineOf(file) }] as const;
+        });
+    return { kind: "deb", name, packages: Object.fromEntries(added) };
+}
