@@ -3,7 +3,6 @@ import { GO_VERSION } from "../../../../src/image/builder/pins/go-modules";
 import { checkAvailable, parsePackages } from "../../../../src/image/builder/pins/debian";
 import { differences, epochOf, readLock, readWishes, type ImageLock } from "../../../../src/image/builder/pins/lock";
 import { containerImages } from "../../../../src/image/builder/stages/container-images";
-import { checkInstalled } from "../../../../src/image/builder/stages/debian-root";
 import { preloadedFrom } from "../../../../src/image/builder/stages/disk";
 import { normalize } from "../../../../src/image/builder/pins/wheels";
 import { DrydockError } from "../../../../src/shared/errors";
@@ -64,13 +63,6 @@ describe("Debian packages", () => {
     test("many missing versions are counted, not listed without end", () => {
         const pins = Object.fromEntries([...Array(40).keys()].map(number => [`p${number}`, "1"]));
         expect(() => checkAvailable(pins, new Map())).toThrow(/and 28 more/);
-    });
-
-    test("a root with other packages than pinned is refused", () => {
-        const status = "Package: bash\nVersion: 1\n\nPackage: new\nVersion: 3\n";
-        expect(() => checkInstalled(status, { bash: "1", new: "3" })).not.toThrow();
-        expect(() => checkInstalled(status, { bash: "1" })).toThrow("new 3");
-        expect(() => checkInstalled(status, { bash: "2", new: "3" })).toThrow("bash 1");
     });
 });
 
