@@ -1,2 +1,24 @@
-/** The parts of a DrydockError; undefined if this computer can build the VM image. */
-export function whyNoBuild(): { code: string; message: string; advice: string } | undefined;
+/** The parts of a DrydockError. */
+export interface Refusal {
+    code: string;
+    message: string;
+    advice: string;
+}
+
+/** "macOS on arm64". */
+export function hostName(): string;
+
+/** The path of a program on PATH or in a usual folder. On Windows, `name` has no extension. */
+export function findProgram(name: string): string | undefined;
+
+/** The command that starts a Python 3 with pip. */
+export function pipPython(): string | undefined;
+
+/** The command line that installs these packages with this system's package manager, if that is a known one. */
+export function installCommand(debianPackages: readonly string[]): string | undefined;
+
+/** undefined if Go and pip are there, which every build needs. */
+export function whyNoTools(): Refusal | undefined;
+
+/** undefined if this system can run the stages that need root. The core has none of those. */
+export function whyNoBuild(): Refusal | undefined;

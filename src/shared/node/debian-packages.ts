@@ -1,15 +1,10 @@
 /** Programs of the host, and the Debian packages that contain them. */
 import { execFile, spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { DrydockError } from "../errors";
+import { findProgram } from "./build-host.mjs";
 
-/** Path of a program on PATH or in Debian's folders, which an ordinary user's PATH may lack. */
-export function findProgram(name: string): string | undefined {
-    const folders = [...(process.env.PATH ?? "").split(delimiter), "/usr/sbin", "/sbin", "/usr/bin"];
-    return folders.map(folder => join(folder, name)).find(path => existsSync(path));
-}
+export { findProgram };
 
 const adviceFor = (packages: readonly string[]): string =>
     `Install them (apt-get install -y ${packages.join(" ")}, as root) and run this again.`;
@@ -27,7 +22,7 @@ export function aptCommands(packages: readonly string[]): { update: string[]; in
         throw new DrydockError(
             "host.no-apt",
             `Missing packages: ${packages.join(", ")}.`,
-            "These are names of Debian packages. The VM image is built with apt, so build it on Debian or Ubuntu, or take the image of a published site: npm run drydock -- image use FOLDER|URL",
+            "These are names of Debian packages. Install their equivalents with your package manager, or take the image of a published site: npm run drydock -- image use FOLDER|URL",
         );
     const proxies = Object.keys(process.env).filter(name => /_proxy$/i.test(name));
     const preserve = proxies.length > 0 ? [`--preserve-env=${proxies.join(",")}`] : [];

@@ -1,94 +1,113 @@
-/** What the pipeline needs on the host, and which Debian packages contain it. */
-import { execFileSync } from "node:child_process";
+/** What a build needs on the host: always Go and pip, compilers for our own kernel and BusyBox, and more for root builds. */
 import { existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { whyNoBuild } from "../../../shared/node/build-host.mjs";
+import { findProgram, hostName, installCommand, pipPython, whyNoTools } from "../../../shared/node/build-host.mjs";
 
-export interface HostNeed {
-    /** A program on PATH, or an absolute path that must exist. */
-    find: string;
-    debianPackage: string;
+export { findProgram as findHostProgram, pipPython };
+export { requireRootBuild } from "./root-build";
+
+/** By a program's name, or an absolute path that must exist: the Debian package that contains it. */
+type Needs = Readonly<Record<string, string>>;
+
+const MAKE: Needs = { gcc: "gcc", "/usr/include/stdio.h": "libc6-dev", make: "make", tar: "tar" };
+
+const COMPILES = {
+    kernel: {
+        runsHere: () => process.platform === "linux" && process.arch === "x64",
+        needs: {
+            ...MAKE,
+            flex: "flex",
+            bison: "bison",
+            bc: "bc",
+            objcopy: "binutils",
+            perl: "perl",
+            xz: "xz-utils",
+            zstd: "zstd",
+            bash: "bash",
+        },
+    },
+    // gcc only compiles the tools of BusyBox's build, so the host's CPU does not matter
+    busybox: { runsHere: () => process.platform === "linux", needs: { ...MAKE, bzip2: "bzip2" } },
+} satisfies Record<string, { runsHere(): boolean; needs: Needs }>;
+
+type Compile = keyof typeof COMPILES;
+
+const ROOT_BUILDS: Needs = {
+    buildah: "buildah",
+    unshare: "util-linux",
+    mount: "mount",
+    tar: "tar",
+    zstd: "zstd",
+    xz: "xz-utils",
+    "dpkg-deb": "dpkg",
+    // from here on, for the images of sandboxes
+    mmdebstrap: "mmdebstrap",
+    "/usr/share/keyrings/debian-archive-keyring.gpg": "debian-archive-keyring",
+    mke2fs: "e2fsprogs",
+    ip: "iproute2",
+    gcc: "gcc",
+    "/usr/include/stdio.h": "libc6-dev",
+};
+
+/** What Go needs to download modules. */
+const GO: Needs = { go: "golang-go", "/etc/ssl/certs/ca-certificates.crt": "ca-certificates" };
+
+const missingOf = (needs: Needs): [need: string, debianPackage: string][] =>
+    Object.entries(needs).filter(([need]) => (need.startsWith("/") ? !existsSync(need) : !findProgram(need)));
+
+const packagesFor = (needs: Needs): string[] => [...new Set(missingOf(needs).map(([, name]) => name))];
+
+/** Throws "image.tools-missing", with the command that installs Go or pip on this system. */
+export function requireTools(): void {
+    const why = whyNoTools();
+    if (why) throw new DrydockError(why.code, why.message, why.advice);
 }
 
-export const hostPackages: readonly HostNeed[] = [
-    { find: "mmdebstrap", debianPackage: "mmdebstrap" },
-    // without it, mmdebstrap does not believe that this machine can run i386 programs
-    { find: "arch-test", debianPackage: "arch-test" },
-    { find: "/usr/share/keyrings/debian-archive-keyring.gpg", debianPackage: "debian-archive-keyring" },
-    { find: "gcc", debianPackage: "gcc" },
-    // the 32-bit C library and its headers, for -m32
-    { find: "/usr/lib32/libc.a", debianPackage: "gcc-multilib" },
-    { find: "make", debianPackage: "make" },
-    { find: "flex", debianPackage: "flex" },
-    { find: "bison", debianPackage: "bison" },
-    { find: "bc", debianPackage: "bc" },
-    { find: "objcopy", debianPackage: "binutils" },
-    { find: "zstd", debianPackage: "zstd" },
-    { find: "xz", debianPackage: "xz-utils" },
-    { find: "tar", debianPackage: "tar" },
-    { find: "dpkg-deb", debianPackage: "dpkg" },
-    { find: "perl", debianPackage: "perl" },
-    { find: "/usr/share/seabios/bios.bin", debianPackage: "seabios" },
-    { find: "mke2fs", debianPackage: "e2fsprogs" },
-    { find: "unshare", debianPackage: "util-linux" },
-    { find: "mount", debianPackage: "mount" },
-    { find: "ip", debianPackage: "iproute2" },
-    { find: "buildah", debianPackage: "buildah" },
-    { find: "python3", debianPackage: "python3" },
-    { find: "openssl", debianPackage: "openssl" },
-    { find: "gpg", debianPackage: "gpg" },
-    { find: "gpg-agent", debianPackage: "gpg-agent" },
-    { find: "gpgconf", debianPackage: "gpgconf" },
-];
-
-const folders = [
-    ...(process.env.PATH ?? "").split(delimiter),
-    "/usr/local/go/bin",
-    "/usr/local/sbin",
-    "/usr/sbin",
-    "/sbin",
-    "/usr/bin",
-];
-
-/** Where a program is; Debian's sbin folders count even if an ordinary user's PATH lacks them. */
-export function findHostProgram(name: string): string | undefined {
-    return folders.map(folder => join(folder, name)).find(path => existsSync(path));
-}
-
-const present = (need: string): boolean =>
-    need.startsWith("/") ? existsSync(need) : findHostProgram(need) !== undefined;
-
-/**
- * Debian packages that still have to be installed. `agentOnly`: only what the guest agent's native tests need. Otherwise
- * it rejects with "image.needs-linux" on a computer that no package would enable to build.
- */
-export async function imageHostPackages(options: { agentOnly?: boolean } = {}): Promise<string[]> {
-    const missing = new Set<string>();
-    if (!options.agentOnly) {
-        const why = whyNoBuild();
-        if (why) throw new DrydockError(why.code, why.message, why.advice);
-        for (const need of hostPackages) if (!present(need.find)) missing.add(need.debianPackage);
-        if (!pipPython()) missing.add("python3-pip");
-    }
-    // any version will do: an old one downloads a newer one (go-toolchain.ts)
-    if (!present("go")) missing.add("golang-go");
-    if (!present("/etc/ssl/certs/ca-certificates.crt")) missing.add("ca-certificates");
-    return [...missing];
-}
-
-/** A Python that has pip; the first on PATH may have none. */
-export function pipPython(): string | undefined {
-    return [findHostProgram("python3"), "/usr/bin/python3"].find(
-        python => python !== undefined && existsSync(python) && succeeds(python, ["-m", "pip", "--version"]),
+/** The command that starts a Python with pip. Throws "image.no-pip". */
+export function requirePip(): string {
+    const python = pipPython();
+    if (python) return python;
+    const command = installCommand(["python3-pip"]);
+    throw new DrydockError(
+        "image.no-pip",
+        "No Python with pip was found.",
+        `Install it${command ? `: ${command}` : "."}`,
     );
 }
 
-function succeeds(program: string, argv: string[]): boolean {
-    try {
-        execFileSync(program, argv, { stdio: "ignore" });
-        return true;
-    } catch {
-        return false; // a failure means no
+/** What this computer can compile as it is. Neither needs root. */
+export const compilableHere = (): Compile[] =>
+    (Object.keys(COMPILES) as Compile[]).filter(
+        part => COMPILES[part].runsHere() && missingOf(COMPILES[part].needs).length === 0,
+    );
+
+/**
+ * What keeps this computer from compiling `parts`; undefined if nothing does. `programs` is empty if installing would
+ * not help.
+ */
+export function missingCompilers(
+    parts: readonly Compile[] = ["kernel", "busybox"],
+): { programs: string[]; advice: string } | undefined {
+    const possible = parts.filter(part => COMPILES[part].runsHere());
+    const needs: Needs = Object.fromEntries(possible.flatMap(part => Object.entries(COMPILES[part].needs)));
+    const programs = missingOf(needs).map(([need]) => (need.startsWith("/") ? "the C library's headers" : need));
+    if (programs.length > 0) {
+        const command = installCommand(packagesFor(needs));
+        return { programs, advice: command ? `Install them: ${command}` : `Install ${programs.join(", ")}.` };
     }
+    if (possible.length === parts.length) return undefined;
+    return {
+        programs,
+        advice: `Compiling the kernel needs x86-64 Linux, and BusyBox needs Linux. This is ${hostName()}.`,
+    };
+}
+
+/** The Debian packages that are missing for the packs that need root, and for the images of sandboxes. */
+export const rootBuildPackages = (): string[] => packagesFor(ROOT_BUILDS);
+
+/** The Debian packages that are missing for any build. `agentOnly`: only for the guest agent's native tests. */
+export function imageHostPackages(options: { agentOnly?: boolean } = {}): Promise<string[]> {
+    if (options.agentOnly) return Promise.resolve(packagesFor(GO));
+    const all = packagesFor({ ...GO, ...COMPILES.kernel.needs, ...COMPILES.busybox.needs, ...ROOT_BUILDS });
+    return Promise.resolve(pipPython() ? all : [...all, "python3-pip"]);
 }

@@ -4,8 +4,10 @@
  */
 import { spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { closeSync, existsSync, openSync, readFileSync, writeSync } from "node:fs";
+import { dirname, join } from "node:path";
 import type { Duplex } from "node:stream";
 import { DrydockError } from "../../../shared/errors";
+import { findProgram } from "../../../shared/node/build-host.mjs";
 
 export interface RunOptions {
     log: string;
@@ -25,6 +27,24 @@ const TAIL = 15;
 export const tailOf = (log: string): string =>
     existsSync(log) ? readFileSync(log, "utf8").trimEnd().split("\n").slice(-TAIL).join("\n") : "";
 
+const systemSettings = (): Record<string, string> =>
+    process.platform === "win32"
+        ? { PYTHONUTF8: "1" }
+        : // chroot and mke2fs are in sbin, which root's PATH lacks after a plain `su`
+          { PATH: `${process.env.PATH ?? "/usr/bin"}:/usr/sbin:/sbin`, LC_ALL: "C.UTF-8", PYTHONUTF8: "1" };
+
+/** On Windows npm is a batch file, which only a shell can start, and a shell would interpret the arguments. */
+function commandFor(program: string, argv: readonly string[]): [string, readonly string[]] {
+    if (process.platform !== "win32" || program !== "npm") return [program, argv];
+    const beside = (path: string): string => join(dirname(path), "node_modules/npm/bin/npm-cli.js");
+    const script = [
+        process.env.npm_execpath,
+        beside(findProgram("npm") ?? process.execPath),
+        beside(process.execPath),
+    ].find(path => path?.endsWith("npm-cli.js") && existsSync(path));
+    return script ? [process.execPath, [script, ...argv]] : [program, argv];
+}
+
 /**
  * Runs to the end and resolves to what it printed on standard output. A status other than 0 rejects with
  * "image.program-failed".
@@ -33,15 +53,10 @@ export function run(program: string, argv: readonly string[], options: RunOption
     const log = openSync(options.log, "a");
     writeSync(log, `$ ${program} ${argv.join(" ")}\n`);
     return new Promise((resolve, reject) => {
-        const child = spawn(program, argv, {
+        const child = spawn(...commandFor(program, argv), {
             cwd: options.cwd,
-            // chroot and mke2fs are in sbin, which root's PATH lacks after a plain `su`
-            env: {
-                ...process.env,
-                PATH: `${process.env.PATH ?? "/usr/bin"}:/usr/sbin:/sbin`,
-                LC_ALL: "C.UTF-8",
-                ...options.env,
-            },
+            env: { ...process.env, ...systemSettings(), ...options.env },
+            windowsHide: true,
             signal: options.signal,
             killSignal: "SIGTERM",
             stdio: ["pipe", "pipe", "pipe", ...(options.link ? (["pipe"] as const) : [])],
@@ -52,7 +67,7 @@ export function run(program: string, argv: readonly string[], options: RunOption
         const watch = (data: Buffer) => {
             writeSync(log, data);
             if (!options.onLine) return;
-            const lines = (rest + data.toString()).split("\n");
+            const lines = (rest + data.toString()).split(/\r?\n/);
             rest = lines.pop()!;
             for (const line of lines) options.onLine(line);
         };
