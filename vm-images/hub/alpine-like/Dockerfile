@@ -1,15 +1,13 @@
-FROM busybox:latest AS programs
-
 FROM debian:trixie-slim
 ARG VERSION
 LABEL org.opencontainers.image.title="alpine-like" \
       org.opencontainers.image.description="Debian 13 (trixie) for linux/386 with Alpine's commands: BusyBox's shell and small programs, adduser, addgroup and an apk that asks debian.lab; built by Drydock, not Alpine Linux and not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-COPY --from=programs /bin/busybox /usr/bin/busybox
 COPY --chmod=755 apk /usr/sbin/apk
 COPY packages /usr/share/apk/packages
 COPY --chmod=755 scripts/ /usr/share/apk/scripts/
 COPY repositories /etc/apk/repositories
-RUN --mount=type=bind,source=install.sh,target=/install.sh --mount=type=bind,source=applets,target=/applets sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/alpine-like.ts
 CMD ["/bin/sh"]

@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="caddy" \
       org.opencontainers.image.description="the web server Caddy from Debian 13 (trixie) for linux/386; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,target=/context --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common sh -eu /context/install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/caddy.ts
 ENV CADDY_VERSION=${VERSION} \
     XDG_CONFIG_HOME=/config \
     XDG_DATA_HOME=/data

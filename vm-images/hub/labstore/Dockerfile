@@ -7,7 +7,8 @@ LABEL org.opencontainers.image.title="labstore" \
       org.opencontainers.image.licenses="MIT"
 # one program, which looks at the name it was called by
 COPY labstore /usr/local/bin/
-RUN for name in labctl labmr labmq; do ln -s labstore "/usr/local/bin/$name"; done
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/labstore.ts
 COPY source /usr/src/labstore
 # no volume: a new container starts with an empty store, one that is started again has what it had
 WORKDIR /usr/src/labstore

@@ -5,6 +5,7 @@
 
 /** An entry of `history` in an image's configuration. */
 export interface HistoryEntry {
+    created?: string;
     created_by?: string;
     empty_layer?: boolean;
     comment?: string;

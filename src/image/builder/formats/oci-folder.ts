@@ -1,9 +1,8 @@
 /** An image as a folder in the OCI image layout (index.json, blobs/sha256/), its layers encoded as they are served. */
 import { createHash } from "node:crypto";
-import { createReadStream, existsSync } from "node:fs";
-import { cp, link, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { link, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { run } from "../stage-runner/program";
 import { attributeLayers, type HistoryEntry } from "./image-history";
 
 /**
@@ -13,18 +12,57 @@ import { attributeLayers, type HistoryEntry } from "./image-history";
  * guest's own disk is another matter: there, uncompressed is best.) Level 19 would save an eighth, in twelve times the
  * time. The bytes are the same for any number of threads.
  */
-const LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+zstd";
-const LAYER_ENCODER = ["zstd", "-9", "-T0", "--quiet"];
+export const LAYER_TYPE = "application/vnd.oci.image.layer.v1.tar+zstd";
+export const LAYER_LEVEL = 9;
+export const CONFIG_TYPE = "application/vnd.oci.image.config.v1+json";
+export const REF_NAME = "org.opencontainers.image.ref.name";
 
-interface Descriptor {
+export interface Descriptor {
     mediaType: string;
     digest: string;
     size: number;
 }
 
-interface Manifest {
+export interface Manifest {
     config: Descriptor;
     layers: Descriptor[];
+}
+
+/** What a container starts with: `config` in an image's configuration. */
+export interface RuntimeSettings {
+    User?: string;
+    ExposedPorts?: Record<string, object>;
+    Env?: string[];
+    Entrypoint?: string[];
+    Cmd?: string[];
+    Volumes?: Record<string, object>;
+    WorkingDir?: string;
+    Labels?: Record<string, string>;
+    StopSignal?: string;
+}
+
+export interface Configuration {
+    created?: string;
+    architecture: string;
+    os: string;
+    config?: RuntimeSettings;
+    rootfs: { type: string; diff_ids: string[] };
+    history?: HistoryEntry[];
+}
+
+export interface Layer {
+    descriptor: Descriptor;
+    /** Digest of its uncompressed bytes. */
+    diffId: string;
+    /** A layout has no file for a layer of its base. */
+    path: string;
+}
+
+export interface Image {
+    manifest: Manifest;
+    configuration: Configuration;
+    /** From the bottom up. */
+    layers: Layer[];
 }
 
 /** An entry of index.json: an image under one of its names. */
@@ -33,14 +71,9 @@ export interface LayoutEntry extends Descriptor {
     annotations: Record<string, string>;
 }
 
-interface Context {
-    log: string;
-    signal?: AbortSignal;
-}
+export const digestOf = (bytes: Uint8Array): string => `sha256:${createHash("sha256").update(bytes).digest("hex")}`;
 
-const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
-
-const blobOf = (folder: string, digest: string): string => join(folder, "blobs", digest.replace(":", "/"));
+export const blobOf = (folder: string, digest: string): string => join(folder, "blobs", digest.replace(":", "/"));
 
 async function readJson<T>(path: string): Promise<T> {
     return JSON.parse(await readFile(path, "utf8")) as T;
@@ -49,69 +82,23 @@ async function readJson<T>(path: string): Promise<T> {
 export const entriesOf = async (folder: string): Promise<LayoutEntry[]> =>
     (await readJson<{ manifests: LayoutEntry[] }>(join(folder, "index.json"))).manifests;
 
-/** Digest of each layer's uncompressed bytes → the layer as it is served. */
-async function layersOf(folder: string): Promise<Map<string, Descriptor>> {
-    const [entry] = await entriesOf(folder);
-    const { config, layers } = await readJson<Manifest>(blobOf(folder, entry!.digest));
-    const { rootfs } = await readJson<{ rootfs: { diff_ids: string[] } }>(blobOf(folder, config.digest));
-    return new Map(rootfs.diff_ids.map((digest, index) => [digest, layers[index]!]));
+/** The image whose manifest has this digest, in any folder with blobs/. */
+export async function readImageAt(folder: string, digest: string): Promise<Image> {
+    const manifest = await readJson<Manifest>(blobOf(folder, digest));
+    const configuration = await readJson<Configuration>(blobOf(folder, manifest.config.digest));
+    const layers = manifest.layers.map((descriptor, index) => ({
+        descriptor,
+        diffId: configuration.rootfs.diff_ids[index]!,
+        path: blobOf(folder, descriptor.digest),
+    }));
+    return { manifest, configuration, layers };
 }
 
-export const topLayerOf = async (folder: string): Promise<string> =>
-    blobOf(folder, [...(await layersOf(folder)).values()].at(-1)!.digest);
+/** The image of a layout. */
+export const readImage = async (layout: string): Promise<Image> =>
+    readImageAt(layout, (await entriesOf(layout))[0]!.digest);
 
-/**
- * Writes to `folder` a layout of what `buildah push --disable-compression <image> dir:<pushed>` wrote. Layers that come
- * from the image in the layout `base` are named as they are there and not stored again: anyone who has the base has
- * them already. Throws if the base's layers are not the first ones.
- */
-export async function writeLayout(
-    pushed: string,
-    folder: string,
-    refs: readonly string[],
-    base: string | undefined,
-    context: Context,
-): Promise<void> {
-    const manifest = await readJson<Manifest>(join(pushed, "manifest.json"));
-    const inherited = base === undefined ? new Map<string, Descriptor>() : await layersOf(base);
-    const expected = [...inherited.keys()];
-    if (expected.some((digest, index) => manifest.layers[index]?.digest !== digest))
-        throw new Error(`${refs[0]} does not begin with the layers of its base`);
-
-    await mkdir(join(folder, "blobs/sha256"), { recursive: true });
-    const keep = async (file: string, mediaType: string): Promise<Descriptor> => {
-        const digest = `sha256:${await hashFile(file)}`;
-        const { size } = await stat(file);
-        await rename(file, blobOf(folder, digest));
-        return { mediaType, digest, size };
-    };
-    const blobIn = (digest: string): string => join(pushed, digest.replace(/^.*:/, ""));
-    const layers: Descriptor[] = [];
-    for (const { digest } of manifest.layers)
-        layers.push(inherited.get(digest) ?? (await keep(await encode(blobIn(digest), context), LAYER_TYPE)));
-    const configuration = await readFile(blobIn(manifest.config.digest), "utf8");
-    const baseName = base && (await entriesOf(base))[0]!.annotations[REF_NAME];
-    const config = await writeBlob(
-        folder,
-        "application/vnd.oci.image.config.v1+json",
-        // buildah names the base after the folder that it came from, and `docker history` shows it
-        configuration.replaceAll(/"comment":"FROM localhost\/[^"]*"/g, `"comment":"FROM ${baseName}"`),
-    );
-
-    await writeIndex(folder, refs, config, layers);
-}
-
-/** Writes to `folder` the layout of the last of `layouts` with the blobs of all: whole for a program that has none of the others. */
-export async function joinLayouts(folder: string, layouts: readonly string[]): Promise<void> {
-    for (const layout of layouts) await cp(layout, folder, { recursive: true });
-}
-
-/** The fields of an image's configuration that are read here. */
-interface Configuration {
-    config?: { Labels?: Record<string, string> };
-    rootfs: { type: string; diff_ids: string[] };
-    history?: HistoryEntry[];
-}
+export const topLayerOf = async (layout: string): Promise<string> => (await readImage(layout)).layers.at(-1)!.path;
 
 /**
  * Writes to `folder` a layout of the image in `below` with those layers of `top` above it that it lacks. It stores no layer:
@@ -123,10 +110,9 @@ export async function writeStacked(
     { below, top }: { below: string; top: string },
 ): Promise<void> {
     const [entry] = await entriesOf(below);
-    const manifest = await readJson<Manifest>(blobOf(below, entry!.digest));
-    const configuration = await readJson<Configuration>(blobOf(below, manifest.config.digest));
+    const { manifest, configuration } = await readImage(below);
     const inherited = new Set(configuration.rootfs.diff_ids);
-    const added = [...(await layersOf(top))].filter(([digest]) => !inherited.has(digest));
+    const added = (await readImage(top)).layers.filter(({ diffId }) => !inherited.has(diffId));
     const [named] = await entriesOf(top);
     const [belowName, topName] = [entry!, named!].map(one => one.annotations[REF_NAME]);
     const created_by = `the layer of ${topName}`;
@@ -143,13 +129,12 @@ export async function writeStacked(
         },
         rootfs: {
             ...configuration.rootfs,
-            diff_ids: [...configuration.rootfs.diff_ids, ...added.map(([digest]) => digest)],
+            diff_ids: [...configuration.rootfs.diff_ids, ...added.map(({ diffId }) => diffId)],
         },
         history: [...(configuration.history ?? []), ...added.map(() => ({ created_by }))],
     };
-    await mkdir(join(folder, "blobs/sha256"), { recursive: true });
     const config = await writeBlob(folder, manifest.config.mediaType, JSON.stringify(stacked));
-    await writeIndex(folder, refs, config, [...manifest.layers, ...added.map(([, layer]) => layer)]);
+    await writeIndex(folder, refs, config, [...manifest.layers, ...added.map(({ descriptor }) => descriptor)]);
 }
 
 /**
@@ -158,28 +143,26 @@ export async function writeStacked(
  */
 export async function publishImage(layout: string, folder: string): Promise<LayoutEntry[]> {
     const entries = await entriesOf(layout);
-    const manifest = await readJson<Manifest>(blobOf(layout, entries[0]!.digest));
+    const { manifest, configuration } = await readImage(layout);
     for (const { digest } of manifest.layers)
         if (existsSync(blobOf(layout, digest)) && !existsSync(blobOf(folder, digest)))
             await link(blobOf(layout, digest), blobOf(folder, digest));
-    const configuration = await readJson<Configuration>(blobOf(layout, manifest.config.digest));
     const history = attributeLayers(configuration.history ?? []);
     const config = await writeBlob(folder, manifest.config.mediaType, JSON.stringify({ ...configuration, history }));
     const published = await writeBlob(folder, entries[0]!.mediaType, JSON.stringify({ ...manifest, config }));
     return entries.map(entry => ({ ...entry, ...published }));
 }
 
-const REF_NAME = "org.opencontainers.image.ref.name";
-
-async function writeBlob(folder: string, mediaType: string, text: string): Promise<Descriptor> {
-    const bytes = Buffer.from(text);
-    const digest = `sha256:${sha256(bytes)}`;
+export async function writeBlob(folder: string, mediaType: string, content: string | Uint8Array): Promise<Descriptor> {
+    const bytes = typeof content === "string" ? Buffer.from(content) : content;
+    await mkdir(join(folder, "blobs/sha256"), { recursive: true });
+    const digest = digestOf(bytes);
     await writeFile(blobOf(folder, digest), bytes);
     return { mediaType, digest, size: bytes.length };
 }
 
 /** The manifest, and the index that names it. */
-async function writeIndex(
+export async function writeIndex(
     folder: string,
     refs: readonly string[],
     config: Descriptor,
@@ -198,18 +181,4 @@ async function writeIndex(
     }));
     await writeFile(join(folder, "oci-layout"), JSON.stringify({ imageLayoutVersion: "1.0.0" }));
     await writeFile(join(folder, "index.json"), JSON.stringify({ schemaVersion: 2, manifests }));
-}
-
-async function hashFile(path: string): Promise<string> {
-    const hash = createHash("sha256");
-    for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
-    return hash.digest("hex");
-}
-
-/** Path of the encoded file, beside the layer; the layer itself is removed. */
-async function encode(layer: string, context: Context): Promise<string> {
-    const encoded = `${layer}.zst`;
-    await run(LAYER_ENCODER[0]!, [...LAYER_ENCODER.slice(1), "-o", encoded, layer], context);
-    await rm(layer);
-    return encoded;
 }

@@ -1,0 +1,85 @@
+/** Which stages each container image needs. No stage imports this, so the list of recipes is part of no key. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { DrydockError } from "../../../shared/errors";
+import { writeStacked } from "../formats/oci-folder";
+import { recipes } from "../recipes/list";
+import type { RecipeInputs } from "../recipes/recipe";
+import { GO_TESTS } from "../stage-runner/go";
+import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
+import { HUB, pinnedRefsOf, pinnedVersionOf } from "../stages/container-image";
+import { alpineLikeImages, containerImages, type ContainerImage } from "../stages/container-images";
+import { ICU_PACKAGE, icuStage } from "../stages/icu";
+import { imageWheelsStage } from "../stages/image-wheels";
+import type { Inputs } from "../stages/inputs";
+import { jarsStage } from "../stages/jars";
+import { buildahStage } from "./buildah-stage";
+import { parentOf } from "./dockerfile";
+import type { PlannedImage } from "./planned-image";
+import { recipeStage } from "./recipe-stage";
+
+/**
+ * One stage for each image, so that a change rebuilds only that image. Output of each: an OCI layout, without the
+ * layers of its base.
+ */
+export async function containerImageStages(
+    inputs: Inputs,
+    needs: Pick<RecipeInputs, "base" | "trust">,
+): Promise<Map<ContainerImage, Stage>> {
+    const common = await hashPath(join(HUB, "common"));
+    const icu = icuStage(inputs);
+    const stages = new Map<ContainerImage, Stage>();
+    const byFolder = new Map<string, Stage>();
+    /** By an image's name: its stage, after those of the images below it. */
+    const stacks = new Map<string, Stage[]>();
+    const stageOf = (folder: string): Stage => byFolder.get(folder) ?? notEarlier(folder);
+    for (const image of containerImages) {
+        const { folder } = image;
+        const parent = parentOf(await readFile(join(HUB, folder, "Dockerfile"), "utf8"));
+        const planned: PlannedImage = {
+            folder,
+            files: await hashPath(join(HUB, folder), GO_TESTS),
+            refs: pinnedRefsOf(image, inputs),
+            version: pinnedVersionOf(image, inputs),
+            packages: inputs.lock.debian.images[folder],
+            core: image.preloaded === "image",
+            parent,
+            below: parent === undefined ? [] : (stacks.get(parent) ?? notEarlier(parent)),
+        };
+        const recipe = await recipes[folder]?.({ ...inputs, ...needs, icu, stageOf });
+        const stage = recipe
+            ? recipeStage(inputs, planned, recipe)
+            : buildahStage(inputs, planned, {
+                  common,
+                  icu: ICU_PACKAGE in (planned.packages ?? {}) ? icu : undefined,
+                  jars: jarsStage(inputs, folder),
+                  wheels: imageWheelsStage(inputs, folder),
+              });
+        byFolder.set(folder, stage);
+        stacks.set(image.ref, [...planned.below, stage]);
+        stages.set(image, stage);
+    }
+    for (const image of alpineLikeImages)
+        stages.set(image, stackedStage(inputs, image, stageOf(image.below!), stageOf("alpine-like")));
+    return stages;
+}
+
+function notEarlier(name: string): never {
+    throw new DrydockError(
+        "image.dockerfile",
+        `A container image is built from ${name}, which does not come before it in the list of images.`,
+        "Correct the name, or the order in src/image/builder/stages/container-images.ts.",
+    );
+}
+
+/** An image that is another with one layer on top. The layer is the same for all, so it is pulled once. */
+function stackedStage(inputs: Inputs, image: ContainerImage, below: Stage, top: Stage): Stage {
+    const refs = pinnedRefsOf(image, inputs);
+    return defineStage(inputs.workshop, {
+        name: `hub-${image.folder}`,
+        code: ["src/image/builder/formats/oci-folder.ts"],
+        inputs: [JSON.stringify(refs)],
+        needs: [below, top],
+        run: ({ out }) => writeStacked(out, refs, { below: below.folder, top: top.folder }),
+    });
+}

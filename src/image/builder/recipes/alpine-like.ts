@@ -1,0 +1,56 @@
+/**
+ * The other images with Alpine's commands get this image's layer on top of theirs. So nothing here may depend on more
+ * than the base, and Debian's records stay as they are.
+ */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { readDeb } from "../formats/deb-file";
+import { appletsOf, busyboxStage } from "../stages/busybox";
+import { unpack } from "../tree/tar";
+import type { Build, PlanRecipe } from "./recipe";
+
+const ACCOUNT_COMMANDS = ["adduser", "addgroup", "deluser", "delgroup"];
+
+export const alpineLike: PlanRecipe = async inputs => {
+    const code = import.meta.filename;
+    if (inputs.compiled.has("busybox")) {
+        const compiled = await busyboxStage(inputs);
+        return {
+            code,
+            needs: [compiled],
+            run: async build => addCommands(build, await readFile(join(compiled.folder, "busybox"))),
+        };
+    }
+    // Not busybox-static: its shell prefers applets to PATH, so apk and maintainer scripts would get its awk and dpkg.
+    const versions = { busybox: inputs.lock.debian.tools.busybox! };
+    return {
+        code,
+        inputs: [JSON.stringify(versions)],
+        async run(build) {
+            const [file] = await (await inputs.debian()).files(versions);
+            addCommands(build, unpack((await readDeb(file!)).entries).read("/usr/bin/busybox"));
+        },
+    };
+};
+
+function addCommands({ root, files }: Build, busybox: Buffer): void {
+    root.write("/usr/bin/busybox", busybox, { mode: 0o755 });
+    const applets = appletsOf(busybox);
+    for (const applet of files.text("/applets").match(/^[^#\s]+/gm) ?? []) {
+        if (root.has(`/usr/bin/${applet}`) || root.has(`/usr/sbin/${applet}`))
+            throw new Error(`Debian's own ${applet} is there`);
+        if (applets.includes(applet)) root.symlink(`/usr/bin/${applet}`, "busybox");
+    }
+    // its shell edits lines and knows what Alpine's scripts use: [[, ==, source
+    root.symlink("/usr/bin/sh", "busybox");
+    // before those that Debian's package adduser may bring along, which take other options
+    const scripted = ACCOUNT_COMMANDS.some(name => !applets.includes(name));
+    for (const name of ACCOUNT_COMMANDS)
+        root.symlink(`/usr/local/sbin/${name}`, scripted ? "adduser" : "../../bin/busybox");
+    if (scripted) root.copy("/adduser", "/usr/local/sbin/adduser", files);
+    // where Alpine has it, for ENTRYPOINT ["/sbin/tini", "--"]; `apk add tini` puts it in /usr/bin
+    root.symlink("/usr/sbin/tini", "../bin/tini");
+    root.mkdir("/var/lib/apk");
+    // `rm -rf /var/cache/apk/*` removes the package lists, as it does in Alpine
+    root.symlink("/var/cache/apk", "../lib/apt/lists");
+}

@@ -1,0 +1,29 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { busyboxStage } from "../stages/busybox";
+import type { PlanRecipe } from "./recipe";
+
+const FOLDERS = ["home", "root", "sbin", "usr/sbin", "var/spool/mail", "var/www"];
+
+export const busybox: PlanRecipe = async inputs => {
+    const program = await busyboxStage(inputs);
+    const ORIGIN = inputs.compiled.has("busybox")
+        ? "with the applets of its upstream's defaults, built by Drydock from Debian's source package"
+        : "from Debian's package busybox-static, which lacks some applets of its upstream's defaults, such as adduser and pkill";
+    return {
+        code: import.meta.filename,
+        needs: [program],
+        args: { ORIGIN },
+        async run({ root, files }) {
+            for (const folder of FOLDERS) root.mkdir(folder);
+            root.mkdir("/tmp", { mode: 0o1777 });
+            root.chmod("/etc/shadow", 0o600);
+            // all in /bin, as in the image of this name; scripts begin with #!/usr/bin/env
+            for (const applet of (await readFile(join(program.folder, "applets"), "utf8")).match(/\S+/g) ?? [])
+                root.symlink(`/bin/${applet}`, "busybox");
+            root.write("/bin/busybox", await readFile(join(program.folder, "busybox")), { mode: 0o755 });
+            root.symlink("/usr/bin/env", "../../bin/env");
+            if (!root.has("/bin/printenv")) root.copy("/printenv", "/bin/printenv", files);
+        },
+    };
+};

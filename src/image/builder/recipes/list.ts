@@ -1,0 +1,45 @@
+import { alpineLike } from "./alpine-like";
+import { busybox } from "./busybox";
+import { caddy } from "./caddy";
+import { debian } from "./debian";
+import { dockerfile } from "./dockerfile";
+import { etcd } from "./etcd";
+import { haproxy } from "./haproxy";
+import { helloWorld } from "./hello-world";
+import { kubernetes } from "./kubernetes";
+import { labstore } from "./labstore";
+import { memcached } from "./memcached";
+import { nats } from "./nats";
+import { networkTools } from "./network-tools";
+import { nginx } from "./nginx";
+import { prometheus } from "./prometheus";
+import { python } from "./python";
+import type { PlanRecipe } from "./recipe";
+import { redis } from "./redis";
+import { registry } from "./registry";
+import { sampleServer } from "./sample-server";
+import { withoutRun } from "./without-run";
+
+/** By the image's folder in vm-images/hub. buildah builds the images that are not here, and needs root. */
+export const recipes: Readonly<Record<string, PlanRecipe>> = {
+    "hello-world": helloWorld,
+    debian,
+    busybox,
+    python,
+    "busybox-like-1.28": withoutRun,
+    dockerfile,
+    kubernetes,
+    labstore,
+    redis,
+    nginx,
+    registry,
+    memcached,
+    etcd,
+    nats,
+    haproxy,
+    caddy,
+    prometheus,
+    "network-tools": networkTools,
+    "sample-server": sampleServer,
+    "alpine-like": alpineLike,
+};

@@ -1,0 +1,38 @@
+import { addUser } from "../dpkg/accounts";
+import { nginxEffects } from "../dpkg/effects/nginx";
+import { installPackages } from "../dpkg/install";
+import { dropPackages } from "../dpkg/remove";
+import { finish } from "./common";
+import type { PlanRecipe } from "./recipe";
+
+export const nginx: PlanRecipe = () => ({
+    code: import.meta.filename,
+    async run({ root, debs }) {
+        installPackages(root, await debs(), nginxEffects);
+        // for tuning the host's network when the service starts
+        dropPackages(root, [
+            "iproute2",
+            "libbpf1",
+            "libelf1t64",
+            "libtirpc3t64",
+            "libtirpc-common",
+            "libmnl0",
+            "libxtables12",
+            "libcap2-bin",
+        ]);
+        root.remove("/usr/share/vim");
+        // Debian's way of sites and modules makes room for that of containers: conf.d and /usr/share/nginx/html
+        root.remove("/etc/nginx/sites-*", "/etc/nginx/modules-*", "/etc/nginx/snippets", "/etc/nginx/nginx.conf");
+        root.remove("/var/www", "/usr/share/nginx/html/*");
+        // the name that settings made for containers use
+        const { uid } = addUser(root, "nginx", { system: true, id: 101 });
+        // Programs for containers look for its files there, and mount a tmpfs there when the root is read-only. The
+        // program has Debian's folder built in.
+        root.mkdir("/var/cache/nginx", { uid });
+        root.symlink("/var/lib/nginx", "/var/cache/nginx");
+        root.symlink("/etc/nginx/modules", "/usr/lib/nginx/modules");
+        root.symlink("/var/log/nginx/access.log", "/dev/stdout");
+        root.symlink("/var/log/nginx/error.log", "/dev/stderr");
+        finish(root);
+    },
+});

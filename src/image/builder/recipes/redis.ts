@@ -1,0 +1,21 @@
+import { addUser } from "../dpkg/accounts";
+import { redisEffects } from "../dpkg/effects/redis";
+import { installPackages } from "../dpkg/install";
+import { addGosu, finish } from "./common";
+import type { PlanRecipe } from "./recipe";
+
+export const redis: PlanRecipe = () => ({
+    code: import.meta.filename,
+    async run({ root, debs }) {
+        // the number that volumes and settings made for containers count on
+        const user = addUser(root, "redis", { system: true, id: 999, home: "/data", shell: "/bin/sh" });
+        installPackages(root, await debs(), redisEffects);
+        // one program under four names, which looks at the name it was called by
+        for (const name of ["redis-check-aof", "redis-sentinel"]) root.symlink(`/usr/bin/${name}`, "redis-check-rdb");
+        // Debian's settings are for a service of the host: a daemon that listens to its own machine only
+        root.remove("/etc/redis", "/usr/lib/systemd", "/var/log/redis", "/var/lib/redis");
+        root.mkdir("/data", user);
+        addGosu(root);
+        finish(root);
+    },
+});
