@@ -109,22 +109,6 @@ describe("with its table", { timeout: 60_000 }, () => {
     });
 });
 
-test("bytecode is written for every program, annotations in it are not evaluated", () => {
-    const folder = join(scratch, "plain");
-    mkdirSync(join(folder, "inner"), { recursive: true });
-    writeFileSync(join(folder, "plain.py"), "def f(x: nobody.knows) -> None: pass\n");
-    writeFileSync(join(folder, "inner/__init__.py"), "y: nobody.knows = 1\n");
-    execFileSync("python3", [join(source, "compile_plain.py"), folder]);
-    // if Python looked at the source again, it would no longer use the bytecode
-    writeFileSync(join(folder, "plain.py"), "raise SystemExit('not the bytecode')\n");
-    const seen = execFileSync("python3", ["-c", "import plain, inner; print(plain.f.__annotations__, inner.y)"], {
-        encoding: "utf8",
-        cwd: folder,
-        env: { ...env, PYTHONPATH: folder },
-    });
-    expect(seen).toBe("{'x': 'nobody.knows', 'return': 'None'} 1\n");
-});
-
 describe("without a table that fits", { timeout: 60_000 }, () => {
     test.each([
         ["there is none", () => rmSync(table())],

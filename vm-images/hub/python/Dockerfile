@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="python" \
       org.opencontainers.image.description="Python and pip from Debian 13 (trixie) for linux/386; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=pip,target=/pip --mount=type=bind,source=_drydock_stand_in.py,target=/_drydock_stand_in.py --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/python.ts
 # The bytecode of a package is written when it is installed, as everywhere: without it each start of a container would
 # compile anew. PYTHONDONTWRITEBYTECODE is not set for the same reason.
 # The sandbox's authority is in the system's store; the library requests brings a store of its own.

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import type { PinnedWheel } from "./pinned";
+import { metadataOf } from "../python/wheel";
 import { pipPython } from "../stage-runner/host-packages";
 import { run } from "../stage-runner/program";
 
@@ -135,14 +136,11 @@ export async function fetchWheels(
 }
 
 /** Writes `index.json` for the wheels in `folder`, and each wheel's metadata beside it. */
-export async function writeWheelIndex(folder: string, context: Context): Promise<void> {
+export async function writeWheelIndex(folder: string): Promise<void> {
     const packages: PythonIndex["packages"] = {};
     for (const filename of (await readdir(folder)).filter(name => name.endsWith(".whl")).sort()) {
         const bytes = await readFile(join(folder, filename));
-        const metadata = Buffer.from(
-            await run("python3", ["-c", READ_METADATA, join(folder, filename)], { ...context }),
-            "latin1",
-        );
+        const metadata = await metadataOf(filename, bytes);
         await writeFile(join(folder, `${filename}.metadata`), metadata);
         const requiresPython = /^Requires-Python: (.+)$/m.exec(metadata.toString())?.[1];
         (packages[normalize(filename.split("-")[0]!)] ??= []).push({
@@ -174,12 +172,3 @@ function oneVersionEach(pinned: readonly PinnedWheel[]): PinnedWheel[][] {
 
 /** The name under which an index lists a project (PEP 503). */
 export const normalize = (name: string): string => name.replace(/[-_.]+/g, "-").toLowerCase();
-
-/** Prints a wheel's METADATA byte for byte; bytes are passed as latin-1 characters. */
-const READ_METADATA = `
-import sys, zipfile
-with zipfile.ZipFile(sys.argv[1]) as wheel:
-    name = next(n for n in wheel.namelist() if n.count("/") == 1 and n.endswith(".dist-info/METADATA"))
-    sys.stdout.reconfigure(encoding="utf-8", newline="")
-    sys.stdout.write(wheel.read(name).decode("latin-1"))
-`;

@@ -5,10 +5,10 @@ import type { Versions } from "../pins/debian";
 import { DEBIAN_WHEELS, type ImageLock } from "../pins/lock";
 import type { PinnedWheel, PipPins } from "../pins/pinned";
 import { fetchSources, projectOf } from "../pins/pip";
-import { fetchWheels, writeWheelIndex } from "../pins/wheels";
+import { fetchWheels } from "../pins/wheels";
 import { run } from "../stage-runner/program";
 import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
-import { ADD_BYTECODE, addBytecode, interpreterPackages } from "./wheels";
+import { publishWheels } from "./wheels";
 import type { Inputs } from "./inputs";
 
 /** What from-debian.sh makes. PyPI has no wheels of them for 32-bit x86, and they are too large to compile. */
@@ -24,10 +24,9 @@ export function pipProjects(lock: ImageLock): string[] {
 
 /** The Python packages beyond the core's, in the same form. Output: pip/. */
 export async function pipStage(inputs: Inputs, base: Stage): Promise<Stage> {
-    const { workshop, lock, wishes, debian } = inputs;
+    const { workshop, lock, wishes } = inputs;
     const { python } = wishes.wheels;
     const { wheels, sources } = pinsOf(lock);
-    const interpreter = interpreterPackages(python, lock.debian.archive);
     const { images } = lock.debian;
     const recipes: Recipe[] = [
         { name: "compiled-wheels", script: "compile.sh", packages: images["python-full"] ?? {}, sources },
@@ -42,16 +41,14 @@ export async function pipStage(inputs: Inputs, base: Stage): Promise<Stage> {
     return defineStage(workshop, {
         name: "pip-wheels",
         code: [import.meta.filename],
-        inputs: [python, JSON.stringify([wheels, interpreter]), await hashPath(ADD_BYTECODE)],
-        needs: [base, ...own],
+        inputs: [python, JSON.stringify(wheels)],
+        needs: own,
         async run(context) {
             const folder = join(context.out, "pip");
             context.progress("fetching wheels");
             await fetchWheels(wheels, python, folder, context);
             for (const stage of own) await cp(stage.folder, folder, { recursive: true });
-            context.progress("adding bytecode");
-            await addBytecode(folder, python, base, async to => (await debian()).download(interpreter, to), context);
-            await writeWheelIndex(folder, context);
+            await publishWheels(folder, python, context);
         },
     });
 }
@@ -74,6 +71,7 @@ async function ownWheelsStage({ workshop, lock, wishes, debian }: Inputs, base: 
         code: [import.meta.filename],
         inputs: [JSON.stringify([sources, buildTools, packages]), await hashPath(script)],
         needs: [base],
+        needsRoot: true,
         async run(context) {
             const work = join(context.out, "work");
             const pool = join(work, "packages");

@@ -135,7 +135,7 @@ def read_table(path):
         with open(path, "rb") as file:
             # not load(): that asks the file for each number of the 22,000 on its own, which takes eight times as long
             python, pip, patterns, modules, absent = marshal.loads(file.read())
-        return (patterns, modules, absent) if python == sys.version and os.path.isdir(pip) else None
+        return (patterns, modules, absent) if python == sys.version.partition(" ")[0] and os.path.isdir(pip) else None
     except (OSError, ValueError, EOFError, TypeError):
         return None
 

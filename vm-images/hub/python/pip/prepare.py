@@ -1,7 +1,7 @@
 """prepare.py TABLE: writes what _pip_start.py starts from, the regular expressions and modules of an install.
 
-Runs where the image is built, with the Python and the pip of the image. The table is a marshalled tuple:
-sys.version, the folder of pip's metadata, {(pattern, flags): the further arguments of _sre.compile},
+Runs in the build, through as_guest.py, with the standard library and the pip of the image. The table is a marshalled tuple:
+Python's version, the folder of pip's metadata, {(pattern, flags): the further arguments of _sre.compile},
 {module: (file, whether it is a package)}, [module that is not there].
 """
 
@@ -15,6 +15,7 @@ import os
 import re
 import tempfile
 import zipfile
+from importlib.machinery import PathFinder
 from re import _compiler
 
 
@@ -82,10 +83,26 @@ def compare(patterns):
             sys.exit(f"not what Python makes of it: {pattern!r}")
 
 
+# An install imports these too, but they are, or need, extension modules that Pyodide lacks.
+NOT_IN_PYODIDE = [
+    *("_hashlib", "_lzma", "lzma", "_ssl", "ssl", "_uuid", "termios", "pip._vendor.urllib3.util.ssltransport"),
+    *(f"pip._vendor.truststore{part}" for part in ("", "._api", "._openssl", "._ssl_constants")),
+]
+
+
+def locate(name):
+    """The spec of a module, without importing it or its package."""
+    package = name.rpartition(".")[0]
+    if not package:
+        return importlib.util.find_spec(name)
+    spec = locate(package)
+    return spec and PathFinder.find_spec(name, spec.submodule_search_locations)
+
+
 def files_of_modules():
     modules = {}
-    for name, module in sys.modules.items():
-        spec = getattr(module, "__spec__", None)
+    specs = {name: getattr(module, "__spec__", None) for name, module in sys.modules.items()}
+    for name, spec in (specs | {name: locate(name) for name in NOT_IN_PYODIDE}).items():
         if name not in before and spec and spec.name == name and spec.has_location and os.path.isfile(spec.origin or ""):
             modules[name] = spec.origin, spec.submodule_search_locations is not None
     return modules
@@ -105,5 +122,5 @@ metadata = f"{os.path.dirname(os.path.dirname(pip.__file__))}/pip-{pip.__version
 if not os.path.isdir(metadata):
     sys.exit(f"pip has no metadata in {metadata}")
 with open(sys.argv[1], "wb") as file:
-    marshal.dump((sys.version, metadata, patterns, modules, absent), file)
+    marshal.dump((sys.version.partition(" ")[0], metadata, patterns, modules, absent), file)
 print(f"pip's start: {len(patterns)} regular expressions, {len(modules)} modules, {os.stat(sys.argv[1]).st_size} bytes")

@@ -1,0 +1,13 @@
+/** The maintainer scripts of Python's packages, without their byte-compiling: see ../../python/compile-tree.ts. */
+import { nothing, type Effects } from "../effect";
+
+export const pythonEffects: Effects = {
+    "libpython3.13-minimal": nothing,
+    "python3.13-minimal": tree => {
+        tree.write("/var/lib/python/python3.13_installed", "");
+        tree.mkdir("/usr/local/lib/python3.13/dist-packages");
+    },
+    "python3.13": nothing,
+    "python3-minimal": nothing,
+    python3: tree => tree.write("/etc/python3/debian_config", "[DEFAULT]\nbyte-compile = standard\n"),
+};
