@@ -1,10 +1,8 @@
 import type { Deb } from "../formats/deb-file";
 import { unpack } from "../tree/tar";
 import type { Tree } from "../tree/tree";
-import { shadowPasswords } from "./accounts";
-import { checkDependencies } from "./check";
+import { idsOf, shadowPasswords } from "./accounts";
 import { DATABASE } from "./database";
-import { writeDebconf } from "./debconf";
 import { installPackages } from "./install";
 
 const DAY_SECONDS = 86_400;
@@ -51,11 +49,11 @@ export function bootstrap(tree: Tree, debs: readonly Deb[], epoch: number): void
     shadowPasswords(tree, Math.floor(epoch / DAY_SECONDS));
 
     installPackages(tree, debs);
-    checkDependencies(tree);
-    writeDebconf(tree);
     tree.copy(`${DATABASE}/arch-native`, `${DATABASE}/arch`);
     tree.write(`${DATABASE}/info/format`, "1\n");
     for (const [path, mode] of Object.entries(EMPTY_FILES)) tree.write(path, "", { mode });
+    for (const folder of ["/var/cache/apt/archives/partial", "/var/lib/apt/lists/partial"])
+        tree.mkdir(folder, { mode: 0o700, uid: idsOf(tree, "_apt").uid });
     tree.write("/etc/fstab", "# UNCONFIGURED FSTAB FOR BASE SYSTEM\n");
     addDevices(tree);
 }
