@@ -1,11 +1,9 @@
 /** A part of the pack apt, as a repository of its own: its lists name exactly what it has, and are signed again. */
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stagesFolder } from "../../../shared/node/cache";
-import { findProgram } from "../../../shared/node/debian-packages";
 import { fieldsOf, releaseFile, sha256 } from "../../../image/builder/formats/deb-repository";
-import { SIGNED_AT, withKeyring } from "../../../image/builder/formats/openpgp";
+import { isSignedBy, SIGNED_AT, signRelease } from "../../../image/builder/formats/openpgp";
 import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
 import type { Content } from "../site-options";
 import { withDependencies } from "./debian-dependencies";
@@ -65,29 +63,11 @@ export function packageList(paragraphs: readonly string[], leftOut: readonly str
 async function sign(folder: string, release: string): Promise<[string, string][] | undefined> {
     const stages = await readdir(stagesFolder()).catch(() => []); // nothing was built here
     const keys = stages.filter(name => /^trust-[0-9a-f]+$/.test(name));
-    if (keys.length === 0 || !findProgram("gpg")) return undefined;
-    const work = await mkdtemp(join(tmpdir(), "drydock-site-"));
-    const file = join(work, "Release");
-    try {
-        await writeFile(file, release);
-        for (const key of keys) {
-            const signed = await withKeyring({ log: join(work, "gpg.log") }, async gpg => {
-                await gpg("--import", join(stagesFolder(), key, "archive-secret.asc"));
-                const original = join(folder, PLACE, "Release");
-                const fits = await gpg("--verify", `${original}.gpg`, original).then(
-                    () => true,
-                    () => false,
-                );
-                if (!fits) return undefined;
-                return [
-                    [`${PLACE}/Release.gpg`, await gpg("--armor", "--detach-sign", "--output", "-", file)],
-                    [`${PLACE}/InRelease`, await gpg("--clearsign", "--output", "-", file)],
-                ] satisfies [string, string][];
-            });
-            if (signed) return signed;
-        }
-        return undefined;
-    } finally {
-        await rm(work, { recursive: true, force: true });
+    const original = (name: string): Promise<string> => readFile(join(folder, PLACE, name), "utf8");
+    for (const stage of keys) {
+        const key = await readFile(join(stagesFolder(), stage, "archive-secret.asc"), "utf8");
+        if (await isSignedBy(await original("Release"), await original("Release.gpg"), key))
+            return Object.entries(await signRelease(release, key)).map(([name, text]) => [`${PLACE}/${name}`, text]);
     }
+    return undefined;
 }

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 export const sha256 = (bytes: Uint8Array | string): string => createHash("sha256").update(bytes).digest("hex");
 
 export interface PackedDeb {
-    /** Control paragraph as printed by `dpkg-deb --field`. */
+    /** The text of its control file. */
     control: string;
     /** Relative to the repository's root. */
     path: string;

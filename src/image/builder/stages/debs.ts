@@ -1,10 +1,12 @@
-import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
-import { repackWithZstd } from "../formats/deb-file";
+import pLimit from "p-limit";
+import { readDeb, writeDeb } from "../formats/deb-file";
+import { changedDeb } from "../formats/deb-repack";
 import { fieldsOf, fileNameOf, packagesFile, releaseFile, sha256, type PackedDeb } from "../formats/deb-repository";
+import { SIGNED_AT, signRelease } from "../formats/openpgp";
 import { ARCHITECTURE, SUITE } from "../pins/debian";
-import { SIGNED_AT, withKeyring } from "../formats/openpgp";
 import { defineStage, type Stage, type StageContext } from "../stage-runner/stage";
 import type { Wishes } from "../pins/lock";
 import type { Inputs } from "./inputs";
@@ -19,50 +21,45 @@ export function debsStage({ workshop, lock, wishes, debian }: Inputs, trust: Sta
         inputs: [SUITE, JSON.stringify([archive, archiveNeeds, archiveWithout])],
         needs: [trust, ...ownDebs],
         async run(context) {
-            const work = join(context.out, "work");
             const folder = join(context.out, "debian");
-            await mkdir(work);
             await mkdir(join(folder, "pool"), { recursive: true });
             context.progress("fetching packages");
-            await (await debian()).download(archive, work);
-            for (const own of ownDebs) await cp(own.folder, work, { recursive: true });
-            const debs = await repack(work, folder, wishes, context);
-            await rm(work, { recursive: true });
+            const files = await (await debian()).files(archive);
+            for (const own of ownDebs) files.push(...(await readdir(own.folder)).map(name => join(own.folder, name)));
+            const debs = await repack(files, folder, wishes, context);
             context.progress("signing");
-            const lists = await writeSuites(folder, packagesFile(debs), trust, context);
+            const lists = await writeSuites(folder, packagesFile(debs), trust);
             await writeFile(join(folder, "index.json"), `${JSON.stringify(indexOf(debs, lists))}\n`);
         },
     });
 }
 
+/** Of zstd. Level 19 makes the packages an eighth smaller, and takes over ten times as long. */
+const LEVEL = 9;
+/** Each has its content in memory several times over. */
+const MOST_AT_ONCE = 4;
+
 async function repack(
-    from: string,
+    files: readonly string[],
     folder: string,
-    { archiveNeeds: needs, archiveWithout }: Wishes,
-    context: StageContext,
+    { archiveNeeds, archiveWithout }: Wishes,
+    { signal, progress }: StageContext,
 ): Promise<PackedDeb[]> {
-    const names = (await readdir(from)).sort();
-    const left = [...names];
-    const debs: PackedDeb[] = [];
-    async function work(): Promise<void> {
-        for (let name = left.shift(); name !== undefined; name = left.shift()) {
-            context.signal.throwIfAborted();
-            context.progress(`repacking, ${debs.length} of ${names.length}`);
-            const temporary = join(from, `${name}.part`);
-            const control = await repackWithZstd(
-                join(from, name),
-                temporary,
-                { needs, without: archiveWithout[name.split("_")[0]!] ?? [] },
-                context,
-            );
-            const bytes = await readFile(temporary);
-            const path = `pool/${fileNameOf(control)}`;
+    let done = 0;
+    const limit = pLimit(Math.min(availableParallelism() + 1, MOST_AT_ONCE));
+    const debs = await limit
+        .map(files, async (file): Promise<PackedDeb> => {
+            signal.throwIfAborted();
+            const original = await readDeb(file);
+            const { name } = original;
+            const deb = changedDeb(original, { needs: archiveNeeds[name], without: archiveWithout[name] });
+            const control = deb.controlFiles.get("control")!.toString();
+            const [path, bytes] = [`pool/${fileNameOf(control)}`, await writeDeb(deb, { level: LEVEL })];
             await writeFile(join(folder, path), bytes);
-            await rm(temporary);
-            debs.push({ control, path, bytes: bytes.length, sha256: sha256(bytes) });
-        }
-    }
-    await Promise.all(Array.from({ length: availableParallelism() }, work));
+            progress(`repacking, ${++done} of ${files.length}`);
+            return { control, path, bytes: bytes.length, sha256: sha256(bytes) };
+        })
+        .finally(() => limit.clearQueue());
     return debs.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
@@ -75,12 +72,7 @@ interface ServedFile {
 }
 
 /** Files below dists/, by path. */
-async function writeSuites(
-    folder: string,
-    packages: string,
-    trust: Stage,
-    context: StageContext,
-): Promise<Record<string, ServedFile>> {
+async function writeSuites(folder: string, packages: string, trust: Stage): Promise<Record<string, ServedFile>> {
     const written: Record<string, ServedFile> = {};
     async function write(path: string, text: string): Promise<void> {
         await mkdir(dirname(join(folder, path)), { recursive: true });
@@ -91,17 +83,15 @@ async function writeSuites(
         { codename: SUITE, suite: "stable", packages },
         ...EMPTY_SUITES.map(codename => ({ codename, suite: codename.replace(SUITE, "stable"), packages: "" })),
     ];
-    await withKeyring(context, async gpg => {
-        await gpg("--import", join(trust.folder, "archive-secret.asc"));
-        for (const suite of suites) {
-            const place = `dists/${suite.codename}`;
-            await write(`${place}/main/binary-${ARCHITECTURE}/Packages`, suite.packages);
-            await write(`${place}/Release`, releaseFile({ ...suite, architecture: ARCHITECTURE }, SIGNED_AT));
-            const release = join(folder, place, "Release");
-            await write(`${place}/Release.gpg`, await gpg("--armor", "--detach-sign", "--output", "-", release));
-            await write(`${place}/InRelease`, await gpg("--clearsign", "--output", "-", release));
-        }
-    });
+    const key = await readFile(join(trust.folder, "archive-secret.asc"), "utf8");
+    for (const suite of suites) {
+        const place = `dists/${suite.codename}`;
+        const release = releaseFile({ ...suite, architecture: ARCHITECTURE }, SIGNED_AT);
+        await write(`${place}/main/binary-${ARCHITECTURE}/Packages`, suite.packages);
+        await write(`${place}/Release`, release);
+        for (const [name, text] of Object.entries(await signRelease(release, key)))
+            await write(`${place}/${name}`, text);
+    }
     return written;
 }
 

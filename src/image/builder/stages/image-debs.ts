@@ -3,22 +3,28 @@
  * stand-ins. Debian's own npm is some 380 packages.
  */
 import { readFileSync } from "node:fs";
-import { appendFile, mkdir, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile, writeFile } from "node:fs/promises";
+import { join, posix } from "node:path";
+import { DrydockError } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
+import { decompress } from "../formats/compression";
+import { writeDeb } from "../formats/deb-file";
 import { topLayerOf } from "../formats/oci-folder";
 import { ARCHITECTURE } from "../pins/debian";
 import { epochOf, type ImageLock } from "../pins/lock";
-import { run } from "../stage-runner/program";
-import { defineStage, type Stage, type StageContext } from "../stage-runner/stage";
+import { defineStage, type Stage } from "../stage-runner/stage";
+import { applyLayer } from "../tree/layers";
+import { entriesOf, loadTree, readTar } from "../tree/tar";
+import { Tree } from "../tree/tree";
 import { upstreamVersion, type ContainerImage } from "./container-images";
 import type { Inputs } from "./inputs";
+import { npmProgramsStage } from "./npm-programs";
 
 interface ImageDeb {
-    /** The image's folder in vm-images/hub. */
-    image: string;
+    /** The image that has the same files. */
+    image: "node" | "python";
     control: { Package: string; Version: string; Depends: string; Description: string; Provides?: string };
-    /** Patterns of paths in the image's top layer. */
+    /** Patterns of paths in it. */
     paths: string[];
     /** Lines to append, by path: what the image sets in its environment. */
     settings?: Record<string, string>;
@@ -39,7 +45,12 @@ export const imageDebs = ({ npmProgram, yarnProgram, debian }: ImageLock): Image
             Depends: "nodejs, libsqlite3-0",
             Description: "npm and npx, as in the node image",
         },
-        paths: ["usr/local/lib/node_modules/npm", "usr/local/bin/np[mx]", "usr/local/share/prebuilds"],
+        paths: [
+            "usr/local/lib/node_modules/npm",
+            "usr/local/bin/npm",
+            "usr/local/bin/npx",
+            "usr/local/share/prebuilds",
+        ],
         settings: { "usr/local/lib/node_modules/npm/npmrc": `cafile=${AUTHORITIES}` },
     },
     {
@@ -79,33 +90,51 @@ export const imageDebs = ({ npmProgram, yarnProgram, debian }: ImageLock): Image
 ];
 
 /** Output: the packages, uncompressed. */
-export function imageDebsStage({ workshop, lock }: Inputs, images: ReadonlyMap<ContainerImage, Stage>): Stage {
+export async function imageDebsStage(inputs: Inputs, images: ReadonlyMap<ContainerImage, Stage>): Promise<Stage> {
+    const { workshop, lock } = inputs;
     const debs = imageDebs(lock);
-    const stageOf = ({ image }: ImageDeb): Stage => [...images].find(([{ folder }]) => folder === image)![1];
+    const python = [...images].find(([{ folder }]) => folder === "python")![1];
+    // not the node image itself, which takes much longer to build
+    const programs = await npmProgramsStage(inputs);
     return defineStage(workshop, {
         name: "image-debs",
         code: [import.meta.filename],
         inputs: [JSON.stringify(debs)],
-        needs: [...new Set(debs.map(stageOf))],
-        async run(context) {
-            for (const deb of debs) await writeDeb(deb, await topLayerOf(stageOf(deb).folder), epochOf(lock), context);
+        needs: [programs, python],
+        async run({ out }) {
+            const layer = readTar(await decompress(await readFile(await topLayerOf(python.folder))));
+            const files = {
+                node: await loadTree(join(programs.folder, "files.tar")),
+                python: applyLayer(new Tree(), layer),
+            };
+            for (const deb of debs) {
+                const bytes = await writeDeb(contentOf(deb, files[deb.image]), { mtime: Number(epochOf(lock)) });
+                await writeFile(join(out, `${deb.control.Package}.deb`), bytes);
+            }
         },
     });
 }
 
-async function writeDeb(deb: ImageDeb, layer: string, epoch: string, context: StageContext): Promise<void> {
-    const tree = join(context.out, "tree");
-    await mkdir(join(tree, "DEBIAN"), { recursive: true });
-    // outside the python image, Debian's Python knows only the second name
-    const renamed = "--transform=s/site-packages/dist-packages/";
-    await run("tar", ["--zstd", "-xf", layer, "-C", tree, renamed, "--wildcards", ...deb.paths], context);
-    for (const [path, line] of Object.entries(deb.settings ?? {})) await appendFile(join(tree, path), `${line}\n`);
-    for (const [name, text] of Object.entries(deb.scripts ?? {}))
-        await writeFile(join(tree, "DEBIAN", name), text, { mode: 0o755 });
+function contentOf(deb: ImageDeb, image: Tree): Parameters<typeof writeDeb>[0] {
+    const tree = new Tree();
+    for (const pattern of deb.paths) {
+        const paths = image.glob(`/${pattern}`);
+        if (paths.length === 0)
+            throw new DrydockError(
+                "image.no-file",
+                `The ${deb.image} image has no ${pattern} for the package ${deb.control.Package}.`,
+                "Correct the paths in src/image/builder/stages/image-debs.ts.",
+            );
+        // outside the python image, Debian's Python knows only the second name
+        for (const path of paths) tree.copy(path, path.replace("site-packages", "dist-packages"), image);
+    }
+    for (const [path, line] of Object.entries(deb.settings ?? {})) tree.append(posix.join("/", path), `${line}\n`);
+    const entries = [{ path: "/", node: tree.root }, ...entriesOf(tree)];
+    for (const { node } of entries) {
+        if (node.kind === "link") continue;
+        Object.assign(node, { uid: 0, gid: 0, mode: node.kind === "folder" || node.mode & 0o111 ? 0o755 : 0o644 });
+    }
     const fields = Object.entries({ ...deb.control, Architecture: ARCHITECTURE, Maintainer: "Drydock" });
-    await writeFile(join(tree, "DEBIAN/control"), fields.map(([name, value]) => `${name}: ${value}\n`).join(""));
-    await run("chmod", ["-R", "go=rX,g-s", tree], context);
-    const build = ["dpkg-deb", "--root-owner-group", "-Znone", "--build", tree, context.out];
-    await run("env", [`SOURCE_DATE_EPOCH=${epoch}`, ...build], context);
-    await rm(tree, { recursive: true });
+    const texts = { control: fields.map(([name, value]) => `${name}: ${value}\n`).join(""), ...deb.scripts };
+    return { controlFiles: new Map(Object.entries(texts).map(([name, text]) => [name, Buffer.from(text)])), entries };
 }
