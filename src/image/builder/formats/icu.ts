@@ -81,15 +81,3 @@ function unreadable(): DrydockError {
         "Compare it with what src/image/builder/formats/icu.ts reads: a new ICU may have changed the table.",
     );
 }
-
-/** The library's assembler source: the table, under the name that ICU looks for. */
-export const icuSource = (file: string, major: string): string => `
-    .section .rodata
-    .balign 16
-    .globl icudt${major}_dat
-    .type icudt${major}_dat, @object
-icudt${major}_dat:
-    .incbin "${file}"
-    .size icudt${major}_dat, . - icudt${major}_dat
-    .section .note.GNU-stack,"",@progbits
-`;

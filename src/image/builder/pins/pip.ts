@@ -7,7 +7,7 @@ import { DrydockError } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
 import { versionOf } from "../../../sandbox/internet/package-indexes/python-index";
 import { sha256 } from "../formats/deb-repository";
-import { pipPython } from "../stage-runner/host-packages";
+import { requirePip } from "../stage-runner/host-packages";
 import { run, type RunOptions } from "../stage-runner/program";
 import type { PinnedWheel, PipPins, PipWishes } from "./pinned";
 import { normalize, resolveWheels } from "./wheels";
@@ -78,9 +78,7 @@ export async function downloadSource(
     folder: string,
     context: RunOptions,
 ): Promise<void> {
-    const python = pipPython();
-    if (!python)
-        throw new DrydockError("image.no-pip", "No Python with pip was found.", "Install Debian's python3-pip.");
+    const python = requirePip();
     await run(python, [join(root, "src/image/builder/pins/sdist.py"), name, version], { ...context, cwd: folder });
 }
 

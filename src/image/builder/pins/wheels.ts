@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import type { PinnedWheel } from "./pinned";
 import { metadataOf } from "../python/wheel";
-import { pipPython } from "../stage-runner/host-packages";
+import { requirePip } from "../stage-runner/host-packages";
 import { run } from "../stage-runner/program";
 
 /** Wheels that a 32-bit Debian accepts, best first. */
@@ -50,9 +50,7 @@ export async function downloadWheels(
     folder: string,
     context: Context,
 ): Promise<void> {
-    const program = pipPython();
-    if (!program)
-        throw new DrydockError("image.no-pip", "No Python with pip was found.", "Install Debian's python3-pip.");
+    const program = requirePip();
     const platform = PLATFORMS.flatMap(name => ["--platform", name]);
     const common = [
         "-m",
