@@ -1,7 +1,4 @@
-/**
- * A lock for all threads and processes that use a folder. On macOS it holds within one thread, so each machine needs its
- * own folder there, which our commands give it.
- */
+/** A lock for all threads and processes that use a folder. */
 import { until } from "../async/abort";
 import { folderId, tryLock } from "./process-lock";
 

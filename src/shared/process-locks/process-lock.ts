@@ -4,18 +4,21 @@
  * lock file by its age, and give neither guarantee.
  */
 import { once } from "node:events";
-import { closeSync, constants, openSync } from "node:fs";
+import { closeSync, constants, fstatSync, openSync, rmSync, statSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { connect, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 
 export interface ProcessLock {
     close(): void;
 }
 
-/** From <fcntl.h> of macOS and the BSDs; Node passes it on, but has no name for it. */
+/** From <fcntl.h> of macOS and the BSDs; Node passes them on, but has no names for them. */
+const O_SHLOCK = 0x10;
 const O_EXLOCK = 0x20;
 
-const heldInThread = new Set<string>();
+const codeOf = (thrown: unknown): string => (thrown as NodeJS.ErrnoException).code ?? "";
 
 /** For a lock's name: the same for every path that leads to the folder, which must exist. */
 export async function folderId(folder: string): Promise<string> {
@@ -29,17 +32,19 @@ function addressOf(name: string): string | undefined {
     return process.platform === "win32" ? `\\\\.\\pipe\\drydock-${name}` : undefined;
 }
 
+const temporaryFileOf = (name: string): string => join(tmpdir(), `drydock-${encodeURIComponent(name)}.lock`);
+
 /**
- * undefined: somebody else has it. On macOS and the BSDs, `file` is created and locked; without one, the lock holds
- * only within this thread there. A lock does not keep its process running.
+ * undefined: somebody else has it. On macOS and the BSDs, `file` is created and locked; without one, a file in the
+ * user's temporary folder is, so there the lock holds among that user's processes. A lock does not keep its process running.
  */
 export async function tryLock(name: string, file?: string): Promise<ProcessLock | undefined> {
     const address = addressOf(name);
     try {
         if (address !== undefined) return await lockAddress(address);
-        return file === undefined ? lockInThread(name) : lockFile(file);
+        return file === undefined ? lockTemporaryFile(temporaryFileOf(name)) : lockFile(file);
     } catch (thrown) {
-        if (["EADDRINUSE", "EAGAIN"].includes((thrown as NodeJS.ErrnoException).code ?? "")) return undefined;
+        if (["EADDRINUSE", "EAGAIN"].includes(codeOf(thrown))) return undefined;
         throw thrown;
     }
 }
@@ -50,21 +55,47 @@ async function lockAddress(address: string): Promise<ProcessLock> {
     return { close: () => void server.close() };
 }
 
+const openLocked = (file: string): number =>
+    openSync(file, constants.O_CREAT | constants.O_RDWR | constants.O_NONBLOCK | O_EXLOCK);
+
 function lockFile(file: string): ProcessLock {
-    const descriptor = openSync(file, constants.O_CREAT | constants.O_RDWR | constants.O_NONBLOCK | O_EXLOCK);
+    const descriptor = openLocked(file);
     return { close: () => closeSync(descriptor) };
 }
 
-function lockInThread(name: string): ProcessLock | undefined {
-    if (heldInThread.has(name)) return undefined;
-    heldInThread.add(name);
-    return { close: () => void heldInThread.delete(name) };
+/** The holder removes the file, since every stage of every build has one. */
+function lockTemporaryFile(file: string): ProcessLock {
+    const descriptor = openLocked(file);
+    // the previous holder may have removed it between our opening and our locking it
+    if (statSync(file, { throwIfNoEntry: false })?.ino !== fstatSync(descriptor).ino) {
+        closeSync(descriptor);
+        return lockTemporaryFile(file);
+    }
+    let isHeld = true;
+    return {
+        close() {
+            if (!isHeld) return;
+            isHeld = false;
+            rmSync(file, { force: true });
+            closeSync(descriptor);
+        },
+    };
 }
 
-/** For a lock without a `file`. Does not take it, so nobody has to wait. */
+function isFileLocked(file: string): boolean {
+    try {
+        closeSync(openSync(file, constants.O_RDONLY | constants.O_NONBLOCK | O_SHLOCK));
+        return false;
+    } catch (thrown) {
+        if (["EAGAIN", "ENOENT"].includes(codeOf(thrown))) return codeOf(thrown) === "EAGAIN";
+        throw thrown;
+    }
+}
+
+/** For a lock without a `file`. Does not keep it, so nobody has to wait. */
 export async function isLocked(name: string): Promise<boolean> {
     const address = addressOf(name);
-    if (address === undefined) return heldInThread.has(name);
+    if (address === undefined) return isFileLocked(temporaryFileOf(name));
     const socket = connect(address);
     try {
         await once(socket, "connect");

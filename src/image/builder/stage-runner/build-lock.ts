@@ -1,6 +1,6 @@
 /**
- * Two builds of the same thing would write to the same folder, so the second waits for the first. The lock is no file:
- * it ends with its process, however that ends.
+ * Two builds of the same thing would write to the same folder, so the second waits for the first. The lock
+ * ends with its process, however that ends.
  */
 import { mkdir } from "node:fs/promises";
 import { delay } from "../../../shared/async/abort";

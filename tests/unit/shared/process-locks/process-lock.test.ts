@@ -1,10 +1,9 @@
 import { randomUUID } from "node:crypto";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { isLocked, tryLock } from "../../../../src/shared/process-locks/process-lock";
 
-test.each([process.platform, "freebsd" as const])("on %s, a lock has one holder until it is closed", async platform => {
-    const spy = vi.spyOn(process, "platform", "get").mockReturnValue(platform);
-    onTestFinished(() => spy.mockRestore());
+// tests/integration/shared/process-locks has the lock of macOS
+test("a lock has one holder until it is closed", async () => {
     const name = randomUUID();
     for (const _ of ["first", "again"]) {
         const held = (await Promise.all([tryLock(name), tryLock(name)])).filter(one => one !== undefined);
