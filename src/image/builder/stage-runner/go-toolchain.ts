@@ -1,14 +1,11 @@
 /**
  * Debian 12 and Ubuntu 22.04 and 24.04 package a Go that is too old for our modules. Go publishes its toolchains as
- * modules, which any version can download and verify, so the host's Go fetches a pinned one into the cache.
+ * modules, which any version can download and verify, so the host's Go fetches a fixed release into the cache.
  */
-import { existsSync } from "node:fs";
-import { mkdir, mkdtemp, rename, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { chmod, copyFile, readdir, writeFile } from "node:fs/promises";
+import { join, sep } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { handBack } from "../../../shared/node/as-root";
-import { cacheFolder } from "../../../shared/node/cache";
-import { withFolderLock } from "../../../shared/process-locks/folder-lock";
+import { downloadedTool } from "./downloaded-tool";
 import { findHostProgram } from "./host-packages";
 import { run, type RunOptions } from "./program";
 
@@ -17,43 +14,26 @@ export const OLDEST_MINOR = 24;
 
 const RELEASE = "go1.24.13";
 const MODULE = "golang.org/toolchain";
-const VERSION = `v0.0.1-${RELEASE}.linux-amd64`;
-const GO_SUM = `${MODULE} ${VERSION} h1:5sgfUhn9QCgVl4UYj32GrIYFHI3bi2UX55tNfupXwxc=
-${MODULE} ${VERSION}/go.mod h1:8wlg68NqwW7eMnI1aABk/C2pDYXj8mrMY4TyRfiLeS0=
-`;
 
-/** A module's archive has no executable bits, and cannot hold a nested go.mod under that name. */
-const RESTORE = `
-chmod -R a+x bin pkg/tool
-find . -name _go.mod | while read -r file; do cp "$file" "\${file%_go.mod}go.mod"; done
-`;
+/** For go.sum, by Go's name of the host. Go verifies the toolchain of any other host with its checksum database. */
+const SUMS: Record<string, string | undefined> = {
+    "linux-amd64": "h1:5sgfUhn9QCgVl4UYj32GrIYFHI3bi2UX55tNfupXwxc=",
+    "linux-arm64": "h1:l0oOtQpOBay3IDfyGSF3ZLivy3x5c1byllrr/QfyDeM=",
+};
+const GO_MOD_SUM = "h1:8wlg68NqwW7eMnI1aABk/C2pDYXj8mrMY4TyRfiLeS0=";
+
+type Context = Pick<RunOptions, "log" | "signal">;
 
 /** The path of a `go` that is new enough. Rejects with "image.go-toolchain" if one is needed and cannot be fetched. */
-export async function ensureGo({ log, signal }: Pick<RunOptions, "log" | "signal">): Promise<string> {
+export async function ensureGo({ log, signal }: Context): Promise<string> {
     const host = findHostProgram("go") ?? "go";
     const version = await run(host, ["version"], { log, signal, env: { GOTOOLCHAIN: "local" } });
     if (Number(/go1\.(\d+)/.exec(version)?.[1]) >= OLDEST_MINOR) return host;
 
-    const toolchains = join(cacheFolder(), "toolchains");
-    const folder = join(toolchains, RELEASE);
-    await mkdir(toolchains, { recursive: true });
-    await withFolderLock(toolchains, async () => {
-        if (existsSync(folder)) return;
-        const work = await mkdtemp(join(toolchains, "download-"));
-        try {
-            await writeFile(join(work, "go.mod"), "module toolchain\n");
-            await writeFile(join(work, "go.sum"), GO_SUM);
-            const env = {
-                GOMODCACHE: join(work, "cache"),
-                GOFLAGS: "-modcacherw",
-                GOTOOLCHAIN: "local",
-                GOWORK: "off",
-            };
-            await run(host, ["mod", "download", `${MODULE}@${VERSION}`], { log, signal, cwd: work, env });
-            const unpacked = join(env.GOMODCACHE, `${MODULE}@${VERSION}`);
-            await run("sh", ["-ec", RESTORE], { log, signal, cwd: unpacked });
-            await rename(unpacked, folder);
-        } catch (thrown) {
+    // "go version go1.22.2 darwin/arm64"
+    const platform = version.trim().split(" ").at(-1)!.replace("/", "-");
+    const folder = await downloadedTool(`${RELEASE}-${platform}`, { signal }, work =>
+        download(host, platform, work, { log, signal }).catch((thrown: unknown) => {
             signal?.throwIfAborted();
             throw new DrydockError(
                 "image.go-toolchain",
@@ -61,10 +41,33 @@ export async function ensureGo({ log, signal }: Pick<RunOptions, "log" | "signal
                 `Check that you can reach Go's module proxy (go env GOPROXY), or install Go 1.${OLDEST_MINOR} or later. The full log: ${log}`,
                 { cause: thrown },
             );
-        } finally {
-            await rm(work, { recursive: true, force: true });
-            await handBack(toolchains);
-        }
-    });
-    return join(folder, "bin/go");
+        }),
+    );
+    return join(folder, "bin", platform.startsWith("windows-") ? "go.exe" : "go");
+}
+
+/** Resolves to the toolchain's folder in `work`. */
+async function download(go: string, platform: string, work: string, context: Context): Promise<string> {
+    const [version, sum] = [`v0.0.1-${RELEASE}.${platform}`, SUMS[platform]];
+    await writeFile(join(work, "go.mod"), "module toolchain\n");
+    if (sum)
+        await writeFile(
+            join(work, "go.sum"),
+            `${MODULE} ${version} ${sum}\n${MODULE} ${version}/go.mod ${GO_MOD_SUM}\n`,
+        );
+    const env = {
+        GOMODCACHE: join(work, "cache"),
+        GOFLAGS: "-modcacherw",
+        GOTOOLCHAIN: "local",
+        GOWORK: "off",
+    };
+    await run(go, ["mod", "download", `${MODULE}@${version}`], { ...context, cwd: work, env });
+    const unpacked = join(env.GOMODCACHE, `${MODULE}@${version}`);
+    // A module's archive has no executable bits, and cannot hold a nested go.mod under that name.
+    for (const name of await readdir(unpacked, { recursive: true })) {
+        const path = join(unpacked, name);
+        if (name.startsWith(`bin${sep}`) || name.startsWith(join("pkg", "tool"))) await chmod(path, 0o755);
+        if (path.endsWith(`${sep}_go.mod`)) await copyFile(path, path.replace(/_go\.mod$/, "go.mod"));
+    }
+    return unpacked;
 }

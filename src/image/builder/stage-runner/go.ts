@@ -14,7 +14,7 @@ export async function runGo(folder: string, argv: readonly string[], { log, sign
         signal,
         cwd: folder,
         // 386 with SSE2, which v86 has; its x87 is slow software
-        env: { GOOS: "linux", GOARCH: "386", GO386: "sse2", CGO_ENABLED: "0", GOROOT: "" },
+        env: { GOOS: "linux", GOARCH: "386", GO386: "sse2", CGO_ENABLED: "0", GOROOT: "", GOWORK: "off" },
     });
 }
 
@@ -23,6 +23,8 @@ export const buildFlags = (variables: Record<string, string> = {}): string[] => 
     "-trimpath",
     // git refuses to tell root about a user's clone, and the commit is no input of the program
     "-buildvcs=false",
+    // the linker would drop it anyway
+    "-gcflags=all=-dwarf=false",
     ["-ldflags=-s -w -buildid=", ...Object.entries(variables).map(([name, value]) => `-X ${name}=${value}`)].join(" "),
 ];
 

@@ -70,7 +70,6 @@ export async function kubernetesProgramsStage(workshop: Workshop): Promise<Stage
                 ...buildFlags(versionVariables(await readFile(join(work, "go.mod"), "utf8"))),
                 "-mod=vendor",
                 "-tags=notest,grpcnotrace",
-                "-gcflags=all=-dwarf=false",
             ];
             for (const [name, packages] of [
                 ["cni/", PLUGINS],

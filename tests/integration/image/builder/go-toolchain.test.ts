@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { root } from "../../../../src/shared/node/project";
 import { GO_VERSION } from "../../../../src/image/builder/pins/go-modules";
@@ -20,15 +20,16 @@ afterEach(() => {
     rmSync(top, { recursive: true });
 });
 
-/** Unpacks a module as `go mod download` does, if go.sum pins it. */
+const IF_PINNED = `grep -q "^$(echo "$3" | tr @ ' ') h1:" go.sum`;
+
+/** Unpacks a module as `go mod download` does. */
 const DOWNLOAD = `
-grep -q "^$(echo "$3" | tr @ ' ') h1:" go.sum
 echo "$3" >>"$(dirname "$0")/downloads"
 mkdir -p "$GOMODCACHE/$3" && cd "$GOMODCACHE/$3" && mkdir -p bin pkg/tool src
-printf '#!/bin/sh\\necho downloaded' >bin/go && touch src/_go.mod`;
+printf '#!/bin/sh\\necho downloaded' >bin/go && cp bin/go bin/go.exe && touch src/_go.mod`;
 
-function hostGo(version: string, download: string): void {
-    const script = `#!/bin/sh -e\nif [ "$1" = version ]; then echo "go version go${version} linux/amd64"; exit; fi\n`;
+function hostGo(version: string, download: string, platform = "linux/amd64"): void {
+    const script = `#!/bin/sh -e\nif [ "$1" = version ]; then echo "go version go${version} ${platform}"; exit; fi\n`;
     writeFileSync(join(top, "go"), script + download, { mode: 0o755 });
 }
 
@@ -40,12 +41,24 @@ test("a Go that is new enough is used as it is", async () => {
 });
 
 test.each(["1.18.1", "1.22.2"])("Go %s downloads the pinned toolchain once, however many stages ask", async version => {
-    hostGo(version, DOWNLOAD);
+    hostGo(version, IF_PINNED + DOWNLOAD);
     const [go, again] = await Promise.all([ensure(), ensure()]);
     expect(again).toBe(go);
     expect(execFileSync(go, { encoding: "utf8" })).toBe("downloaded\n");
     expect(existsSync(join(go, "../../src/go.mod"))).toBe(true);
     expect(readFileSync(join(top, "downloads"), "utf8").trim().split("\n")).toHaveLength(1);
+});
+
+test.each([
+    ["linux/arm64", "linux-arm64", "go", IF_PINNED],
+    ["darwin/arm64", "darwin-arm64", "go", ""],
+    ["windows/amd64", "windows-amd64", "go.exe", ""],
+])("an old Go on %s downloads the toolchain for that host", async (platform, suffix, program, check) => {
+    hostGo("1.22.2", check + DOWNLOAD, platform);
+    const go = await ensure();
+    expect(basename(go)).toBe(program);
+    expect(execFileSync(go, { encoding: "utf8" })).toBe("downloaded\n");
+    expect(readFileSync(join(top, "downloads"), "utf8").trim().split(".").at(-1)).toBe(suffix);
 });
 
 test("a failed download names the old version and leaves nothing behind", async () => {
