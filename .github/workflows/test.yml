@@ -1,4 +1,4 @@
-# Runs `npm test`, the fixed set. weekly.yml has the slow suites.
+# Runs `npm test`, the fixed set. weekly.yml has the slow suites, and systems.yml macOS, Windows and arm64.
 name: Test
 
 on:
@@ -17,6 +17,10 @@ concurrency:
 defaults:
   run:
     shell: bash
+
+env:
+  # Optional here: without it, the build uses the mirror of the container's apt.
+  DRYDOCK_DEBIAN_MIRROR: ${{ vars.DRYDOCK_DEBIAN_MIRROR }}
 
 jobs:
   test:

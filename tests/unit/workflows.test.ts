@@ -9,9 +9,15 @@ import { projectFiles } from "../suites/projects";
 import { suiteNames } from "../suites/suites";
 
 interface Workflow {
+    env?: Record<string, string>;
     jobs: Record<
         string,
-        { needs?: string | string[]; uses?: string; strategy?: { matrix: { include: { arguments: string }[] } } }
+        {
+            needs?: string | string[];
+            uses?: string;
+            steps?: { run?: string }[];
+            strategy?: { matrix: { include: { arguments: string }[]; runner: string[] } };
+        }
     >;
 }
 
@@ -87,4 +93,16 @@ test("a release is published only after the tests have passed", () => {
     expect(jobs.test?.uses).toBe("./.github/workflows/test.yml");
     expect(jobs.release?.needs).toContain("test");
     expect(jobs.demo?.needs).toBe("release");
+});
+
+test("the core is built and booted on macOS and Windows", () => {
+    const { strategy, steps } = readWorkflow("systems.yml").jobs.core!;
+    expect(strategy!.matrix.runner.map(name => name.split("-")[0])).toEqual(
+        expect.arrayContaining(["macos", "windows"]),
+    );
+    expect(steps!.map(step => step.run).join("\n")).toMatch(/image build core[^]*exec -- docker run/);
+});
+
+test.each(readdirSync(join(root, ".github/workflows")))("%s takes Debian's mirror from a variable", name => {
+    expect(readWorkflow(name).env?.DRYDOCK_DEBIAN_MIRROR).toBe("${{ vars.DRYDOCK_DEBIAN_MIRROR }}");
 });

@@ -42,12 +42,23 @@ runs:
       shell: bash
       run: |
         docker build --tag drydock "$GITHUB_ACTION_PATH"
-        docker run --detach --name drydock --init --privileged --cgroupns host --env CI \
+        docker run --detach --name drydock --init --privileged --cgroupns host \
+            --env CI --env DRYDOCK_DEBIAN_MIRROR \
             --volume /dev:/dev \
             --volume /tmp --volume /var/tmp --volume /root/.cache/drydock \
             --volume "$GITHUB_WORKSPACE:/drydock" --volume "$RUNNER_TEMP:$RUNNER_TEMP" \
             drydock sleep infinity
         echo "$GITHUB_ACTION_PATH/bin" >> "$GITHUB_PATH"
+
+    # A build does not install compilers, and without them a release would have Debian's kernel and BusyBox, not ours.
+    - name: Install the build's tools
+      shell: bash
+      run: |
+        # the first command installs the npm packages, and says so on standard output
+        in-debian npm run drydock -- --help > /dev/null
+        in-debian apt-get update
+        in-debian npm run --silent drydock -- image packages |
+            in-debian env DEBIAN_FRONTEND=noninteractive xargs apt-get install --yes --no-install-recommends
 
     - id: restore
       if: inputs.cache-key != ''
