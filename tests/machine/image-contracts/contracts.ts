@@ -27,11 +27,21 @@ export const phpHas = (names: string): string =>
 
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
+/** A VM image has Debian's BusyBox until ours is compiled. Each has a contract of its own. */
+export const byBusybox = (lines: { ours: string; debians: string }): string =>
+    `if busybox | head -n 1 | grep -qF '(Debian '; then ${lines.debians}; else ${lines.ours}; fi`;
+
 /** Of each image with the layer of alpine-like. */
 export const alpineCommands: Readonly<Record<string, string>> = {
     "programs that the smallest Debian lacks": has(
-        "apk ash vi wget nc ping ps top free less tree ip ifconfig netstat nslookup unzip bzip2 xxd killall pkill",
+        "apk ash vi wget nc ping ps top free less ip ifconfig netstat nslookup unzip bzip2 xxd killall",
     ),
+    "tree and pkill, unless BusyBox is Debian's": byBusybox({
+        ours: has("tree pkill"),
+        debians: "! command -v tree && ! command -v pkill",
+    }),
+    "the shell is BusyBox's, and runs Debian's programs before applets":
+        "[ $(readlink -f /bin/sh) = /usr/bin/busybox ] && sh -c 'sed --version' | grep -F '(GNU sed)'",
     "adduser and addgroup take BusyBox's options":
         "addgroup -S app && adduser -S app -G app && adduser -D -u 1234 me && [ $(id -gn app) = app ] && [ $(id -u me) = 1234 ] && [ -d /home/me ]",
     "the shell knows what Alpine's scripts use":

@@ -1,7 +1,7 @@
 /** The promises of the images that programs are made in: systems, languages, compilers. */
 // @tests-packs core alpine-like apt node gcc golang go-modules openjdk ruby
 import { keepPromises } from "./test-contracts";
-import { alpineCommands, has } from "./contracts";
+import { alpineCommands, byBusybox, has } from "./contracts";
 
 keepPromises([
     {
@@ -11,12 +11,19 @@ keepPromises([
     {
         ref: "busybox",
         inside: {
-            "the applets of its upstream's defaults": has(
-                "adduser addgroup deluser delgroup su passwd chpasswd login ash hush ar awk base32 base64 bc dc blkid bunzip2 bzip2 cal chattr cmp comm cpio crond crontab cryptpw cttyhack dd devmem df dhcprelay diff dos2unix dpkg dpkg-deb du ed env expand expr factor fallocate find flock fold free ftpd ftpget ftpput fuser getopt getty grep gzip hd head hexdump hostname httpd hwclock id inetd install iostat ip ipcalc ipcs kill killall less link logger logread losetup lpd ls lsof lspci lzma makemime man md5sum mesg microcom mkfifo mktemp more mount mpstat mv nc netstat nice nl nmeter nohup nproc nsenter nslookup ntpd od patch pgrep pidof ping ping6 pkill pmap printf ps pscan pstree pwdx rdate readahead readlink realpath renice reset rev rpm rpm2cpio run-parts runsv runsvdir script sed sendmail seq setpriv setsid sha1sum sha256sum sha3sum shred shuf sort split ssl_client start-stop-daemon stat strings stty sum sv sync sysctl syslogd tac tail tar taskset tee telnet telnetd tftp tftpd time timeout top touch tr traceroute tree tsort tty tunctl ubirename udhcpc udhcpd uniq unix2dos unlzma unshare unxz unzip uptime usleep uudecode uuencode vi volname watch wc wget whois xargs xxd xz xzcat yes zcat zcip",
+            "the applets of both builds": has(
+                "su passwd login ash ar awk base64 bc dc bunzip2 bzip2 cal cmp cpio crond crontab cttyhack dd devmem df diff dos2unix dpkg dpkg-deb du ed env expand expr factor fallocate find fold free ftpget ftpput getopt getty grep gzip head hexdump hostname httpd hwclock id install ip ipcalc kill killall less link logger logread losetup ls lzma md5sum microcom mkfifo mktemp more mount mv nc netstat nl nproc nsenter nslookup od patch pidof ping ping6 printf ps rdate readlink realpath renice reset rev rpm rpm2cpio run-parts sed seq setpriv setsid sha1sum sha256sum sha3sum shred shuf sort ssl_client start-stop-daemon stat strings stty sync sysctl syslogd tac tail tar taskset tee telnet telnetd tftp time timeout top touch tr traceroute tty tunctl ubirename udhcpc udhcpd uniq unix2dos unlzma unshare unxz unzip uptime usleep uudecode uuencode vi watch wc wget xargs xxd xz xzcat yes zcat printenv",
             ),
-            "nearly 400 of them, in one static program": "[ $(busybox --list | wc -l) -ge 390 ] && [ ! -e /lib ]",
-            "adduser and addgroup write the files that names come from":
-                "adduser -D -u 1000 me && addgroup -S crew && adduser -S -G crew -H sailor && [ $(id -u me) = 1000 ] && [ $(id -gn sailor) = crew ] && su me -s /bin/sh -c 'cd && touch mine'",
+            "ours has the rest of its upstream's defaults, nearly 400, and Debian's has 270": byBusybox({
+                ours: `${has("adduser addgroup deluser delgroup chpasswd hush base32 blkid chattr comm cryptpw dhcprelay flock ftpd fuser hd inetd iostat ipcs lpd lsof lspci makemime man mesg mpstat nice nmeter nohup ntpd pgrep pkill pmap pscan pstree pwdx readahead runsv runsvdir script sendmail split sum sv tftpd tree tsort volname whois zcip")} && [ $(busybox --list | wc -l) -ge 390 ]`,
+                debians: "[ $(busybox --list | wc -l) -ge 270 ]",
+            }),
+            "one static program": "[ ! -e /lib ]",
+            "printenv prints the variables that are set": "[ $(A=1 printenv A) = 1 ] && ! printenv UNSET",
+            "in ours, adduser and addgroup write the files that names come from": byBusybox({
+                ours: "adduser -D -u 1000 me && addgroup -S crew && adduser -S -G crew -H sailor && [ $(id -u me) = 1000 ] && [ $(id -gn sailor) = crew ] && su me -s /bin/sh -c 'cd && touch mine'",
+                debians: "! command -v adduser",
+            }),
             "the users and groups that Dockerfiles name":
                 "[ $(id -u www-data) = 33 ] && [ $(id -u nobody) = 65534 ] && grep -q ^users: /etc/group && grep -q ^wheel: /etc/group",
             folders: "[ -d /root ] && [ -d /home ] && [ -d /var/www ] && [ -k /tmp ] && [ -x /usr/bin/env ]",
@@ -25,6 +32,10 @@ keepPromises([
                 'mkdir /tmp/w && echo hi >/tmp/w/index.html && httpd -p 8000 -h /tmp/w && [ "$(wget -qO- http://localhost:8000/)" = hi ]',
             "awk, sed, tar and gzip do what they are for":
                 "cd /tmp && echo a b | awk '{ print $2 }' | sed s/b/c/ | grep -q c && tar -czf x.tgz w && tar -tzf x.tgz | grep -q w/index.html",
+        },
+        outside: {
+            "its label says whose build it is":
+                "[ $(docker run --rm busybox busybox | head -n 1 | grep -cF '(Debian ') = $(docker inspect -f '{{.Config.Labels}}' busybox | grep -c busybox-static) ]",
         },
     },
     {

@@ -90,6 +90,7 @@ ${once("first", "curl -sf http://127.0.0.1:8096/ >/tmp/p/page")}
         ref: "haproxy:3.0",
         inside: {
             "its user is 99": `${has("haproxy")} && [ $(id -u) = 99 ] && [ $(id -un) = haproxy ]`,
+            "it runs Lua": "haproxy -vv | grep 'Built with Lua'",
             "a folder for settings, which has none":
                 "[ -d /usr/local/etc/haproxy ] && [ ! -e /usr/local/etc/haproxy/haproxy.cfg ]",
         },

@@ -6,7 +6,7 @@ describePack("prometheus", {
         run: served(
             "-p 8080:9090 prom/prometheus",
             "curl -sSf 'http://127.0.0.1:8080/api/v1/query?query=up' | grep job && curl -sSfL http://127.0.0.1:8080/",
-        ),
-        prints: /"job":"prometheus"[^]*<title>Prometheus/,
+        ).concat("\ndocker exec server promtool check config /etc/prometheus/prometheus.yml"),
+        prints: /"job":"prometheus"[^]*<title>Prometheus[^]*SUCCESS/,
     },
 });

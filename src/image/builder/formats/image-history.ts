@@ -1,6 +1,6 @@
 /**
- * What `docker history` shows of our images. buildah builds each as one layer and attributes it to the last instruction,
- * which makes CMD look 80 MB large and every RUN empty.
+ * What `docker history` shows of our images. Each is built as one layer, which is recorded at its last instruction.
+ * That would make CMD look 80 MB large and every RUN empty.
  */
 
 /** An entry of `history` in an image's configuration. */

@@ -1,11 +1,6 @@
 /** Reads the part of the Dockerfile language that the images in vm-images/hub use, and refuses the rest. */
 import { posix } from "node:path";
-import {
-    DockerfileParser,
-    type Instruction,
-    type ModifiableInstruction,
-    type PropertyInstruction,
-} from "dockerfile-ast";
+import { DockerfileParser, type Instruction, ModifiableInstruction, type PropertyInstruction } from "dockerfile-ast";
 import { DrydockError } from "../../../shared/errors";
 import type { RuntimeSettings } from "../formats/oci-folder";
 
@@ -32,8 +27,14 @@ export interface Interpreted {
 
 const DEFAULT_PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+const flagsOf = (instruction: Instruction): string[] =>
+    instruction instanceof ModifiableInstruction ? instruction.getFlags().map(flag => flag.toString()) : [];
+
 const oneLine = (instruction: Instruction): string =>
-    `${instruction.getKeyword()} ${instruction.getArgumentsContent() ?? ""}`.replace(/\s+/g, " ").trim();
+    [instruction.getKeyword(), ...flagsOf(instruction), instruction.getArgumentsContent() ?? ""]
+        .join(" ")
+        .replace(/\s+/g, " ")
+        .trim();
 
 const refused = (what: string, advice = "Do it in the image's recipe instead."): DrydockError =>
     new DrydockError("image.dockerfile", `The image's Dockerfile has ${what}.`, advice);
@@ -70,7 +71,7 @@ export function interpret(
 
     for (const instruction of parse(text).instructions) {
         const line = oneLine(instruction);
-        const rest = line.slice(instruction.getKeyword().length + 1);
+        const rest = (instruction.getArgumentsContent() ?? "").trim();
         lines.push(line);
         const expand = (word: string): string =>
             word.replace(/\$(?:(\w+)|\{(\w+)\})?/g, (_whole, bare?: string, braced?: string) => {
@@ -79,7 +80,7 @@ export function interpret(
                 if (name === undefined || /\\\$|(?:^|=)'[^']*\$/.test(rest)) throw unsupported(line);
                 return environment.get(name) ?? declared.get(name) ?? "";
             });
-        const words = (): string[] => (jsonList(rest) ?? rest.split(" ")).map(expand);
+        const words = (): string[] => (jsonList(rest) ?? rest.split(/\s+/)).map(expand);
         const properties = (): [string, string | undefined][] =>
             (instruction as PropertyInstruction).getProperties().map(property => {
                 const value = property.getValue();
@@ -93,7 +94,8 @@ export function interpret(
         const command = (): string[] => jsonList(rest) ?? ["/bin/sh", "-c", rest];
         const absolute = (path: string): string => posix.resolve(settings.WorkingDir ?? "/", path);
         const setOf = (names: string[]) => Object.fromEntries(names.map(name => [name, {}]));
-        if (rest === "") throw unsupported(line);
+        if (rest === "" || (flagsOf(instruction).length > 0 && instruction.getKeyword() !== "COPY"))
+            throw unsupported(line);
 
         switch (instruction.getKeyword()) {
             case "ARG":

@@ -1,6 +1,6 @@
+import pLimit from "p-limit";
 import type { Versions } from "../pins/debian";
 import type { Stage } from "../stage-runner/stage";
-import { turns } from "../stage-runner/turns";
 
 /** What is known about an image before it is built. */
 export interface PlannedImage {
@@ -22,4 +22,4 @@ export interface PlannedImage {
 }
 
 /** Two at a time: a build waits sometimes for the disk, sometimes for a processor. */
-export const imageTurn = turns(2);
+export const imageTurn = pLimit(2);

@@ -27,6 +27,7 @@ export const recipes: Readonly<Record<string, PlanRecipe>> = {
     busybox,
     python,
     "busybox-like-1.28": withoutRun,
+    "adminer-like-phpmyadmin": withoutRun,
     dockerfile,
     kubernetes,
     labstore,

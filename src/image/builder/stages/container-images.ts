@@ -50,7 +50,7 @@ export const containerImages: readonly ContainerImage[] = [
         folder: "busybox",
         versionOf: "busybox",
         tags: ["1.37"],
-        contents: "BusyBox with the applets of its upstream's defaults",
+        contents: "BusyBox, the usual Unix commands in one static program",
         preloaded: "image",
     },
     {

@@ -1,10 +1,12 @@
+// @debian zstd
 import { createHash } from "node:crypto";
 import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { entriesOf, writeLayout, writeStacked } from "../../../../src/image/builder/formats/oci-folder";
+import { entriesOf, writeStacked } from "../../../../src/image/builder/formats/oci-folder";
+import { writeLayout } from "../../../../src/image/builder/hub/buildah-layout";
 
 let folder: string;
 beforeEach(async () => void (folder = await mkdtemp(join(tmpdir(), "drydock-layout-"))));

@@ -2,7 +2,9 @@ import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { parentOf } from "../../../../src/image/builder/hub/dockerfile";
 import { readLock, readWishes } from "../../../../src/image/builder/pins/lock";
+import { recipes } from "../../../../src/image/builder/recipes/list";
 import {
     alpineLikeImages,
     containerImages,
@@ -94,6 +96,25 @@ describe("the list", () => {
             expect(await readFile(join(hub, folder, "Dockerfile"), "utf8")).not.toMatch(
                 /apt-get (update|install [a-z])|curl|wget/,
             );
+    });
+
+    test.each(containerImages)(
+        "$ref has either a recipe, which its RUN names, or an install.sh",
+        async ({ folder }) => {
+            expect(existsSync(join(hub, folder, "install.sh"))).toBe(!(folder in recipes));
+            if (!(folder in recipes)) return;
+            const dockerfile = await readFile(join(hub, folder, "Dockerfile"), "utf8");
+            for (const [, file] of dockerfile.matchAll(/^RUN (.*)/gm))
+                expect(existsSync(join(root, "src/image/builder", file!)), file).toBe(true);
+        },
+    );
+
+    test("an image's `on`, which decides what its pack needs, is what its Dockerfile begins with", async () => {
+        for (const { folder, on } of containerImages) {
+            const parent = parentOf(await readFile(join(hub, folder, "Dockerfile"), "utf8"));
+            const below = containerImages.find(({ ref }) => ref === parent)?.folder;
+            expect(below === "debian" ? undefined : below, folder).toBe(on);
+        }
     });
 
     test("images with Alpine's commands are named so, and the image below each of them is on the base", async () => {
