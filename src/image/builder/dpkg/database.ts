@@ -33,6 +33,13 @@ export function writeStatus(tree: Tree, packages: ReadonlyMap<string, Fields>): 
     tree.write(STATUS, joinLines(paragraphs));
 }
 
+/** Like `apt-mark hold` for the installed packages whose name fits. */
+export function holdPackages(tree: Tree, names: RegExp): void {
+    const packages = readStatus(tree);
+    for (const [name, fields] of packages) if (names.test(name)) fields.set("Status", "hold ok installed");
+    writeStatus(tree, packages);
+}
+
 /** The name of a package's files in dpkg's folder "info", and in the records of triggers. */
 const qualifiedName = (fields: Fields): string =>
     fields.get("Package")! + (fields.get("Multi-Arch") === "same" ? `:${fields.get("Architecture")!}` : "");

@@ -46,8 +46,8 @@ export function installPackages(tree: Tree, debs: readonly Deb[], more: Effects 
     writeStatus(tree, status);
 
     for (const deb of fresh) {
-        effects.get(deb.name)?.postinst?.(tree, deb);
         applySnippets(tree, scriptOf(deb, "postinst"));
+        effects.get(deb.name)?.postinst?.(tree, deb);
     }
     ldconfig(tree);
 }

@@ -1,8 +1,11 @@
+import type { Deb } from "../formats/deb-file";
 import type { Tree } from "../tree/tree";
 import { pruneAlternatives } from "./alternatives";
 import { choicesOf, DEPENDENCY_FIELDS, relationsOf } from "./check";
 import { forgetPackage, infoPath, readStatus, writeStatus, type Fields } from "./database";
 import { placesOf, readDiversions, writeDiversions } from "./diversions";
+import type { Effects } from "./effect";
+import { installPackages } from "./install";
 import { ldconfig } from "./ld-cache";
 import { readLines } from "./lines";
 import { purgeInitScript, purgeUnit } from "./services";
@@ -32,6 +35,16 @@ export function dropPackages(tree: Tree, names: readonly string[]): void {
     writeStatus(tree, status);
     pruneAlternatives(tree);
     ldconfig(tree);
+}
+
+/** Like installing all of `debs` and dropping `names`, but those need no declared effects, and leave nothing behind. */
+export function installWithout(tree: Tree, debs: readonly Deb[], names: readonly string[], effects?: Effects): void {
+    installPackages(
+        tree,
+        debs.filter(({ name }) => !names.includes(name)),
+        effects,
+    );
+    dropPackages(tree, names);
 }
 
 function removePath(tree: Tree, path: string): void {

@@ -34,14 +34,19 @@ export function enableUnit(tree: Tree, unit: string): void {
     }
 }
 
-/** Like `deb-systemd-helper purge`. */
-export function purgeUnit(tree: Tree, unit: string): void {
+/** Like `deb-systemd-helper disable`. */
+export function disableUnit(tree: Tree, unit: string): void {
     for (const link of readLines(tree, `${STATE}/${unit}.dsh-also`))
         for (const path of [link, link.replace(UNITS, STATE)]) {
             tree.unlink(path);
             const folder = posix.dirname(path);
             if (folder !== UNITS && tree.list(folder).length === 0) tree.unlink(folder);
         }
+}
+
+/** Like `deb-systemd-helper purge`. */
+export function purgeUnit(tree: Tree, unit: string): void {
+    disableUnit(tree, unit);
     tree.unlink(`${STATE}/${unit}.dsh-also`);
 }
 
@@ -51,6 +56,11 @@ export function enableInitScript(tree: Tree, name: string): void {
     for (const [field, prefix] of Object.entries({ Start: "S01", Stop: "K01" }))
         for (const level of new RegExp(`^# Default-${field}:(.*)`, "m").exec(script)?.[1]!.match(/\S+/g) ?? [])
             tree.symlink(`/etc/rc${level}.d/${prefix}${name}`, `../init.d/${name}`);
+}
+
+/** Like `update-rc.d NAME disable`. */
+export function disableInitScript(tree: Tree, name: string): void {
+    for (const path of tree.glob(`/etc/rc*.d/S01${name}`)) tree.move(path, path.replace("/S01", "/K01"));
 }
 
 /** Like `update-rc.d NAME remove`. */
