@@ -32,7 +32,8 @@ export async function signRelease(
     const text = await createCleartextMessage({ text: release.replace(/\n$/, "") });
     return {
         "Release.gpg": await sign({ ...options, message: bytes, detached: true }),
-        InRelease: await sign({ ...options, message: text }),
+        // the library ends lines as they are signed, with CR LF; the signature holds for either ending
+        InRelease: (await sign({ ...options, message: text })).replaceAll("\r\n", "\n"),
     };
 }
 

@@ -34,6 +34,8 @@ export interface SuiteLists {
     packages: ReadonlyMap<string, DebianPackage>;
     /** The versions of a source package, the current one first. */
     sources(name: string): Promise<SourcePackage[]>;
+    /** Downloads files that the lists name to `folder`, and keeps no copy in the cache. */
+    fetch(files: readonly ArchiveFile[], folder: string): Promise<void>;
     /** The `deb ...` line for an apt that is to use the same mirror and key. */
     sourceLine(): string;
 }

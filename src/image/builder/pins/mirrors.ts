@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { findProgram } from "../../../shared/node/debian-packages";
+import { findProgram } from "../../../shared/node/build-host.mjs";
 import { root } from "../../../shared/node/project";
 import { run, type RunOptions } from "../stage-runner/program";
 

@@ -8,6 +8,8 @@ import type { BundleItem } from "./bundle-lock";
 import { KERNEL_SUITE, type Debian, type DebianPackage, type SuiteLists, type Versions } from "./debian";
 import { pinnedPackages, type ImageLock, type Wishes } from "./lock";
 
+type KernelPins = Pick<ImageLock["debian"], "kernel" | "files">;
+
 const noPackage = (what: string): DrydockError =>
     new DrydockError("image.no-package", `The Debian mirror has no ${what}.`, "Correct vm-images/packages.json.");
 
@@ -17,9 +19,30 @@ function packageOf({ packages }: SuiteLists, name: string): DebianPackage {
     return found;
 }
 
-/** The mirror's current versions of everything wanted and of all dependencies, with their files. */
-export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
-    const [lists, kernelLists] = [await debian.lists(), await debian.lists(KERNEL_SUITE)];
+/** The package of Debian's prebuilt kernel, with its file. */
+async function resolveKernel(debian: Debian, metapackage: string): Promise<KernelPins> {
+    const lists = await debian.lists(KERNEL_SUITE);
+    // the package with the kernel has its ABI number in its name, so only the metapackage's name lasts
+    const [needed] = parseRelations(fieldOf(packageOf(lists, metapackage).stanza, "Depends")).flat();
+    if (!needed) throw noPackage(`kernel for ${metapackage}`);
+    const { version, file } = packageOf(lists, needed.name);
+    return { kernel: { [needed.name]: version }, files: { [pinOf(needed.name, version)]: lineOf(file) } };
+}
+
+/**
+ * The mirror's current versions of everything wanted and of all dependencies, with their files. `earlier`: its kernel stays
+ * if the mirror lacks the kernel's suite, which mirrors drop years before the guest's.
+ */
+export async function resolveDebian(
+    debian: Debian,
+    wishes: Wishes,
+    earlier?: KernelPins,
+): Promise<ImageLock["debian"]> {
+    const lists = await debian.lists();
+    const prebuilt = await resolveKernel(debian, wishes.kernel).catch((thrown: unknown) => {
+        if (earlier && thrown instanceof DrydockError && thrown.code === "image.mirror-unreachable") return earlier;
+        throw thrown;
+    });
     const resolver = new Resolver(lists.packages);
     const smallest = [...[...lists.packages].filter(([, found]) => found.required).map(([name]) => name), "apt"];
     const exact = (names: readonly string[]): Versions =>
@@ -39,9 +62,6 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
 
     const [busybox] = await lists.sources(wishes.busybox);
     if (!busybox) throw noPackage(`source package ${wishes.busybox}`);
-    // the package with the kernel has its ABI number in its name, so only the metapackage's name lasts
-    const kernelName = parseRelations(fieldOf(packageOf(kernelLists, wishes.kernel).stanza, "Depends"))[0]?.[0]?.name;
-    const kernel = packageOf(kernelLists, kernelName ?? `that ${wishes.kernel} depends on`);
 
     const pins: ImageLock["debian"] = {
         guest: resolver.resolve([...smallest, ...wishes.guest]),
@@ -49,15 +69,16 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
         images,
         busybox: { [wishes.busybox]: busybox.version },
         kernelSource: exact([wishes.kernelSource]),
-        kernel: { [kernelName!]: kernel.version },
+        kernel: prebuilt.kernel,
         tools: exact(wishes.tools.toSorted()),
         archive: { ...beyondBase([...plain, ...Object.values(wishes.archiveNeeds).flat()]), ...exact(ownNeeds) },
         files: {},
         sourceFiles: { [pinOf(wishes.busybox, busybox.version)]: busybox.files.map(lineOf) },
     };
-    for (const name of Object.keys(pinnedPackages({ debian: pins })).sort()) {
-        const { version, file } = name === kernelName ? kernel : packageOf(lists, name);
-        pins.files[pinOf(name, version)] = lineOf(file);
+    const versions = pinnedPackages({ debian: pins });
+    for (const name of Object.keys(versions).sort()) {
+        const pin = pinOf(name, versions[name]!);
+        pins.files[pin] = name in pins.kernel ? prebuilt.files[pin]! : lineOf(packageOf(lists, name).file);
     }
     return pins;
 }

@@ -1,99 +1,88 @@
-/** The host's real apt, against a small signed mirror on the loopback interface. */
-import { execFileSync } from "node:child_process";
-import { createHash } from "node:crypto";
+/** Downloads from a small signed mirror on the loopback interface, through the host's real apt and without it. */
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { createServer } from "node:http";
+import {
+    cpSync,
+    existsSync,
+    mkdtempSync,
+    readdirSync,
+    readFileSync,
+    renameSync,
+    rmSync,
+    statSync,
+    symlinkSync,
+} from "node:fs";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { withKeyring } from "../../../../src/image/builder/formats/openpgp";
-import { openDebian, type Debian } from "../../../../src/image/builder/pins/debian";
-import { HOST_KEYRING } from "../../../../src/image/builder/pins/keyring";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { sha256 } from "../../../../src/image/builder/formats/deb-repository";
+import { openDebian, type DebianOptions } from "../../../../src/image/builder/pins/archive/open";
+import { poolFolder } from "../../../../src/image/builder/pins/archive/pool";
+import { throughApt, throughNode, type Transport } from "../../../../src/image/builder/pins/archive/transport";
+import { findMirrors } from "../../../../src/image/builder/pins/mirrors";
+import { makeKey, publish, write, type TestKey } from "./signed-archive";
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 
+const PACKAGES = { bash: "5.2+b1", "g++": "14~rc1", sed: "4.9", tar: "1.35", zsh: "5.9" };
+const CONTENTS = Object.entries(PACKAGES).map(entry => entry.join(" "));
+const pinned = (path: string, text: string): string => `${sha256(text)} ${text.length} pool/${path}`;
+const lock = {
+    date: "2026-11-30",
+    debian: {
+        files: Object.fromEntries(
+            Object.entries({ ...PACKAGES, replaced: "1" }).map(([name, version]) => [
+                `${name}=${version}`,
+                pinned(`${name}_${version}_all.deb`, `${name} ${version}`),
+            ]),
+        ),
+        sourceFiles: { "busybox=7": [pinned("busybox_7.dsc", "busybox 7")] },
+    },
+};
+
 const top = mkdtempSync(join(tmpdir(), "drydock-debian-"));
-const log = join(top, "log");
+const www = join(top, "www");
+let key: TestKey;
 let origin: string;
-let fingerprint: string;
 let host: string;
 let requests: string[];
+/** Returns true if it has dealt with the request. */
+let intercept: (path: string, response: ServerResponse, request: IncomingMessage) => unknown;
 
 const server = createServer((request, response) => {
-    requests.push(request.url!);
-    const path = join(top, "www", request.url!);
-    if (existsSync(path)) response.end(readFileSync(path));
-    else response.writeHead(404).end();
+    const path = decodeURIComponent(request.url!);
+    requests.push(path);
+    if (intercept(path, response, request)) return;
+    if (existsSync(join(www, path))) response.end(readFileSync(join(www, path)));
+    else response.writeHead(404, { "Content-Length": 0 }).end();
 });
 
-function write(path: string, content: string | Buffer): string {
-    mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-    writeFileSync(path, content);
-    return path;
-}
-
-const sha256 = (content: string | Buffer): string => createHash("sha256").update(content).digest("hex");
-const keyring = (name: string): string => join(top, `${name}.gpg`);
-
-/** The key "new" stands for Debian's. The keyring package of every repository holds it, and a vendor's key too. */
 beforeAll(async () => {
-    await withKeyring({ log }, async running => {
-        // "!" stops gpg's clock: on a busy computer a key would be newer than the next call's time
-        const gpg = (...argv: string[]): Promise<string> => running("--faked-system-time", "20000101T000000!", ...argv);
-        for (const name of ["old", "new", "vendor"]) {
-            await gpg("--quick-generate-key", `${name}@example.org`, "ed25519", "sign", "never");
-            await gpg("--output", keyring(name), "--export", `${name}@example.org`);
-        }
-        fingerprint = /^fpr:+(\w+)/m.exec(await gpg("--with-colons", "--list-keys", "new@example.org"))![1]!;
-        const control =
-            "Package: debian-archive-keyring\nVersion: 1\nArchitecture: all\nMaintainer: m\nDescription: d\n";
-        write(join(top, "deb/DEBIAN/control"), control);
-        write(
-            join(top, "deb", HOST_KEYRING),
-            Buffer.concat(["new", "vendor"].map(name => readFileSync(keyring(name)))),
-        );
-        execFileSync("dpkg-deb", ["--build", "deb", "keyring.deb"], { cwd: top, stdio: "pipe" });
-        const deb = readFileSync(join(top, "keyring.deb"));
-
-        const publish = async (repository: string, key: string): Promise<void> => {
-            const folder = join(top, "www", repository, "dists/trixie");
-            write(join(top, "www", repository, "pool/keyring.deb"), deb);
-            const lists = Object.entries({
-                "main/binary-i386/Packages": `${control}Filename: pool/keyring.deb\nSize: ${deb.length}\nSHA256: ${sha256(deb)}\n`,
-                "main/source/Sources": "Package: busybox\nBinary: busybox\nVersion: 7\n",
-            });
-            for (const [path, text] of lists) write(join(folder, path), text);
-            const sums = lists.map(([path, text]) => ` ${sha256(text)} ${text.length} ${path}\n`).join("");
-            const fields = `Codename: trixie\nDate: Sat, 01 Jan 2000 00:00:00 UTC\nArchitectures: i386\nComponents: main`;
-            const release = write(join(folder, "Release"), `${fields}\nSHA256:\n${sums}`);
-            await gpg("-u", `${key}@example.org`, "--output", join(folder, "InRelease"), "--clearsign", release);
-        };
-        await publish("debian", "new");
-        await publish("default/debian", "new");
-        await publish("vendor/debian", "vendor");
-    });
+    key = await makeKey("debian");
+    const vendor = await makeKey("vendor");
+    const suite = { suite: "trixie", ships: [key, vendor], packages: PACKAGES, sources: { busybox: "7" } };
+    await publish(join(www, "debian"), { ...suite, key });
+    await publish(join(www, "vendor"), { ...suite, key: vendor });
     await once(server.listen(0, "127.0.0.1"), "listening");
     origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
 
-/** A host that has never run `apt-get update`, and whose mmdebstrap has the test's mirror as its default. */
+/** A host that has never run `apt-get update`. */
 beforeEach(() => {
     requests = [];
+    intercept = () => false;
     host = mkdtempSync(join(top, "host "));
-    for (const folder of ["etc/apt.conf.d", "etc/sources.list.d", "state/lists"])
-        mkdirSync(join(host, folder), { recursive: true });
-    const config = `Dir::Etc "${host}/etc"; Dir::State "${host}/state"; Dir::Cache "${host}"; Acquire::http::Proxy "DIRECT";`;
-    write(join(host, "bin/mmdebstrap"), `    my $mirror    = '${origin}/default/debian';\n`);
+    write(join(host, "etc/apt.conf.d/test"), 'Acquire::http::Proxy "DIRECT"; Acquire::Retries "0";\n');
+    write(join(host, "state/lists/none"), "");
+    const config = `Dir::Etc "${host}/etc"; Dir::State "${host}/state"; Dir::Cache "${host}";`;
     vi.stubEnv("APT_CONFIG", write(join(host, "apt.conf"), config));
-    vi.stubEnv("PATH", `${join(host, "bin")}:${process.env.PATH}`);
     vi.stubEnv("DRYDOCK_CACHE", join(host, "cache"));
-    vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", undefined);
+    vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/debian`);
 });
 
 afterEach(() => {
-    vi.useRealTimers();
+    server.closeAllConnections();
     vi.unstubAllEnvs();
 });
 
@@ -102,74 +91,198 @@ afterAll(() => {
     rmSync(top, { recursive: true });
 });
 
-function configure(...repositories: string[]): void {
-    const stanzas = repositories.map(path => `Types: deb\nURIs: ${origin}/${path}\nSuites: any\nComponents: main\n`);
-    write(join(host, "etc/sources.list.d/host.sources"), stanzas.join("\n"));
-}
+const textsOf = (paths: readonly string[]): string[] => paths.map(path => readFileSync(path, "utf8"));
+const inPool = (): string[] => readdirSync(poolFolder()).filter(name => name !== "locks");
+const containing = (text: string) => expect.stringContaining(text) as string;
+const openWith = (transport: Transport, options: Partial<DebianOptions> = {}) =>
+    openDebian({ log: join(host, "log"), lock, fingerprints: [key.fingerprint], transport, ...options });
 
-const open = (key = "new"): Promise<Debian> => openDebian({ log }, { keyring: keyring(key), fingerprint });
-const mirrorOf = (debian: Debian): string | undefined => / http:\/\/[^/]+\/(\S+) trixie/.exec(debian.source)?.[1];
+describe.each([
+    ["through apt", throughApt],
+    ["without apt", throughNode],
+])("%s", (_name, transport) => {
+    const open = (options?: Partial<DebianOptions>) => openWith(transport, options);
 
-test("the host's mirror is found in deb822 sources that apt has never fetched", async () => {
-    configure("debian");
-    const debian = await open();
-    expect(mirrorOf(debian)).toBe("debian");
-    expect([...(await debian.available()).keys()]).toEqual(["debian-archive-keyring"]);
-    expect(await debian.sourceVersions("busybox")).toEqual(["7"]);
-    expect(await debian.sourceVersions("absent")).toEqual([]);
-});
+    /** The mirror works again, and only `path` is still missing. */
+    async function expectResumed(path: string): Promise<void> {
+        [requests, intercept] = [[], () => false];
+        expect(textsOf(await open().files(PACKAGES))).toEqual(CONTENTS);
+        expect(requests).toEqual([`/debian/pool/${path}`]);
+    }
 
-test("Ubuntu gets mmdebstrap's default mirror, even with a vendor's repository that ends in /debian", async () => {
-    configure("ubuntu", "vendor/debian");
-    expect(mirrorOf(await open())).toBe("default/debian");
-});
+    test("each file is fetched once and no list is, however many ask; then the mirror is not needed", async () => {
+        const debian = open();
+        const [all, some, other] = await Promise.all([
+            debian.files(PACKAGES),
+            debian.files({ zsh: "5.9", sed: "4.9" }),
+            open().files(PACKAGES),
+        ]);
+        expect([textsOf(all), textsOf(some), other]).toEqual([CONTENTS, ["zsh 5.9", "sed 4.9"], all]);
+        expect(requests).toHaveLength(CONTENTS.length);
+        expect(await open().files(PACKAGES)).toEqual(all);
+        expect(requests).toHaveLength(CONTENTS.length);
+    });
 
-test("DRYDOCK_DEBIAN_MIRROR comes first, and has no fallback", async () => {
-    configure("debian");
-    vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/absent`);
-    await expect(open()).rejects.toMatchObject({ code: "image.mirror-unreachable" });
-    expect(requests.filter(path => !path.startsWith("/absent/"))).toEqual([]);
-});
+    test("packages and sources are copied to a folder under their own names", async () => {
+        const folder = mkdtempSync(join(host, "out"));
+        await open().download({ "g++": "14~rc1" }, folder);
+        await open().downloadSource("busybox", "7", folder);
+        expect(readdirSync(folder).sort()).toEqual(["busybox_7.dsc", "g++_14~rc1_all.deb"]);
+        expect(requests).toHaveLength(2);
+    });
 
-test("without any mirror the error names the variable", async () => {
-    configure("ubuntu");
-    write(join(host, "bin/mmdebstrap"), "");
-    await expect(open()).rejects.toMatchObject({
-        code: "image.no-mirror",
-        advice: expect.stringContaining("DRYDOCK_DEBIAN_MIRROR") as string,
+    test("a pin without a hash gets it from the signed lists", async () => {
+        const debian = open({ lock: undefined });
+        expect(textsOf(await debian.files(PACKAGES))).toEqual(CONTENTS);
+        await debian.downloadSource("busybox", "7", host);
+        expect(readFileSync(join(host, "busybox_7.dsc"), "utf8")).toBe("busybox 7");
+        await expect(debian.files({ sed: "4.8", gone: "1" })).rejects.toMatchObject({
+            code: "image.version-gone",
+            message: containing("sed 4.8 (the mirror has 4.9)\n  gone 1 (the mirror has none)"),
+        });
+        await expect(debian.downloadSource("busybox", "6", host)).rejects.toThrow(
+            "busybox (source) 6 (the mirror has 7)",
+        );
+    });
+
+    test("a pinned file that the mirror has dropped is reported as gone, only to those who need it", async () => {
+        const debian = open();
+        const [gone, kept] = await Promise.allSettled([
+            debian.files({ ...PACKAGES, replaced: "1" }),
+            debian.files(PACKAGES),
+        ]);
+        expect(gone).toMatchObject({
+            reason: { code: "image.version-gone", message: containing("replaced_1_all.deb") },
+        });
+        expect(kept.status).toBe("fulfilled");
+    });
+
+    test("a mistyped address is not taken for a mirror that has dropped everything", async () => {
+        vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/debain`);
+        await expect(open().files(PACKAGES)).rejects.toMatchObject({
+            code: "image.mirror-unreachable",
+            message: containing("404"),
+        });
+    });
+
+    test("a mirror that does not answer is named, without its password", async () => {
+        vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin.replace("//", "//me:secret@")}/debian`);
+        intercept = (_path, response) => response.destroy();
+        await expect(open().files(PACKAGES)).rejects.toMatchObject({
+            code: "image.mirror-unreachable",
+            message: containing(`${origin}/debian did not provide`),
+            advice: containing("DRYDOCK_DEBIAN_MIRROR"),
+        });
+        expect(readFileSync(join(host, "log"), "utf8")).not.toContain("secret");
+        const expected = `Basic ${btoa("me:secret")}`;
+        intercept = (_path, response, { headers }) =>
+            headers.authorization !== expected && response.writeHead(401).end();
+        expect(textsOf(await open().files(PACKAGES))).toEqual(CONTENTS);
+    });
+
+    test("a corrupt download never enters the pool", async () => {
+        intercept = (path, response) => path.includes("/sed_") && response.end("sed 6.6");
+        await expect(open().files(PACKAGES)).rejects.toMatchObject({
+            code: "image.download-damaged",
+            message: containing("sed_4.9_all.deb"),
+        });
+        expect(inPool().filter(name => name.includes("sed_"))).toEqual([]);
+        await expectResumed("sed_4.9_all.deb");
+    });
+
+    test("a corrupt file in the pool is fetched again, and is not used while that fails", async () => {
+        await open().files(PACKAGES);
+        write((await open().files({ sed: "4.9" }))[0]!, "sed 6.6");
+        intercept = (_path, response) => response.destroy();
+        await expect(open().files(PACKAGES)).rejects.toMatchObject({ code: "image.mirror-unreachable" });
+        await expectResumed("sed_4.9_all.deb");
+    });
+
+    test("an interruption leaves no half file, and keeps the complete ones", async () => {
+        const others = Object.fromEntries(Object.entries(PACKAGES).filter(([name]) => name !== "sed"));
+        const interrupt = new AbortController();
+        const debian = open({ signal: interrupt.signal });
+        await debian.files(others);
+        intercept = (_path, response) => {
+            response.writeHead(200, { "Content-Length": 7 }).write("sed", () => interrupt.abort(new Error("stopped")));
+            return true;
+        };
+        await expect(debian.files(PACKAGES)).rejects.toThrow("stopped");
+        expect(inPool().filter(name => name.includes("sed_"))).toEqual([]);
+        await expectResumed("sed_4.9_all.deb");
+    });
+
+    test("of what a killed process leaves, a complete file is used and half a file is not", async () => {
+        const [, , sed, tar] = (await open().files(PACKAGES)) as [string, string, string, string];
+        for (const path of [sed, tar]) renameSync(path, `${path}.part`);
+        write(`${sed}.part`, "xxx");
+        await expectResumed("sed_4.9_all.deb");
+    });
+
+    test("a snapshot archive is asked for the lock's day, and its redirects are followed", async () => {
+        vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/archive/{date}/`);
+        const prefix = "/archive/20261130T000000Z/";
+        intercept = (path, response) =>
+            path.startsWith(prefix) &&
+            response.writeHead(302, { Location: path.replace(prefix, "/debian/"), "Content-Length": 0 }).end();
+        expect(textsOf(await open().files(PACKAGES))).toEqual(CONTENTS);
     });
 });
 
-test("a keyring that is too old is replaced by the key with the pinned fingerprint, and no other", async () => {
-    configure("debian");
-    const debian = await open("old");
-    expect((await debian.available()).size).toBe(1);
-    const copy = /signed-by=(\S+)\]/.exec(debian.source)![1]!;
-    expect(readFileSync(copy)).toEqual(readFileSync(keyring("new")));
-    expect(statSync(dirname(copy)).mode & 0o005).toBe(0o005);
-    rmSync(dirname(copy), { recursive: true });
+test("a full disk is reported as such", async () => {
+    const ontoFullDisk: Transport = (mirror, transfers, context) => {
+        for (const { to } of transfers) symlinkSync("/dev/full", to);
+        return throughNode(mirror, transfers, context);
+    };
+    await expect(openWith(ontoFullDisk).files(PACKAGES)).rejects.toMatchObject({
+        code: "image.no-space",
+        message: containing(poolFolder()),
+    });
+    expect(textsOf(await openWith(throughNode).files(PACKAGES))).toEqual(CONTENTS);
 });
 
-test("a mirror is not trusted for signing with a key that it ships itself", async () => {
-    vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/vendor/debian`);
-    await expect(open("old")).rejects.toMatchObject({ code: "image.unknown-signature" });
-});
+describe("the signed lists", () => {
+    const listsAt = (path: string, suite?: string) => {
+        vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/${path}`);
+        return openWith(throughNode).lists(suite);
+    };
+    const refused = { code: "image.unknown-signature" };
 
-test("if the pinned key cannot be found, the error names the old keyring", async () => {
-    configure("debian");
-    await expect(openDebian({ log }, { keyring: keyring("old"), fingerprint: "0".repeat(40) })).rejects.toMatchObject({
-        code: "image.unknown-signature",
-        message: expect.stringContaining(keyring("old")) as string,
+    test("another apt is given the pinned key and no other, in a place that its own user can read", async () => {
+        const file = /signed-by=(\S+)\]/.exec((await listsAt("debian")).sourceLine())![1]!;
+        expect(readFileSync(file)).toEqual(key.keyring);
+        expect(statSync(dirname(file)).mode & 0o005).toBe(0o005);
+        rmSync(dirname(file), { recursive: true });
+    });
+
+    test("a mirror is not trusted for signing with a key that it ships itself", async () => {
+        await expect(listsAt("vendor")).rejects.toMatchObject(refused);
+    });
+
+    test("a list that was changed after signing is refused, with or without its hash in InRelease", async () => {
+        cpSync(join(www, "debian"), join(www, "changed"), { recursive: true });
+        const [list, release] = ["main/binary-i386/Packages", "InRelease"].map(name =>
+            join(www, "changed/dists/trixie", name),
+        ) as [string, string];
+        const before = readFileSync(list, "utf8");
+        const after = before.replace("Version: 4.9", "Version: 6.6");
+        write(list, after);
+        await expect(listsAt("changed")).rejects.toMatchObject({ code: "image.download-damaged" });
+        write(release, readFileSync(release, "utf8").replaceAll(sha256(before), sha256(after)));
+        await expect(listsAt("changed")).rejects.toMatchObject(refused);
+    });
+
+    test("the lists of one suite do not pass for another's", async () => {
+        cpSync(join(www, "debian/dists/trixie"), join(www, "debian/dists/bookworm"), { recursive: true });
+        await expect(listsAt("debian", "bookworm")).rejects.toMatchObject(refused);
     });
 });
 
-test("callers at the same time, and soon after, share one update", async () => {
-    configure("debian");
-    const updates = (): number => requests.filter(path => path.endsWith("/InRelease")).length;
-    for (const debian of [...(await Promise.all([open(), open(), open()])), await open()])
-        expect((await debian.available()).size).toBe(1);
-    expect(updates()).toBe(1);
-    vi.setSystemTime(Date.now() + 3_600_000);
-    await open();
-    expect(updates()).toBe(2);
+test("the host's mirrors are found in sources that apt has never fetched, and are tried in turn", async () => {
+    vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", undefined);
+    const list = write(join(top, "mirrors/debian.list"), `# ours\n${origin}/gone/\tpriority:1\n${origin}/debian/\n`);
+    const stanza = `Types: deb\nURIs: mirror+file://${list}\nSuites: any any-updates\nComponents: main\n`;
+    write(join(host, "etc/sources.list.d/host.sources"), stanza);
+    expect(await findMirrors({ log: join(host, "log") })).toEqual([`${origin}/gone`, `${origin}/debian`]);
+    expect(textsOf(await openWith(throughApt).files(PACKAGES))).toEqual(CONTENTS);
 });

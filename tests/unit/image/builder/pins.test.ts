@@ -4,9 +4,12 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import * as bundleLock from "../../../../src/image/builder/pins/bundle-lock";
 import { checkingDownloads } from "../../../../src/image/builder/pins/check-downloads";
-import { parseSourceVersions, type Debian, type DebianPackage } from "../../../../src/image/builder/pins/debian";
-import { pinnedPackages, readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
-import { checkPins, readPins, renewPins } from "../../../../src/image/builder/pins/pins";
+import { versionGone } from "../../../../src/image/builder/pins/archive/download-error";
+import { parsePackages } from "../../../../src/image/builder/pins/archive/stanzas";
+import { KERNEL_SUITE, type Debian, type SuiteLists } from "../../../../src/image/builder/pins/debian";
+import { readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
+import { readPins, renewPins } from "../../../../src/image/builder/pins/pins";
+import { DrydockError } from "../../../../src/shared/errors";
 
 /** Stands in for vm-images/bundle.lock.json. */
 const bundle: bundleLock.BundleLock = { format: 1, items: [] };
@@ -27,18 +30,36 @@ afterEach(() => {
     rmSync(cache, { recursive: true });
 });
 
+const HASH = "9".repeat(64);
+
 /** A mirror after the next point release: each package has one version, "99", and no dependencies. */
-async function laterMirror(): Promise<Debian> {
-    const { kernelSource, archiveNeeds, filesOnly, images } = await readWishes();
-    const exact = [kernelSource, ...Object.keys(archiveNeeds), ...filesOnly.flatMap(image => images[image]!)];
-    const found = (required: boolean): DebianPackage => ({ version: "99", bytes: 1, required });
+async function laterMirror(sourceVersion = "99"): Promise<Debian> {
+    const { guest, base, archive, tools, kernel, kernelSource, archiveNeeds, images } = await readWishes();
+    const wanted = [guest, base, archive, tools, kernelSource, Object.entries(archiveNeeds), Object.values(images)];
+    const stanza = (name: string, more = "") =>
+        `Package: ${name}\nVersion: 99\nFilename: pool/${name}.deb\nSize: 1\nSHA256: ${HASH}\n${more}`;
+    const listsOf = (stanzas: string[]): SuiteLists => ({
+        packages: parsePackages(stanzas.join("\n")),
+        sources: async name => [
+            { version: sourceVersion, files: [{ path: `pool/${name}.dsc`, bytes: 2, sha256: HASH }] },
+        ],
+        fetch: async () => undefined,
+        sourceLine: () => "deb nowhere trixie main",
+    });
+    const gone = () => Promise.reject(versionGone(["bash 5"]));
     return {
-        source: "deb nowhere trixie main",
-        available: async () => new Map([["bash", found(true)], ...exact.map(name => [name, found(false)] as const)]),
-        resolve: async names => Object.fromEntries(names.map(name => [name, "99"])),
-        download: async () => undefined,
-        sourceVersions: async () => ["99"],
-        downloadSource: async () => undefined,
+        files: gone,
+        download: gone,
+        downloadSource: gone,
+        lists: async suite =>
+            listsOf(
+                suite === KERNEL_SUITE
+                    ? [stanza(kernel, "Depends: linux-image-9-686 (= 99)\n"), stanza("linux-image-9-686")]
+                    : [
+                          ...[...wanted.flat(3), "apt", "added-before"].map(name => stanza(name)),
+                          stanza("bash", "Essential: yes\n"),
+                      ],
+            ),
     };
 }
 
@@ -68,48 +89,50 @@ test("a damaged file of pins counts as none", async () => {
     expect((await readPins()).lock).toEqual(await readLock());
 });
 
-/** A mirror that has every binary package of the lock, and these versions of BusyBox's source. */
-async function mirrorWithSources(versions: string[]): Promise<Debian> {
-    const pinned = Object.entries(pinnedPackages(await readLock()));
-    return {
-        ...(await laterMirror()),
-        available: async () => new Map(pinned.map(([name, version]) => [name, { version, bytes: 1, required: false }])),
-        sourceVersions: async () => versions,
-    };
-}
-
-test("a dropped source version is reported like a dropped package, and is pinned again", async () => {
-    const lock = await readLock();
-    const pinned = lock.debian.busybox.busybox!;
-    await checkPins(lock, await mirrorWithSources(["99", pinned]));
-    await expect(checkPins(lock, await mirrorWithSources(["99"]))).rejects.toMatchObject({
-        code: "image.version-gone",
-        message: expect.stringContaining(`busybox (source) ${pinned} (the mirror has 99)`) as string,
-    });
-    await expect(checkPins(lock, await laterMirror())).rejects.toThrow(/and \d+ more/);
+test("new pins have the files of the packages, of BusyBox's source and of the metapackage's kernel", async () => {
     await renewPins(await laterMirror());
-    expect((await readPins()).lock.debian.busybox).toEqual({ busybox: "99" });
+    const { debian } = (await readPins()).lock;
+    expect(debian).toMatchObject({ busybox: { busybox: "99" }, kernel: { "linux-image-9-686": "99" } });
+    expect(debian.files["bash=99"]).toBe(`${HASH} 1 pool/bash.deb`);
+    expect(debian.files["linux-image-9-686=99"]).toBe(`${HASH} 1 pool/linux-image-9-686.deb`);
+    expect(debian.sourceFiles).toEqual({ "busybox=99": [`${HASH} 2 pool/busybox.dsc`] });
 });
 
-test("a build that only adds checks the pins that it downloads, and no others", async () => {
+test("a mirror that has dropped the kernel's suite leaves the kernel's pin as it is", async () => {
+    const mirror = await laterMirror();
+    const dropped = new DrydockError("image.mirror-unreachable", "No list.", "Wait.");
+    await renewPins({ ...mirror, lists: suite => (suite === KERNEL_SUITE ? Promise.reject(dropped) : mirror.lists()) });
+    const [before, after] = [(await readLock()).debian, (await readPins()).lock.debian];
+    const pin = Object.entries(before.kernel)[0]!.join("=");
+    expect(after).toMatchObject({ base: { bash: "99" }, kernel: before.kernel, files: { [pin]: before.files[pin] } });
+});
+
+test("a lock of an earlier release, which pins no files, is still read", async () => {
+    const lock = await readLock();
+    const earlier = { ...lock.debian, kernel: undefined, tools: undefined, files: undefined, sourceFiles: undefined };
+    writeFileSync(join(cache, "lock.json"), JSON.stringify({ ...lock, debian: earlier }));
+    expect((await readLock(join(cache, "lock.json"))).debian).toEqual({
+        ...earlier,
+        kernel: {},
+        tools: {},
+        files: {},
+        sourceFiles: {},
+    });
+});
+
+test("a build that only adds is told what to do on the server when a version is gone", async () => {
     const mirror = checkingDownloads(await laterMirror());
-    await mirror.download({ bash: "99" }, cache);
-    await mirror.downloadSource("busybox", "99", cache);
     const gone = { code: "image.version-gone", advice: expect.stringContaining("image build --all") as string };
+    await expect(mirror.files({ bash: "5" })).rejects.toMatchObject(gone);
     await expect(mirror.download({ bash: "5" }, cache)).rejects.toMatchObject(gone);
     await expect(mirror.downloadSource("busybox", "1", cache)).rejects.toMatchObject(gone);
-});
-
-test("the current source version comes before the superseded ones", () => {
-    const sources = "Package: busybox\nVersion: 1\nExtra-Source-Only: yes\n\nPackage: busybox\nVersion: 2\n\n";
-    expect(parseSourceVersions(sources)).toEqual(["2", "1"]);
 });
 
 test("a new source version alone leaves the date, on which every container image depends", async () => {
     vi.setSystemTime("2040-01-01");
     await renewPins(await laterMirror());
     vi.setSystemTime("2040-02-01");
-    await renewPins({ ...(await laterMirror()), sourceVersions: async () => ["100"] });
+    await renewPins(await laterMirror("100"));
     expect((await readPins()).lock).toMatchObject({ date: "2040-01-01", debian: { busybox: { busybox: "100" } } });
 });
 
@@ -123,6 +146,7 @@ test("local pins stay in force when the bundle changes", async () => {
     expect(await renewPins(await laterMirror())).toContain("archive: added-before 1 -> 99");
     const { date, debian } = (await readPins()).lock;
     expect(debian.archive).toHaveProperty("added-before", "99");
+    expect(debian.files["added-before=99"]).toBe(`${HASH} 1 pool/added-before.deb`);
 
     const lodash = { name: "lodash", version: "0.1.0", integrity: "sha512-x", bytes: 1 };
     bundle.items.push({ kind: "npm", name: "lodash", packages: [lodash] });

@@ -1,7 +1,6 @@
 /** What to tell the user when files of Debian's archive did not arrive. */
 import { posix } from "node:path";
 import { DrydockError } from "../../../../shared/errors";
-import { cacheFolder } from "../../../../shared/node/cache";
 import type { ArchiveFile } from "../debian";
 import { withoutCredentials, type Failure } from "./transport";
 
@@ -23,20 +22,21 @@ export function versionGone(gone: readonly string[]): DrydockError {
     );
 }
 
-export const noSpace = (): DrydockError =>
+const noSpace = (folder: string): DrydockError =>
     new DrydockError(
         "image.no-space",
-        `The disk of ${cacheFolder()} has no room for Debian's packages.`,
+        `The disk of ${folder} has no room for Debian's packages.`,
         "Free some space there, for example with `npm run drydock -- image prune`, or set DRYDOCK_CACHE to a folder on a larger disk. The next run keeps what has been downloaded.",
     );
 
 export async function downloadError(
     attempts: readonly Attempt[],
+    folder: string,
     { log, isMirror }: { log: string; isMirror(mirror: string): Promise<boolean> },
 ): Promise<DrydockError> {
     const ofKind = (kind: Failure["kind"]) => attempts.filter(attempt => attempt.kind === kind);
     const nameOf = ({ file }: Attempt) => posix.basename(file.path);
-    if (ofKind("no-space").length > 0) return noSpace();
+    if (ofKind("no-space").length > 0) return noSpace(folder);
     const [damaged] = ofKind("damaged");
     if (damaged)
         return new DrydockError(

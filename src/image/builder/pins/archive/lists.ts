@@ -1,7 +1,7 @@
 /** The signed lists of a suite, without apt or gpg. They are kept in the pool, by their hashes. */
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { constants, copyFile, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { DrydockError } from "../../../../shared/errors";
 import { decompress } from "../../formats/compression";
 import { readDeb } from "../../formats/deb-file";
@@ -61,7 +61,8 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
             unreachableAdvice(context.log),
         );
     // a file that the mirror's own lists name is not a replaced version when it is missing
-    const pool = new Pool({ ...context, mirrors: async () => [mirror], isMirror: async () => false });
+    const ofMirror: PoolContext = { ...context, mirrors: async () => [mirror], isMirror: async () => false };
+    const pool = new Pool(ofMirror);
     function listIn(release: string, name: string): ArchiveFile {
         const listed = (fieldOf(release, "SHA256")?.split("\n") ?? []).map(parseFileLine);
         const file = [".xz", ".gz", ""].flatMap(ending => listed.filter(({ path }) => path === name + ending))[0];
@@ -94,6 +95,12 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
     return {
         packages,
         sources: async name => parseSources(await (sources ??= read(listIn(verified.text, SOURCES))), name),
+        async fetch(files, folder) {
+            const work = join(folder, ".download");
+            for (const [at, path] of (await new Pool(ofMirror, work).get(files)).entries())
+                await copyFile(path, join(folder, posix.basename(files[at]!.path)), constants.COPYFILE_FICLONE);
+            await rm(work, { recursive: true, force: true });
+        },
         sourceLine: () => `deb [signed-by=${readableKeyring(verified.keyring)}] ${mirror} ${suite} main`,
     };
 }

@@ -36,12 +36,14 @@ const POLL = 100;
 const DAMAGED: Failure = { kind: "damaged", reason: "its SHA-256 is not the expected one" };
 
 export class Pool {
-    readonly #folder = poolFolder();
     readonly #connection = pLimit(CONNECTIONS);
     /** By hash: the batch that provides a file. It resolves to the attempts that failed for good. */
     readonly #batches = new Map<string, Promise<Attempt[]>>();
 
-    constructor(private readonly context: PoolContext) {}
+    constructor(
+        private readonly context: PoolContext,
+        private readonly folder = poolFolder(),
+    ) {}
 
     /** The paths of the files, in the same order. When it rejects, the files that did arrive are kept. */
     async get(files: readonly ArchiveFile[]): Promise<string[]> {
@@ -58,13 +60,13 @@ export class Pool {
         const failed = (await Promise.all(batches))
             .flat()
             .filter(({ file }) => unique.some(({ sha256 }) => sha256 === file.sha256));
-        if (failed.length > 0) throw await downloadError(failed, this.context);
+        if (failed.length > 0) throw await downloadError(failed, this.folder, this.context);
         return files.map(file => this.#pathOf(file));
     }
 
     /** The hash is part of the name, so a verified file is never replaced by one with other content. */
     #pathOf({ path, sha256 }: ArchiveFile): string {
-        return join(this.#folder, `${sha256.slice(0, 16)}-${posix.basename(path)}`);
+        return join(this.folder, `${sha256.slice(0, 16)}-${posix.basename(path)}`);
     }
 
     async #provide(files: readonly ArchiveFile[]): Promise<Attempt[]> {
@@ -89,8 +91,8 @@ export class Pool {
     /** undefined: another process is downloading the file. */
     async #tryLock(file: ArchiveFile): Promise<ProcessLock | undefined> {
         const name = `debian-${hashOf(this.#pathOf(file)).slice(0, 24)}`;
-        await mkdir(join(this.#folder, "locks"), { recursive: true });
-        return tryLock(name, join(this.#folder, "locks", name));
+        await mkdir(join(this.folder, "locks"), { recursive: true });
+        return tryLock(name, join(this.folder, "locks", name));
     }
 
     async #lacking(files: readonly ArchiveFile[]): Promise<ArchiveFile[]> {
@@ -121,7 +123,7 @@ export class Pool {
             attempts.push(...left.map(file => ({ file, mirror, ...(failures.get(file.path) ?? DAMAGED) })));
             if (left.length === 0 || attempts.some(({ kind }) => kind === "no-space")) break;
         }
-        await handBack(this.#folder);
+        await handBack(this.folder);
         return attempts.filter(({ file }) => left.includes(file));
     }
 

@@ -2,14 +2,14 @@
  * Fetches files from one mirror. Where the host has apt, it does the fetching, so that its proxy, certificates and
  * credentials apply; that needs neither root nor package lists.
  */
+import { spawn } from "node:child_process";
 import { createWriteStream, existsSync } from "node:fs";
 import { appendFile, copyFile, rm } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { ReadableStream } from "node:stream/web";
 import { fileURLToPath } from "node:url";
-import { DrydockError, messageOf } from "../../../../shared/errors";
-import { run } from "../../stage-runner/program";
+import { messageOf } from "../../../../shared/errors";
 
 export interface Transfer {
     /** From the mirror's root. */
@@ -41,43 +41,54 @@ const APT_HELPER = "/usr/lib/apt/apt-helper";
 export const hostTransport: Transport = (mirror, ...rest) =>
     (existsSync(APT_HELPER) && !mirror.startsWith("file:") ? throughApt : throughNode)(mirror, ...rest);
 
-/** An address as messages and logs show it. */
-export const withoutCredentials = (address: string): string => address.replace(/\/\/[^/]*@/, "//");
+/** For messages and logs that have addresses. */
+export const withoutCredentials = (text: string): string => text.replace(/\/\/[^/\s]*@/g, "//");
 
-export const throughApt: Transport = async (mirror, transfers, context) => {
+export const throughApt: Transport = async (mirror, transfers, { log, signal }) => {
     // with a hash for each file, apt sends several requests at once
     const argv = transfers.flatMap(({ path, to, sha256 }) => [
         `${mirror}/${path}`,
         to,
         sha256 ? `SHA256:${sha256}` : "",
     ]);
-    const lines: string[] = [];
-    try {
-        // under root, apt would otherwise fetch as the user _apt, who cannot write to the cache
-        await run(APT_HELPER, ["-q", "-o", "APT::Sandbox::User=root", "download-file", ...argv], {
-            ...context,
-            env: { LANGUAGE: "C" },
-            onLine: line => lines.push(line),
-        });
-        return new Map();
-    } catch (thrown) {
-        context.signal?.throwIfAborted();
-        if (!(thrown instanceof DrydockError)) throw thrown;
-        const errors = lines.filter(line => line.startsWith("E: "));
-        const failures = new Map<string, Failure>();
-        for (const line of errors) {
-            const [, address, reason] = /^E: Failed to fetch (\S+)\s+(.*)/.exec(line) ?? [];
-            const plain = address?.replace(/%2b/gi, "+").replace(/%7e/gi, "~");
-            const failed = transfers.find(({ path }) => plain?.endsWith(`/${path}`));
-            if (failed) failures.set(failed.path, { kind: kindOfAptError(reason!), reason: reason! });
-        }
-        if (failures.size > 0) return failures;
-        const reason = errors[0]?.slice(3) ?? "apt gave no reason";
-        return new Map(transfers.map(({ path }) => [path, { kind: "unreachable", reason }]));
-    } finally {
-        for (const { to } of transfers) await rm(`${to}.FAILED`, { force: true });
+    const { failed, output } = await aptHelper(["download-file", ...argv], signal);
+    for (const { to } of transfers) await rm(`${to}.FAILED`, { force: true });
+    signal?.throwIfAborted();
+    await note(log, output);
+    if (!failed) return new Map();
+    const failures = new Map<string, Failure>();
+    for (const [, address, reason] of output.matchAll(/^E: Failed to fetch (\S+) +(.*)/gm)) {
+        const plain = address!.replace(/%2b/gi, "+").replace(/%7e/gi, "~");
+        const transfer = transfers.find(({ path }) => plain.endsWith(`/${path}`));
+        if (transfer) failures.set(transfer.path, { kind: kindOfAptError(reason!), reason: reason! });
     }
+    if (failures.size > 0) return failures;
+    const reason = /^E: (.*)/m.exec(output)?.[1] ?? "apt gave no reason";
+    return new Map(transfers.map(({ path }) => [path, { kind: kindOfAptError(reason), reason }]));
 };
+
+/** Resolves once apt has ended, also after an abort. */
+function aptHelper(argv: readonly string[], signal?: AbortSignal): Promise<{ failed: boolean; output: string }> {
+    return new Promise(resolve => {
+        // under root, apt would otherwise fetch as the user _apt, who cannot write to the cache
+        const child = spawn(APT_HELPER, ["-q", "-o", "APT::Sandbox::User=root", ...argv], {
+            env: { ...process.env, LC_ALL: "C", LANGUAGE: "C" },
+            stdio: ["ignore", "pipe", "pipe"],
+            signal,
+        });
+        const output = { stdout: "", stderr: "" };
+        for (const name of ["stdout", "stderr"] as const)
+            child[name].on("data", (data: Buffer) => (output[name] += data.toString()));
+        child.on("error", thrown => (output.stderr += `E: ${thrown.message}\n`));
+        child.on("close", code => resolve({ failed: code !== 0, output: output.stdout + output.stderr }));
+    });
+}
+
+/** On a full disk, the failure of the download says more than that of the log. */
+const note = (log: string, text: string): Promise<void> =>
+    appendFile(log, withoutCredentials(text)).catch((thrown: NodeJS.ErrnoException) => {
+        if (thrown.code !== "ENOSPC") throw thrown;
+    });
 
 function kindOfAptError(reason: string): Failure["kind"] {
     if (/^(404|410)\b/.test(reason)) return "missing";
@@ -100,8 +111,7 @@ export const throughNode: Transport = async (mirror, transfers, { log, signal })
             if (failure.kind === "no-space" || attempt === ATTEMPTS) hopeless = failure;
         }
         if (failure) failures.set(path, failure);
-        if (failure?.kind !== "no-space")
-            await appendFile(log, `${withoutCredentials(mirror)}/${path}: ${failure?.reason ?? "fetched"}\n`);
+        await note(log, `${mirror}/${path}: ${failure?.reason ?? "fetched"}\n`);
     }
     return failures;
 };

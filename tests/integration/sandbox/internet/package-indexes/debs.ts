@@ -29,14 +29,16 @@ export async function makeDebRepository(folder: string, packages: Record<string,
     const archive: Versions = Object.fromEntries(
         Object.entries(packages).map(([name, { version }]) => [name, version]),
     );
-    const download = async (versions: Versions, to: string) => {
-        for (const name of Object.keys(versions)) buildDeb(join(folder, name), name, packages[name]!, to);
-    };
+    const files = async (versions: Versions) =>
+        Object.keys(versions).map(name => {
+            buildDeb(join(folder, name), name, packages[name]!, folder);
+            return join(folder, `${name}.deb`);
+        });
     const inputs = {
         workshop: { report: silentReporter, signal: new AbortController().signal },
         lock: { debian: { archive } },
         wishes: { archiveNeeds: {}, archiveWithout: {} },
-        debian: async () => ({ download }),
+        debian: async () => ({ files }),
     } as unknown as Inputs;
     const trust = trustStage(inputs);
     const made = join(await debsStage(inputs, trust).make(), "debian");
