@@ -6,6 +6,8 @@ import type { ImageLock } from "../../builder/pins/lock";
 import type { ImageManifest } from "../../../machine/image/image";
 import type { Component, DebianComponent, Section } from "../components";
 import { debianPackages } from "../dpkg";
+import { HOST_LIBRARY, isFromToolchain, linkedLibraries } from "./c-programs";
+import { kernelSection } from "./kernel";
 import { ownProgram } from "./own-program";
 
 /** `guest`: the Debian packages on the disk, which `sections` has too. */
@@ -18,15 +20,14 @@ export async function readBase(
     const status = await disk?.file("/var/lib/dpkg/status");
     if (!status) throw new Error("the disk has no list of its packages");
     const guest = debianPackages(status.toString());
+    // the base for clusters may have another kernel
+    const paths = new Set([manifest, manifest.bareBase ?? manifest].map(({ kernel }) => kernel.path));
+    const kernels = await Promise.all([...paths].map(path => readFile(join(folder, path))));
     const sections: Section[] = [
-        {
-            title: "Linux",
-            remark: "GPL-2.0. Compiled by Drydock from Debian's source, unchanged, with vm-images/kernel.config.",
-            components: [kernelOf(await readFile(join(folder, manifest.kernel.path)), pins)],
-        },
+        ...kernels.map(kernel => kernelSection(kernel, pins, guest)),
         {
             title: "SeaBIOS and its VGA BIOS",
-            remark: "LGPL-3.0. Unchanged, from the distribution of the computer that built the image.",
+            remark: "LGPL-3.0. Unchanged, from the package seabios.",
             components: [biosOf(await readFile(join(folder, manifest.bios.path)))],
         },
         {
@@ -35,26 +36,22 @@ export async function readBase(
             components: guest,
         },
         ...ownProgram("The guest agent", await disk?.file("/usr/libexec/drydock/agent")),
-        {
-            title: "The programs in /usr/libexec/drydock",
-            remark: "Drydock's own, from vm-images/runtime. They are linked statically with the GNU C library (LGPL-2.1-or-later) of the computer that built the image.",
-            components: [],
-        },
+        runtimeSection(await disk?.file("/usr/libexec/drydock/setkey"), guest),
     ];
     return { sections, guest };
 }
 
-/** The x86 boot protocol: a header field that leads to the version text, counted from the header's sector. */
-const [VERSION_POINTER, SETUP_AT] = [0x20e, 0x200];
-
-/** A kernel knows its upstream version; Debian's revision is in the pins alone. */
-export function kernelOf(bzImage: Buffer, pins: ImageLock): Component {
-    const at = SETUP_AT + bzImage.readUInt16LE(VERSION_POINTER);
-    const version = /^[\d.]+/.exec(bzImage.toString("latin1", at, at + 32))?.[0] ?? "unknown";
-    const pinned = Object.values(pins.debian.kernelSource)[0] ?? "";
-    return pinned.startsWith(`${version}-`)
-        ? { kind: "debian", name: "linux", version: pinned, sources: [{ name: "linux", version: pinned }] }
-        : { kind: "other", name: "linux", version, why: "Debian's revision is known only where the image was built" };
+/** `program`: any of them. */
+export function runtimeSection(program: Buffer | undefined, guest: readonly DebianComponent[]): Section {
+    const pinned = program !== undefined && isFromToolchain(program);
+    const libraries = pinned
+        ? "and GCC's runtime (GPL-3.0 with its Runtime Library Exception), both Debian's"
+        : "of the computer that built the image";
+    return {
+        title: "The programs in /usr/libexec/drydock",
+        remark: `Drydock's own, from vm-images/runtime. They are linked statically with the GNU C library (LGPL-2.1-or-later) ${libraries}.`,
+        components: pinned ? linkedLibraries(guest) : [HOST_LIBRARY],
+    };
 }
 
 /** Debian and Ubuntu build their package's version into it: "1.16.2-debian-1.16.2-1". */

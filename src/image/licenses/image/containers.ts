@@ -8,14 +8,15 @@ import { offeredImages, repositoryOf, type ContainerImage } from "../../builder/
 import type { Catalogue } from "../../../sandbox/internet/hub/catalogue";
 import type { Component, DebianComponent, Section } from "../components";
 import { debianPackages } from "../dpkg";
+import { debiansBusybox, linkedLibraries } from "./c-programs";
 import { filesInLayer } from "./layer";
 import { ownProgram } from "./own-program";
 
 const STATUS = "var/lib/dpkg/status";
+const BUSYBOX = /^(usr\/)?bin\/busybox$/;
 
 /** By the image's folder in vm-images/hub. */
 const REMARKS: Partial<Record<string, string>> = {
-    busybox: "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config.",
     cassandra:
         "Cassandra and cqlsh are under Apache-2.0. The jars are unchanged, and the source of cqlsh is in /opt/cassandra/pylib.",
     hadoop: "Hadoop is under Apache-2.0, and its jars are unchanged. OpenJDK's modules are chosen with jlink.",
@@ -23,7 +24,7 @@ const REMARKS: Partial<Record<string, string>> = {
     kafka: "Kafka is under Apache-2.0. Its jars and those of its libraries are unchanged.",
     kubernetes:
         "Apache-2.0; Traefik is under the MIT license. Compiled by Drydock, with the changes in vm-images/hub/kubernetes/edits.json.",
-    node: "npm (Artistic-2.0) and libnode (MIT) are changed by vm-images/hub/node/install.sh. ICU's data is cut to fewer languages.",
+    node: "npm (Artistic-2.0) and libnode (MIT) are changed by Drydock's recipe for this image. ICU's data is cut to fewer languages.",
     openjdk: "GPL-2.0 with the Classpath exception. Its modules are chosen with jlink.",
 };
 const WITH_GO_PROGRAM = ["labstore", "dockerfile", "kubernetes"];
@@ -69,7 +70,9 @@ export class ContainerReader {
                       version: "unknown",
                       why: "the image was built with other pins",
                   };
-        const compiled = Object.entries(folder === "busybox" ? busybox : {}).map(([name, version]) =>
+        const program = [...files].find(([path]) => BUSYBOX.test(path))?.[1];
+        const prebuilt = program && debiansBusybox(program, this.guest);
+        const compiled = Object.entries(busybox).map(([name, version]) =>
             fromPins({ kind: "debian", name, version, sources: [{ name, version }] }),
         );
         const npm = (folder === "node" ? nodePrograms(this.pins) : []).map(one =>
@@ -82,7 +85,14 @@ export class ContainerReader {
             .filter(([name]) => !installed.some(one => one.name === name))
             .map(([name, version]) => fromPins({ kind: "debian", name, version, sources: [] }));
         return [
-            { title, remark: REMARKS[folder], components: [...compiled, ...own, ...npm, ...jars] },
+            { title, remark: REMARKS[folder], components: [...own, ...npm, ...jars] },
+            {
+                title: `${title}: BusyBox`,
+                remark: prebuilt
+                    ? "GPL-2.0. Debian's program, unchanged."
+                    : "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config, and linked statically with these libraries.",
+                components: prebuilt ? [prebuilt] : program ? [...compiled, ...linkedLibraries(this.guest)] : [],
+            },
             {
                 title: `${title}: further packages of its build`,
                 remark: "It has files of some of these, or was compiled with them. Their versions are the build's pins.",
@@ -117,11 +127,12 @@ export class ContainerReader {
         return debianPackages(status?.toString() ?? "").map(({ name, version }) => `${name} ${version}`);
     }
 
-    /** dpkg's status, and the large files that the image adds to those read before, if `programs`. */
+    /** dpkg's status and BusyBox, and the large files that the image adds to those read before, if `programs`. */
     async #filesOf(digest: string, programs: boolean): Promise<Map<string, Buffer>> {
         const blob = (name: string) => join(this.folder, "internet/hub/blobs", name.replace(":", "/"));
         const { layers } = v.parse(manifestSchema, JSON.parse(await readFile(blob(digest), "utf8")));
-        const wanted = (path: string, bytes: number) => path === STATUS || (programs && bytes > SMALLEST_PROGRAM);
+        const wanted = (path: string, bytes: number) =>
+            path === STATUS || BUSYBOX.test(path) || (programs && bytes > SMALLEST_PROGRAM);
         const files = new Map<string, Buffer>();
         for (const { digest: layer } of layers) {
             if (!this.#layers.has(layer)) this.#layers.set(layer, await filesInLayer(blob(layer), wanted));

@@ -1,30 +1,24 @@
-/** Debian's source packages, through apt, which checks each file against the mirror's signed lists. */
+/** Debian's source packages. Each file is checked against the mirror's signed lists. */
 import { messageOf } from "../../../shared/errors";
-import { openApt, type Apt } from "../../builder/pins/apt";
-import {
-    ARCHITECTURE,
-    openDebian,
-    parseSourceVersions,
-    SUITE,
-    type Debian,
-    type DebianKeys,
-} from "../../builder/pins/debian";
-import type { RunOptions } from "../../builder/stage-runner/program";
+import { openDebian, type DebianOptions } from "../../builder/pins/archive/open";
+import { parseSources } from "../../builder/pins/archive/stanzas";
+import { KERNEL_SUITE, SUITE, type Debian } from "../../builder/pins/debian";
 import type { Component, Named } from "../components";
 import { debianPackages } from "../dpkg";
+import type { Apt } from "./apt";
 import { hostSuites, openHostSuite, type Suite } from "./host-suites";
 
+const listed = (versions: Iterable<string>): string => [...versions].sort().join(", ") || "no version of it";
+
 export class DebianSources {
-    #guest: Promise<Debian> | undefined;
+    readonly #debian: Debian;
     #hostSuites: Promise<Suite[]> | undefined;
     /** Also remembers failures, so that an unreachable repository costs its timeout only once. */
     readonly #opened = new Map<Suite, Apt | undefined>();
 
-    /** `keys` verify the guest's mirror; by default, Debian's. */
-    constructor(
-        private readonly context: RunOptions,
-        private readonly keys?: DebianKeys,
-    ) {}
+    constructor(private readonly context: DebianOptions) {
+        this.#debian = openDebian(context);
+    }
 
     /** The components, with the source packages of those that lack them. */
     async withSources(components: readonly Component[]): Promise<Component[]> {
@@ -45,27 +39,30 @@ export class DebianSources {
 
     async #show(names: readonly string[]): Promise<Component[]> {
         if (names.length === 0) return [];
-        // the line of sources.list has the address and the keyring that `openDebian` has settled on
-        const { source } = await (this.#guest ??= openDebian(this.context, this.keys));
-        const [, keyring, mirror] = /^deb (?:\[signed-by=(\S+)\] )?(\S+)/.exec(source)!;
-        const suite = { mirror: mirror!, suite: SUITE, architecture: ARCHITECTURE, keyring, sources: true };
-        return debianPackages(await (await openApt(suite, this.context)).run("apt-cache", ["show", ...names]));
+        const { packages } = await this.#debian.lists();
+        return names.flatMap(name => debianPackages(packages.get(name)?.stanza ?? ""));
     }
 
     /**
-     * Tries the guest's suite, then this computer's own, which is where the BIOS and the C library came from. Only
-     * the exact version corresponds to the image, so it rejects if that one has been superseded.
+     * Tries the guest's suite, the kernel's, and then this computer's own. Only the exact version corresponds to the
+     * image, so it rejects if that one has been superseded.
      */
     async download({ name, version }: Named, into: string): Promise<void> {
-        const guest = await (this.#guest ??= openDebian(this.context, this.keys));
-        const forGuest = await guest.sourceVersions(name).catch((): string[] => []); // apt fails for an unknown name
-        if (forGuest.includes(version)) return guest.downloadSource(name, version, into);
+        const suites = name.startsWith("linux") ? [SUITE, KERNEL_SUITE] : [SUITE];
+        const onMirror: string[] = [];
+        for (const suite of suites) {
+            const lists = await this.#debian.lists(suite);
+            const offered = await lists.sources(name);
+            const found = offered.find(one => one.version === version);
+            if (found) return lists.fetch(found.files, into);
+            onMirror.push(`${suite} has ${listed(offered.map(one => one.version))}`);
+        }
 
         const forHost = new Set<string>();
         const failures: unknown[] = [];
         for await (const apt of this.#hostApts()) {
-            const stanzas = await apt.run("apt-cache", ["showsrc", "--only-source", name]).catch(() => ""); // as above
-            const offered = parseSourceVersions(stanzas);
+            const stanzas = await apt.run("apt-cache", ["showsrc", "--only-source", name]).catch(() => ""); // it fails for an unknown name
+            const offered = parseSources(stanzas, name).map(one => one.version);
             for (const one of offered) forHost.add(one);
             if (!offered.includes(version)) continue;
             try {
@@ -77,9 +74,8 @@ export class DebianSources {
             }
         }
         if (failures.length > 0) throw failures[0];
-        const listed = (versions: Iterable<string>): string => [...versions].sort().join(", ") || "no version of it";
         throw new Error(
-            `the mirror's ${SUITE} has ${listed(forGuest)}, and this computer's apt sources have ${listed(forHost)}; ` +
+            `the mirror's ${onMirror.join(", its ")}, and this computer's apt sources have ${listed(forHost)}; ` +
                 "a snapshot of the archive from the day of the build may have this version",
         );
     }

@@ -1,9 +1,9 @@
-/** Where the sources of the host's own packages may be. The image has two: the BIOS and a static C library. */
+/** Where the sources of the host's own packages may be. An image of release 1.0.0 has two: the BIOS and a static C library. */
 import { existsSync } from "node:fs";
 import { DrydockError } from "../../../shared/errors";
-import { openApt, type Apt } from "../../builder/pins/apt";
-import { HOST_KEYRING } from "../../builder/pins/keyring";
+import { findProgram } from "../../../shared/node/build-host.mjs";
 import { run, type RunOptions } from "../../builder/stage-runner/program";
+import { openApt, type Apt } from "./apt";
 
 export interface Suite {
     /** As in apt's sources, so it may be a list of mirrors ("mirror+file:…"). */
@@ -15,10 +15,11 @@ export interface Suite {
 const UPDATES = ["-updates", "-security"];
 
 /** The host's sources may name these with Signed-By, and then apt does not trust them in general. */
-const KEYRINGS = ["/usr/share/keyrings/ubuntu-archive-keyring.gpg", HOST_KEYRING];
+const KEYRINGS = ["/usr/share/keyrings/ubuntu-archive-keyring.gpg", "/usr/share/keyrings/debian-archive-keyring.gpg"];
 
 /** The suites to search, the most likely first. Some of them do not exist. */
 export async function hostSuites(context: RunOptions): Promise<Suite[]> {
+    if (!findProgram("apt-get")) return [];
     // --no-release-info: also the sources that apt has never fetched, as in a fresh container
     const argv = ["indextargets", "--no-release-info", "--format", "$(REPO_URI) $(RELEASE)"];
     const targets = await run("apt-get", [...argv, "Created-By: Packages", "Component: main"], context);
@@ -54,7 +55,7 @@ export async function openHostSuite(suite: Suite, context: RunOptions): Promise<
     const architecture = (await run("dpkg", ["--print-architecture"], context)).trim();
     for (const keyring of [undefined, ...KEYRINGS.filter(path => existsSync(path))]) {
         try {
-            return await openApt({ ...suite, architecture, keyring, sources: true }, context);
+            return await openApt({ ...suite, architecture, keyring }, context);
         } catch (thrown) {
             if (!(thrown instanceof DrydockError)) throw thrown;
             if (thrown.code !== "image.unknown-signature") break;

@@ -4,10 +4,12 @@ import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { root } from "../../../shared/node/project";
 import { fetchJarSource } from "../../builder/pins/jars";
+import { readPins } from "../../builder/pins/pins";
 import { run } from "../../builder/stage-runner/program";
 import { hashOf, hashPath } from "../../builder/stage-runner/stage";
 import type { Component, DebianComponent, Named } from "../components";
 import { debianPackages } from "../dpkg";
+import { HOST_LIBRARY } from "../image/c-programs";
 import type { Inventory } from "../inventory";
 import type { PagePackage } from "../page-packages";
 import type { Source } from "./collection";
@@ -27,12 +29,12 @@ export async function listSources(
     page: readonly PagePackage[],
     context: FetchContext,
 ): Promise<NamedSource[]> {
-    const debian = new DebianSources(context);
+    const debian = new DebianSources({ ...context, lock: (await readPins()).lock });
     const sections = [...inventory.base, ...inventory.packs.flatMap(pack => pack.sections)];
     const inImage = sections.flatMap(section => section.components);
     const components: Component[] = [
-        ...(await debian.withSources(inImage)),
-        await hostLibrary(inImage, context),
+        ...(await debian.withSources(inImage.filter(one => one !== HOST_LIBRARY))),
+        ...(inImage.includes(HOST_LIBRARY) ? [await hostLibrary(inImage, context)] : []),
         ...page.flatMap(({ name, version, license, integrity, vendored }): Component[] =>
             vendored ? [] : [{ kind: "npm", name, version, license, integrity }],
         ),
@@ -68,7 +70,7 @@ export async function listSources(
 }
 
 /**
- * The C library in the programs of vm-images/runtime, whose version they do not record. This computer's is taken if its
+ * The C library in the programs of vm-images/runtime, in an image of release 1.0.0. This computer's is taken if its
  * BIOS is the image's, since both come from the computer that builds.
  */
 async function hostLibrary(inImage: readonly Component[], context: FetchContext): Promise<Component> {
@@ -79,6 +81,5 @@ async function hostLibrary(inImage: readonly Component[], context: FetchContext)
         );
     const [bios, library] = [await installed("seabios"), await installed("libc6-dev-i386")];
     if (library && inImage.some(({ name, version }) => name === "seabios" && version === bios?.version)) return library;
-    const why = "the C library in /usr/libexec/drydock is that of the computer that built the image; run this there";
-    return { kind: "other", name: "glibc", version: "unknown", why };
+    return HOST_LIBRARY;
 }

@@ -1,15 +1,14 @@
 /** The host's real apt, configured as on an updated Ubuntu, against small signed archives on the loopback interface. */
-import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { withKeyring } from "../../../../src/image/builder/formats/openpgp";
-import { SUITE } from "../../../../src/image/builder/pins/debian";
+import { KERNEL_SUITE, SUITE } from "../../../../src/image/builder/pins/debian";
 import { DebianSources } from "../../../../src/image/licenses/sources/debian";
+import { makeKey, publish, write, type TestKey } from "../builder/signed-archive";
 
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 120_000 });
 
@@ -19,6 +18,7 @@ const [RELEASED, SUPERSEDED, PATCHED, UPDATED] = ["2.39-8", "2.39-8.5", "2.39-8.
 /** By address and suite: the key that signs it, and its source packages. */
 const ARCHIVES: [address: string, suite: string, key: string, sources: Record<string, string>][] = [
     ["debian", SUITE, "debian", { busybox: "1.37-6", glibc: "2.41-12" }],
+    ["debian", KERNEL_SUITE, "debian", { linux: "6.1.176-1" }],
     ["ubuntu", RELEASE, "ubuntu", { glibc: RELEASED, seabios: "1.16.3-2" }],
     ["ubuntu", `${RELEASE}-updates`, "ubuntu", { glibc: UPDATED }],
     ["security", `${RELEASE}-security`, "ubuntu", { glibc: PATCHED }],
@@ -42,41 +42,12 @@ const server = createServer((request, response) => {
     else response.writeHead(404).end();
 });
 
-function write(path: string, content: string | Buffer): string {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, content);
-    return path;
-}
-
-const keyring = (name: string): string => join(top, `${name}.gpg`);
-const checksumLine = (name: string, text: string): string =>
-    ` ${createHash("sha256").update(text).digest("hex")} ${text.length} ${name}\n`;
+const keys: Record<string, TestKey> = {};
 
 beforeAll(async () => {
-    await withKeyring({ log }, async running => {
-        // "!" stops gpg's clock: on a busy computer a key would be newer than the next call's time
-        const gpg = (...argv: string[]): Promise<string> => running("--faked-system-time", "20000101T000000!", ...argv);
-        for (const key of ["debian", "ubuntu", "stranger"]) {
-            await gpg("--quick-generate-key", `${key}@example.org`, "ed25519", "sign", "never");
-            await gpg("--output", keyring(key), "--export", `${key}@example.org`);
-        }
-        for (const [address, suite, key, packages] of ARCHIVES) {
-            const stanzas = Object.entries(packages).map(([name, version]) => {
-                const [file, text] = [`${name}_${version}.dsc`, `${name} ${version}`];
-                write(join(top, "www", address, "pool", file), text);
-                const fields = `Package: ${name}\nBinary: ${name}\nVersion: ${version}\nDirectory: pool`;
-                return `${fields}\nChecksums-Sha256:\n${checksumLine(file, text)}`;
-            });
-            const folder = join(top, "www", address, "dists", suite);
-            const index = stanzas.join("\n");
-            write(join(folder, "main/source/Sources"), index);
-            const fields = `Suite: ${suite}\nDate: Sat, 01 Jan 2000 00:00:00 UTC\nComponents: main`;
-            const empty = ["i386", "amd64", "arm64"].map(name => checksumLine(`main/binary-${name}/Packages`, ""));
-            const release = `${fields}\nSHA256:\n${empty.join("")}${checksumLine("main/source/Sources", index)}`;
-            const signing = ["--clearsign", write(join(folder, "Release"), release)];
-            await gpg("-u", `${key}@example.org`, "--output", join(folder, "InRelease"), ...signing);
-        }
-    });
+    for (const name of ["debian", "ubuntu", "stranger"]) keys[name] = await makeKey(name);
+    for (const [address, suite, key, sources] of ARCHIVES)
+        await publish(join(top, "www", address), { suite, key: keys[key]!, sources });
     cpSync(join(top, "www/ubuntu/dists"), join(top, "www/no-files/dists"), { recursive: true });
     await once(server.listen(0, "127.0.0.1"), "listening");
     origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -87,12 +58,12 @@ beforeEach(() => {
     host = mkdtempSync(join(top, "host-"));
     for (const folder of ["etc/apt.conf.d", "etc/sources.list.d", "state/lists"])
         mkdirSync(join(host, folder), { recursive: true });
-    write(join(host, "etc/trusted.gpg.d/ubuntu.gpg"), readFileSync(keyring("ubuntu")));
+    write(join(host, "etc/trusted.gpg.d/ubuntu.gpg"), keys.ubuntu!.keyring);
     const config = `Dir::Etc "${host}/etc"; Dir::State "${host}/state"; Dir::Cache "${host}"; Acquire::http::Proxy "DIRECT";`;
     vi.stubEnv("APT_CONFIG", write(join(host, "apt.conf"), config));
     vi.stubEnv("DRYDOCK_CACHE", join(host, "cache"));
     vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/debian`);
-    sources = new DebianSources({ log }, { keyring: keyring("debian"), fingerprint: "unused" });
+    sources = new DebianSources({ log, fingerprints: [keys.debian!.fingerprint] });
 });
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -126,6 +97,23 @@ test("a package of the guest comes from the guest's mirror alone", async () => {
     configureUbuntu();
     await expectDownload("busybox", "1.37-6");
     expect(requests).toEqual(requestsTo("debian"));
+});
+
+test("the source of Debian's prebuilt kernel comes from the kernel's suite", async () => {
+    await expectDownload("linux", "6.1.176-1");
+});
+
+test("the mirror names the source of a package that the image does not record", async () => {
+    const unknown = (version: string) => ({
+        kind: "debian" as const,
+        name: "debian-archive-keyring",
+        version,
+        sources: [],
+    });
+    expect(await sources.withSources([unknown("1"), unknown("0")])).toMatchObject([
+        { sources: [{ name: "debian-archive-keyring", version: "1" }] },
+        { kind: "other", why: expect.stringContaining("no longer has this version") as string },
+    ]);
 });
 
 test.each([

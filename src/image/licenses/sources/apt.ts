@@ -8,37 +8,23 @@ import { DrydockError } from "../../../shared/errors";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder } from "../../../shared/node/cache";
 import { withFolderLock } from "../../../shared/process-locks/folder-lock";
-import { run, type RunOptions } from "../stage-runner/program";
-import { hashOf } from "../stage-runner/stage";
+import { run, type RunOptions } from "../../builder/stage-runner/program";
+import { hashOf } from "../../builder/stage-runner/stage";
 
-export interface AptSource {
+interface AptSource {
     mirror: string;
     suite: string;
     architecture: string;
     /** Verifies the lists; undefined for the keys that the host's apt trusts. Its path can hold no space. */
     keyring: string | undefined;
-    /** A folder of keyrings that takes the place of the keys that the host's apt trusts. */
-    trusted?: string;
-    /** Accept the lists whoever signed them: the caller must verify whatever it downloads. */
-    unverified?: boolean;
-    /** Also fetch the list of source packages. */
-    sources: boolean;
 }
 
 export interface Apt {
-    /** Where its state is. */
-    folder: string;
     run(program: "apt-get" | "apt-cache", argv: string[], options?: Partial<RunOptions>): Promise<string>;
 }
 
 /** Milliseconds for which lists count as current. Mirrors change a few times a day, and keep old files for longer. */
 const FRESH = 10 * 60_000;
-
-/** The line for sources.list. */
-export function sourceLine({ mirror, suite, keyring, unverified }: AptSource): string {
-    const option = unverified ? "[trusted=yes] " : keyring ? `[signed-by=${keyring}] ` : "";
-    return `deb ${option}${mirror} ${suite} main`;
-}
 
 /**
  * Fetches the lists unless that was done minutes ago. Several processes may do this at once. Rejects with
@@ -49,7 +35,6 @@ export async function openApt(source: AptSource, context: RunOptions): Promise<A
     const folder = join(cacheFolder(), "apt", `${source.suite}-${hashOf(JSON.stringify(source)).slice(0, 12)}`);
     const config = join(folder, "apt.conf");
     const apt: Apt = {
-        folder,
         run: (program, argv, options) => run(program, ["-c", config, ...argv], { ...context, ...options }),
     };
     await mkdir(join(folder, "lists/partial"), { recursive: true });
@@ -57,19 +42,16 @@ export async function openApt(source: AptSource, context: RunOptions): Promise<A
     await withFolderLock(folder, async () => {
         const stamp = join(folder, "updated");
         const age = Date.now() - ((await stat(stamp).catch(() => undefined))?.mtimeMs ?? 0);
-        const line = sourceLine(source);
+        const line = `${source.keyring ? `[signed-by=${source.keyring}] ` : ""}${source.mirror} ${source.suite} main`;
         try {
-            await ensureFile(
-                join(folder, "sources.list"),
-                `${line}\n${source.sources ? `deb-src${line.slice(3)}\n` : ""}`,
-            );
+            await ensureFile(join(folder, "sources.list"), `deb ${line}\ndeb-src ${line}\n`);
             await ensureFile(join(folder, "status"), "");
             const moved = await ensureFile(config, configOf(folder, source));
             if (!moved && Math.abs(age) < FRESH) return;
             await update(apt, source, context);
             await writeFile(stamp, "");
         } finally {
-            await handBack(folder); // `bundle add` runs apt here without root
+            await handBack(folder);
         }
     });
     return apt;
@@ -83,7 +65,7 @@ async function ensureFile(path: string, content: string): Promise<boolean> {
     return true;
 }
 
-function configOf(folder: string, { architecture, trusted }: AptSource): string {
+function configOf(folder: string, { architecture }: AptSource): string {
     // the host's hooks and extra indexes serve its own package database
     const cleared = [
         "APT::Architectures",
@@ -99,7 +81,6 @@ function configOf(folder: string, { architecture, trusted }: AptSource): string 
         "Dir::Etc::SourceParts": "/dev/null",
         "Dir::Etc::Preferences": "/dev/null",
         "Dir::Etc::PreferencesParts": "/dev/null",
-        ...(trusted === undefined ? {} : { "Dir::Etc::Trusted": "/dev/null", "Dir::Etc::TrustedParts": trusted }),
         "Dir::State": folder,
         "Dir::State::Lists": join(folder, "lists"),
         "Dir::State::Status": join(folder, "status"),
@@ -122,7 +103,7 @@ function configOf(folder: string, { architecture, trusted }: AptSource): string 
     ].join("");
 }
 
-async function update(apt: Apt, { mirror, suite, keyring, trusted }: AptSource, context: RunOptions): Promise<void> {
+async function update(apt: Apt, { mirror, suite, keyring }: AptSource, context: RunOptions): Promise<void> {
     const lines: string[] = [];
     try {
         await apt.run("apt-get", ["-q", "update"], { onLine: line => lines.push(line) });
@@ -132,7 +113,7 @@ async function update(apt: Apt, { mirror, suite, keyring, trusted }: AptSource, 
         if (lines.some(line => /NO_PUBKEY|Missing key/.test(line)))
             throw new DrydockError(
                 "image.unknown-signature",
-                `No key in ${keyring ?? trusted ?? "apt's keyrings"} signed the package list of ${suite} at ${mirror}.`,
+                `No key in ${keyring ?? "apt's keyrings"} signed the package list of ${suite} at ${mirror}.`,
                 `Install a newer debian-archive-keyring, or set another mirror with DRYDOCK_DEBIAN_MIRROR. The full log: ${context.log}`,
                 { cause: thrown },
             );
