@@ -93,6 +93,7 @@ export async function startQemu(folder: string, manifest: ImageManifest): Promis
                 "-nodefaults",
             ],
             ...["-kernel", join(folder, manifest.kernel.path), "-append", manifest.commandLine],
+            ...(manifest.initrd ? ["-initrd", join(folder, manifest.initrd.path)] : []),
             ...["-drive", `file=${disk},format=raw,if=ide,cache=unsafe`],
             ...[
                 "-device",

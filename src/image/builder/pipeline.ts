@@ -13,22 +13,28 @@ import { PREPARED_FOLDER } from "../../machine/machine";
 import { shareFolder } from "./formats/chunks";
 import { assemble, describeImage, type ImageContent } from "./packs/assemble";
 import { baseOfImage, bestBase } from "./packs/built-bases";
-import { withNeeds } from "./packs/list";
+import { bestPlan, compiledIn, type Planner } from "./packs/choose-plan";
+import { CORE, withNeeds } from "./packs/list";
 import { renewPins } from "./pins/pins";
 import { openAptIn, planImage, type BaseStages, type Plan } from "./plan";
 import { withBuildLock } from "./stage-runner/build-lock";
 import { tidy } from "./stage-runner/prune";
 import { silentReporter, type Reporter } from "./stage-runner/reporter";
-import type { Stage } from "./stage-runner/stage";
+import type { Stage, Workshop } from "./stage-runner/stage";
+import type { CompiledPart } from "./stages/inputs";
+
+export { compiledIn };
 
 export interface BuildRequest {
     /** Packs beyond the core. */
     packs: readonly string[];
     /**
-     * Any base in the cache will do. Otherwise its disk has the layers of all large images that are built, which makes
-     * their pulls fast, and common commands are rehearsed on it: minutes of work.
+     * Any base in the cache will do, or else a quick one. Otherwise its disk has the layers of all large images that are
+     * built, which makes their pulls fast, and common commands are rehearsed on it: minutes of work.
      */
     anyBase?: boolean;
+    /** Compile these instead of taking Debian's. A base in the cache that has more of them is preferred anyway. */
+    compile?: readonly CompiledPart[];
     /** Rebuild all stages, also those of other packs in the cache. */
     force?: boolean;
     /** Use the lock's versions or fail with "image.version-gone". */
@@ -56,8 +62,8 @@ export interface BuildOptions extends BuildRequest {
 const SHOWN_CHANGES = 8;
 
 /**
- * Builds what is missing, which needs root, and makes the result the current image. If the mirror has replaced pinned
- * versions, it continues with the current ones.
+ * Builds what is missing and makes the result the current image. If the mirror has replaced pinned versions, it
+ * continues with the current ones.
  */
 export async function buildImage(options: BuildOptions): Promise<BuiltImage> {
     try {
@@ -74,22 +80,23 @@ export async function buildImage(options: BuildOptions): Promise<BuiltImage> {
         if (changes.length > SHOWN_CHANGES) report.note(`  and ${changes.length - SHOWN_CHANGES} more`);
         return await buildPinned(options);
     } finally {
-        for (const name of ["apt", "chunks", "logs", "pins"]) await handBack(join(cacheFolder(), name));
+        for (const name of ["apt", "chunks", "debian", "logs", "pins", "toolchains"])
+            await handBack(join(cacheFolder(), name));
     }
 }
 
 async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
-    const { report, signal: outer, force, onlyAdd, plan: planWith = planImage } = options;
+    const { report, signal: outer, force } = options;
     // when one stage fails, the others are cancelled
     const failing = new AbortController();
     const signal = outer ? AbortSignal.any([outer, failing.signal]) : failing.signal;
     setMaxListeners(0, signal); // one for each running program
-    const plan = await planWith({ report, signal, force, onlyAdd });
+    const plan = await planFor(options, { report, signal, force });
     const { bases, stages } = await stagesFor(plan, options);
     const newBases = bases.filter(base => force || !base.stage.isBuilt());
     for (const base of newBases) if (!base.disk.isBuilt()) await base.snapshot.discard();
     const buildsAny = force || stages.some(stage => !stage.isBuilt());
-    const made = stages.map(stage => stage.make());
+    const made = stages.map(stage => afterFirstDisk(stage, plan, newBases).then(() => stage.make()));
     try {
         await Promise.all(made);
     } catch (thrown) {
@@ -99,18 +106,47 @@ async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
     }
     // a gigabyte that nothing reads again
     for (const stage of newBases.flatMap(base => [base.snapshot, base.disk])) await stage.discard();
-    const image = await publish(options);
+    const image = await publish(options, plan);
+    if (!image) return buildPinned(options);
     if (buildsAny) await tidy();
     return image;
 }
 
-const planQuietly = ({ plan = planImage }: Pick<BuildOptions, "plan"> = {}): Promise<Plan> =>
-    plan({ report: silentReporter, signal: new AbortController().signal });
+/** A base's snapshot keeps only one core busy. So the core's wheels, which only the page serves, are left until then. */
+async function afterFirstDisk(stage: Stage, plan: Plan, newBases: readonly BaseStages[]): Promise<void> {
+    if (stage === plan.packs.get(CORE)!.stage) await newBases[0]?.disk.make();
+}
 
-/** Whether the cache has all that the request needs, so that `buildImage` needs neither root nor time. */
-export async function isBuilt(request: BuildRequest & Pick<BuildOptions, "plan">): Promise<boolean> {
+type Planned = BuildRequest & Pick<BuildOptions, "plan">;
+
+async function planFor(request: Planned, workshop: Workshop): Promise<Plan> {
+    const { onlyAdd, plan = planImage } = request;
+    const planWith: Planner = compiled => plan({ ...workshop, onlyAdd, compiled });
+    return onlyAdd ? planWith(await compiledIn(await currentImage())) : bestPlan(planWith, request.compile);
+}
+
+const planQuietly = (request: Planned = { packs: [] }): Promise<Plan> =>
+    planFor(request, { report: silentReporter, signal: new AbortController().signal });
+
+/** Whether the cache has all that the request needs, so that `buildImage` takes no time. */
+export async function isBuilt(request: Planned): Promise<boolean> {
     if (request.force) return false;
     return (await stagesFor(await planQuietly(request), request)).stages.every(stage => stage.isBuilt());
+}
+
+const takesRoot = (stage: Stage, force = false): boolean =>
+    (force || !stage.isBuilt()) && (stage.needsRoot ?? stage.needs.some(need => takesRoot(need, force)));
+
+/** Whether a stage that the request would build needs Linux and root. */
+export async function needsRoot(request: Planned): Promise<boolean> {
+    const { stages } = await stagesFor(await planQuietly(request), request);
+    return stages.some(stage => takesRoot(stage, request.force));
+}
+
+/** Those that cannot be built without Linux and root, as the cache is now. */
+export async function packsNeedingRoot(): Promise<string[]> {
+    const { packs } = await planQuietly();
+    return [...packs.keys()].filter(name => withNeeds([name]).some(one => takesRoot(packs.get(one)!.stage)));
 }
 
 /** The packs that the cache has for this source. One counts only together with those whose layers it shares. */
@@ -119,9 +155,17 @@ export async function builtPacks(plan?: Plan): Promise<string[]> {
     return [...packs.keys()].filter(name => withNeeds([name]).every(one => packs.get(one)!.stage.isBuilt()));
 }
 
-async function stagesFor(plan: Plan, request: BuildRequest): Promise<{ bases: BaseStages[]; stages: Stage[] }> {
+/** What the current image has with Debian's parts is built again with the compiled ones, so that no pack goes missing. */
+async function packsToKeep(plan: Plan, request: Planned): Promise<string[]> {
+    if (request.onlyAdd || plan.compiled.size === 0) return [];
+    const image = await currentImage().catch(() => undefined); // none yet
+    if (!image || (await compiledIn(image)).size >= plan.compiled.size) return [];
+    return builtPacks(await planQuietly({ ...request, onlyAdd: true }));
+}
+
+async function stagesFor(plan: Plan, request: Planned): Promise<{ bases: BaseStages[]; stages: Stage[] }> {
     const { onlyAdd, anyBase } = request;
-    const names = withNeeds([...request.packs, ...(await builtPacks(plan))]);
+    const names = withNeeds([...request.packs, ...(await builtPacks(plan)), ...(await packsToKeep(plan, request))]);
     const base = await (onlyAdd
         ? baseOfImage(plan, await currentImage())
         : anyBase
@@ -148,11 +192,16 @@ async function runsClustersOnMainBase({ folder, manifest }: BuiltImage): Promise
 export const whileImageStays = <T>(signal: AbortSignal | undefined, work: () => Promise<T>): Promise<T> =>
     withBuildLock("images", { report: silentReporter, signal }, work);
 
-/** Plans anew under the lock: another build may have finished a pack, or `bundle add` changed one, in the meantime. */
-function publish(options: BuildOptions): Promise<BuiltImage> {
+/**
+ * Plans anew under the lock: another build may have finished a pack, or `bundle add` changed one, in the meantime.
+ * undefined: one of the two builds has compiled more than the other, so some packs must be built again.
+ */
+function publish(options: BuildOptions, followed: Plan): Promise<BuiltImage | undefined> {
     const { signal, complete } = options;
     return whileImageStays(signal, async () => {
         const plan = await planQuietly(options);
+        const lost = (await packsToKeep(plan, options)).filter(name => !plan.packs.get(name)!.stage.isBuilt());
+        if (plan.compiled.size > followed.compiled.size || lost.length > 0) return undefined;
         const extended = options.onlyAdd ? await currentImage() : undefined;
         const [built, base] = [await builtPacks(plan), await (extended ? baseOfImage(plan, extended) : bestBase(plan))];
         const bareBase = await bareBaseFor(plan, options);

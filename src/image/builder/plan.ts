@@ -14,8 +14,9 @@ import type { ImageLock } from "./pins/lock";
 import { readPins, type Pins } from "./pins/pins";
 import { BY_PACK } from "./precompile/commands";
 import { rehearsalStage } from "./precompile/stage";
-import { baseStage, chunksStage } from "./stages/base";
+import { baseStage, chunksStage, type BaseKind } from "./stages/base";
 import { biosStage } from "./stages/bios";
+import { busyboxStage } from "./stages/busybox";
 import { pinnedRefsOf } from "./stages/container-image";
 import { repositoryOf, type ContainerImage } from "./stages/container-images";
 import { hubStage } from "./stages/containers";
@@ -27,7 +28,8 @@ import { goModulesStage } from "./stages/go-modules";
 import { guestGitStage } from "./stages/guest-git";
 import { imageDebsStage } from "./stages/image-debs";
 import { containerImageStages } from "./hub/image-stages";
-import type { Inputs } from "./stages/inputs";
+import type { CompiledPart, Inputs } from "./stages/inputs";
+import { debianKernelStage } from "./stages/kernel/debian-kernel";
 import { kernelStage } from "./stages/kernel/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
 import { pipProjects, pipStage } from "./stages/pip";
@@ -55,11 +57,14 @@ export interface PlannedBase extends BaseStages {
 }
 
 export interface Plan {
+    compiled: ReadonlySet<CompiledPart>;
+    /** The stages that compile these. */
+    compiledStages: Partial<Record<CompiledPart, Stage>>;
     packs: ReadonlyMap<string, PlannedPack>;
     images: ReadonlyMap<ContainerImage, Stage>;
     indexes: Readonly<Record<PackageIndex, Stage>>;
-    /** The base whose disk has the layers of those of these packs that ask for it. */
-    base(withPacks: readonly string[]): Promise<PlannedBase>;
+    /** The base whose disk has the layers of those of these packs that ask for it. `quick`: see `BaseKind`. */
+    base(withPacks: readonly string[], quick?: boolean): Promise<PlannedBase>;
     /** For clusters: see machine/image/bare-base.ts. */
     bareBase(): Promise<BaseStages>;
 }
@@ -67,6 +72,8 @@ export interface Plan {
 export interface Planning extends Workshop {
     /** The mirror need only have the pins that a stage downloads, not all. */
     onlyAdd?: boolean;
+    /** None when left out. */
+    compiled?: ReadonlySet<CompiledPart>;
 }
 
 export async function openAptIn(log: string, signal?: AbortSignal, lock?: ImageLock): Promise<Debian> {
@@ -78,7 +85,8 @@ export async function openAptIn(log: string, signal?: AbortSignal, lock?: ImageL
 export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> {
     const { lock, wishes, bundle } = pins ?? (await readPins());
     let opened: Promise<Debian> | undefined;
-    const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openArchive()) };
+    const { compiled = new Set() } = workshop;
+    const inputs: Inputs = { workshop, lock, wishes, compiled, debian: () => (opened ??= openArchive()) };
     async function openArchive(): Promise<Debian> {
         const debian = await openAptIn("apt.log", workshop.signal, lock);
         return workshop.onlyAdd ? checkingDownloads(debian) : debian;
@@ -88,9 +96,9 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
     const baseRoot = await debianRootStage(inputs, trust, "base-root", lock.debian.base);
     const images = await containerImageStages(inputs, { base: baseRoot, trust });
     const indexes = {
-        python: await wheelsStage(inputs, baseRoot),
+        python: wheelsStage(inputs),
         pip: await pipStage(inputs, baseRoot),
-        debian: debsStage(inputs, trust, imageDebsStage(inputs, images)),
+        debian: debsStage(inputs, trust, await imageDebsStage(inputs, images)),
         node: npmPackagesStage(inputs),
         go: goModulesStage(inputs),
     };
@@ -126,7 +134,18 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
     const offeredRefs = (): string[] => [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
     const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
 
-    async function base(withPacks: readonly string[]): Promise<PlannedBase> {
+    const kernel = await (compiled.has("kernel") ? kernelStage(inputs) : debianKernelStage(inputs));
+    const boot = { emulator: emulatorStage(inputs), bios: biosStage(inputs), kernel };
+    const system = {
+        guestRoot: await debianRootStage(inputs, trust, "guest-root", lock.debian.guest, baseRoot),
+        git: guestGitStage(inputs),
+        runtime: await runtimeStage(inputs),
+        agent: await agentStage(inputs),
+        trust,
+        ...(!compiled.has("kernel") && { modules: kernel }),
+    };
+
+    async function base(withPacks: readonly string[], quick = false): Promise<PlannedBase> {
         const layered = packs.filter(
             ({ name, images }) => withPacks.includes(name) && images.some(image => image.preloaded === "layers"),
         );
@@ -135,7 +154,7 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
             image =>
                 image.preloaded === "image" ||
                 (image.preloaded === "layers" && layered.some(pack => pack.images.includes(image))),
-            layered.map(pack => pack.name),
+            { layered: layered.map(pack => pack.name), quick },
         );
         const rehearsed = withNeeds(layered.map(({ name }) => name).filter(name => name in BY_PACK));
         const itsPacks = new Map(rehearsed.map(name => [name, planned.get(name)!.stage]));
@@ -143,39 +162,32 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
     }
 
     // a name of its own: a build keeps few outputs of each stage, and new main bases must not displace this one
-    const bareBase = (): Promise<BaseStages> => baseWith("bare-base", ({ ref }) => BARE_BASE_IMAGES.includes(ref), []);
+    const bareBase = (): Promise<BaseStages> =>
+        baseWith("bare-base", ({ ref }) => BARE_BASE_IMAGES.includes(ref), { layered: [] });
 
     async function baseWith(
         name: string,
         has: (image: ContainerImage) => boolean,
-        layered: string[],
+        kind: BaseKind,
     ): Promise<BaseStages> {
         const preloaded = [...images].filter(([image]) => has(image));
         const disk = await diskStage(
             inputs,
-            {
-                guestRoot: await debianRootStage(inputs, trust, "guest-root", lock.debian.guest),
-                git: guestGitStage(inputs),
-                runtime: await runtimeStage(inputs),
-                agent: await agentStage(inputs),
-                preloaded: hubStage(inputs, "preloaded", preloaded),
-                trust,
-            },
+            { ...system, preloaded: hubStage(inputs, "preloaded", preloaded) },
             preloaded.map(([image]) => image),
         );
-        const parts = {
-            emulator: emulatorStage(inputs),
-            bios: await biosStage(inputs),
-            kernel: await kernelStage(inputs),
-            disk,
-        };
-        const snapshot = snapshotStage(inputs, parts);
+        const parts = { ...boot, disk };
+        const snapshot = snapshotStage(inputs, parts, kind.quick ?? false);
         const chunks = chunksStage(inputs, disk);
-        // the kernel keeps every core busy, and the snapshot that follows it only one
-        const afterKernel: Stage = { ...chunks, make: () => parts.kernel.make().then(() => chunks.make()) };
-        const stage = baseStage(inputs, { parts, snapshot, chunks: afterKernel }, name, layered);
+        // compiling the kernel keeps every core busy, and the snapshot that follows it only one
+        const afterKernel: Stage = { ...chunks, make: () => kernel.make().then(() => chunks.make()) };
+        const stage = baseStage(inputs, { parts, snapshot, chunks: afterKernel }, name, kind);
         return { stage, disk, snapshot };
     }
 
-    return { packs: planned, images, indexes, base, bareBase };
+    const compiledStages = {
+        ...(compiled.has("kernel") && { kernel }),
+        ...(compiled.has("busybox") && { busybox: await busyboxStage(inputs) }),
+    };
+    return { compiled, compiledStages, packs: planned, images, indexes, base, bareBase };
 }

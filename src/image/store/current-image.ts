@@ -32,7 +32,7 @@ export async function currentImage(): Promise<BuiltImage> {
         throw new DrydockError(
             "image.missing",
             "There is no VM image on this computer yet.",
-            "Take it from a published site (npm run drydock -- image use FOLDER|URL), or build it on Linux (npm run drydock -- image build).",
+            "Build it (npm run drydock -- image build core), or take it from a published site (npm run drydock -- image use FOLDER|URL).",
             { cause: thrown },
         );
     }

@@ -12,7 +12,7 @@ export const isClusterCheckpoint = (path: string): boolean => ownCodeFolder(path
 /** The image as a cluster's VM has it. One without a bare base, as earlier releases built it, runs clusters on its main base. */
 export function forClusters(image: ImageManifest): ImageManifest {
     const { bareBase, ...rest } = image;
-    return bareBase ? { ...rest, ...bareBase } : image;
+    return bareBase ? { ...rest, initrd: undefined, ...bareBase } : image;
 }
 
 /** The image on each of its bases, the main one first. */

@@ -62,6 +62,8 @@ export interface ImageManifest {
     bios: ImageFile;
     vgaBios: ImageFile;
     kernel: ImageFile;
+    /** Only Debian's prebuilt kernel has one; the compiled one reaches the disk by itself. */
+    initrd?: ImageFile;
     commandLine: string;
     disk: {
         /** Size of the disk in bytes, a multiple of `chunkBytes`. */

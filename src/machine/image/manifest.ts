@@ -27,6 +27,7 @@ const base = v.object({
     bios: file,
     vgaBios: file,
     kernel: file,
+    initrd: v.optional(file),
     commandLine: v.string(),
     disk: v.object({
         bytes: positive,

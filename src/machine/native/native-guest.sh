@@ -42,7 +42,9 @@ ln -s fd/2 "$root/dev/stderr"
 mount -t tmpfs -o nosuid,nodev,size=64M tmpfs "$root/dev/shm"
 mount -t tmpfs -o nosuid,nodev,mode=755,size=64M tmpfs "$root/run"
 mount -t tmpfs -o nosuid,nodev,mode=1777,size=1G tmpfs "$root/tmp"
-mount -t cgroup2 -o nosuid,nodev,noexec cgroup2 "$root/sys/fs/cgroup"
+# The options of any mount apply to this computer's whole hierarchy, so they must be those that it has.
+cgroup_options=$(findmnt --first-only --noheadings --types cgroup2 --output FS-OPTIONS || echo rw)
+mount -t cgroup2 -o "nosuid,nodev,noexec,$cgroup_options" cgroup2 "$root/sys/fs/cgroup"
 install -m 755 "$scripts/native-runtime.sh" "$root/usr/libexec/drydock/native-runtime"
 sed -i 's|/usr/libexec/drydock/runtime|/usr/libexec/drydock/native-runtime|' "$root/etc/docker/daemon.json"
 mkdir -p "$root/run/lock" "$root/run/user" "$root/run/layers"

@@ -1,9 +1,8 @@
 /** Derives from a cluster's checkpoint the form that starts fastest: its memory in zstd packs, its disk as a base of its own. */
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import type { Bytes } from "../../../shared/bytes/bytes";
+import { compressZstd } from "../../../image/builder/formats/compression";
 import { addBytes } from "../../../image/builder/formats/manifest-files";
-import { run } from "../../../image/builder/stage-runner/program";
 import type { StageContext } from "../../../image/builder/stage-runner/stage";
 import { separateDiskOf } from "../../../machine/emulator/node/separate-disk";
 import { chunkPath } from "../../../machine/image/chunk-table";
@@ -14,13 +13,12 @@ import { dropCaches, type PrebuiltCluster } from "./drop-caches";
 export const COMPACTED = { checkpoint: "checkpoint.point", packs: "packs" } as const;
 
 /** The highest levels would take many minutes for Spark's gigabyte. */
-const ZSTD = ["-q", "-f", "--rm", "--no-check", "-12"];
+const LEVEL = 12;
 
 export async function compactCluster(cluster: PrebuiltCluster, context: StageContext): Promise<void> {
-    const { out, log, signal } = context;
+    const { out, signal } = context;
     const { folder, manifest } = cluster.image;
-    const zstd = (...argv: string[]) => run("zstd", [...ZSTD, ...argv], { log, signal, cwd: out });
-    const write = async (path: string, content: Bytes | string): Promise<void> => {
+    const write = async (path: string, content: Uint8Array | string): Promise<void> => {
         signal.throwIfAborted();
         await mkdir(dirname(join(out, path)), { recursive: true });
         await writeFile(join(out, path), content);
@@ -29,23 +27,17 @@ export async function compactCluster(cluster: PrebuiltCluster, context: StageCon
     await mkdir(work);
     context.progress("dropping the guest's page cache");
     const id = await dropCaches(cluster, work, signal);
-    context.progress("compressing its memory");
+    context.progress("compressing its memory and disk");
     const checkpoint = await separateDiskOf(work, id, folder, {
-        writeChunk: (hash, bytes) => write(chunkPath(hash).replace(/\.zst$/, ""), bytes),
+        writeChunk: async (hash, bytes) => write(chunkPath(hash), await compressZstd(bytes, LEVEL)),
         async writeTable(table) {
             const index = JSON.stringify(await addBytes(out, table, "chunks.bin"));
             await write(DISK_INDEX, index);
             return clusterBase(manifest, index).id;
         },
         writePack: (name, bytes) => write(join(COMPACTED.packs, name), bytes),
-        async compress(raw) {
-            await write("work/part", raw);
-            await zstd("--long=23", "work/part");
-            return new Uint8Array(await readFile(join(work, "part.zst")));
-        },
+        compress: async raw => new Uint8Array(await compressZstd(raw, LEVEL)),
     });
     await writeFile(join(out, COMPACTED.checkpoint), checkpoint.stream());
-    context.progress("compressing its disk");
-    await zstd("-r", "disk");
     await rm(work, { recursive: true });
 }

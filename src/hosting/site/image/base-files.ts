@@ -81,6 +81,7 @@ async function filesOfBase(
     };
 
     for (const { path } of [bios, vgaBios, kernel, manifest.disk.table, snapshot.file]) copy(path);
+    if (manifest.initrd) copy(manifest.initrd.path);
     // Browsers import a script only if the host calls it one, and many hosts do not know ".mjs". Node needs the package.json.
     const module = { ...emulator.module, path: emulator.module.path.replace(/\.mjs$/, ".js") };
     copy(emulator.module.path, module.path);

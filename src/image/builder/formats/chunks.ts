@@ -1,11 +1,12 @@
 /** Cuts a disk into chunks named after their content, and compresses each chunk once for all images on this machine. */
-import { createHash } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { link, mkdir, open, readdir, rename, rm, writeFile, copyFile, type FileHandle } from "node:fs/promises";
+import { link, mkdir, open, readdir, rename, rm, stat, writeFile, copyFile, type FileHandle } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
+import { inParallel } from "../../../shared/async/parallel";
 import { cacheFolder } from "../../../shared/node/cache";
-import { run } from "../stage-runner/program";
+import { compressZstd } from "./compression";
 
 export const HASH_BYTES = 16;
 
@@ -25,17 +26,15 @@ export interface ChunkPlan {
 /** A disk image with the guest's blocks on top. */
 export class LayeredDisk {
     #changes = new Map<number, ChangedBlock[]>();
-    /** Chunks that are not holes in the file. */
-    #written: Set<number>;
+    #last: { chunk: number; content: Buffer } | undefined;
 
     private constructor(
         readonly file: FileHandle,
         readonly bytes: number,
         readonly chunkBytes: number,
         changes: readonly ChangedBlock[],
-        written: Set<number>,
+        private readonly fileBytes: number,
     ) {
-        this.#written = written;
         for (const change of changes) {
             const last = Math.floor((change.offset + change.bytes.length - 1) / chunkBytes);
             for (let chunk = Math.floor(change.offset / chunkBytes); chunk <= last; chunk++) {
@@ -46,16 +45,29 @@ export class LayeredDisk {
         }
     }
 
-    static async open(path: string, chunkBytes: number, changes: readonly ChangedBlock[] = []): Promise<LayeredDisk> {
-        const file = await open(path, "r");
-        const { size } = await file.stat();
-        if (size % chunkBytes !== 0) throw new Error(`${path} is not a whole number of chunks`);
-        return new LayeredDisk(file, size, chunkBytes, changes, await writtenChunks(path, chunkBytes));
+    /** `bytes`: the disk's size, if the file ends before the disk does. The rest is zeros. */
+    static async open(
+        path: string,
+        chunkBytes: number,
+        changes: readonly ChangedBlock[] = [],
+        bytes?: number,
+    ): Promise<LayeredDisk> {
+        const { size } = await stat(path);
+        if ((bytes ?? size) % chunkBytes !== 0) throw new Error(`${path} is not a whole number of chunks`);
+        return new LayeredDisk(await open(path, "r"), bytes ?? size, chunkBytes, changes, size);
     }
 
     /** False for a chunk that is certainly all zeros. */
     mayHoldData(chunk: number): boolean {
-        return this.#written.has(chunk) || this.#changes.has(chunk);
+        return chunk * this.chunkBytes < this.fileBytes || this.#changes.has(chunk);
+    }
+
+    /** Bytes from within one chunk. */
+    async readBytes(offset: number, length: number): Promise<Buffer> {
+        const chunk = Math.floor(offset / this.chunkBytes);
+        const last = this.#last?.chunk === chunk ? this.#last : { chunk, content: await this.read(chunk) };
+        this.#last = last;
+        return last.content.subarray(offset % this.chunkBytes, (offset % this.chunkBytes) + length);
     }
 
     /** One chunk. The buffer belongs to the caller. */
@@ -74,28 +86,6 @@ export class LayeredDisk {
     close(): Promise<void> {
         return this.file.close();
     }
-}
-
-/** Prints "start end" for each part of a sparse file that holds data. Node has no call for this. */
-const LIST_DATA = `
-import os, sys
-file = os.open(sys.argv[1], os.O_RDONLY)
-size, at = os.fstat(file).st_size, 0
-while at < size:
-    try: start = os.lseek(file, at, os.SEEK_DATA)
-    except OSError: break
-    at = os.lseek(file, start, os.SEEK_HOLE)
-    print(start, at)
-`;
-
-async function writtenChunks(path: string, chunkBytes: number): Promise<Set<number>> {
-    const written = new Set<number>();
-    const extents = await run("python3", ["-c", LIST_DATA, path], { log: "/dev/null" });
-    for (const line of extents.split("\n").filter(text => text !== "")) {
-        const [start, end] = line.split(" ").map(Number) as [number, number];
-        for (let chunk = Math.floor(start / chunkBytes); chunk * chunkBytes < end; chunk++) written.add(chunk);
-    }
-    return written;
 }
 
 const isZero = (bytes: Buffer): boolean => bytes.equals(zeros(bytes.length));
@@ -121,8 +111,8 @@ export async function planChunks(disk: LayeredDisk, signal?: AbortSignal): Promi
 }
 
 /**
- * Where the compressed chunk with this hash is kept. Levels do not mix: a draft's quickly compressed chunks are never
- * shipped.
+ * Where the compressed chunk with this hash is kept. Levels do not mix: quickly compressed chunks never get into a base
+ * that is meant to be published.
  */
 export const pooledChunk = (hash: string, level: number): string =>
     join(cacheFolder(), "chunks", `zstd-${level}`, hash.slice(0, 2), `${hash}.zst`);
@@ -130,48 +120,30 @@ export const pooledChunk = (hash: string, level: number): string =>
 /** Path of the chunk in an image's folder. */
 export const chunkPath = (hash: string): string => `disk/${hash.slice(0, 2)}/${hash}.zst`;
 
-/** Chunks passed to one call of zstd. */
-const BATCH = 48;
-
 /** Compresses the chunks that the pool lacks. */
 export async function fillPool(
     disk: LayeredDisk,
     plan: ChunkPlan,
     level: number,
-    context: { log: string; signal?: AbortSignal; progress(text: string): void },
+    context: { signal?: AbortSignal; progress(text: string): void },
 ): Promise<void> {
     const missing = [...plan.contents].filter(([hash]) => !existsSync(pooledChunk(hash, level)));
-    const total = missing.length;
     let done = 0;
-    const show = () => context.progress(`compressing the disk, ${done} of ${total} chunks`);
-    show();
-    const worker = async (name: string) => {
-        const work = join(cacheFolder(), "chunks", `work-${process.pid}-${level}-${name}`);
+    // twice the threads, so that these need not wait for the disk
+    await inParallel(2 * availableParallelism(), missing, async ([hash, chunk]) => {
+        context.signal?.throwIfAborted();
+        if (done++ % 100 === 0) context.progress(`compressing the disk, ${done - 1} of ${missing.length} chunks`);
+        const to = pooledChunk(hash, level);
+        const part = `${to}.${randomUUID()}.part`;
+        await mkdir(dirname(to), { recursive: true });
         try {
-            for (let batch = missing.splice(0, BATCH); batch.length > 0; batch = missing.splice(0, BATCH)) {
-                context.signal?.throwIfAborted();
-                await mkdir(work, { recursive: true });
-                for (const [hash, chunk] of batch) await writeFile(join(work, hash), await disk.read(chunk));
-                // nice: the snapshot's boot runs at the same time, and everything waits for it
-                await run(
-                    "nice",
-                    ["-n", "5", "zstd", "-q", "--rm", "--no-check", `-${level}`, ...batch.map(([hash]) => hash)],
-                    { ...context, cwd: work },
-                );
-                for (const [hash] of batch) {
-                    const to = pooledChunk(hash, level);
-                    await mkdir(dirname(to), { recursive: true });
-                    await rename(join(work, `${hash}.zst`), to);
-                }
-                done += batch.length;
-                show();
-            }
-        } finally {
-            await rm(work, { recursive: true, force: true });
+            await writeFile(part, await compressZstd(await disk.read(chunk), level));
+            await rename(part, to);
+        } catch (thrown) {
+            await rm(part, { force: true });
+            throw thrown;
         }
-    };
-    await Promise.all(Array.from({ length: availableParallelism() }, (_, index) => worker(String(index))));
-    if (done !== total) throw new Error(`compressed ${done} of ${total} chunks`);
+    });
 }
 
 /** Puts the chunks of a plan into an image's folder, sharing files with the pool. */

@@ -7,24 +7,29 @@ import type { BuiltImage } from "../../store/current-image";
 import { baseIdOf } from "../../../machine/image/base";
 import type { BaseManifest } from "../../../machine/image/image";
 import type { BaseStages, Plan, PlannedBase } from "../plan";
-import { readBase } from "../stages/base";
+import { readBase, type BaseRecord } from "../stages/base";
 import { readPack } from "./pack-stage";
 
-/** Those with the most layers first. */
-async function* builtBases(plan: Plan): AsyncGenerator<PlannedBase> {
+/** Of all main bases in the cache, whatever their sources were. */
+export async function baseRecords(): Promise<BaseRecord[]> {
     const names = await readdir(stagesFolder()).catch(() => []); // nothing built yet
     const folders = names.filter(name => /^base-[0-9a-f]+$/.test(name)).map(name => join(stagesFolder(), name));
-    const sets = await Promise.all(folders.map(async folder => (await readBase(folder)).layered));
-    for (const layered of sets.sort((one, other) => other.length - one.length)) {
-        const base = await plan.base(layered);
+    return Promise.all(folders.map(readBase));
+}
+
+/** Those with the most layers first, and a quick one last. */
+export async function* builtBases(plan: Plan): AsyncGenerator<PlannedBase> {
+    const rank = ({ layered, quick }: BaseRecord): number => (quick ? -1 : layered.length);
+    for (const { layered, quick } of (await baseRecords()).sort((one, other) => rank(other) - rank(one))) {
+        const base = await plan.base(layered, quick);
         if (base.stage.isBuilt()) yield base;
     }
 }
 
-/** The one with the most layers; without any, the core's. */
+/** The one with the most layers; without any, the quick one. */
 export async function bestBase(plan: Plan): Promise<PlannedBase> {
     for await (const base of builtBases(plan)) return base;
-    return plan.base([]);
+    return plan.base([], true);
 }
 
 /** The base of `image`. Rejects with "image.outdated" unless the plan's built stages give all that the image has. */

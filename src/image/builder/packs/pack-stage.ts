@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { join, relative } from "node:path";
+import { join, relative, sep } from "node:path";
 import { shareFolder } from "../formats/chunks";
 import { defineStage, type Stage, type Workshop } from "../stage-runner/stage";
 
@@ -37,12 +37,14 @@ export function packStage(workshop: Workshop, name: string, parts: readonly Stag
 
 async function contentOf(folder: string): Promise<Omit<PackRecord, "name">> {
     const entries = await readdir(folder, { recursive: true, withFileTypes: true });
-    const paths = entries.filter(entry => entry.isFile()).map(entry => join(entry.parentPath, entry.name));
+    const paths = entries
+        .filter(entry => entry.isFile())
+        .map(entry => relative(folder, join(entry.parentPath, entry.name)).replaceAll(sep, "/"));
     const hash = createHash("sha256");
     let bytes = 0;
     for (const path of paths.sort()) {
-        hash.update(`${relative(folder, path)}\0${bytes}\0`);
-        for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
+        hash.update(`${path}\0${bytes}\0`);
+        for await (const chunk of createReadStream(join(folder, path)) as AsyncIterable<Buffer>) {
             hash.update(chunk);
             bytes += chunk.length;
         }

@@ -1,10 +1,10 @@
 /** The recorded pages as files of an image. */
-import { execFile } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { inParallel } from "../../../shared/async/parallel";
 import type { PrecompiledCode } from "../../../machine/image/image";
 import { FIRST_INDEX, writeModule, type RecordedPage } from "../../../machine/emulator/node/precompile";
+import { compressZstd } from "../formats/compression";
 import { addBytes } from "../formats/manifest-files";
 
 /** Of v86's modules in one file. The VM's thread unpacks a file at once, and the guest waits meanwhile. */
@@ -28,18 +28,8 @@ export async function writeCode(
     });
     const modules = await inParallel(availableParallelism(), groups, async group => {
         const module = writeModule(group.pages, group.first);
-        return { ...(await addBytes(folder, await compress(module), "code.zst")), rawBytes: module.length };
+        return { ...(await addBytes(folder, await compressZstd(module, LEVEL), "code.zst")), rawBytes: module.length };
     });
     const keys = groups.map(group => group.pages.map(page => page.key));
     return { keys: await addBytes(folder, encodeText(JSON.stringify(keys)), "code-keys.json"), modules };
-}
-
-function compress(bytes: Uint8Array): Promise<Uint8Array> {
-    return new Promise((resolve, reject) => {
-        const options = { encoding: "buffer", maxBuffer: Infinity } as const;
-        const flags = [`-${LEVEL}`, "-q", "--no-check", `--stream-size=${bytes.length}`];
-        execFile("zstd", flags, options, (error: Error | null, out) => (error ? reject(error) : resolve(out)))
-            .stdin!.on("error", reject)
-            .end(bytes);
-    });
 }

@@ -1,11 +1,12 @@
 /** Removes builds that nobody uses any more. A base goes only on request, since students' checkpoints need it. */
 import { readdir, rm, stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
 import { clusterBaseIds } from "../../store/cluster-bases";
 import { imagesInUse } from "../../store/current-image";
 import { manifestIn, storedImages } from "../../store/stored-images";
 import { baseIdOf } from "../../../machine/image/base";
+import { poolFolder } from "../pins/archive/pool";
 import { tryBuildLock } from "./build-lock";
 
 /** How many outputs of each stage a build leaves in the cache: going back to an earlier commit then costs nothing. */
@@ -13,6 +14,9 @@ const KEPT_STAGES = 3;
 
 /** Milliseconds for which a superseded image stays: a command that started on it may still be reading it. */
 const GRACE = 24 * 3600_000;
+
+/** Milliseconds for which a downloaded package stays unused before `prune` takes it: Debian's point releases are two months apart. */
+const KEPT_DOWNLOADS = 60 * 24 * 3600_000;
 
 export interface StoredBase {
     id: string;
@@ -38,7 +42,7 @@ export interface Pruning {
     lost: StoredBase[];
     kept: StoredBase[];
     folders: string[];
-    /** Chunks of the pool that no image needs afterwards. */
+    /** Chunks of the pool that no image needs afterwards, and old downloads. */
     chunks: string[];
     /** What the disk gains. */
     bytes: number;
@@ -152,6 +156,12 @@ async function freedBy(folders: readonly string[]): Promise<Pick<Pruning, "chunk
     for (const path of await filesIn(join(cacheFolder(), "chunks"))) {
         const { ino, nlink, blocks } = await stat(path);
         if ((namesLeft.get(ino) ?? nlink) > 1) continue;
+        chunks.push(path);
+        bytes += blocks * 512;
+    }
+    for (const path of await filesIn(poolFolder())) {
+        const { mtimeMs, blocks } = await stat(path);
+        if (mtimeMs > Date.now() - KEPT_DOWNLOADS || basename(dirname(path)) === "locks") continue;
         chunks.push(path);
         bytes += blocks * 512;
     }

@@ -10,6 +10,7 @@ import { basename, join } from "node:path";
 import { asDrydockError, DrydockError, isAbort, messageOf } from "../../../shared/errors";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
+import { FINDER_FILE } from "../tree/host-files";
 import { withBuildLock } from "./build-lock";
 import type { Reporter } from "./reporter";
 import { hashOfStageCode } from "../../fingerprint/stage-code";
@@ -87,7 +88,7 @@ export async function hashPath(path: string, skip?: RegExp): Promise<string> {
         }
         hash.update(`folder ${name}\n`);
         for (const entry of found.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-            if (skip?.test(entry.name)) continue;
+            if (entry.name === FINDER_FILE || skip?.test(entry.name)) continue;
             const inner = `${name}/${entry.name}`;
             if (entry.isSymbolicLink()) hash.update(`link ${inner} ${await readlink(join(at, entry.name))}\n`);
             else await add(join(at, entry.name), inner);

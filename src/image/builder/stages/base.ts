@@ -2,11 +2,12 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { PACKING, packFolder } from "../../../shared/node/file-serving/packed-files";
 import type { BaseManifest } from "../../../machine/image/image";
-import { fillPool, LayeredDisk, placeChunks, planChunks } from "../formats/chunks";
+import { fillPool, placeChunks, planChunks } from "../formats/chunks";
 import { addFile, addFiles } from "../formats/manifest-files";
 import { defineStage, type Stage } from "../stage-runner/stage";
-import { addCommonParts, addTable, CHUNK_BYTES, MEMORY, type ImageParts } from "./image-parts";
-import type { Inputs } from "./inputs";
+import type { Preloaded } from "./disk";
+import { addBootParts, addTable, MEMORY, openDisk, QUICK_LEVEL, type ImageParts } from "./image-parts";
+import type { CompiledPart, Inputs } from "./inputs";
 import { readSnapshot } from "./snapshot";
 
 /**
@@ -23,7 +24,7 @@ export function chunksStage({ workshop }: Inputs, disk: Stage): Stage {
         inputs: [],
         needs: [disk],
         async run(context) {
-            const file = await LayeredDisk.open(join(disk.folder, "disk.img"), CHUNK_BYTES);
+            const file = await openDisk(join(disk.folder, "disk.img"));
             try {
                 await fillPool(file, await planChunks(file, context.signal), SHIPPED, context);
             } finally {
@@ -33,11 +34,17 @@ export function chunksStage({ workshop }: Inputs, disk: Stage): Stage {
     });
 }
 
-/** base.json */
-export interface BaseRecord {
-    manifest: BaseManifest;
+export interface BaseKind {
     /** The packs whose layers are preloaded on its disk. */
     layered: string[];
+    /** Made for the first prompt: hardly compressed, and its snapshot has run no container. */
+    quick?: boolean;
+}
+
+/** base.json */
+export interface BaseRecord extends BaseKind {
+    manifest: BaseManifest;
+    compiled?: CompiledPart[];
 }
 
 export const readBase = async (folder: string): Promise<BaseRecord> =>
@@ -45,28 +52,31 @@ export const readBase = async (folder: string): Promise<BaseRecord> =>
 
 /** What a VM starts from. Output: base.json, and files/ and disk/ as in an image. */
 export function baseStage(
-    { workshop }: Inputs,
+    { workshop, compiled }: Inputs,
     { parts, snapshot, chunks }: { parts: ImageParts; snapshot: Stage; chunks: Stage },
     name: string,
-    layered: readonly string[],
+    { layered, quick = false }: BaseKind,
 ): Stage {
+    const level = quick ? QUICK_LEVEL : SHIPPED;
     return defineStage(workshop, {
         name,
         code: [import.meta.filename],
         inputs: layered,
-        needs: [...Object.values(parts), snapshot, chunks],
+        needs: [...Object.values(parts), snapshot, ...(quick ? [] : [chunks])],
         async run(context) {
             const { out } = context;
             const { files, raw, code, blocks } = await readSnapshot(snapshot);
-            const disk = await LayeredDisk.open(join(parts.disk.folder, "disk.img"), CHUNK_BYTES, blocks);
+            const disk = await openDisk(join(parts.disk.folder, "disk.img"), blocks);
             try {
                 context.progress("reading the disk");
                 const plan = await planChunks(disk, context.signal);
-                await fillPool(disk, plan, SHIPPED, context);
-                await placeChunks(plan, SHIPPED, out);
+                await fillPool(disk, plan, level, context);
+                await placeChunks(plan, level, out);
+                const preloaded = await readFile(join(parts.disk.folder, "preloaded.json"), "utf8");
                 const record: BaseRecord = {
                     manifest: {
-                        ...(await addCommonParts(out, parts)),
+                        ...(await addBootParts(out, parts)),
+                        preloaded: JSON.parse(preloaded) as Preloaded[],
                         disk: await addTable(out, plan.table, disk.bytes, []),
                         snapshot: {
                             file: await addFile(out, files.state),
@@ -75,12 +85,15 @@ export function baseStage(
                             code: { ...code, modules: await addFiles(out, files.code) },
                         },
                     },
-                    layered: [...layered],
+                    layered,
+                    quick,
+                    compiled: [...compiled],
                 };
                 await writeFile(join(out, "base.json"), JSON.stringify(record));
             } finally {
                 await disk.close();
             }
+            if (quick) return;
             context.progress("compressing the emulator");
             await packFolder(join(out, "files"), PACKING.image);
         },

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { connectAgent } from "../../../machine/agent/connect";
@@ -10,18 +10,16 @@ import { DrydockError } from "../../../shared/errors";
 import { openGuest } from "../../../machine/guest/guest";
 import type { ImageManifest, SnapshotCode } from "../../../machine/image/image";
 import { createNodeMachine, type EmulatedMachine } from "../../../machine/emulator/node/start";
-import { fillPool, LayeredDisk, placeChunks, planChunks, type ChangedBlock } from "../formats/chunks";
-import { addBytes } from "../formats/manifest-files";
+import type { ChangedBlock } from "../formats/chunks";
+import { compressZstd } from "../formats/compression";
 import { run } from "../stage-runner/program";
-import { defineStage, type Stage, type StageContext } from "../stage-runner/stage";
-import { addCommonParts, addTable, CHUNK_BYTES, MEMORY, type ImageParts } from "./image-parts";
+import { defineStage, type Stage } from "../stage-runner/stage";
+import { writeDraft } from "./draft";
+import { MEMORY, QUICK_LEVEL, type ImageParts } from "./image-parts";
 import type { Inputs } from "./inputs";
 
 /** These make the saved code from v86's, in the VM's thread. */
 const SAVED_CODE = ["src/machine/v86/image/compiled-code.ts", "src/machine/v86/tuning/tuned-modules.ts"];
-
-/** For the draft's chunks, which only this stage reads. */
-const QUICK = 1;
 
 /**
  * The level and window of zstd. A window of 8 MB makes a tenth more. Browsers could decompress that themselves
@@ -29,6 +27,8 @@ const QUICK = 1;
  * takes as long as decompressing them here.
  */
 const PACKER = ["-19", "--long=27"];
+/** For Debian's kernel. A computer that compiles none need not have the program zstd, and our library has no such window. */
+const LEVEL = 12;
 
 /** For kernel and agent, and for the engine: 10 s each on an idle machine, far more where builds run side by side. */
 const BOOT_TIMEOUT = 900_000;
@@ -36,18 +36,19 @@ const BOOT_TIMEOUT = 900_000;
 /**
  * Boots the disk, waits for agent and engine, makes the memory small and saves it. Output: state.zst; the compiled code
  * (code-0.wasm and so on); state.json, which says what the state unpacks to; and the blocks that the guest wrote
- * (blocks.bin: 8 bytes offset, 4 bytes length, content; little endian).
+ * (blocks.bin: 8 bytes offset, 4 bytes length, content; little endian). `quick`: leaves the memory large and the code cold.
  */
-export function snapshotStage({ workshop }: Inputs, parts: ImageParts): Stage {
+export function snapshotStage({ workshop, compiled }: Inputs, parts: ImageParts, quick: boolean): Stage {
     return defineStage(workshop, {
         name: "snapshot",
         code: [import.meta.filename, ...SAVED_CODE],
-        inputs: [],
+        inputs: [String(quick)],
         needs: Object.values(parts),
         async run(context) {
             const { out, log, signal, progress } = context;
             const draft = join(out, "draft");
-            await makeDraft(draft, parts, context);
+            const disk = join(parts.disk.folder, "disk.img");
+            await writeDraft(draft, { ...parts, disk, options: quick ? "" : ONE_PAGE }, context);
             progress("booting");
             const kernelLog: string[] = [];
             const machine = createNodeMachine({
@@ -63,9 +64,9 @@ export function snapshotStage({ workshop }: Inputs, parts: ImageParts): Stage {
                 progress("starting the engine");
                 await engineUp(agent, signal);
                 progress("preparing the memory");
-                await shell(agent, SHRINK, signal);
+                if (!quick) await shell(agent, SHRINK, signal);
                 agent.close();
-                await visit(machine, signal);
+                await visit(machine, quick ? QUICK_VISIT : VISIT, signal);
                 progress("saving");
                 const { state, code, disk } = await machine.save();
                 if (!code) throw new Error("the machine should have saved its code, but saved none");
@@ -86,7 +87,12 @@ export function snapshotStage({ workshop }: Inputs, parts: ImageParts): Stage {
             }
             await rm(draft, { recursive: true });
             progress("compressing the memory");
-            await run("zstd", [...PACKER, "-q", "--rm", "--no-check", "-T0", join(out, "state")], { log, signal });
+            const state = join(out, "state");
+            if (compiled.has("kernel") && !quick)
+                await run("zstd", [...PACKER, "-q", "--no-check", "-T0", state], { log, signal });
+            else
+                await writeFile(`${state}.zst`, await compressZstd(await readFile(state), quick ? QUICK_LEVEL : LEVEL));
+            await rm(state);
         },
     });
 }
@@ -113,7 +119,7 @@ echo 3 >/proc/sys/vm/drop_caches
  * Added to the command line of the boot: the guest's init reads the disk page by page from then on. It has to be that
  * early because Linux settles how far a file is read ahead when it is opened, and engine and agent stay open.
  */
-const ONE_PAGE = " read_ahead_kb=0";
+const ONE_PAGE = "read_ahead_kb=0";
 
 /**
  * Typed in a terminal, where none of it may remain. What is hot in the commands at the end goes into the snapshot
@@ -121,11 +127,11 @@ const ONE_PAGE = " read_ahead_kb=0";
  * `docker run` takes 6.2 s instead of 5.5 on a return visit. Twelve rounds cost 2.5 MB more and make every visit slower.
  */
 const VISIT = [
-    "unset HISTFILE",
     "ls --color=auto / | cat",
     "docker images",
     ...Array.from({ length: 4 }, () => ["docker run --rm busybox true", "docker ps"]).flat(),
 ];
+const QUICK_VISIT = ["docker images"];
 
 /** 128 is Linux's own. */
 const GROWN = `
@@ -134,7 +140,7 @@ sync
 `;
 
 /** Does what a page and its student do first, which also brings in the pages of the agent and of the shell. */
-async function visit(machine: EmulatedMachine, signal: AbortSignal): Promise<void> {
+async function visit(machine: EmulatedMachine, commands: readonly string[], signal: AbortSignal): Promise<void> {
     const guest = await openGuest(machine, { internet: () => new Response(null, { status: 404 }), signal });
     try {
         await guest.engineReady(signal);
@@ -150,7 +156,7 @@ async function visit(machine: EmulatedMachine, signal: AbortSignal): Promise<voi
         const terminal = await openShell(agent, { columns: 80, rows: 24 });
         const shown = terminal.output.pipeTo(new WritableStream());
         machine.forgetCode(); // keep what is hot from here on, during a visit, and not what was hot when the engine started
-        for (const command of VISIT) {
+        for (const command of ["unset HISTFILE", ...commands]) {
             const { code, output } = await terminal.run(command, signal);
             if (code !== 0)
                 throw new DrydockError(
@@ -166,27 +172,6 @@ async function visit(machine: EmulatedMachine, signal: AbortSignal): Promise<voi
     } finally {
         guest.close();
     }
-}
-
-async function makeDraft(folder: string, parts: ImageParts, context: StageContext): Promise<void> {
-    await mkdir(folder);
-    const disk = await LayeredDisk.open(join(parts.disk.folder, "disk.img"), CHUNK_BYTES);
-    context.progress("reading the disk");
-    const plan = await planChunks(disk, context.signal);
-    await fillPool(disk, plan, QUICK, context);
-    await placeChunks(plan, QUICK, folder);
-    const nothing = await addBytes(folder, new Uint8Array(1), "none");
-    const common = await addCommonParts(folder, parts);
-    const manifest: ImageManifest = {
-        ...common,
-        commandLine: common.commandLine + ONE_PAGE,
-        id: "draft",
-        disk: await addTable(folder, plan.table, disk.bytes, []),
-        snapshot: { file: nothing, raw: nothing, memory: MEMORY },
-        internet: { python: nothing, debian: nothing, node: nothing, go: nothing, hub: nothing },
-    };
-    await disk.close();
-    await writeFile(join(folder, "image.json"), JSON.stringify(manifest));
 }
 
 async function connectWithin(
@@ -208,8 +193,10 @@ async function connectWithin(
 
 async function engineUp(agent: Agent, signal: AbortSignal): Promise<void> {
     try {
-        await until(async () => ((await agent.exec(["docker", "info"], { signal })).code === 0 ? true : undefined), {
-            every: 500,
+        // the socket first: each start of the client would take a second from the engine
+        const ask = ["sh", "-c", "test -S /run/docker.sock && docker version"];
+        await until(async () => ((await agent.exec(ask, { signal })).code === 0 ? true : undefined), {
+            every: 1000,
             timeout: BOOT_TIMEOUT,
             what: "The start of the Docker engine",
             signal,

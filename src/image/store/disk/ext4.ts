@@ -21,6 +21,18 @@ export interface Entry {
     kind: "file" | "folder" | "other";
 }
 
+export interface Status {
+    /** The upper four bits of the inode's mode. */
+    type: number;
+    /** Permission bits. */
+    mode: number;
+    uid: number;
+    gid: number;
+    /** Of a device. */
+    major: number;
+    minor: number;
+}
+
 const SUPERBLOCK = 1024;
 const MAGIC = 0xef53;
 const EXTENT_MAGIC = 0xf30a;
@@ -77,6 +89,27 @@ export class Ext4 {
             for (let at = 0; at < length && position + at < content.length; at += this.#blockBytes)
                 (await this.read(offset + at, this.#blockBytes)).copy(content, position + at);
         return content;
+    }
+
+    async status(number: number): Promise<Status> {
+        const inode = await this.#inode(number);
+        // a small device number may be in the first word, in an older encoding
+        const device = inode.readUInt32LE(40) || inode.readUInt32LE(44);
+        return {
+            type: inode.readUInt16LE(0) >> 12,
+            mode: inode.readUInt16LE(0) & 0o7777,
+            uid: inode.readUInt16LE(2) + inode.readUInt16LE(120) * 0x10000,
+            gid: inode.readUInt16LE(24) + inode.readUInt16LE(122) * 0x10000,
+            major: (device >> 8) & 0xfff,
+            minor: (device & 0xff) | ((device >>> 12) & 0xfff00),
+        };
+    }
+
+    /** Of a symbolic link. A short one is in the inode itself. */
+    async target(number: number): Promise<string> {
+        const inode = await this.#inode(number);
+        const length = inode.readUInt32LE(4);
+        return (length < 60 ? inode.subarray(40, 40 + length) : await this.content(number)).toString();
     }
 
     /** undefined: there is no such file. */

@@ -38,6 +38,7 @@ export interface BootFiles {
     bios: Bytes;
     vgaBios: Bytes;
     kernel: Bytes;
+    initrd?: Bytes;
     commandLine: string;
 }
 
@@ -362,6 +363,7 @@ function settingsOf({ wasm, memory, disk, boot }: EmulatorOptions): V86Settings 
             bios: { buffer: boot.bios.buffer },
             vga_bios: { buffer: boot.vgaBios.buffer },
             bzimage: { buffer: boot.kernel.buffer },
+            ...(boot.initrd && { initrd: { buffer: boot.initrd.buffer } }),
             cmdline: boot.commandLine,
         }),
         hda: disk,

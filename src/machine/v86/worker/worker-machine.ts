@@ -308,20 +308,22 @@ export class WorkerMachine {
 
     async #bootCold(machine: Prepared, loader: ImageLoader, progress: LoadProgress): Promise<void> {
         const { manifest, options } = machine;
-        const [bios, vgaBios, kernel] = await Promise.all(
-            [manifest.bios, manifest.vgaBios, manifest.kernel].map(file => loader.file(file, progress.track(file))),
+        const files = [manifest.bios, manifest.vgaBios, manifest.kernel, ...(manifest.initrd ? [manifest.initrd] : [])];
+        const [bios, vgaBios, kernel, initrd] = await Promise.all(
+            files.map(file => loader.file(file, progress.track(file))),
         );
         this.#emulator = await this.#create(machine, {
             bios: bios!,
             vgaBios: vgaBios!,
             kernel: kernel!,
+            initrd,
             commandLine: `${manifest.commandLine} ${options.commandLine}`.trim(),
         });
     }
 
     #create(
         { options, memory, module, wasm, chunks, leftOut }: Prepared,
-        boot?: { bios: Bytes; vgaBios: Bytes; kernel: Bytes; commandLine: string },
+        boot?: { bios: Bytes; vgaBios: Bytes; kernel: Bytes; initrd?: Bytes; commandLine: string },
     ): Promise<Emulator> {
         const diskFailed = (thrown: unknown): void =>
             this.#fail(

@@ -1,3 +1,4 @@
+// @debian zstd
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { open } from "node:fs/promises";
@@ -95,7 +96,9 @@ describe("chunks", () => {
         await placeChunks(plan, 3, join(folder, "one")); // harmless the second time
         expect(execFileSync("zstd", ["-dc", join(folder, "two", chunkPath(hash!))]).toString()).toBe("a".repeat(CHUNK));
         expect(statSync(pooledChunk(hash!, 3)).nlink).toBe(3);
-        expect(readdirSync(join(folder, "chunks")).filter(name => name.startsWith("work"))).toEqual([]);
+        expect(readdirSync(join(folder, "chunks"), { recursive: true }).filter(name => name.includes(".part"))).toEqual(
+            [],
+        );
         expect(existsSync(pooledChunk(hash!, 19))).toBe(false);
     });
 

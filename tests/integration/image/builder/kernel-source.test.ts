@@ -31,12 +31,15 @@ test("unpacking skips the sources that x86 does not compile, and no file that kc
         writeFileSync(join(work, path), content);
     };
     for (const path of [...needed, ...skipped]) write(`source/linux-source-6.12/${path}`, "");
-    write("deb/DEBIAN/control", "Package: linux\nVersion: 1\nArchitecture: all\nMaintainer: m\nDescription: d\n");
+    write(
+        "deb/DEBIAN/control",
+        "Package: linux-source-6.12\nVersion: 1\nArchitecture: all\nMaintainer: m\nDescription: d\n",
+    );
     write("deb/usr/src/linux-patch-6.12-rt.patch.xz", "");
     const options = { cwd: work, stdio: "pipe" } as const;
     execFileSync("tar", ["-cJf", "deb/usr/src/linux-source-6.12.tar.xz", "-C", "source", "linux-source-6.12"], options);
     execFileSync("dpkg-deb", ["--build", "deb", "linux-source-6.12_1_all.deb"], options);
 
-    const tree = await unpackKernel(join(work, "linux-source-6.12_1_all.deb"), { log: join(work, "log") });
+    const tree = await unpackKernel(join(work, "linux-source-6.12_1_all.deb"), work, { log: join(work, "log") });
     expect([...needed, ...skipped].filter(path => existsSync(join(tree, path)))).toEqual(needed);
 });

@@ -12,14 +12,15 @@ import { createFileBundle } from "../../../../src/image/store/file-bundle";
 import { storedImages } from "../../../../src/image/store/stored-images";
 import { packs, type Pack } from "../../../../src/image/builder/packs/list";
 import { packStage } from "../../../../src/image/builder/packs/pack-stage";
-import { checkAvailable, type Debian } from "../../../../src/image/builder/pins/debian";
+import { versionGone } from "../../../../src/image/builder/pins/archive/download-error";
+import type { Debian } from "../../../../src/image/builder/pins/debian";
 import * as pins from "../../../../src/image/builder/pins/pins";
-import { buildImage, isBuilt, type BuildRequest } from "../../../../src/image/builder/pipeline";
+import { buildImage, compiledIn, isBuilt, needsRoot, type BuildRequest } from "../../../../src/image/builder/pipeline";
 import * as planner from "../../../../src/image/builder/plan";
-import { planImage, type BaseStages, type Plan } from "../../../../src/image/builder/plan";
+import { planImage, type BaseStages, type Plan, type Planning } from "../../../../src/image/builder/plan";
 import { repositoryOf, type ContainerImage } from "../../../../src/image/builder/stages/container-images";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
-import { defineStage, hashOf, type Stage, type Workshop } from "../../../../src/image/builder/stage-runner/stage";
+import { defineStage, hashOf, type Stage } from "../../../../src/image/builder/stage-runner/stage";
 import { readUnbuilt } from "../../../../src/sandbox/internet/packs/unbuilt";
 import type { Lesson } from "../../../../src/course/format/lesson";
 import { clusterPlaygrounds, playground } from "../../../../src/course/format/playground/playground";
@@ -36,6 +37,8 @@ let versions: Record<string, string>;
 let broken: string | undefined;
 /** The stage whose pin the mirror has replaced. */
 let gone: string | undefined;
+/** What happens while a stage runs. */
+let during: Record<string, () => Promise<unknown>>;
 
 const renewPins = vi.fn(async (): Promise<string[]> => []);
 
@@ -43,6 +46,7 @@ beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-pipeline-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
     [ran, versions, broken, gone] = [[], {}, undefined, undefined];
+    during = {};
     renewPins.mockClear();
     vi.spyOn(pins, "renewPins").mockImplementation(() => renewPins());
     vi.spyOn(planner, "openAptIn").mockResolvedValue({} as Debian);
@@ -53,16 +57,19 @@ afterEach(() => {
     rmSync(cache, { recursive: true });
 });
 
-async function plan(workshop: Workshop): Promise<Plan> {
+async function plan(workshop: Planning): Promise<Plan> {
+    const { compiled = new Set() } = workshop;
     const stage = (name: string, inputs: string[], needs: Stage[], files: () => Record<string, unknown>) =>
         defineStage(workshop, {
             name,
             code: [],
             inputs: [versions[name] ?? "", ...inputs],
             needs,
+            ...(name === "openjdk" && { needsRoot: true }),
             async run({ out }) {
                 if (broken === name) throw new Error("it broke");
-                if (gone === name) checkAvailable({ [name]: "1" }, new Map());
+                if (gone === name) throw versionGone([name]);
+                await during[name]?.();
                 ran.push(name);
                 for (const [path, content] of Object.entries(files())) {
                     mkdirSync(dirname(join(out, path)), { recursive: true });
@@ -71,8 +78,10 @@ async function plan(workshop: Workshop): Promise<Plan> {
             },
         });
     const versionOf = ({ below, folder }: ContainerImage): string => versions[`image ${below ?? folder}`] ?? "";
+    const compiledStages = Object.fromEntries([...compiled].map(part => [part, stage(part, [], [], () => ({}))]));
+    const busybox = compiledStages.busybox ? [compiledStages.busybox] : [];
     const content = ({ name, index, images }: Pack) =>
-        stage(name, images.map(versionOf), [], () => {
+        stage(name, images.map(versionOf), ["core", "alpine-like"].includes(name) ? busybox : [], () => {
             const digests = images.map(image => `sha256:${hashOf(image.ref, versionOf(image))}`);
             const repositories = images.map((image, at) => ({
                 name: repositoryOf(image),
@@ -91,9 +100,9 @@ async function plan(workshop: Workshop): Promise<Plan> {
             };
         });
     /** The disks of two bases differ in their last four chunks. */
-    function baseStages(prefix: string, inputs: string[], layered: string[]): BaseStages {
-        const disk = stage(`${prefix}disk`, inputs, [], () => ({}));
-        const snapshot = stage(`${prefix}snapshot`, [], [disk], () => ({}));
+    function baseStages(prefix: string, inputs: string[], layered: string[], quick = false): BaseStages {
+        const disk = stage(`${prefix}disk`, inputs, Object.values(compiledStages), () => ({}));
+        const snapshot = stage(`${prefix}snapshot`, [String(quick)], [disk], () => ({}));
         const base = stage(`${prefix}base`, [], [disk, snapshot], () => {
             // as in a real build, no two snapshots are the same
             const sha256 = randomBytes(32).toString("hex");
@@ -101,7 +110,7 @@ async function plan(workshop: Workshop): Promise<Plan> {
             plain.snapshot.raw = { bytes: 1, sha256 };
             plain.disk = { ...plain.disk, table: { ...plain.disk.table, path: `files/${sha256}.bin` }, prefetch: [] };
             return {
-                "base.json": { manifest: plain, layered },
+                "base.json": { manifest: plain, layered, quick, compiled: [...compiled] },
                 [plain.disk.table.path]: "same".repeat(16) + sha256,
                 [`files/${sha256.slice(0, 16)}-state.zst`]: "x".repeat(1e6),
                 "disk/ab/ab.zst": "chunk",
@@ -110,6 +119,8 @@ async function plan(workshop: Workshop): Promise<Plan> {
         return { stage: base, disk, snapshot };
     }
     return {
+        compiled,
+        compiledStages,
         images: new Map(),
         indexes: {} as Plan["indexes"],
         packs: new Map(
@@ -119,9 +130,9 @@ async function plan(workshop: Workshop): Promise<Plan> {
                 return [name, { stage: packStage(workshop, name, [content(pack)]), unbuilt }];
             }),
         ),
-        async base(withPacks) {
+        async base(withPacks, quick) {
             const layered = ["node", "postgres"].filter(name => withPacks.includes(name));
-            const stages = baseStages("", [versions["image python"] ?? "", ...layered], layered);
+            const stages = baseStages("", [versions["image python"] ?? "", ...layered], layered, quick);
             const keys = { path: "files/0123456789abcdef-code-keys.json", bytes: 2, sha256: "0".repeat(64) };
             const rehearsal = stage("rehearsal", [], [stages.stage], () => ({
                 "rehearsal.json": { reads: { chunks: [3, 6], bytes: [] }, precompiled: { keys, modules: [] } },
@@ -230,6 +241,66 @@ test("two builds at once build each stage once, and the image has the packs of b
 test("an empty lock file of an earlier version stops no build", async () => {
     writeFileSync(join(cache, "build.lock"), "");
     expect(packsOf(await quickly())).toEqual(["core"]);
+});
+
+test("the quick base gives way to a full one, and never comes back", async () => {
+    const first = await quickly();
+    const second = await build({ packs: [] });
+    expect(baseOf(second)).not.toBe(baseOf(first));
+    expect(baseOf(await quickly("redis"))).toBe(baseOf(second));
+});
+
+test("root is needed only for a stage that asks for it and is not built", async () => {
+    expect(await needsRoot({ packs: ["redis"], plan })).toBe(false);
+    expect(await needsRoot({ packs: ["kafka"], plan })).toBe(true);
+    await quickly("openjdk");
+    expect(await needsRoot({ packs: ["kafka"], plan })).toBe(false);
+    expect(await needsRoot({ packs: [], force: true, plan })).toBe(true);
+});
+
+describe("the compiled kernel and BusyBox", () => {
+    const tune = () => build({ packs: [], compile: ["kernel", "busybox"] });
+
+    test("replace Debian's with all packs, and the earlier base stays for students' checkpoints", async () => {
+        const first = await quickly("redis");
+        expect(await compiledIn(first)).toEqual(new Set());
+        const tuned = await tune();
+        expect(await compiledIn(tuned)).toEqual(new Set(["kernel", "busybox"]));
+        expect(packsOf(tuned)).toEqual(packsOf(first));
+        expect(ran.filter(name => name === "redis")).toHaveLength(1);
+        expect(await storedIds()).toContain(first.id);
+    });
+
+    test("stay when a later build asks for less", async () => {
+        const tuned = await tune();
+        expect(baseOf(await quickly("redis"))).toBe(baseOf(tuned));
+        expect(baseOf(await build({ packs: [], compile: ["busybox"] }))).toBe(baseOf(tuned));
+        expect(baseOf(await build({ packs: ["nginx"], onlyAdd: true }))).toBe(baseOf(tuned));
+    });
+
+    test("are taken from the cache for the base of changed sources", async () => {
+        await tune();
+        versions["image python"] = "2";
+        expect(await compiledIn(await quickly())).toEqual(new Set(["kernel", "busybox"]));
+        expect(ran.filter(name => name === "kernel")).toHaveLength(1);
+    });
+
+    test("hold up no student's request while their base is being built", async () => {
+        const first = await quickly();
+        let added: BuiltImage | undefined;
+        during.snapshot = async () => (added = await build({ packs: ["redis"], onlyAdd: true }));
+        const tuned = await tune();
+        expect(baseOf(added!)).toBe(baseOf(first));
+        expect(packsOf(tuned)).toEqual(packsOf(added!));
+    });
+
+    test("are also in a pack whose build began before they were there", async () => {
+        await quickly();
+        during.redis = tune;
+        const image = await build({ packs: ["redis"], onlyAdd: true });
+        expect(await compiledIn(image)).toEqual(new Set(["kernel", "busybox"]));
+        expect(packsOf(image)).toEqual(["core", "alpine-like", "redis"]);
+    });
 });
 
 describe("a student's request", () => {

@@ -1,6 +1,9 @@
 /** Prepares the kernel's source tree for compiling. */
-import { basename, dirname, join } from "node:path";
+import { rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { DrydockError } from "../../../../shared/errors";
+import { readDeb } from "../../formats/deb-file";
+import { unpack } from "../../tree/tar";
 import { run, type RunOptions } from "../../stage-runner/program";
 
 /** The largest folders from which kernel.config compiles nothing. kconfig and make still read their other files. */
@@ -24,18 +27,26 @@ const SKIPPED = [
     "tools/testing",
 ];
 
-/** $0: the package, the rest: options for tar. The package holds the source as a second archive. */
+/** $0: the archive, the rest: options for tar. */
 const UNPACK = `
 set -o pipefail
-dpkg-deb --fsys-tarfile "$0" | tar -xO --wildcards "./usr/src/linux-source-*.tar.xz" | xz -d -T0 | tar -x "$@"
+xz -d -T0 <"$0" | tar -x "$@"
 `;
 
-/** Unpacks what an x86 build needs of Debian's package `linux-source-*`, beside it. Resolves to the tree's folder. */
-export async function unpackKernel(deb: string, context: Pick<RunOptions, "log" | "signal">): Promise<string> {
-    const top = basename(deb).split("_")[0]!;
+/** Unpacks what an x86 build needs of Debian's package `linux-source-*` in `folder`. Resolves to the tree's folder. */
+export async function unpackKernel(
+    deb: string,
+    folder: string,
+    context: Pick<RunOptions, "log" | "signal">,
+): Promise<string> {
+    const { name: top, entries } = await readDeb(deb);
+    // the package holds the source as a second archive
+    const archive = join(folder, "source.tar.xz");
+    await writeFile(archive, unpack(entries).read(`/usr/src/${top}.tar.xz`));
     const options = ["--no-same-owner", "--anchored", ...SKIPPED.map(pattern => `--exclude=${top}/${pattern}`)];
-    await run("bash", ["-c", UNPACK, deb, ...options], { ...context, cwd: dirname(deb) });
-    return join(dirname(deb), top);
+    await run("bash", ["-c", UNPACK, archive, ...options], { ...context, cwd: folder });
+    await rm(archive);
+    return join(folder, top);
 }
 
 const optionsOf = (config: string): Map<string, string> =>

@@ -1,7 +1,6 @@
-import { cp, mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { cp, mkdir, readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
-import { DrydockError } from "../../../../shared/errors";
 import { root } from "../../../../shared/node/project";
 import { run } from "../../stage-runner/program";
 import { defineStage, hashPath, type Stage } from "../../stage-runner/stage";
@@ -24,14 +23,11 @@ export async function kernelStage({ workshop, lock, debian }: Inputs): Promise<S
         async run({ out, log, signal, progress }) {
             const context = { log, signal };
             const work = join(out, "work");
-            await run("mkdir", ["-p", work], context);
+            await mkdir(work);
             progress("fetching the source");
-            await (await debian()).download(lock.debian.kernelSource, work);
-            const archive = (await readdir(work)).find(name => name.endsWith(".deb"));
-            if (!archive) throw new DrydockError("image.no-package", "apt downloaded no kernel source.", `See ${log}`);
+            const [source] = await (await debian()).files(lock.debian.kernelSource);
             progress("unpacking the source");
-            const tree = await unpackKernel(join(work, archive), context);
-            await rm(join(work, archive));
+            const tree = await unpackKernel(source!, work, context);
 
             // fixed, so that the same source produces the same kernel on every machine
             const env = {

@@ -1,0 +1,87 @@
+/** What the builder writes, as the system's own tools read it. */
+// @debian e2fsprogs cpio
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { DISK_BYTES } from "../../../../src/image/builder/disk/ext4-layout";
+import { writeExt4 } from "../../../../src/image/builder/disk/ext4-writer";
+import { writeCpio } from "../../../../src/image/builder/formats/cpio";
+import { readTree } from "../../../../src/image/builder/guest-step/read-tree";
+import { openDisk } from "../../../../src/image/builder/stages/image-parts";
+import { layerBetween } from "../../../../src/image/builder/tree/layers";
+import { entriesOf, writeTar } from "../../../../src/image/builder/tree/tar";
+import { Tree } from "../../../../src/image/builder/tree/tree";
+import { findProgram } from "../../../../src/shared/node/debian-packages";
+import { CAPABILITY, LONG_NAME, sampleTree } from "../../../unit/image/builder/tree/sample-tree";
+
+const folder = mkdtempSync(join(tmpdir(), "drydock-ext4-"));
+const disk = join(folder, "disk.img");
+const host = (program: string, ...argv: string[]) =>
+    execFileSync(findProgram(program)!, argv, { cwd: folder, encoding: "utf8", stdio: "pipe" });
+
+/** More than one extent holds, and more inodes than one group. */
+function largePart() {
+    const part = new Tree();
+    const large = Buffer.alloc(130 << 20);
+    large.write("the end", large.length - 7);
+    part.write("/large", large);
+    for (let number = 0; number < 9000; number++) part.mkdir(`/folders/${number}`);
+    return part;
+}
+
+beforeAll(async () => {
+    await writeExt4(disk, 1_700_000_000, async store => {
+        const [tree, part] = [sampleTree(), largePart()];
+        await store(part);
+        tree.put("/part", part.root);
+        return tree;
+    });
+    truncateSync(disk, DISK_BYTES);
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test("e2fsck finds nothing", () => {
+    const lines = host("e2fsck", "-fn", disk).trimEnd().split("\n");
+    expect(lines.filter(line => !/^(Pass \d|drydock: \d+\/262144 files)/.test(line))).toEqual([]);
+});
+
+test("debugfs reads owners, devices and capabilities", () => {
+    const ask = (request: string) => host("debugfs", "-R", request, disk);
+    expect(ask(`stat ${LONG_NAME}`)).toMatch(/User: 70000 +Group: 65534/);
+    expect(ask("stat /dev/ptmx")).toContain("05:300");
+    expect(ask("stat /usr/bin/su")).toMatch(/Mode: +04755[^]*Links: 2/);
+    ask("ea_get -f capability /usr/bin/ping security.capability");
+    expect(readFileSync(join(folder, "capability"))).toEqual(CAPABILITY);
+});
+
+test("the disk reads back as the tree, but for extended attributes", async () => {
+    const expected = sampleTree();
+    expected.put("/part", largePart().root);
+    const file = await openDisk(disk);
+    const read = await readTree(file).finally(() => file.close());
+    expect(layerBetween(expected, read).map(({ path }) => path)).toEqual([
+        "/lost+found",
+        "/usr",
+        "/usr/bin",
+        "/usr/bin/ping",
+    ]);
+});
+
+test("GNU tar reads long names and hard links", () => {
+    writeFileSync(join(folder, "sample.tar"), writeTar(entriesOf(sampleTree())));
+    const listing = host("tar", "--numeric-owner", "-tvf", "sample.tar");
+    expect(listing).toContain(`far -> ${LONG_NAME}\n`);
+    expect(listing).toContain("usr/bin/su-too link to usr/bin/su\n");
+    expect(host("tar", "-xOf", "sample.tar", LONG_NAME.slice(1))).toBe("long");
+});
+
+test("cpio reads an initrd", () => {
+    const tree = new Tree();
+    tree.write("/init", "odd", { mode: 0o755 });
+    tree.write("/modules/one.ko", "module");
+    writeFileSync(join(folder, "initrd"), writeCpio(tree));
+    expect(host("cpio", "-tF", "initrd")).toBe("init\nmodules\nmodules/one.ko\n");
+    expect(host("cpio", "-iF", "initrd", "--to-stdout", "modules/one.ko")).toBe("module");
+});
