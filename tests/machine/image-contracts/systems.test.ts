@@ -27,7 +27,10 @@ keepPromises([
             "the users and groups that Dockerfiles name":
                 "[ $(id -u www-data) = 33 ] && [ $(id -u nobody) = 65534 ] && grep -q ^users: /etc/group && grep -q ^wheel: /etc/group",
             folders: "[ -d /root ] && [ -d /home ] && [ -d /var/www ] && [ -k /tmp ] && [ -x /usr/bin/env ]",
-            "letters of other languages are letters": "[ \"$(printf 'gr\\303\\274n\\n' | wc -m)\" = 5 ]",
+            "letters of other languages are letters, in Debian's only with LANG": byBusybox({
+                ours: "[ \"$(printf 'gr\\303\\274n\\n' | wc -m)\" = 5 ]",
+                debians: "[ \"$(printf 'gr\\303\\274n\\n' | LANG=C.UTF-8 wc -m)\" = 5 ]",
+            }),
             "httpd serves, wget fetches by name":
                 'mkdir /tmp/w && echo hi >/tmp/w/index.html && httpd -p 8000 -h /tmp/w && [ "$(wget -qO- http://localhost:8000/)" = hi ]',
             "awk, sed, tar and gzip do what they are for":
@@ -73,6 +76,10 @@ keepPromises([
                 "python -c 'import sqlite3, ssl, zlib, bz2, lzma, ctypes, asyncio, venv, http.server, curses, readline, decimal, uuid, zoneinfo'",
             "pip installs into this system, from python.lab":
                 "! ls /usr/lib/python3*/EXTERNALLY-MANAGED 2>/dev/null && pip install --no-deps -v itsdangerous | grep python.lab && python -c 'import itsdangerous'",
+            "Python takes the bytecode of its library and of pip":
+                "python -v -m pip --version 2>/tmp/log && grep -q 'code object from .*pyc' /tmp/log && ! grep 'code object from .*py$' /tmp/log",
+            "pip's start table fits this Python, and has what it would compile":
+                "python -c 'import _pip_start as s, _sre, re, os; patterns, modules, _ = s.read_table(s.TABLE); assert len(patterns) > 200 and len(modules) > 450; assert all(_sre.compile(p, *w) == re.compile(p, f) for (p, f), w in patterns.items()); assert all(os.path.isfile(f) for f, _ in modules.values())'",
             "a virtual environment, without pip":
                 "python -m venv /tmp/v && /tmp/v/bin/pip --version | grep -q /tmp/v && /tmp/v/bin/python -c 'import sys; assert sys.prefix == \"/tmp/v\"'",
         },
@@ -96,6 +103,8 @@ keepPromises([
             C: "cd /tmp && printf '#include <stdio.h>\\n#include <math.h>\\nint main(int n, char **v) { printf(\"%%.0f\\\\n\", sqrt(n * 4)); }\\n' >a.c && gcc -O2 -Wall -o a a.c -lm && [ $(./a) = 2 ]",
             "C, in a program that needs no library": "cd /tmp && gcc -static -o s a.c -lm && [ $(./s) = 2 ]",
             "C++": "cd /tmp && printf '#include <vector>\\n#include <cstdio>\\nint main() { std::vector<int> v{1, 2}; std::printf(\"%%zu\\\\n\", v.size()); }\\n' >b.cpp && g++ -std=c++20 -o b b.cpp && [ $(./b) = 2 ]",
+            "C++ with streams, in a program that needs no library":
+                "cd /tmp && printf '#include <iostream>\\nint main() { std::cout << 2; }\\n' >c.cpp && g++ -static -o c c.cpp && [ $(./c) = 2 ]",
         },
     },
     {
@@ -137,6 +146,8 @@ JAVA
             programs: `${has("ruby gem bundle bundler irb rake erb")} && [ -x /usr/local/bin/ruby ]`,
             "the standard library, and WEBrick":
                 "ruby -rjson -ryaml -ropenssl -rsocket -rnet/http -rerb -rcsv -rzlib -rset -rbigdecimal -rfiddle -rwebrick -e 'exit RUBY_VERSION.start_with?(%(3.3.))'",
+            "the gems for web servers load, and irb and rake start":
+                "ruby -rsinatra/base -rredis -rpuma -e '' && irb --version && rake --version",
             "bundle takes the gems that are here": `mkdir /tmp/g && cd /tmp/g && printf 'source "https://rubygems.org"\\ngem "sinatra"\\ngem "puma"\\ngem "rackup"\\n' >Gemfile && bundle install && bundle exec ruby -e 'require "sinatra/base"'`,
             "gem says what is here already, and what is not":
                 "gem install sinatra && ! gem install rails 2>/tmp/said && grep 'rails is not in this sandbox' /tmp/said && gem install thin | grep 'puma, which is here'",
