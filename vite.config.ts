@@ -49,6 +49,9 @@ const documents = ["index.html", "laptop.html", "board.html"].map(name =>
     join(import.meta.dirname, "src/web/app", name),
 );
 
+/** A command that a test runs must neither compile a kernel nor take the image of a fork's site. */
+const testEnvironment = { DRYDOCK_COMPILE: "none", DRYDOCK_SITE: "none" };
+
 /** These projects import no Svelte. Without the page's plugins, each of their files starts seconds sooner. */
 const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteUserConfig => ({
     test: {
@@ -61,6 +64,7 @@ const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteU
         // Vitest wants a group for each number of workers
         sequence: { groupOrder: 1 },
         hookTimeout: 600_000,
+        env: testEnvironment,
         // Vitest's one second would judge by the clock: a guest shares the CPUs with another job.
         expect: { poll: { timeout: 60_000 } },
         ...options,
@@ -72,6 +76,7 @@ const unitProject = (options: ViteUserConfig["test"]): TestProjectConfiguration 
     test: {
         root: ".",
         environment: "node",
+        env: testEnvironment,
         setupFiles: ["tests/unit/web/ui/set-up.ts"],
         alias: {
             "bits-ui": join(import.meta.dirname, "tests/unit/web/ui/bits-ui.ts"),

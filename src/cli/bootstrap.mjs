@@ -10,12 +10,12 @@ import { createServer } from "node:net";
 import { homedir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { whyNoBuild } from "../shared/node/build-host.mjs";
+import { whyNoTools } from "../shared/node/build-host.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 const argv = process.argv.slice(2);
-const { engines, version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+const { config, engines, version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 
 if (argv[0] === "--version") {
     console.log(version);
@@ -38,13 +38,17 @@ if (!ranges.some(range => (major === range.major ? minor >= range.minor : range.
     process.exit(1);
 }
 
-/** Whether the command is certain to build the VM image. The command line itself refuses the other cases. */
+/** Whether the command is certain to build the VM image. In the other cases, the command line itself asks for the tools. */
 function buildsImage() {
     if (argv.includes("--help") || argv.includes("-h")) return false;
-    if ((argv[0] === "image" && argv[1] === "build") || argv.join(" ") === "test") return true;
+    if (argv[0] === "image" && argv[1] === "build") return true;
+    // as root, `npm test` installs the tools
+    if (argv.join(" ") === "test") return !(process.getuid && process.getuid() === 0);
     // These take an image from `image use` if the cache (src/shared/node/cache.ts) has one. Under sudo it is another user's.
     if (!["start", "site"].includes(argv[0]) || process.env.SUDO_UID) return false;
-    const { DRYDOCK_CACHE, XDG_CACHE_HOME } = process.env;
+    const { DRYDOCK_CACHE, DRYDOCK_SITE, XDG_CACHE_HOME } = process.env;
+    const hasSite = DRYDOCK_SITE ? DRYDOCK_SITE !== "none" : config && config.site;
+    if (argv[0] === "start" && hasSite) return false;
     const cache = DRYDOCK_CACHE || join(XDG_CACHE_HOME || join(homedir(), ".cache"), "drydock");
     return !existsSync(join(cache, "images", "current"));
 }
@@ -57,10 +61,11 @@ const isInstalled = () => digest === undefined || (existsSync(mark) && readFileS
 
 /**
  * Two installs at once, as by `npm start` and `npm test` in a fresh clone, delete each other's files. The lock is an abstract
- * socket, which only Linux has, as in process-lock.ts. That file cannot be loaded before the install.
+ * socket or a named pipe, as in process-lock.ts, and macOS has neither. That file cannot be loaded before the install.
  */
 function withInstallLock(work, hasWaited = false) {
-    if (process.platform !== "linux") return work();
+    const prefix = { linux: "\0", win32: "\\\\.\\pipe\\" }[process.platform];
+    if (prefix === undefined) return work();
     const { dev, ino } = statSync(root);
     const lock = createServer();
     lock.on("error", error => {
@@ -68,15 +73,15 @@ function withInstallLock(work, hasWaited = false) {
         if (!hasWaited) console.error("Waiting for another command, which is installing the npm packages ...");
         setTimeout(withInstallLock, 200, work, true);
     });
-    lock.listen(`\0drydock-${dev}-${ino}-install`, () => {
+    lock.listen(`${prefix}drydock-${dev}-${ino}-install`, () => {
         work();
         lock.close();
     });
 }
 
 function installPackages() {
-    const why = whyNoBuild();
-    if (why && buildsImage()) {
+    const why = buildsImage() && whyNoTools();
+    if (why) {
         console.error(`${why.message}\n${why.advice}   [${why.code}]`);
         process.exit(1);
     }

@@ -1,21 +1,30 @@
 /**
- * Sets up what `npm test` and `site` need: Debian packages, the VM image with its packs and prebuilt checkpoints,
- * and the built page. What is already there is not done again.
+ * Sets up what `npm test` and `site` need: the tests' tools, the VM image with its packs and prebuilt checkpoints, and
+ * the built page. What is already there is not done again.
  */
 import { devNull } from "node:os";
 import { delimiter, dirname } from "node:path";
 import { currentImage } from "../image/store/current-image";
+import { DrydockError } from "../shared/errors";
+import { installCommand } from "../shared/node/build-host.mjs";
 import { findProgram, installDebianPackages } from "../shared/node/debian-packages";
 import { ensureGo } from "../image/builder/stage-runner/go-toolchain";
-import { imageHostPackages } from "../image/builder/stage-runner/host-packages";
+import type { CompiledPart } from "../image/builder/stages/inputs";
 import { ensurePage } from "../hosting/server/page";
 import { withBuilder } from "./build/builder";
+import { compilable } from "./build/compiled-base";
 import { fixedImage, isFixed, lacksPacks, missingPacks } from "./build/fixed-image";
+import { isRoot } from "./build/root-builds";
 
 export interface Needs {
     image?: boolean;
     /** Beyond the core. */
     packs?: readonly string[];
+    /**
+     * What is compiled for the image, as far as this computer can. Left out, the image has the best that the cache has,
+     * and only a cluster's checkpoint compiles anything.
+     */
+    compile?: readonly CompiledPart[];
     /** Ids of lessons whose checkpoints are prebuilt. Their packs must be among `packs`. */
     prebuilt?: readonly string[];
     page?: boolean;
@@ -26,19 +35,26 @@ export interface Needs {
     skopeo?: boolean;
 }
 
+/** Root installs these Debian packages. Anybody else gets "host.not-root" with the command, and no sudo prompt. */
+export function installForTests(packages: readonly string[]): void {
+    if (packages.length === 0 || isRoot()) return installDebianPackages([...packages]);
+    const command = installCommand([...packages]);
+    throw new DrydockError(
+        "host.not-root",
+        `The tests need these packages, by their names in Debian: ${packages.join(", ")}.`,
+        command ? `Install them, then run this again:\n  ${command}` : "Install them, then run this again.",
+    );
+}
+
 export async function setUp(needs: Needs): Promise<void> {
-    const packages = new Set<string>();
-    if (needs.browser && !findProgram("chromium")) packages.add("chromium");
-    if (needs.skopeo && !findProgram("skopeo")) packages.add("skopeo");
-    if (needs.image || needs.agent)
-        for (const name of await imageHostPackages({ agentOnly: !needs.image })) packages.add(name);
-    installDebianPackages([...packages]);
+    const tools = [needs.browser && "chromium", needs.skopeo && "skopeo"].filter(name => typeof name === "string");
+    installForTests(tools.filter(name => !findProgram(name)));
     // the suites spawn plain `go`
     if (needs.agent) process.env.PATH = [dirname(await ensureGo({ log: devNull })), process.env.PATH].join(delimiter);
     const buildImage = () =>
         withBuilder(async (builder, building) => {
-            await builder.image({ packs: needs.packs ?? [] }, building);
-            if (needs.prebuilt?.length) await builder.checkpoints(needs.prebuilt, building);
+            await builder.image({ packs: needs.packs ?? [], compile: compilable(needs.compile ?? []) }, building);
+            if (needs.prebuilt?.length) await builder.checkpoints(needs.prebuilt, building, needs.compile);
         });
     // the page takes the CPU time that the image's stages leave
     await Promise.all([needs.image && buildImage(), needs.page && ensurePage({ lowPriority: needs.image })]);

@@ -23,7 +23,7 @@ test("lessons can be read during the build, a failure shows its cause, and the V
     const image = await openServedImage(
         {
             async image(_request, { report }) {
-                report.begin("kernel").progress("compiling, 40 %");
+                report.begin("guest-root").progress("unpacking, 40 %");
                 await build.promise;
                 mkdirSync(imagesFolder());
                 symlinkSync(real.folder, join(imagesFolder(), real.id));
@@ -33,7 +33,7 @@ test("lessons can be read during the build, a failure shows its cause, and the V
             checkpoints: async () => undefined,
             close: async () => undefined,
         },
-        async () => undefined,
+        { buildsCore: true },
     );
     const server = await startServer({ port: 0, dist, ...image.options });
     const browser = await openBrowser();
@@ -50,7 +50,7 @@ test("lessons can be read during the build, a failure shows its cause, and the V
     await page.goto(server.url);
     await page.getByRole("article").waitFor();
     await bar.getByText(/^about \d+ minutes left$/).waitFor();
-    await page.getByRole("listitem").getByText("Compiling the Linux kernel, 40 %").waitFor();
+    await page.getByRole("listitem").getByText("Installing Debian and Docker, 40 %").waitFor();
     expect((await fetch(`${server.url}vm/image.json`)).status).toBe(503);
 
     // another lesson, without a reload

@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { preparedName } from "../../authoring/prebuilt/name";
-import { whyNoBuild } from "../../shared/node/build-host.mjs";
 import { currentImage } from "../../image/store/current-image";
 import { originOf } from "../../image/store/image-origin";
 import { CORE, packs } from "../../image/builder/packs/list";
@@ -11,18 +10,24 @@ import { runningStages, stageSecondsLeft } from "../../image/builder/progress/ru
 import { stageWords } from "../../image/builder/stage-runner/stage-words";
 import { LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import { preparedPath } from "../../machine/machine";
+import { packsNeedingRoot } from "../../image/builder/pipeline";
+import { COMPILED_PARTS, type CompiledPart } from "../../image/builder/stages/inputs";
 import { canAddPacks } from "./builder";
+import { compilable, prebuiltIn, whyPrebuilt } from "./compiled-base";
 import {
     backgroundPacks,
     checkpointSeconds,
+    compileSeconds,
     isDataSystem,
     packsSeconds,
     speedUpSeconds,
     setupStageSeconds,
 } from "./costs";
 import { isFixed, missingPacks, packsIn } from "./fixed-image";
-import { hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
+import { hasLargeCheckpoint, packsOfCluster, usesLargeCheckpoint } from "./large-checkpoints";
 import { ownLessons } from "./own-lessons";
+import { rootBuildNeeds } from "./root-builds";
+import { configuredSite } from "./site-image";
 
 export interface Part<Name extends string = string> {
     name: Name;
@@ -31,6 +36,8 @@ export interface Part<Name extends string = string> {
     background: boolean;
     /** Estimated, with the packs that it needs; 0 if it is built. */
     seconds: number;
+    /** What its build lacks here, such as "root (sudo)". Such a part is built only on request. */
+    needs?: string;
 }
 
 /** The output of `status --json`. */
@@ -43,8 +50,14 @@ export interface BuildStatus {
         origin?: string;
         seconds: number;
     };
-    /** False on a system that cannot build, and after `image use`. */
+    /** False after `image use`, and with a `site`. */
     canBuild: boolean;
+    /** The site whose image `start` takes. */
+    site?: string;
+    /** Drydock's own kernel and BusyBox, in the place of Debian's. */
+    compiled: Part<CompiledPart>[];
+    /** Why `start` does not compile all of them. */
+    whyNotCompiled?: string;
     building: { stage: string; description: string; elapsedSeconds: number; secondsLeft?: number }[];
     packs: Part[];
     /** Of all lessons but those on the large clusters. */
@@ -54,13 +67,19 @@ export interface BuildStatus {
 
 export async function buildStatus(): Promise<BuildStatus> {
     const found = await currentImage().catch(() => undefined); // a build replaces a missing or damaged one
-    const fixed = found ? await isFixed(found) : whyNoBuild() !== undefined;
+    const site = configuredSite()?.name;
+    const fixed = found !== undefined && (await isFixed(found));
+    const canBuild = !fixed && site === undefined;
     const image = found && (fixed || (await canAddPacks(found))) ? found : undefined;
     const [running, lessons] = await Promise.all([runningStages(), ownLessons()]);
     const built = image ? packsIn(image) : [];
     const background = backgroundPacks(lessons);
     const names = new Set(lessons.flatMap(lesson => (usesLargeCheckpoint(lesson) ? [] : (preparedName(lesson) ?? []))));
     const prebuilt = [...names].filter(name => image && existsSync(join(image.folder, preparedPath(name)))).length;
+    const [ofDebian, compile] = [image ? await prebuiltIn(image) : COMPILED_PARTS, canBuild ? compilable() : []];
+    const needs = canBuild ? rootBuildNeeds() : undefined;
+    const onRequest = needs === undefined ? [] : await packsNeedingRoot();
+    const needsOf = (wanted: readonly string[]) => (wanted.some(name => onRequest.includes(name)) ? needs : undefined);
     return {
         image: {
             state: image ? "ready" : found ? "outdated" : "missing",
@@ -68,7 +87,13 @@ export async function buildStatus(): Promise<BuildStatus> {
             origin: found && (await originOf(found.folder)),
             seconds: image ? 0 : coreProgress(running).seconds,
         },
-        canBuild: !fixed,
+        canBuild,
+        site,
+        compiled: COMPILED_PARTS.map(name => {
+            const has = !ofDebian.includes(name);
+            return { name, built: has, background: compile.includes(name), seconds: has ? 0 : compileSeconds([name]) };
+        }),
+        whyNotCompiled: canBuild ? whyPrebuilt(ofDebian.filter(part => !compile.includes(part))) : undefined,
         building: running.map(stage => ({
             stage: stage.name,
             description: stageWords(stage.name),
@@ -80,7 +105,8 @@ export async function buildStatus(): Promise<BuildStatus> {
             .map(({ name }) => {
                 const has = image !== undefined && missingPacks(image, [name]).length === 0;
                 const seconds = has ? 0 : packsSeconds([name], built);
-                return { name, built: has, background: background.includes(name), seconds };
+                const needs = needsOf([name]);
+                return { name, built: has, background: background.includes(name) && !needs, seconds, needs };
             }),
         lessonCheckpoints: {
             built: prebuilt,
@@ -90,7 +116,8 @@ export async function buildStatus(): Promise<BuildStatus> {
         clusters: LARGE_KINDS.map(name => {
             const has = image !== undefined && hasLargeCheckpoint(name, image);
             const seconds = has ? 0 : checkpointSeconds(name, image);
-            return { name, built: has, background: !isDataSystem(name), seconds };
+            const needs = needsOf(packsOfCluster(name));
+            return { name, built: has, background: !isDataSystem(name) && !needs, seconds, needs };
         }),
     };
 }

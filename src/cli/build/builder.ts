@@ -1,17 +1,23 @@
-/** Builds for the commands. Only the process that builds stages is root: the server and everything else are not. */
+/**
+ * Builds for the commands, in other processes, since stages keep the event loop busy. Only a job with a stage that needs
+ * root gets root: the server and everything else never do.
+ */
 import { join } from "node:path";
 import { linkPrebuilt } from "../../authoring/prebuilt/prebuild-lessons";
 import { asRoot } from "../../shared/node/as-root";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
-import { installDebianPackages } from "../../shared/node/debian-packages";
 import { root } from "../../shared/node/project";
-import { isBuilt, type BuildRequest } from "../../image/builder/pipeline";
-import { imageHostPackages } from "../../image/builder/stage-runner/host-packages";
+import { withNeeds } from "../../image/builder/packs/list";
+import { isBuilt, needsRoot, packsNeedingRoot, type BuildRequest } from "../../image/builder/pipeline";
+import { requireTools } from "../../image/builder/stage-runner/host-packages";
 import { createReporter, type Reporter } from "../../image/builder/stage-runner/reporter";
+import type { CompiledPart } from "../../image/builder/stages/inputs";
 import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
+import { compilable, prebuiltIn } from "./compiled-base";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";
+import { isRoot, prepareRootBuild } from "./root-builds";
 import { Worker } from "./worker";
 import { planOciImages, type OciRequest } from "./oci-images";
 
@@ -21,22 +27,35 @@ const WORKER = [
     join(root, "src/cli/build/worker-main.ts"),
 ];
 
+/** Milliseconds after its last job at which a worker exits. That returns its memory, much of which is WebAssembly's. */
+const IDLE = 10_000;
+
 export interface Building {
     report: Reporter;
-    /** At low priority. */
+    /** At low priority, and in another process than the jobs that somebody waits for. */
     background?: boolean;
+    /** Nobody has asked for it, so it fails with "image.needs-root" rather than call sudo or install a package. */
+    unasked?: boolean;
 }
 
 export class Builder {
     /** Stays for later jobs, so that sudo asks once. */
     readonly #privileged = new Worker(() => asRoot(WORKER));
-    readonly #plain = new Worker(() => WORKER);
+    readonly #foreground = new Worker(() => WORKER, IDLE);
+    readonly #background = new Worker(() => WORKER, IDLE);
+    #hasTools = false;
 
     /** Builds what the cache lacks, and makes the result the current image. */
-    async image(request: BuildRequest, { report, background = false }: Building): Promise<BuiltImage> {
+    async image(request: BuildRequest, building: Building): Promise<BuiltImage> {
+        const { report, background = false } = building;
         const job: Job = { kind: "image", request, background };
         if (await isBuilt(request)) await runJob(job, report, new AbortController().signal);
-        else await this.#asRoot(job, report);
+        else {
+            if (!this.#hasTools) requireTools();
+            this.#hasTools = true;
+            if (await needsRoot(request)) await this.#asRoot(await subjectOf(request), job, building);
+            else await this.#workerFor(job).run(job, report);
+        }
         return currentImage();
     }
 
@@ -44,37 +63,56 @@ export class Builder {
     async ociImages(request: OciRequest, { report }: Building): Promise<{ ref: string; file: string }[]> {
         const planned = await planOciImages({ report, signal: new AbortController().signal }, request);
         if (request.force || planned.some(({ stage }) => !stage.isBuilt()))
-            await this.#asRoot({ kind: "oci", request, background: false }, report);
+            await this.#asRoot("Building the sandbox's image", { kind: "oci", request, background: false }, { report });
         return planned.map(({ ref, stage }) => ({ ref, file: join(stage.folder, "image.tar") }));
     }
 
     /**
-     * Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. If a
-     * cluster is among them, it adds the bare base first, as a student's request would.
+     * Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. A
+     * cluster's takes long and fits only its base, so the image first gets its final one: the bare base, with what can
+     * be compiled here of `compile`.
      */
-    async checkpoints(ids: readonly string[] | "all", building: Building): Promise<void> {
+    async checkpoints(
+        ids: readonly string[] | "all",
+        building: Building,
+        compile?: readonly CompiledPart[],
+    ): Promise<void> {
         const { report, background = false } = building;
         const lessons = (await ownLessons()).filter(({ id }) => ids === "all" || ids.includes(id));
         const image = await currentImage();
-        const lacking = await linkPrebuilt(image, lessons);
-        if (lacking.some(sharesCheckpoint) && !image.manifest.bareBase && (await canAddPacks(image)))
-            await this.image({ packs: [], onlyAdd: true, bareBase: true }, building);
-        if (lacking.length > 0)
-            await this.#plain.run({ kind: "checkpoints", lessons: lacking.map(({ id }) => id), background }, report);
+        let lacking = await linkPrebuilt(image, lessons);
+        if (lacking.some(sharesCheckpoint) && (await canAddPacks(image))) {
+            const parts = compilable(compile);
+            // locked: a student may have asked, and new pins would build everything again
+            if ((await prebuiltIn(image)).some(part => parts.includes(part)))
+                await this.image({ packs: [], compile: parts, bareBase: true, locked: true }, building);
+            else if (!image.manifest.bareBase) await this.image({ packs: [], onlyAdd: true, bareBase: true }, building);
+            lacking = await linkPrebuilt(await currentImage(), lessons);
+        }
+        const job: Job = { kind: "checkpoints", lessons: lacking.map(({ id }) => id), background };
+        if (lacking.length > 0) await this.#workerFor(job).run(job, report);
     }
 
     async close(): Promise<void> {
-        await Promise.all([this.#privileged.close(), this.#plain.close()]);
+        await Promise.all([this.#privileged, this.#foreground, this.#background].map(worker => worker.close()));
     }
 
-    async #asRoot(job: Job, report: Reporter): Promise<void> {
-        if (!this.#privileged.isRunning) {
-            installDebianPackages(await imageHostPackages());
-            if (process.getuid?.() !== 0)
-                report.note("The build needs root; sudo may ask for a password in the terminal.");
-        }
-        await this.#privileged.run(job, report);
+    #workerFor(job: Job): Worker {
+        return job.background ? this.#background : this.#foreground;
     }
+
+    async #asRoot(subject: string, job: Job, { report, unasked }: Building): Promise<void> {
+        if (unasked || !this.#privileged.isRunning) await prepareRootBuild(subject, { report, unasked });
+        if (isRoot()) return this.#workerFor(job).run({ ...job, needsRoot: true }, report);
+        // a lowered priority would stay for the jobs that follow
+        await this.#privileged.run({ ...job, needsRoot: true, background: false }, report);
+    }
+}
+
+async function subjectOf(request: BuildRequest): Promise<string> {
+    const wanted = withNeeds(request.packs);
+    const names = (await packsNeedingRoot()).filter(name => wanted.includes(name));
+    return names.length === 0 ? "This build" : `Building the pack${names.length > 1 ? "s" : ""} ${names.join(", ")}`;
 }
 
 /** Shows the stages of `work` on the terminal. A builder is made for it and closed. */

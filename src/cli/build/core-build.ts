@@ -1,6 +1,6 @@
 /** Builds the VM image, or brings it up to date, while the page is served already. */
 import { deferred } from "../../shared/async/deferred";
-import type { BuildStep, PackStatus } from "../../shared/domain/pack-status";
+import type { PackStatus } from "../../shared/domain/pack-status";
 import { coreProgress, isCoreStage, type CoreProgress } from "../../image/builder/progress/core-steps";
 import { runningStages, type RunningStage } from "../../image/builder/progress/running-stages";
 import type { BuildView, ShownBuild } from "./build-view";
@@ -8,20 +8,16 @@ import type { Builder } from "./builder";
 import { briefCauseOf, causeOf } from "./failures";
 import type { WatchedBuild } from "./watched-build";
 
-/** Installs the build's tools, and calls `installing` first if any are missing. */
-export type InstallTools = (installing: () => void) => Promise<void>;
-
 type State =
-    | { kind: "tools" }
+    | { kind: "starting" }
     | { kind: "building"; build: WatchedBuild }
     | { kind: "failed"; cause: string }
     | { kind: "ready" }
     | { kind: "stopped" };
 
 export class CoreBuild {
-    #state: State = { kind: "tools" };
+    #state: State = { kind: "starting" };
     #progress = coreProgress([]);
-    #lackedTools = false;
     readonly #ready = deferred<void>();
     readonly #known = deferred<void>();
 
@@ -29,7 +25,6 @@ export class CoreBuild {
     constructor(
         private readonly builder: Pick<Builder, "image">,
         private readonly view: BuildView,
-        private readonly installTools: InstallTools,
     ) {
         void this.#run();
     }
@@ -56,9 +51,7 @@ export class CoreBuild {
         const build = state.kind === "building" ? state.build : undefined;
         const own = build?.running ?? [];
         const others = ofAll.filter(({ name }) => !own.some(stage => stage.name === name));
-        const { steps: stages, seconds } = this.#follow([...own, ...others]);
-        const tools: BuildStep = { words: "Installing the build tools", state: build ? "done" : "now" };
-        const steps = this.#lackedTools ? [tools, ...stages] : stages;
+        const { steps, seconds } = this.#follow([...own, ...others]);
         const progress = steps.find(step => step.state === "now")?.words ?? build?.words ?? "Starting";
         return { state: "building", progress, seconds, steps };
     }
@@ -80,14 +73,10 @@ export class CoreBuild {
     }
 
     async #run(): Promise<void> {
-        this.#state = { kind: "tools" };
+        this.#state = { kind: "starting" };
         this.#progress = coreProgress([]);
         try {
-            await this.installTools(() => {
-                this.#lackedTools = true;
-                this.#known.resolve();
-            });
-            if (this.state !== "stopped") await this.#build();
+            await this.#build();
         } catch (thrown) {
             if (this.state === "stopped") return;
             this.#state = { kind: "failed", cause: briefCauseOf(thrown) };

@@ -3,6 +3,7 @@ import { packsOfLesson } from "../../authoring/lesson-packs";
 import type { BuiltImage } from "../../image/store/current-image";
 import { CORE, GENERAL_PACKS, withNeeds } from "../../image/builder/packs/list";
 import { BUILD_SECONDS, packSeconds } from "../../image/builder/progress/build-times";
+import type { CompiledPart } from "../../image/builder/stages/inputs";
 import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
 import { clusterPlaygrounds } from "../../course/format/playground/playground";
@@ -25,19 +26,31 @@ export const packsSeconds = (names: readonly string[], built: readonly string[])
 
 const { stages, clusterRehearsal } = BUILD_SECONDS;
 const baseSeconds = ["disk", "chunks", "snapshot"].reduce((all, name) => all + stages[name]!, 0);
+/** With the layers of large images and its precompiled code. */
+export const secondBaseSeconds = baseSeconds + stages.rehearsal!;
+
+export const compileSeconds = (parts: readonly CompiledPart[]): number =>
+    parts.reduce((all, part) => all + BUILD_SECONDS.compile[part], 0);
+
 const bareBaseSeconds = (image: BuiltImage | undefined): number => (image?.manifest.bareBase ? 0 : baseSeconds);
 
 /** undefined: the stage is not a cluster's setup. */
 export const setupStageSeconds = (stage: string): number | undefined =>
     Object.entries(CLUSTERS).find(([kind]) => stage === `lesson-cluster-${kind}`)?.[1].setupSeconds;
 
-/** With the packs and the bare base that it needs, as far as `image` lacks them. */
-export function checkpointSeconds(kind: LargeKind, image: BuiltImage | undefined): number {
+/** With the packs and the bare base that it needs, as far as `image` lacks them, and a new base for `toCompile`. */
+export function checkpointSeconds(
+    kind: LargeKind,
+    image: BuiltImage | undefined,
+    toCompile: readonly CompiledPart[] = [],
+): number {
     const playground = clusterPlaygrounds.find(({ cluster }) => kindOf(cluster!) === kind)!;
     const packs = packsSeconds(packsOfLesson(playground), image ? packsIn(image) : []);
-    return packs + bareBaseSeconds(image) + CLUSTERS[kind].setupSeconds + clusterRehearsal;
+    const bases =
+        toCompile.length > 0 ? compileSeconds(toCompile) + secondBaseSeconds + baseSeconds : bareBaseSeconds(image);
+    return packs + bases + CLUSTERS[kind].setupSeconds + clusterRehearsal;
 }
 
 /** For a base with the layers of large images, its precompiled code, and Swarm, the longest of the other checkpoints. */
 export const speedUpSeconds = (image: BuiltImage | undefined): number =>
-    baseSeconds + stages.rehearsal! + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds + clusterRehearsal;
+    secondBaseSeconds + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds + clusterRehearsal;

@@ -1,13 +1,11 @@
-/** Images to which no pack can be added here: those taken from a site, and all on a system that cannot build. */
+/** Images to which no pack can be added here: those taken from a site. */
 import { DrydockError } from "../../shared/errors";
-import { whyNoBuild } from "../../shared/node/build-host.mjs";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { originOf } from "../../image/store/image-origin";
 import type { Lesson } from "../../course/format/lesson";
 import { packsOfLesson } from "../../authoring/lesson-packs";
 
-export const isFixed = async ({ folder }: BuiltImage): Promise<boolean> =>
-    whyNoBuild() !== undefined || (await originOf(folder)) !== undefined;
+export const isFixed = async ({ folder }: BuiltImage): Promise<boolean> => (await originOf(folder)) !== undefined;
 
 /** The current image, if it is to be used as it is; undefined if one is to be built or brought up to date. */
 export async function fixedImage(): Promise<BuiltImage | undefined> {
@@ -28,7 +26,7 @@ export async function lacksPacks({ folder }: BuiltImage, names: readonly string[
     return new DrydockError(
         "pack.missing",
         `The VM image${origin === undefined ? "" : ` from ${origin}`} lacks the pack${names.length > 1 ? "s" : ""} ${names.join(", ")}.`,
-        `Have the site written with \`${options}\` and run \`npm run drydock -- image use\` again. Or build an image of your own, on Linux: npm run drydock -- image build`,
+        `Have the site written with \`${options}\` and run \`npm run drydock -- image use\` again. Or build an image of your own: npm run drydock -- image build`,
     );
 }
 

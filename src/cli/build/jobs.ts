@@ -1,7 +1,10 @@
 /** What a build worker does, and the messages between it and its parent: one line of JSON each. */
+import { readdir } from "node:fs/promises";
 import { linkPrebuilt, prepareLessons } from "../../authoring/prebuilt/prebuild-lessons";
-import { currentImage } from "../../image/store/current-image";
+import { stagesFolder } from "../../shared/node/cache";
+import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { buildImage, whileImageStays, type BuildRequest } from "../../image/builder/pipeline";
+import { requireRootBuild } from "../../image/builder/stage-runner/host-packages";
 import type { Reporter } from "../../image/builder/stage-runner/reporter";
 import { ownLessons } from "./own-lessons";
 import { planOciImages, type OciRequest } from "./oci-images";
@@ -14,6 +17,8 @@ export type Job = (
 ) & {
     /** Lowers the worker's priority, for good. */
     background: boolean;
+    /** The worker is root, and first checks that such stages can run on this computer. */
+    needsRoot?: boolean;
 };
 
 export interface ToWorker {
@@ -31,16 +36,21 @@ export type JobEvent =
 
 export type FromWorker = JobEvent & { id: number };
 
+/** Parsing the lessons takes seconds, which the first image and its packs are spared. */
+async function linkCheckpoints(image: BuiltImage): Promise<void> {
+    const hasAny = (await readdir(stagesFolder())).some(name => name.startsWith("lesson-"));
+    if (hasAny) await linkPrebuilt(image, await ownLessons());
+}
+
 export async function runJob(job: Job, report: Reporter, signal: AbortSignal): Promise<void> {
+    if (job.needsRoot) await requireRootBuild();
     if (job.kind === "oci") {
         for (const { stage } of await planOciImages({ report, signal }, job.request)) await stage.make();
         return tidy();
     }
-    const lessons = await ownLessons();
-    if (job.kind === "image")
-        await buildImage({ ...job.request, report, signal, complete: image => linkPrebuilt(image, lessons) });
+    if (job.kind === "image") await buildImage({ ...job.request, report, signal, complete: linkCheckpoints });
     else {
-        const chosen = lessons.filter(({ id }) => job.lessons.includes(id));
+        const chosen = (await ownLessons()).filter(({ id }) => job.lessons.includes(id));
         await prepareLessons(await currentImage(), chosen, { report, signal, atOnce: job.background ? 1 : 2 });
         // a pack may have been built meanwhile, which makes another image current
         await whileImageStays(signal, async () => linkPrebuilt(await currentImage(), chosen));

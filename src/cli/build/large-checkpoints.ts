@@ -14,13 +14,15 @@ import type { Builder, Building } from "./builder";
 const playgroundWith = (kind: LargeKind): Lesson => clusterPlaygrounds.find(one => kindOf(one.cluster!) === kind)!;
 const nameOf = (kind: LargeKind): string => preparedName(playgroundWith(kind))!;
 
+export const packsOfCluster = (kind: LargeKind): string[] => packsOfLesson(playgroundWith(kind));
+
 export const usesLargeCheckpoint = (lesson: Lesson): boolean =>
     LARGE_KINDS.some(kind => nameOf(kind) === preparedName(lesson));
 
 export const hasLargeCheckpoint = (kind: LargeKind, { folder }: BuiltImage): boolean =>
     existsSync(join(folder, preparedPath(nameOf(kind))));
 
-/** Only adds to the current image, since a student may ask for it. Rejects as `Builder.image` does, and with "prepared.failed". */
+/** Never changes a pin, since a student may ask for it. Rejects as `Builder.image` does, and with "prepared.failed". */
 export async function buildLargeCheckpoint(
     kind: LargeKind,
     builder: Pick<Builder, "image" | "checkpoints">,
@@ -28,7 +30,7 @@ export async function buildLargeCheckpoint(
     building: Building,
 ): Promise<void> {
     const playground = playgroundWith(kind);
-    await builder.image({ packs: packsOfLesson(playground), onlyAdd: true }, building);
+    await builder.image({ packs: packsOfCluster(kind), onlyAdd: true }, building);
     await builder.checkpoints([playground.id], building);
     if (!hasLargeCheckpoint(kind, await currentImage()))
         throw new DrydockError(

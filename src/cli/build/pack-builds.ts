@@ -3,18 +3,37 @@ import { aboutTime } from "../../shared/text/estimate";
 import { checkpointPack, type PackStatus } from "../../shared/domain/pack-status";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { packs } from "../../image/builder/packs/list";
+import type { CompiledPart } from "../../image/builder/stages/inputs";
+import { packsOfLesson } from "../../authoring/lesson-packs";
+import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { ServedPacks } from "../../hosting/server/pack-routes";
 import type { BuildView } from "./build-view";
 import type { Builder } from "./builder";
-import { checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";
+import { compilable, dueToCompile, partNames, prebuiltIn, whyPrebuilt } from "./compiled-base";
+import {
+    checkpointSeconds,
+    compileSeconds,
+    isDataSystem,
+    packsSeconds,
+    secondBaseSeconds,
+    speedUpSeconds,
+} from "./costs";
 import { causeOf } from "./failures";
 import { missingPacks, packsIn } from "./fixed-image";
-import { buildLargeCheckpoint, hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
-import { ownLessons } from "./own-lessons";
+import { buildLargeCheckpoint, hasLargeCheckpoint, packsOfCluster, usesLargeCheckpoint } from "./large-checkpoints";
 import { PackQueue, type PackWork } from "./pack-queue";
+import { packsOnRequest, rootBuildNeeds } from "./root-builds";
 import type { WatchedBuild } from "./watched-build";
 import type { Lesson } from "../../course/format/lesson";
+
+export interface BackgroundWork {
+    packs: readonly string[];
+    /** Those whose checkpoints are prebuilt. */
+    lessons: readonly Lesson[];
+}
+
+const UNASKED = { background: true, unasked: true };
 
 const kindOfCheckpoint = (name: string): LargeKind | undefined =>
     LARGE_KINDS.find(kind => checkpointPack(kind) === name);
@@ -32,9 +51,10 @@ function isIn(image: BuiltImage, name: string): boolean {
     return kind ? hasLargeCheckpoint(kind, image) : missingPacks(image, [name]).length === 0;
 }
 
-function secondsOf(name: string, image: BuiltImage): number {
+/** `toCompile`: what the image lacks of the base that a cluster's checkpoint waits for. */
+function secondsOf(name: string, image: BuiltImage, toCompile: readonly CompiledPart[] = []): number {
     const kind = kindOfCheckpoint(name);
-    return kind ? checkpointSeconds(kind, image) : packsSeconds([name], packsIn(image));
+    return kind ? checkpointSeconds(kind, image, toCompile) : packsSeconds([name], packsIn(image));
 }
 
 /** There must be a current image by the first call. */
@@ -62,7 +82,8 @@ export class PackBuilds implements ServedPacks {
         const image = await currentImage();
         if (isIn(image, name)) return { state: "built" };
         const queue = this.#queueOf(name);
-        const left = (one: string): number => this.#running.get(one)?.secondsLeft ?? secondsOf(one, image);
+        const toCompile = kindOfCheckpoint(name) ? await dueToCompile(image) : [];
+        const left = (one: string): number => this.#running.get(one)?.secondsLeft ?? secondsOf(one, image, toCompile);
         const status = queue.status(name) ?? { state: "idle" as const };
         if (status.state === "building")
             return { ...status, progress: this.#running.get(name)?.words ?? "Starting", seconds: left(name) };
@@ -75,22 +96,39 @@ export class PackBuilds implements ServedPacks {
         if (!isIn(await currentImage(), name)) this.#queueOf(name).want(name);
     }
 
-    /** Builds these packs, a base with their layers and the lessons' checkpoints; then Kubernetes, if it is among them. */
-    async inBackground(names: readonly string[], lessons?: readonly Lesson[]): Promise<void> {
-        const image = await currentImage();
+    /**
+     * In the order in which a student needs them: the packs, the final base, the lessons' checkpoints, and then
+     * Kubernetes, if it is among the packs. It leaves out what would need sudo or an install.
+     */
+    async inBackground({ packs: wanted, lessons }: BackgroundWork): Promise<void> {
+        const [image, onRequest] = [await currentImage(), await packsOnRequest()];
+        const names = wanted.filter(name => !onRequest.includes(name));
         const lacking = missingPacks(image, names).filter(name => name !== "kubernetes");
-        const last = names.includes("kubernetes") ? [checkpointPack("kubernetes")] : [];
+        const hasCluster =
+            names.includes("kubernetes") && !packsOfCluster("kubernetes").some(one => onRequest.includes(one));
+        const last = hasCluster ? [checkpointPack("kubernetes")] : [];
+        const [prebuilt, compile] = [await prebuiltIn(image), compilable()];
+        const toCompile = prebuilt.filter(part => compile.includes(part));
         const seconds =
-            (lacking.length > 0 ? packsSeconds(lacking, packsIn(image)) + speedUpSeconds(image) : 0) +
-            last.reduce((all, name) => all + (isIn(image, name) ? 0 : secondsOf(name, image)), 0);
+            (lacking.length + toCompile.length > 0
+                ? packsSeconds(lacking, packsIn(image)) + compileSeconds(toCompile) + speedUpSeconds(image)
+                : 0) + last.reduce((all, name) => all + (isIn(image, name) ? 0 : secondsOf(name, image)), 0);
         if (seconds > 0)
             this.view.say(
                 `  The VM is ready. What later lessons need is built in the background: ${aboutTime(seconds)}.\n` +
                     "  `npm run drydock -- status` lists it.",
             );
+        const leftOut = wanted.filter(name => onRequest.includes(name));
+        if (leftOut.length > 0)
+            this.view.say(`  Built only on request, because that needs ${rootBuildNeeds()}: ${leftOut.join(", ")}.`);
+        const why = whyPrebuilt(prebuilt.filter(part => !compile.includes(part)));
+        if (why) this.view.say(`  ${why}`);
+
         await this.#packs.start(lacking);
-        await this.#speedUp(lessons);
-        for (const name of last) await this.want(name);
+        const isFinal = toCompile.length === 0 || (await this.#compile(toCompile, compile));
+        // a cluster's checkpoint would try the compile again
+        await this.#speedUp(lessons.filter(lesson => isFinal || !sharesCheckpoint(lesson)));
+        if (isFinal) for (const name of last) await this.want(name);
     }
 
     stop(): void {
@@ -107,31 +145,50 @@ export class PackBuilds implements ServedPacks {
         const image = await currentImage();
         if (isIn(image, name)) return; // along with another that needs it
         const kind = kindOfCheckpoint(name);
+        const seconds = secondsOf(name, image, kind ? await dueToCompile(image) : []);
         try {
-            await this.view.watch({ title: titleOf(name), seconds: secondsOf(name, image) }, report => {
+            await this.view.watch({ title: titleOf(name), seconds }, report => {
                 this.#running.set(name, report);
-                const building = { report, background: true };
-                if (kind) return buildLargeCheckpoint(kind, this.builder, currentImage, building);
-                const how = isRequested ? { onlyAdd: true } : { anyBase: true };
-                return this.builder.image({ packs: [name], ...how }, building);
+                // a cluster keeps a core busy for up to an hour, which a student's VM needs more
+                if (kind) return buildLargeCheckpoint(kind, this.builder, currentImage, { report, background: true });
+                if (isRequested) return this.builder.image({ packs: [name], onlyAdd: true }, { report });
+                return this.builder.image({ packs: [name], anyBase: true }, { report, ...UNASKED });
             });
         } finally {
             this.#running.delete(name);
         }
     }
 
-    /** `lessons`: all of Drydock's own if undefined. */
-    async #speedUp(lessons: readonly Lesson[] | undefined): Promise<void> {
+    /** The second base. `missing`: those of `compile` that the image lacks. Resolves to whether it is there. */
+    async #compile(missing: readonly CompiledPart[], compile: readonly CompiledPart[]): Promise<boolean> {
+        if (this.#isStopped) return false;
+        const title = `Drydock's own ${partNames(missing)}`;
+        try {
+            await this.view.watch({ title, seconds: compileSeconds(missing) + secondBaseSeconds }, report =>
+                this.builder.image({ packs: [], compile }, { report, ...UNASKED }),
+            );
+            return true;
+        } catch (thrown) {
+            if (!this.#isStopped)
+                this.view.say(
+                    `  ✗ Could not build ${title}: ${causeOf(thrown)}\n` +
+                        "  The VM keeps Debian's. To build the clusters on those, start again with DRYDOCK_COMPILE=none.",
+                );
+            return false;
+        }
+    }
+
+    async #speedUp(lessons: readonly Lesson[]): Promise<void> {
         if (this.#isStopped) return;
         try {
             const shown = { title: "the lessons' checkpoints", seconds: speedUpSeconds(await currentImage()) };
             await this.view.watch(shown, async report => {
-                await this.builder.image({ packs: [] }, { report, background: true });
-                const quick = (lessons ?? (await ownLessons()))
+                const image = await this.builder.image({ packs: [] }, { report, ...UNASKED });
+                const quick = lessons
                     .filter(lesson => !usesLargeCheckpoint(lesson))
+                    .filter(lesson => missingPacks(image, packsOfLesson(lesson)).length === 0)
                     .map(({ id }) => id);
-                if (!this.#isStopped && quick.length > 0)
-                    await this.builder.checkpoints(quick, { report, background: true });
+                if (!this.#isStopped && quick.length > 0) await this.builder.checkpoints(quick, { report, ...UNASKED });
             });
         } catch (thrown) {
             if (!this.#isStopped) this.view.say(`  ✗ Pulls and lesson setups stay slower: ${causeOf(thrown)}`);

@@ -7,31 +7,31 @@ import type { ServedPacks } from "../../hosting/server/pack-routes";
 import type { ServerOptions } from "../../hosting/server/server";
 import { BuildView } from "./build-view";
 import { canAddPacks, type Builder } from "./builder";
-import { CoreBuild, type InstallTools } from "./core-build";
-import { isServedPack, PackBuilds } from "./pack-builds";
-import type { Lesson } from "../../course/format/lesson";
+import { CoreBuild } from "./core-build";
+import { causeOf } from "./failures";
+import { isServedPack, PackBuilds, type BackgroundWork } from "./pack-builds";
 
 export interface ServedImage {
     options: Pick<ServerOptions, "image" | "earlier" | "packs" | "notices" | "isImagePending">;
-    /** Once the image is there, builds these packs at low priority, as `PackBuilds.inBackground` does. */
-    buildInBackground(names: readonly string[], lessons?: readonly Lesson[]): Promise<void>;
+    /** Once the image is there, builds what `choose` returns, as `PackBuilds.inBackground` does. Never rejects. */
+    buildInBackground(choose: () => Promise<BackgroundWork>): Promise<void>;
     /** Whether the image's own build has failed. */
     hasFailed(): boolean;
     close(): Promise<void>;
 }
 
 /**
- * With `installTools`, it builds the image or brings it up to date, and resolves without waiting for that. Otherwise it
+ * With `buildsCore`, it builds the image or brings it up to date, and resolves without waiting for that. Otherwise it
  * rejects as `currentImage` does.
  */
 export async function openServedImage(
     builder: Pick<Builder, "image" | "checkpoints" | "close">,
-    installTools?: InstallTools,
+    { buildsCore = false } = {},
 ): Promise<ServedImage> {
-    const canBuild = installTools !== undefined || (await canAddPacks(await currentImage()));
+    const canBuild = buildsCore || (await canAddPacks(await currentImage()));
     const view = new BuildView();
     const builds = new PackBuilds(builder, view);
-    const core = installTools && new CoreBuild(builder, view, installTools);
+    const core = buildsCore ? new CoreBuild(builder, view) : undefined;
     await core?.known;
     const isPending = (): boolean => core !== undefined && core.state !== "ready";
     const packs: ServedPacks = {
@@ -55,9 +55,13 @@ export async function openServedImage(
             packs: canBuild ? packs : undefined,
             isImagePending: isPending,
         },
-        async buildInBackground(names, lessons) {
+        async buildInBackground(choose) {
             await core?.ready;
-            await builds.inBackground(names, lessons);
+            try {
+                await builds.inBackground(await choose());
+            } catch (thrown) {
+                view.say(`  ✗ Packs are built only on request: ${causeOf(thrown)}`);
+            }
         },
         hasFailed: () => core?.state === "failed",
         async close() {

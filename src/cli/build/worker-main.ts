@@ -6,7 +6,9 @@ import { interrupted } from "../../shared/node/interrupted";
 import type { Reporter } from "../../image/builder/stage-runner/reporter";
 import { runJob, type JobEvent, type ToWorker } from "./jobs";
 
-console.log = console.error; // standard output carries the messages
+// Standard output carries the messages, so whatever a library prints goes to standard error.
+const toParent = process.stdout.write.bind(process.stdout);
+process.stdout.write = process.stderr.write.bind(process.stderr);
 process.stdout.on("error", () => undefined); // the parent is gone, and standard input closes too
 
 const stop = new AbortController();
@@ -27,7 +29,7 @@ function reporterFor(send: (event: JobEvent) => void): Reporter {
 }
 
 async function work({ id, job }: ToWorker): Promise<void> {
-    const send = (event: JobEvent): void => void process.stdout.write(`${JSON.stringify({ ...event, id })}\n`);
+    const send = (event: JobEvent): void => void toParent(`${JSON.stringify({ ...event, id })}\n`);
     if (job.background) setPriority(constants.priority.PRIORITY_LOW);
     try {
         await runJob(job, reporterFor(send), stop.signal);

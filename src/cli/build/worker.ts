@@ -8,16 +8,25 @@ import type { FromWorker, Job, JobEvent, ToWorker } from "./jobs";
 
 const AGAIN = "Run the command again; finished stages are not built again.";
 
+interface Child {
+    process: ChildProcessByStdio<Writable, Readable, null>;
+    /** Of its running jobs, by id. */
+    listeners: Map<number, (event: JobEvent) => void>;
+}
+
 /** A child process that runs jobs side by side. It starts with the first job, and again if it has exited. */
 export class Worker {
-    #child: ChildProcessByStdio<Writable, Readable, null> | undefined;
-    #exited: Promise<void> = Promise.resolve();
-    #listeners = new Map<number, (event: JobEvent) => void>();
+    #child: Child | undefined;
+    readonly #exits: Promise<void>[] = [];
+    #idle: NodeJS.Timeout | undefined;
     #nextId = 1;
     #isClosed = false;
 
-    /** `command` gives the command line. */
-    constructor(private readonly command: () => string[]) {}
+    /** `command` gives the command line. With `idleTime`, the process exits after so many milliseconds without a job. */
+    constructor(
+        private readonly command: () => string[],
+        private readonly idleTime?: number,
+    ) {}
 
     get isRunning(): boolean {
         return this.#child !== undefined;
@@ -27,12 +36,13 @@ export class Worker {
     async run(job: Job, report: Reporter): Promise<void> {
         // a job that was being planned during `close` would start a process that nobody ends
         if (this.#isClosed) throw new DrydockError("image.interrupted", "The build was interrupted.", AGAIN);
+        clearTimeout(this.#idle);
         const child = (this.#child ??= this.#start());
         const message: ToWorker = { id: this.#nextId++, job };
         const stages = new Map<string, StageReport>();
         try {
             await new Promise<void>((resolve, reject) => {
-                this.#listeners.set(message.id, event => {
+                child.listeners.set(message.id, event => {
                     if (event.kind === "begin") stages.set(event.stage, report.begin(event.stage));
                     else if (event.kind === "progress") stages.get(event.stage)?.progress(event.text);
                     else if (event.kind === "note") report.note(event.text);
@@ -42,39 +52,50 @@ export class Worker {
                     else if (event.how === "failed") stages.get(event.stage)?.failed();
                     else stages.get(event.stage)?.done(event.how);
                 });
-                child.stdin.write(`${JSON.stringify(message)}\n`);
+                child.process.stdin.write(`${JSON.stringify(message)}\n`);
             });
         } finally {
-            this.#listeners.delete(message.id);
+            child.listeners.delete(message.id);
+            if (this.idleTime !== undefined && child === this.#child && child.listeners.size === 0)
+                this.#idle = setTimeout(() => this.#dismiss(), this.idleTime).unref();
         }
     }
 
     /** Cancels the running jobs and all later ones, and resolves when the process has exited. */
-    close(): Promise<void> {
+    async close(): Promise<void> {
         this.#isClosed = true;
-        this.#child?.stdin.end();
-        return this.#exited;
+        this.#dismiss();
+        await Promise.all(this.#exits);
     }
 
-    #start(): ChildProcessByStdio<Writable, Readable, null> {
+    /** No signal: under sudo this process may not send one, and on Windows it would leave no time to clean up. */
+    #dismiss(): void {
+        clearTimeout(this.#idle);
+        this.#child?.process.stdin.end();
+        this.#child = undefined;
+    }
+
+    #start(): Child {
         const [program, ...argv] = this.command();
-        const child = spawn(program!, argv, { cwd: root, stdio: ["pipe", "pipe", "inherit"] });
-        child.stdin.on("error", () => undefined); // it has exited, which is reported below
-        createInterface({ input: child.stdout }).on("line", line => {
+        const spawned = spawn(program!, argv, { cwd: root, stdio: ["pipe", "pipe", "inherit"] });
+        const child: Child = { process: spawned, listeners: new Map() };
+        spawned.stdin.on("error", () => undefined); // it has exited, which is reported below
+        createInterface({ input: spawned.stdout }).on("line", line => {
             const event = JSON.parse(line) as FromWorker;
-            this.#listeners.get(event.id)?.(event);
+            child.listeners.get(event.id)?.(event);
         });
-        this.#exited = new Promise(resolve => {
+        const exit = new Promise<void>(resolve => {
             const end = (how: string): void => {
-                this.#child = undefined;
+                if (this.#child === child) this.#child = undefined;
                 const message = `The build process ${how}.`;
-                for (const listener of this.#listeners.values())
+                for (const listener of child.listeners.values())
                     listener({ kind: "error", code: "image.interrupted", message, advice: AGAIN });
                 resolve();
             };
-            child.once("error", thrown => end(`could not start (${thrown.message})`));
-            child.once("close", (code, signal) => end(`exited with ${signal ?? `status ${code}`}`));
+            spawned.once("error", thrown => end(`could not start (${thrown.message})`));
+            spawned.once("close", (code, signal) => end(`exited with ${signal ?? `status ${code}`}`));
         });
+        this.#exits.push(exit);
         return child;
     }
 }

@@ -5,6 +5,7 @@ import type { Command } from "../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { port } from "../port";
 import { Builder } from "../build/builder";
+import type { BackgroundWork } from "../build/pack-builds";
 import { openServedImage, type ServedImage } from "../build/served-image";
 import { servedMirror } from "../../hosting/mirror/route";
 import type { Origins } from "../../hosting/server/security/headers";
@@ -22,7 +23,6 @@ import { linkSecret, openSandboxes } from "../served-sandboxes";
 import { wslAdvice } from "../../shared/node/wsl";
 import { publishFlags, publishHelp, publishSettings } from "../publishing/options";
 import { openPublished } from "../publishing/served";
-import type { Lesson } from "../../course/format/lesson";
 import { prefetchFlags, prefetchHelp, prefetchRate } from "../prefetch";
 import { withPrefetch } from "../../hosting/prefetch/route";
 
@@ -112,24 +112,32 @@ export const serve: Command = {
     name: "serve",
     summary: "serve the page, the VM image and the preview",
     help,
-    run: async argv => serveUntilInterrupted(serveOptions(argv), () => openServedImage(new Builder())),
+    run: async argv => serveUntilInterrupted(serveOptions(argv), { open: () => openServedImage(new Builder()) }),
 };
 
-/** `background`: the packs, and the lessons whose checkpoints, to build once the address is printed. */
+/** How a server gets its image. `first` and `open` run while the page is being built. */
+interface ImageSteps {
+    /** May make another image current, so it runs before the lessons to publish are chosen. */
+    first?: (() => Promise<void>) | undefined;
+    open: () => Promise<ServedImage>;
+    /** What to build once the address is printed and the image is there. */
+    background?: () => Promise<BackgroundWork>;
+}
+
 export async function serveUntilInterrupted(
     options: ReturnType<typeof serveOptions>,
-    openImage: () => Promise<ServedImage>,
-    background?: { packs: readonly string[]; lessons: readonly Lesson[] },
+    { first, open, background }: ImageSteps,
 ): Promise<number> {
     if (options.dev) requireCheckout("--dev");
-    const published = await openPublished(options.courses, options.publish);
     const ended = new AbortController();
     const page = options.dev ? undefined : ensurePage({ signal: ended.signal });
     page?.catch(() => undefined); // it is awaited below, unless something else fails first
     let image: ServedImage | undefined;
     let sandboxes: SandboxService | undefined;
     try {
-        image = await openImage();
+        await first?.();
+        const published = await openPublished(options.courses, options.publish);
+        image = await open();
         const development = options.dev ? await (await import("../../hosting/server/develop")).develop() : undefined;
         const dist = development?.dist ?? (await page!);
         const mirror = await openMirror(options.mirror);
@@ -158,7 +166,7 @@ export async function serveUntilInterrupted(
             for (const line of wslAdvice(server.url)) console.error(`  ${line}`);
         if (image.options.isImagePending?.() && !image.hasFailed())
             console.error("  You can read the lessons now. The page starts the VM when its image is built.\n");
-        if (background) void image.buildInBackground(background.packs, background.lessons);
+        if (background) void image.buildInBackground(background);
         await interrupted();
         mirror?.close();
         const status = image.hasFailed() ? 1 : 0;

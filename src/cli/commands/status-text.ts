@@ -1,10 +1,10 @@
 /** What `status` prints for people. */
 import { aboutTime, timeLeft } from "../../shared/text/estimate";
-import { whyNoBuild } from "../../shared/node/build-host.mjs";
 import { seconds } from "../../image/builder/stage-runner/reporter";
 import { CLUSTERS, isLargeKind, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { BuildStatus, Part } from "../build/build-status";
-import { packsSeconds } from "../build/costs";
+import { partNames } from "../build/compiled-base";
+import { compileSeconds, packsSeconds } from "../build/costs";
 
 /** false: no such row. */
 type Row = readonly [what: string, detail: string] | false;
@@ -23,15 +23,17 @@ function section(title: string, rows: readonly Row[]): string[] {
     return lines.length > 0 ? [[title, ...lines].join("\n")] : [];
 }
 
-const namesOf = (parts: readonly Part[]): string[] => parts.map(({ name }) => name);
+const namesOf = <Name extends string>(parts: readonly Part<Name>[]): Name[] => parts.map(({ name }) => name);
 const titleOf = ({ name }: Part<LargeKind>): string => `${CLUSTERS[name].title} cluster`;
 
 export function describeStatus(status: BuildStatus): string {
     const { image, building, packs, lessonCheckpoints: checkpoints, clusters } = status;
     const built = namesOf(packs.filter(pack => pack.built));
+    const compiled = namesOf(status.compiled.filter(part => part.built));
     return [
         ...section("Ready", [
             image.state === "ready" && ["VM image", `${image.id}${image.origin ? `, from ${image.origin}` : ""}`],
+            compiled.length > 0 && ["Compiled", `Drydock's own ${partNames(compiled)}`],
             built.length > 0 && ["Packs", built.join(", ")],
             checkpoints.built > 0 && ["Lesson checkpoints", `${checkpoints.built} of ${checkpoints.total}`],
             ...clusters.map((one): Row => one.built && [titleOf(one), "with its checkpoint"]),
@@ -44,25 +46,35 @@ export function describeStatus(status: BuildStatus): string {
             ]),
         ),
         ...(status.canBuild ? describeRest(status, built) : describeMissing(status)),
+        ...(status.whyNotCompiled === undefined ? [] : [status.whyNotCompiled]),
     ].join("\n\n");
 }
 
-function describeRest({ image, packs, lessonCheckpoints, clusters }: BuildStatus, built: readonly string[]): string[] {
-    function packsRow(background: boolean, words: string): Row {
+function describeRest(status: BuildStatus, built: readonly string[]): string[] {
+    const { image, packs, compiled, lessonCheckpoints, clusters } = status;
+    function packsRow(isListed: (pack: Part) => boolean, words: string): Row {
         // a large cluster's pack counts with its checkpoint
-        const names = namesOf(
-            packs.filter(one => !one.built && one.background === background && !isLargeKind(one.name)),
-        );
+        const names = namesOf(packs.filter(one => !one.built && isListed(one) && !isLargeKind(one.name)));
         return names.length > 0 && ["Packs", `${aboutTime(packsSeconds(names, built))}${words}: ${names.join(", ")}`];
     }
+    const clusterRow = (one: Part<LargeKind>): Row => [
+        titleOf(one),
+        `${aboutTime(one.seconds)} (image prepare ${one.name})`,
+    ];
     const unbuilt = clusters.filter(one => !one.built);
+    const toCompile = namesOf(compiled.filter(one => !one.built && one.background));
+    const needs = [...packs, ...clusters].find(one => one.needs !== undefined)?.needs;
     return [
         ...section("Not built yet. `npm run drydock -- start` builds these, in this order", [
             image.state !== "ready" && [
                 "VM image",
                 aboutTime(image.seconds) + (image.state === "outdated" ? " at most; its sources have changed" : ""),
             ],
-            packsRow(true, ""),
+            packsRow(one => one.background, ""),
+            toCompile.length > 0 && [
+                "Second base",
+                `${aboutTime(compileSeconds(toCompile))} to compile Drydock's own ${partNames(toCompile)}`,
+            ],
             lessonCheckpoints.seconds > 0 && [
                 "Lesson checkpoints",
                 `${aboutTime(lessonCheckpoints.seconds)}, with Swarm and faster pulls`,
@@ -70,18 +82,18 @@ function describeRest({ image, packs, lessonCheckpoints, clusters }: BuildStatus
             ...unbuilt.map((one): Row => one.background && [titleOf(one), aboutTime(one.seconds)]),
         ]),
         ...section("Built only when asked, in the page or with `npm run drydock -- …`", [
-            ...unbuilt.map(
-                (one): Row =>
-                    !one.background && [titleOf(one), `${aboutTime(one.seconds)} (image prepare ${one.name})`],
-            ),
-            packsRow(false, " for all (image build NAME, or a pull)"),
+            ...unbuilt.filter(one => !one.background && !one.needs).map(clusterRow),
+            packsRow(one => !one.background && !one.needs, " for all (image build NAME, or a pull)"),
+        ]),
+        ...section(`Built only when asked, and that needs ${needs}`, [
+            ...unbuilt.filter(one => one.needs).map(clusterRow),
+            packsRow(one => one.needs !== undefined, " for all (image build NAME, or a pull)"),
         ]),
     ];
 }
 
-function describeMissing({ image, packs, clusters }: BuildStatus): string[] {
-    const why = whyNoBuild();
-    if (why && image.state !== "ready") return [`There is no VM image. ${why.message}\n${why.advice}`];
+function describeMissing({ image, site, packs, clusters }: BuildStatus): string[] {
+    if (image.origin === undefined) return [`\`npm run drydock -- start\` takes the VM image of ${site}.`];
     const lacking = namesOf(packs.filter(pack => !pack.built));
     return section("Not in this image. The site that it comes from can add these with `--pack NAME`", [
         lacking.length > 0 && ["Packs", lacking.join(", ")],

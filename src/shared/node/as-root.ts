@@ -22,16 +22,16 @@ const PRESERVED = [
  * The command line that runs `argv` as root: `argv` itself for root, otherwise with sudo, which may prompt on the
  * terminal. The process reads this user's configuration and builds into this user's cache, but has root's home, so its
  * tools write nothing into the user's. The user may not be allowed to signal it: have it exit when its standard input
- * closes. Throws "image.needs-root" if there is no sudo.
+ * closes. Throws "image.needs-root" if there is no sudo; `subject` begins its message.
  */
-export function asRoot(argv: string[]): string[] {
+export function asRoot(argv: string[], subject = "This build"): string[] {
     if (process.getuid?.() === 0) return argv;
     const sudo = findProgram("sudo");
     if (!sudo)
         throw new DrydockError(
             "image.needs-root",
-            "Building the VM image needs root, and this computer has no sudo.",
-            `Install sudo, or run the same command as root with DRYDOCK_CACHE=${resolve(cacheFolder())} and then give that folder to your user (chown -R).`,
+            `${subject} needs root, and this computer has no sudo.`,
+            `Install sudo, or run the same command as root with DRYDOCK_CACHE=${resolve(cacheFolder())} and then give that folder to your user (chown -R). Or take the image of a published site: npm run drydock -- image use FOLDER|URL`,
         );
     const settings = builderSettings();
     // by name, because a value may hold a password and everybody can read a command line

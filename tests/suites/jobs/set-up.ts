@@ -1,9 +1,12 @@
 /** What the chosen jobs need: Debian packages first, then the image and the page as a job in the queue. */
 import { spawnSync } from "node:child_process";
-import { setUp, type Needs } from "../../../src/cli/set-up";
+import { isRoot } from "../../../src/cli/build/root-builds";
+import { installForTests, setUp, type Needs } from "../../../src/cli/set-up";
 import { withNeeds } from "../../../src/image/builder/packs/list";
 import { builtPacks } from "../../../src/image/builder/pipeline";
-import { findProgram, installDebianPackages } from "../../../src/shared/node/debian-packages";
+import { imageHostPackages, pipPython } from "../../../src/image/builder/stage-runner/host-packages";
+import { COMPILED_PARTS } from "../../../src/image/builder/stages/inputs";
+import { findProgram } from "../../../src/shared/node/debian-packages";
 import type { Job, JobNeeds } from "../job";
 import { runCheck, script } from "../program";
 
@@ -15,13 +18,31 @@ const isMissing = (name: string): boolean =>
     spawnSync("dpkg-query", ["--show", "--showformat=${db:Status-Status}", name], { encoding: "utf8" }).stdout !==
     "installed";
 
+/** The native guest, which only root can start. */
+const NATIVE_GUEST = ["e2fsprogs", "iproute2", "mount", "util-linux"];
+
+/** They compile Drydock's BusyBox, whose applets the tests expect. */
+const BUSYBOX_BUILD = ["gcc", "libc6-dev", "make", "bzip2"];
+
 /** Before the queue starts, because apt-get cannot run twice at the same time. */
 export async function installTools(jobs: readonly Job[]): Promise<void> {
-    if (needed(jobs, "shellcheck") && !findProgram("shellcheck")) installDebianPackages(["shellcheck"]);
-    // an interrupted run finds its jobs' processes with it, and slim containers lack it
-    if (jobs.some(({ suite }) => suite !== "unit") && process.platform === "linux" && !findProgram("ps"))
-        installDebianPackages(["procps"]);
-    installDebianPackages([...new Set(jobs.flatMap(({ needs }) => needs?.debian ?? []))].filter(isMissing));
+    const hasImage = needed(jobs, "packs");
+    const asked = [
+        ...jobs.flatMap(({ needs }) => needs?.debian ?? []),
+        ...(hasImage && isRoot() ? [...NATIVE_GUEST, ...BUSYBOX_BUILD] : []),
+    ];
+    // an interrupted run finds its jobs' processes with ps, and slim containers lack it
+    const needsPs = jobs.some(({ suite }) => suite !== "unit") && process.platform === "linux";
+    const missing = [
+        // without dpkg nothing says what is installed, and a test names the program that it misses
+        ...(findProgram("dpkg-query") ? [...new Set(asked)].filter(isMissing) : []),
+        ...(needed(jobs, "shellcheck") && !findProgram("shellcheck") ? ["shellcheck"] : []),
+        ...(needsPs && !findProgram("ps") ? ["procps"] : []),
+        // for anybody else, the build names them
+        ...(isRoot() && (hasImage || needed(jobs, "go")) ? await imageHostPackages({ agentOnly: true }) : []),
+        ...(isRoot() && hasImage && !pipPython() ? ["python3-pip"] : []),
+    ];
+    installForTests([...new Set(missing)]);
     await setUp({ agent: needed(jobs, "go"), skopeo: needed(jobs, "skopeo"), browser: needed(jobs, "page") });
 }
 
@@ -31,7 +52,10 @@ export function buildNeeds(jobs: readonly Job[]): Needs | undefined {
     const all = (need: "packs" | "prebuilt"): string[] => [
         ...new Set(jobs.flatMap(({ needs }) => needs?.[need] ?? [])),
     ];
-    return { image: true, page: needed(jobs, "page"), packs: all("packs"), prebuilt: all("prebuilt") };
+    // The fixed set never waits for the kernel. Slow tests' checkpoints do, or they would be built again for the next base.
+    const wantsKernel = jobs.some(({ slow, needs }) => slow && needs?.prebuilt?.length);
+    const compile = COMPILED_PARTS.filter(part => part !== "kernel" || wantsKernel);
+    return { image: true, page: needed(jobs, "page"), packs: all("packs"), compile, prebuilt: all("prebuilt") };
 }
 
 /** For a run with a budget, which a long build could use up: the jobs that need only the core and built packs, then the rest. */

@@ -91,6 +91,12 @@ export class Changes {
 
     #affectsPack(name: string): boolean {
         const { images } = packs.find(pack => pack.name === name)!;
-        return this.within(...images.map(({ folder }) => `vm-images/hub/${folder}`));
+        return this.within(
+            ...images.flatMap(({ folder }) => [
+                `vm-images/hub/${folder}`,
+                `src/image/builder/recipes/${folder}.ts`,
+                `src/image/builder/dpkg/effects/${folder}.ts`,
+            ]),
+        );
     }
 }

@@ -35,23 +35,39 @@ interface Computer {
     platform?: string;
     arch?: string;
     hasImage?: boolean;
+    /** Go and pip. */
+    hasTools?: boolean;
+    isRoot?: boolean;
+    /** DRYDOCK_SITE */
+    site?: string;
+    configuredSite?: string;
 }
 
-/** What bootstrap.mjs prints in a fresh clone on that computer. It finds no npm, so it installs nothing. */
-function run(argv: string[], { node = "24.0.0", platform = "linux", arch = "x64", hasImage }: Computer = {}): string {
-    for (const path of ["package.json", "package-lock.json", ...SCRIPTS]) cpSync(join(root, path), join(clone, path));
+/** What bootstrap.mjs prints in a fresh clone on that computer. Its npm fails, so it installs nothing. */
+function run(argv: string[], computer: Computer = {}): string {
+    const { node = "24.0.0", platform = "linux", arch = "x64", hasImage, hasTools = false, isRoot, site } = computer;
+    for (const path of ["package-lock.json", ...SCRIPTS]) cpSync(join(root, path), join(clone, path));
+    const settings = { ...(JSON.parse(read("package.json")) as Package), config: { site: computer.configuredSite } };
+    writeFileSync(join(clone, "package.json"), JSON.stringify(settings));
     const pretend = join(clone, "computer.cjs");
     writeFileSync(
         pretend,
         `Object.defineProperty(process.versions, "node", { value: "${node}" });
-        Object.defineProperties(process, { platform: { value: "${platform}" }, arch: { value: "${arch}" } });`,
+        Object.defineProperties(process, { platform: { value: "${platform}" }, arch: { value: "${arch}" } });
+        process.getuid = () => ${isRoot ? 0 : 1000};
+        const [fs, children] = [require("node:fs"), require("node:child_process")];
+        const [{ existsSync, statSync }, isGo] = [fs, path => /[/]go([.]exe)?$/.test(path)];
+        fs.existsSync = path => (isGo(path) ? ${hasTools} : existsSync(path));
+        fs.statSync = path => statSync(isGo(path) ? __filename : path);
+        children.spawnSync = program => ({ status: /^py|python/.test(program) && ${hasTools} ? 0 : 1 });
+        require("node:module").syncBuiltinESMExports();`,
     );
     const cache = mkdtempSync(join(clone, "cache-"));
     mkdirSync(join(cache, "images"));
     if (hasImage) writeFileSync(join(cache, "images/current"), "0123\n");
     const { stdout, stderr } = spawnSync(process.execPath, ["--require", pretend, join(clone, SCRIPTS[0]!), ...argv], {
         encoding: "utf8",
-        env: { PATH: clone, DRYDOCK_CACHE: cache },
+        env: { PATH: clone, DRYDOCK_CACHE: cache, DRYDOCK_SITE: site },
     });
     return stdout + stderr;
 }
@@ -79,24 +95,29 @@ test("--version installs nothing", () => {
 });
 
 test.each<[string, Computer, string]>([
-    ["start", { arch: "arm64" }, "Linux on arm64"],
-    ["start --port 80", { platform: "darwin", arch: "arm64" }, "macOS on arm64"],
-    ["site out", { platform: "win32" }, "Windows on x64"],
-    ["test", { platform: "darwin" }, "macOS on x64"],
-    ["image build", { arch: "arm64", hasImage: true }, "Linux on arm64"],
-])("`%s` on %j names the way that works, before it installs anything", (command, computer, words) => {
+    ["start", { platform: "darwin", arch: "arm64" }, "brew install go python"],
+    ["site out", { platform: "win32", site: "https://example.org/" }, "winget install"],
+    ["test", { platform: "darwin" }, "brew install"],
+    ["image build", { platform: "darwin", hasImage: true }, "brew install"],
+    ["start", { platform: "darwin", site: "none", configuredSite: "../site" }, "brew install"],
+])("`%s` on %j without Go and pip names them, before it installs anything", (command, computer, words) => {
     const printed = run(command.split(" "), computer);
-    expect(printed).toContain(`this is ${words}.`);
-    expect(printed).toContain("image use FOLDER|URL");
+    expect(printed).toContain("needs Go and Python 3 with pip");
+    expect(printed).toContain(words);
     expect(printed).not.toContain("Installing");
 });
 
 test.each<[string, Computer]>([
-    ["start", {}],
-    ["start", { platform: "darwin", hasImage: true }],
-    ["start --help", { platform: "darwin" }],
-    ["image use site", { arch: "arm64" }],
-    ["test --only unit", { arch: "arm64" }],
+    ["start", { hasTools: true }],
+    ["start", { platform: "darwin", arch: "arm64", hasTools: true }],
+    ["image build", { platform: "win32", hasTools: true }],
+    ["start", { hasImage: true }],
+    ["start", { site: "https://example.org/" }],
+    ["start", { configuredSite: "../site" }],
+    ["start --help", {}],
+    ["image use site", {}],
+    ["test --only unit", {}],
+    ["test", { isRoot: true }],
 ])("`%s` on %j installs the packages", (command, computer) => {
     expect(run(command.split(" "), computer)).toContain("Installing npm packages");
 });

@@ -7,14 +7,17 @@ import { preparedName } from "../../../src/authoring/prebuilt/name";
 import { deferred } from "../../../src/shared/async/deferred";
 import { DrydockError } from "../../../src/shared/errors";
 import * as builder from "../../../src/cli/build/builder";
-import type { InstallTools } from "../../../src/cli/build/core-build";
+import * as rootBuilds from "../../../src/cli/build/root-builds";
 import { backgroundPacks } from "../../../src/cli/build/costs";
 import { usesLargeCheckpoint } from "../../../src/cli/build/large-checkpoints";
 import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { openServedImage } from "../../../src/cli/build/served-image";
 import * as store from "../../../src/image/store/current-image";
 import type { BuiltImage } from "../../../src/image/store/current-image";
+import * as pipeline from "../../../src/image/builder/pipeline";
 import type { BuildRequest } from "../../../src/image/builder/pipeline";
+import * as host from "../../../src/image/builder/stage-runner/host-packages";
+import { COMPILED_PARTS, type CompiledPart } from "../../../src/image/builder/stages/inputs";
 import type { Reporter } from "../../../src/image/builder/stage-runner/reporter";
 import { playgroundId } from "../../../src/course/format/lesson-address";
 import { playgroundOf } from "../../../src/course/format/playground/playground";
@@ -35,23 +38,42 @@ interface Fakes {
     /** When the other checkpoints are done. */
     others?: Promise<void>;
     /** Runs at the start of each build of an image. */
-    stages?: (report: Reporter) => Promise<void>;
-    installTools?: InstallTools;
+    stages?: (report: Reporter, request: BuildRequest) => Promise<void>;
+    buildsCore?: boolean;
+    /** What the computer can compile. Left out, the image has all of it already. */
+    compilable?: CompiledPart[];
+    /** Packs that need sudo. */
+    onRequest?: string[];
 }
 
-async function server({ setUp = async () => true, others = Promise.resolve(), stages, installTools }: Fakes = {}) {
+async function server(fakes: Fakes = {}) {
+    const { setUp = async () => true, others = Promise.resolve(), stages, buildsCore, compilable, onRequest } = fakes;
+    const compiled = new Set(compilable ? [] : COMPILED_PARTS);
+    vi.stubEnv("DRYDOCK_COMPILE", "");
+    vi.spyOn(pipeline, "compiledIn").mockImplementation(async () => compiled);
+    vi.spyOn(host, "compilableHere").mockReturnValue(compilable ?? []);
+    vi.spyOn(host, "missingCompilers").mockReturnValue({
+        programs: ["flex"],
+        advice: "Install them: brew install flex",
+    });
+    vi.spyOn(rootBuilds, "packsOnRequest").mockResolvedValue(onRequest ?? []);
+    vi.spyOn(rootBuilds, "rootBuildNeeds").mockReturnValue("root (sudo)");
     current.folder = mkdtempSync(join(tmpdir(), "drydock-served-"));
     current.manifest = { packs: [] };
     vi.stubEnv("DRYDOCK_CACHE", current.folder);
     let printed = "";
-    const quiet = vi.spyOn(process.stderr, "write").mockImplementation(text => Boolean((printed += String(text))));
+    vi.spyOn(process.stderr, "write").mockImplementation(text => Boolean((printed += String(text))));
     const requests: BuildRequest[] = [];
     const built: string[] = [];
     const served = await openServedImage(
         {
-            async image(request, { report }) {
-                requests.push(request);
-                await stages?.(report);
+            async image(request, { report, ...how }) {
+                requests.push({ ...request, ...how });
+                await stages?.(report, request);
+                for (const part of request.compile ?? []) {
+                    compiled.add(part);
+                    built.push(part);
+                }
                 for (const name of request.packs.filter(name => !built.includes(name))) {
                     built.push(name);
                     current.manifest.packs.push({ name });
@@ -69,36 +91,78 @@ async function server({ setUp = async () => true, others = Promise.resolve(), st
             },
             close: async () => undefined,
         },
-        installTools,
+        { buildsCore },
     );
     onTestFinished(async () => {
         await served.close();
-        quiet.mockRestore();
+        vi.restoreAllMocks();
         vi.unstubAllEnvs();
         rmSync(current.folder, { recursive: true });
     });
     const packs = served.options.packs!;
     const state = async (name = "kubernetes-checkpoint") => (await packs.status(name))?.state;
     const want = (name = "kubernetes-checkpoint") => packs.want(name);
-    return { served, packs, built, requests, state, want, printed: () => printed };
+    const inBackground = (names: string[]) =>
+        served.buildInBackground(async () => ({ packs: names, lessons: await ownLessons() }));
+    return { served, inBackground, packs, built, requests, state, want, printed: () => printed };
 }
 
-test("the background builds Kubernetes after all other packs and checkpoints", async () => {
-    const { served, built, state } = await server();
+test("the background builds the packs, then compiles, then builds the checkpoints, and Kubernetes last", async () => {
+    const { inBackground, built, state } = await server({ compilable: ["kernel", "busybox"] });
     expect(await state()).toBe("idle");
-    await served.buildInBackground(["alpine-like", "etcd", "nginx", "kubernetes", "apt"]);
+    await inBackground(["alpine-like", "etcd", "nginx", "kubernetes", "apt"]);
     await expect.poll(state).toBe("built");
-    expect(built.slice(3)).toEqual(["apt", "other checkpoints", "kubernetes", "its checkpoint"]);
+    expect(built.slice(3)).toEqual(["apt", "kernel", "busybox", "other checkpoints", "kubernetes", "its checkpoint"]);
 });
 
 test("the background has the lessons' packs, but no data system", async () => {
     const names = backgroundPacks(await ownLessons());
     expect(names).toEqual(expect.arrayContaining(["nginx", "labstore", "kubernetes", "apt"]));
     expect(names.filter(name => /kafka|cassandra|hdfs|spark|openjdk/.test(name))).toEqual([]);
-    const { served, state } = await server();
-    await served.buildInBackground([...names, "kafka"]);
+    const { inBackground, state } = await server();
+    await inBackground([...names, "kafka"]);
     await expect.poll(state).toBe("built");
     expect([await state("kafka"), await state("kafka-checkpoint")]).toEqual(["built", "idle"]);
+});
+
+test("a requested pack is built at normal priority while the kernel compiles", async () => {
+    const kernel = deferred<void>();
+    const { inBackground, requests, built, state, want } = await server({
+        compilable: ["kernel"],
+        stages: async (_, { compile }) => compile && kernel.promise,
+    });
+    const background = inBackground([]);
+    await expect.poll(() => requests).toEqual([{ packs: [], compile: ["kernel"], background: true, unasked: true }]);
+    await want("redis");
+    await expect.poll(() => state("redis")).toBe("built");
+    expect([requests[1], built]).toEqual([{ packs: ["redis"], onlyAdd: true }, ["redis"]]);
+    kernel.resolve();
+    await background;
+});
+
+test("the background leaves out the packs that need sudo, and a cluster that needs one of them", async () => {
+    const { inBackground, built, state, printed } = await server({ onRequest: ["golang", "kubernetes"] });
+    await inBackground(["golang", "nginx", "kubernetes"]);
+    expect([built, await state()]).toEqual([["nginx", "other checkpoints"], "idle"]);
+    expect(printed()).toContain("Built only on request, because that needs root (sudo): golang, kubernetes.");
+});
+
+test("a computer that cannot compile says so once, and builds the rest on Debian's kernel", async () => {
+    const { inBackground, built, state, printed } = await server({ compilable: [] });
+    await inBackground(["kubernetes"]);
+    await expect.poll(state).toBe("built");
+    expect(built.filter(name => COMPILED_PARTS.some(part => part === name))).toEqual([]);
+    expect(printed().match(/Debian's kernel.*needs flex\. Install them: brew install flex/g)).toHaveLength(1);
+});
+
+test("after a failed compile, no cluster is built on the base that is to be replaced", async () => {
+    const { inBackground, built, state, printed } = await server({
+        compilable: ["kernel"],
+        stages: async (_, { compile }) => compile && Promise.reject(new Error("make failed")),
+    });
+    await inBackground(["nginx", "labstore", "etcd", "kubernetes"]);
+    expect([built.at(-1), await state()]).toEqual(["other checkpoints", "idle"]);
+    expect(printed()).toMatch(/make failed[^]*DRYDOCK_COMPILE=none/);
 });
 
 test("a data system's checkpoint says what it costs, and is built when asked", async () => {
@@ -136,19 +200,17 @@ test("students read what is being built and how long it takes, with the requests
     });
 });
 
-test("the image is pending through its tools and its stages, and the background follows it", async () => {
-    const [tools, kernel] = [deferred<void>(), deferred<void>()];
-    const { served, packs, requests, state, want } = await server({
-        installTools: installing => (installing(), tools.promise),
-        stages: report => (report.begin("kernel").progress("compiling, 50 %"), kernel.promise),
+test("the image is pending through its stages, and the background follows it", async () => {
+    const snapshot = deferred<void>();
+    const { served, inBackground, packs, requests, state, want } = await server({
+        buildsCore: true,
+        stages: report => (report.begin("snapshot").progress("booting, 50 %"), snapshot.promise),
     });
-    const background = served.buildInBackground(["apt"]);
-    expect(await packs.status("core")).toMatchObject({ state: "building", progress: "Installing the build tools" });
-    tools.resolve();
-    await expect.poll(() => packs.status("core")).toMatchObject({ progress: "Compiling the Linux kernel, 50 %" });
+    const background = inBackground(["apt"]);
+    await expect.poll(() => packs.status("core")).toMatchObject({ progress: "Booting the VM for its snapshot, 50 %" });
     await want("redis");
     expect([served.options.isImagePending!(), await state("redis"), requests.length]).toEqual([true, "queued", 1]);
-    kernel.resolve();
+    snapshot.resolve();
     await background;
     expect([served.options.isImagePending!(), await state("apt"), await state("redis")]).toEqual([
         false,
@@ -158,14 +220,14 @@ test("the image is pending through its tools and its stages, and the background 
 });
 
 test("an image that the cache has is never pending, and nothing is printed", async () => {
-    const { served, printed } = await server({ installTools: async () => undefined });
+    const { served, printed } = await server({ buildsCore: true });
     expect([served.options.isImagePending!(), printed()]).toEqual([false, ""]);
 });
 
 test("a failed image names its cause, and is built again only on request", async () => {
     const stages = vi.fn(async () => undefined);
     stages.mockRejectedValueOnce(new DrydockError("image.no-space", "The disk is full.", "Free 10 GB."));
-    const { served, packs, want, printed } = await server({ installTools: async () => undefined, stages });
+    const { served, packs, want, printed } = await server({ buildsCore: true, stages });
     expect(await packs.status("core")).toEqual({ state: "failed", cause: "The disk is full." });
     expect(printed()).toContain("The disk is full. Free 10 GB.");
     expect(served.hasFailed()).toBe(true);
@@ -176,8 +238,9 @@ test("a failed image names its cause, and is built again only on request", async
 
 test("a student's request does not wait for the other checkpoints", async () => {
     const others = deferred<void>();
-    const { served, built, state, want } = await server({ others: others.promise });
-    const background = served.buildInBackground(["kubernetes", "apt"]);
+    const { inBackground, built, state, want } = await server({ others: others.promise });
+    const background = inBackground(["kubernetes", "apt"]);
+    await expect.poll(() => state("apt")).toBe("built");
     await want();
     await expect.poll(state).toBe("built");
     others.resolve();

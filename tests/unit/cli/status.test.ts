@@ -8,20 +8,26 @@ import * as builder from "../../../src/cli/build/builder";
 import { status } from "../../../src/cli/commands/status";
 import { makeCurrent } from "../../../src/image/store/current-image";
 import { noteOrigin } from "../../../src/image/store/image-origin";
+import * as pipeline from "../../../src/image/builder/pipeline";
+import * as tools from "../../../src/image/builder/stage-runner/host-packages";
+import type { CompiledPart } from "../../../src/image/builder/stages/inputs";
 import { tryBuildLock } from "../../../src/image/builder/stage-runner/build-lock";
 import { IMAGE_FORMAT } from "../../../src/machine/image/image";
 import { reuseOwnCourse } from "../authoring/cached-course";
 
 reuseOwnCourse();
 
-const host = { isUpToDate: true };
+const host = { isUpToDate: true, needingRoot: [] as string[], compiled: [] as CompiledPart[] };
 
 let cache: string;
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-status-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
     vi.spyOn(process, "arch", "get").mockReturnValue("x64");
-    host.isUpToDate = true;
+    Object.assign(host, { isUpToDate: true, needingRoot: [], compiled: [] });
+    vi.spyOn(pipeline, "packsNeedingRoot").mockImplementation(async () => host.needingRoot);
+    vi.spyOn(pipeline, "compiledIn").mockImplementation(async () => new Set(host.compiled));
+    vi.spyOn(tools, "compilableHere").mockReturnValue(["kernel", "busybox"]);
     vi.spyOn(builder, "canAddPacks").mockImplementation(async () => host.isUpToDate);
 });
 afterEach(() => {
@@ -73,9 +79,35 @@ test("an image's packs are ready, unless its sources have changed", async () => 
     expect([image.state, packs.filter(pack => pack.built)]).toEqual(["outdated", []]);
 });
 
-test("where nothing can be built, it gives no estimate but the way to more", async () => {
+test("what needs root is listed apart, with what this computer lacks for it", async () => {
+    host.needingRoot = ["nginx", "kafka"];
     vi.spyOn(process, "arch", "get").mockReturnValue("arm64");
-    expect(await run()).toContain("image use FOLDER|URL");
+    const [rest, needingRoot] = (await run()).split("Built only when asked, and that needs x86-64 Linux and root");
+    expect(rest).toMatch(/VM image +about/);
+    expect(rest).not.toMatch(/nginx|Kafka/);
+    expect(needingRoot).toMatch(/Kafka cluster[^]*nginx/);
+    const { canBuild, packs } = await json();
+    expect([canBuild, packs.find(({ name }) => name === "nginx")]).toMatchObject([
+        true,
+        { background: false, needs: "x86-64 Linux and root" },
+    ]);
+});
+
+test("it says what is compiled, what will be, and why the rest is not", async () => {
+    await addImage();
+    vi.stubEnv("DRYDOCK_COMPILE", "");
+    expect(await run()).toMatch(/Second base +about .* to compile Drydock's own kernel and BusyBox/);
+    host.compiled = ["busybox"];
+    vi.stubEnv("DRYDOCK_COMPILE", "busybox");
+    const text = await run();
+    expect(text).toMatch(/Compiled +Drydock's own BusyBox[^]*Debian's kernel.*DRYDOCK_COMPILE=busybox/);
+    expect(text).not.toContain("Second base");
+});
+
+test("for a site's image, it gives no estimate but the way to more", async () => {
+    vi.stubEnv("DRYDOCK_SITE", "https://ada:secret@example.org/docker");
+    expect(await run()).toContain("takes the VM image of https://example.org/docker/.");
+    vi.stubEnv("DRYDOCK_SITE", "none");
     await noteOrigin(await addImage(), "/media/stick");
     const text = await run();
     expect(text).toMatch(/0a1b, from \/media\/stick[^]*--pack kafka/);

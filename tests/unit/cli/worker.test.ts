@@ -14,3 +14,23 @@ test("closing ends the running job, and a later one starts no process", async ()
     await expect(worker.run(job, silentReporter)).rejects.toMatchObject({ code: "image.interrupted" });
     expect(command).toHaveBeenCalledOnce();
 });
+
+/** It finishes each job at once, with a note that holds its process id. */
+const ECHO = `require("node:readline").createInterface({ input: process.stdin }).on("line", line => {
+    const { id } = JSON.parse(line);
+    for (const event of [{ kind: "note", text: String(process.pid) }, { kind: "done" }])
+        console.log(JSON.stringify({ ...event, id }));
+})`;
+
+test("a process serves the jobs that follow at once, exits when it is idle, and is replaced", async () => {
+    const worker = new Worker(() => [process.execPath, "-e", ECHO], 50);
+    const pids: string[] = [];
+    const run = () => worker.run(job, { ...silentReporter, note: text => void pids.push(text) });
+    await run();
+    await run();
+    await expect.poll(() => worker.isRunning).toBe(false);
+    await run();
+    await worker.close();
+    expect(pids.map(pid => pid === pids[0])).toEqual([true, true, false]);
+    for (const pid of pids) expect(() => process.kill(Number(pid), 0)).toThrow("ESRCH");
+});

@@ -78,7 +78,13 @@ describe("npm test", () => {
 
     test("builds only what its jobs need, and only they wait for it", () => {
         const { jobs } = plan("");
-        expect(buildNeeds(jobs)).toEqual({ image: true, page: true, packs: ["redis"], prebuilt: [] });
+        expect(buildNeeds(jobs)).toEqual({
+            image: true,
+            page: true,
+            packs: ["redis"],
+            compile: ["busybox"],
+            prebuilt: [],
+        });
         const waiting = withSetup(jobs).filter(({ after }) => after?.includes("setup"));
         expect(waiting.map(({ name }) => name)).toEqual(["lint", ...FIXED]);
         expect(buildNeeds(plan("--only types,style,unit,integration,agent,conformance,lint").jobs)).toBeUndefined();
@@ -100,7 +106,10 @@ describe("npm test", () => {
     test("a slow suite runs whole when it is named, with the checkpoints that it starts from", () => {
         const named = plan("--only endurance");
         expect(names(named)).toEqual([SWARM]);
-        expect(buildNeeds(named.jobs)?.prebuilt).toEqual(["playground/swarm"]);
+        expect(buildNeeds(named.jobs)).toMatchObject({
+            prebuilt: ["playground/swarm"],
+            compile: ["kernel", "busybox"],
+        });
         expect(named.omitted).toContainEqual({ suite: "unit", why: "not in --only" });
     });
 
@@ -182,7 +191,8 @@ describe("--changed", () => {
         ["tests/machine/helper.ts", [CHECKS, PHP]],
         [LONG!, [LONG]],
         ["vm-images/rootfs/etc/profile", [CHECKS, PAGE]],
-        ["vm-images/hub/php/install.sh", [CHECKS, PHP, PAGE]],
+        ["vm-images/hub/php/Dockerfile", [CHECKS, PHP, PAGE]],
+        ["src/image/builder/recipes/php.ts", [CHECKS, PHP, PAGE]],
         ["lessons/a/pods/lesson.yaml", ["a/pods in the VM"]],
         [KIND, [CHECKS, "a/plain"]],
     ])("%s runs %j with a guest", (path, expected) => {

@@ -8,12 +8,14 @@ import { cacheFolder } from "../../../shared/node/cache";
 import { currentImage, type BuiltImage } from "../../../image/store/current-image";
 import { requireCheckout } from "../../../shared/node/project";
 import { imageHostPackages } from "../../../image/builder/stage-runner/host-packages";
-import { installDebianPackages } from "../../../shared/node/debian-packages";
+import { whyNoBuild } from "../../../shared/node/build-host.mjs";
+import { packsNeedingRoot } from "../../../image/builder/pipeline";
 import { packNamed, packs } from "../../../image/builder/packs/list";
 import { writeLock } from "../../../image/builder/pins/write-lock";
 import { createReporter, megabytes } from "../../../image/builder/stage-runner/reporter";
 import { LARGE_KINDS } from "../../../course/format/cluster-setup/registry";
 import { withBuilder } from "../../build/builder";
+import { compilable, warnOfPrebuilt } from "../../build/compiled-base";
 import { prepareCommand } from "./image-prepare";
 import { useImage } from "./image-use";
 import { pruneCommand } from "./prune";
@@ -25,7 +27,8 @@ export const image: Command = {
     help: `npm run drydock -- image <build|packs|prepare|sandbox|use|lock|prune|packages>
 
   build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
-                 named packs ("core" alone is the least). Needs x86-64 Linux and root, and calls sudo
+                 named packs ("core" alone is the least). It compiles Drydock's own kernel and BusyBox if this computer can, and
+                 DRYDOCK_COMPILE allows it. A few packs need x86-64 Linux and root: for those it calls sudo and installs the tools
     --all        everything: the lessons' prebuilt checkpoints too
     --force      build every stage again
     --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
@@ -38,7 +41,7 @@ export const image: Command = {
     --no-server  only the sandbox's
     --force      build them again, with Debian's current engine
     --json       print {sandbox, server}, each with {ref, file}
-  use FOLDER|URL take the image of a published or served site instead of building one: on any system, without root. Verifies
+  use FOLDER|URL take the image of a published or served site instead of building one, which needs neither Go nor pip. Verifies
                  every file, resumes if it was interrupted, and changes nothing if it fails. The image has the site's packs.
                  \`start\` uses it from then on, until you run \`image build\`
   use ID         use an image that is in the cache already, such as one copied from another computer
@@ -48,7 +51,7 @@ export const image: Command = {
     --keep N     how many bases, and outputs of each stage, to keep (default 3)
     --dry-run    only say what would go, and what that costs
     --yes        do not ask
-  packages       list the Debian packages that a build needs and this computer lacks
+  packages       list the Debian packages that this computer lacks to build everything
 
 The cache is at ${cacheFolder()} (DRYDOCK_CACHE, XDG_CACHE_HOME).`,
 
@@ -95,16 +98,24 @@ async function build(argv: string[]): Promise<number> {
         },
     });
     if (values.all && positionals.length > 0) throw usage("image", "--all builds every pack, so name none");
-    const wanted = (positionals.length > 0 ? positionals.map(packNamed) : packs).map(pack => pack.name);
-    installDebianPackages(await imageHostPackages());
+    const wanted = positionals.length > 0 ? positionals.map(name => packNamed(name).name) : await packsForThisSystem();
+    const request = { packs: wanted, compile: compilable(), force: values.force, locked: values.locked };
     const built = await withBuilder(async (builder, building) => {
-        const built = await builder.image({ packs: wanted, force: values.force, locked: values.locked }, building);
+        const built = await builder.image(request, building);
         if (!values.all) return built;
         await builder.checkpoints("all", building);
         return currentImage(); // with the bare base it is another
     });
+    await warnOfPrebuilt(built);
     console.log(values.json ? JSON.stringify({ id: built.id, folder: built.folder }) : describe(built));
     return 0;
+}
+
+/** All of them, except on a system where no stage can run as root. */
+async function packsForThisSystem(): Promise<string[]> {
+    const leftOut = whyNoBuild() ? await packsNeedingRoot() : [];
+    if (leftOut.length > 0) console.error(`Left out, because they need x86-64 Linux and root: ${leftOut.join(", ")}.`);
+    return packs.map(({ name }) => name).filter(name => !leftOut.includes(name));
 }
 
 function listPacks({ manifest }: BuiltImage): string {

@@ -111,7 +111,7 @@ async function install(
     await rename(staging, folder);
 }
 
-async function readList(source: SiteSource, signal: AbortSignal): Promise<SiteFile> {
+export async function readList(source: SiteSource, signal: AbortSignal): Promise<SiteFile> {
     const text = (await readWhole(source, SITE_FILE, LARGEST_LIST, signal)).toString();
     try {
         return parseSiteFile(text);
@@ -156,13 +156,14 @@ const filesOf = ({
     bios,
     vgaBios,
     kernel,
+    initrd,
     disk,
     snapshot,
     precompiled,
     internet,
 }: ImageManifest): ImageFile[] =>
     [
-        ...[emulator.module, bios, vgaBios, kernel, disk.table, disk.leftOut?.blocks, snapshot.file],
+        ...[emulator.module, bios, vgaBios, kernel, initrd, disk.table, disk.leftOut?.blocks, snapshot.file],
         ...[emulator.wasm, ...(snapshot.code?.modules ?? [])].flatMap(wasm => [wasm, wasm.gzip]),
         ...(precompiled ? [precompiled.keys, ...precompiled.modules] : []),
         ...Object.values(internet),

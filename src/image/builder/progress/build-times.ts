@@ -18,6 +18,7 @@ export const BUILD_SECONDS = {
         rehearsal: 240,
         "kubernetes-programs": 450,
     } as Readonly<Record<string, number>>,
+    compile: { kernel: 600, busybox: 377 },
     /** Precompiling a cluster's commands. */
     clusterRehearsal: 300,
 } as const;

@@ -2,6 +2,10 @@
 
 const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^kernel$/, "Compiling the Linux kernel"],
+    [/^busybox$/, "Compiling BusyBox"],
+    [/^debian-kernel$/, "Unpacking Debian's kernel"],
+    [/^debian-busybox$/, "Unpacking Debian's BusyBox"],
+    [/^c-toolchain$/, "Fetching the C compiler"],
     [/^(guest-root|guest-git)$/, "Installing Debian and Docker"],
     [/^(agent|runtime)$/, "Compiling Drydock's programs for the VM"],
     [/^(emulator|bios)$/, "Preparing the emulator"],
@@ -12,6 +16,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^(wheels|wheels-.+|pip-wheels|compiled-wheels)$/, "Fetching Python packages"],
     [/^(debs|image-debs|icu)$/, "Fetching Debian packages"],
     [/^npm-packages$/, "Fetching npm packages"],
+    [/^npm-programs$/, "Fetching npm and yarn"],
     [/^go-modules$/, "Fetching Go modules"],
     [/^jars-.+$/, "Fetching Java libraries"],
     [/^kubernetes-programs$/, "Compiling Kubernetes"],

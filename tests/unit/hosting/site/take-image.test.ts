@@ -17,8 +17,9 @@ import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from "vit
 import { LARGEST_FILE, partPath, pointerTo } from "../../../../src/shared/bytes/split-file";
 import { canAddPacks } from "../../../../src/cli/build/builder";
 import { fixedImage } from "../../../../src/cli/build/fixed-image";
-import { ensurePacks, setUp } from "../../../../src/cli/set-up";
-import { currentImage } from "../../../../src/image/store/current-image";
+import { configuredSite, followSite } from "../../../../src/cli/build/site-image";
+import { ensurePacks } from "../../../../src/cli/set-up";
+import { currentImage, makeCurrent } from "../../../../src/image/store/current-image";
 import { fingerprintOf } from "../../../../src/shared/node/file-hash";
 import { storedImages } from "../../../../src/image/store/stored-images";
 import { startServer } from "../../../../src/hosting/server/server";
@@ -290,20 +291,71 @@ test("nothing is built for a taken image, and a missing pack is named", async ()
     });
 });
 
-test.each([
-    ["win32", "x64"],
-    ["darwin", "x64"],
-    ["linux", "arm64"],
-] as const)("on %s with %s, the advice is to take an image", async (platform, arch) => {
-    vi.spyOn(process, "arch", "get").mockReturnValue(arch);
-    vi.spyOn(process, "platform", "get").mockReturnValue(platform);
-    await expect(setUp({ image: true })).rejects.toMatchObject({
-        code: "image.needs-linux",
-        advice: expect.stringContaining("image use FOLDER|URL") as string,
-    });
-});
-
 test("a package that the site stores without + gets its name back", async () => {
     const { image } = await take(publish(FIRST, { packageAt: "internet/debian/pool/g__2B__2B_1~2 #3%.deb" }));
     expect(readFileSync(join(image.folder, PACKAGE), "utf8")).toBe(PACKAGE);
+});
+
+describe("the site that a setting names", () => {
+    let printed: string;
+    beforeEach(() => {
+        printed = "";
+        vi.spyOn(process.stderr, "write").mockReturnValue(true);
+        vi.spyOn(console, "error").mockImplementation(text => void (printed += `${text}\n`));
+    });
+
+    test("comes from DRYDOCK_SITE, or else from package.json, whose folder it is relative to", () => {
+        const named = (site: string | undefined, variable: string): string | undefined => {
+            writeFileSync(join(top, "package.json"), JSON.stringify({ config: { site } }));
+            vi.stubEnv("DRYDOCK_SITE", variable);
+            return configuredSite(top)?.name;
+        };
+        expect(named("https://example.org/a", "")).toBe("https://example.org/a/");
+        expect(named("https://example.org/a", "https://example.org/b")).toBe("https://example.org/b/");
+        expect(named("our site", "")).toBe(join(top, "our site"));
+        expect([named("our site", "none"), named("", ""), named(undefined, "")]).toEqual(Array(3).fill(undefined));
+    });
+
+    test("gives its image once, and its next one when it has changed", async () => {
+        const folder = publish(FIRST);
+        const { url, asked } = await host(folder);
+        await followSite(openSource(url));
+        expect((await fixedImage())?.id).toBe(FIRST);
+        asked.length = 0;
+        await followSite(openSource(url));
+        expect(asked).toEqual(["site.json"]);
+        rmSync(folder, { recursive: true });
+        symlinkSync(publish(SECOND), folder);
+        await followSite(openSource(url));
+        expect((await fixedImage())?.id).toBe(SECOND);
+    });
+
+    test("may be silent once its image is here, also after another has become current", async () => {
+        let isSilent = false;
+        const { url } = await host(publish(FIRST), () => isSilent);
+        await followSite(openSource(url));
+        await makeCurrent("built-here");
+        isSilent = true;
+        await followSite(openSource(url));
+        expect((await fixedImage())?.id).toBe(FIRST);
+        expect(printed).toContain(`${url}/ does not respond.\nDrydock uses the VM image that it took earlier.`);
+    });
+
+    test("does not replace a working image with a damaged one", async () => {
+        await take(publish(FIRST));
+        const site = publish(SECOND);
+        writeFileSync(join(site, "vm/kernel"), "damaged");
+        await followSite(openSource(site));
+        expect([(await fixedImage())?.id, printed]).toEqual([FIRST, expect.stringContaining("vm/kernel")]);
+    });
+
+    test("is named, with the way to build instead, if it cannot be reached the first time", async () => {
+        const { url } = await host(top, (_, response) => response.writeHead(503).end());
+        vi.stubEnv("DRYDOCK_SITE", url);
+        await expect(followSite(configuredSite()!)).rejects.toMatchObject({
+            code: "image.unreachable",
+            message: `Could not read site.json from ${url}/: status 503.`,
+            advice: expect.stringMatching(/DRYDOCK_SITE names this site.*"none"/) as string,
+        });
+    });
 });
