@@ -64,6 +64,6 @@ export async function publish(folder: string, { suite, key, ships = [key], ...co
     ];
     for (const [path, text] of lists) write(join(folder, "dists", suite, path), text);
     const fields = `Suite: ${suite}\nCodename: ${suite}\nDate: Sat, 01 Jan 2000 00:00:00 UTC\nComponents: main`;
-    const release = `${fields}\nSHA256:\n${lists.map(list => sum(...list)).join("")}`;
+    const release = `${fields}\nSHA256:\n${lists.map(([path, text]) => sum(path, text)).join("")}`;
     write(join(folder, "dists", suite, "InRelease"), (await signRelease(release, key.privateKey)).InRelease);
 }
