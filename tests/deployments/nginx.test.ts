@@ -1,4 +1,4 @@
-// @debian nginx
+// @debian nginx openssl
 import { once } from "node:events";
 import { expect, test } from "vitest";
 import { WebSocket, WebSocketServer } from "ws";

@@ -2,6 +2,7 @@
  * The way out of the page, in Chromium with the policies that the server sends. "The internet" is a server on loopback
  * that every other name leads to.
  */
+// @debian openssl
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { createServer, type Server } from "node:https";

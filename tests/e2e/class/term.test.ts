@@ -1,6 +1,6 @@
 /** The systemd unit's own command with `--verify`, behind nginx with https and under a sub-path. */
 // @module-tag slow
-// @debian nginx systemd
+// @debian nginx systemd openssl
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";

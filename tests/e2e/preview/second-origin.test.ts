@@ -1,4 +1,5 @@
 /** A preview origin that the host has configured, and the runner in its place when that origin is of no use. */
+// @debian openssl
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { createServer, request as ask, type Server } from "node:http";

@@ -1,5 +1,6 @@
 /** The browser's own Node.js, from the click in a lesson to what the program prints. No machine is needed. */
 // @module-tag slow
+// @debian openssl
 import { chromium, type Browser, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { checkKinds } from "../../../src/course/checks/registry";

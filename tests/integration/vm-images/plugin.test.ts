@@ -1,4 +1,5 @@
 /** The program called in place of the docker client's plugins, with a script as the plugin. */
+// @debian gcc libc6-dev
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

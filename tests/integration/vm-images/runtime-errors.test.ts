@@ -1,4 +1,5 @@
 /** When crun fails, the runtime in front of it says what runc would, and has runc try where it does not know. */
+// @debian gcc libc6-dev
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";

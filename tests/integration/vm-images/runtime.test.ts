@@ -1,4 +1,5 @@
 /** The runtime in front of crun: what it changes in a bundle, and whom it calls. */
+// @debian gcc libc6-dev
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";

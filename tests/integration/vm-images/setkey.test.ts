@@ -1,4 +1,5 @@
 /** The network hook, with a socket that plays the engine. */
+// @debian gcc libc6-dev
 import { execFileSync, spawn } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer, type Server } from "node:net";

@@ -1,4 +1,5 @@
 /** The program called in place of containerd's shim, with a script as the real shim. */
+// @debian gcc libc6-dev
 import { execFileSync, spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";

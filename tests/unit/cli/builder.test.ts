@@ -61,9 +61,9 @@ test("only a pack that needs root installs packages, and each kind of job has a 
     expect(new Set(jobs.map(({ worker }) => worker)).size).toBe(3);
 });
 
-test.each([
+test.each<[string, { unasked?: boolean }, () => unknown, string]>([
     ["nobody has asked", { unasked: true }, () => undefined, "needs root (sudo) and the Debian package buildah."],
-    ["there is no sudo", {}, () => vi.mocked(debian.findProgram).mockReturnValue(undefined), "has no sudo."],
+    ["there is no sudo", {}, () => void vi.mocked(debian.findProgram).mockReturnValue(undefined), "has no sudo."],
     ["this is a Mac", {}, () => vi.spyOn(process, "platform", "get").mockReturnValue("darwin"), "needs x86-64 Linux"],
 ])("if %s, a pack that needs root is refused before any install", async (_, how, arrange, words) => {
     arrange();

@@ -1,3 +1,4 @@
+// @debian openssl
 import { once } from "node:events";
 import { get } from "node:https";
 import type { TLSSocket } from "node:tls";

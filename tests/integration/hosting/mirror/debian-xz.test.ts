@@ -1,4 +1,5 @@
 /** The mirror reads these lists with the host's xz. */
+// @debian xz-utils
 import { expect, test } from "vitest";
 import { withMirror } from "../../../../src/sandbox/internet/mirror/with-mirror";
 import { createInternet } from "../../../../src/sandbox/internet/router";

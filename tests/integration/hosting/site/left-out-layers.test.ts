@@ -1,4 +1,5 @@
 /** On a real ext4, made as the guest's is. */
+// @debian e2fsprogs
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,5 @@
 /** What the builder writes in Node, read by the host's own dpkg-deb, gpg and openssl. */
+// @debian gpg gpg-agent openssl
 import { execFileSync } from "node:child_process";
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import { chmodSync, linkSync, mkdtempSync, readFileSync, rmSync } from "node:fs";

@@ -1,4 +1,5 @@
 /** The lock of macOS, between real processes. On Linux, bsd-open.c supplies the one thing that differs. */
+// @debian gcc libc6-dev
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
