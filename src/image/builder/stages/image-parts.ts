@@ -25,7 +25,7 @@ export const COMMAND_LINE =
 
 /** For Debian's kernel: turns off what kernel.config leaves out, as far as that is possible at boot. */
 const DEBIAN_OPTIONS = [
-    "acpi=off pnpbios=off nokaslr preempt=none psi=0 transparent_hugepage=never",
+    "acpi=off pnpbios=off nolapic nosmp nokaslr preempt=none psi=0 transparent_hugepage=never",
     "audit=0 lsm=capability init_on_alloc=0 hardened_usercopy=off randomize_kstack_offset=off cryptomgr.notests",
     "cgroup_disable=cpuset,hugetlb,rdma,misc,perf_event",
 ].join(" ");

@@ -23,3 +23,9 @@ test("the indexes list all that a module needs, the first to load last, and its 
     );
     expect(disk.text("/lib/modules.alias")).toBe("alias rtnl-link-bridge bridge\nalias other bridge\n");
 });
+
+test("a module loses its signature and nothing else", () => {
+    const signed = new Tree();
+    signed.write("/m/one.ko", `codesig${"\0".repeat(11)}\x03~Module signature appended~\n`);
+    expect(new KernelModules(signed, "/m").named(["one"])[0]!.data.toString()).toBe("code");
+});

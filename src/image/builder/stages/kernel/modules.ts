@@ -21,6 +21,16 @@ function infoOf({ data }: KernelModule, key: string): string[] {
     return values;
 }
 
+const SIGNED = "~Module signature appended~\n";
+
+/** Checking it is most of the work of loading a module, and the package's hash has vouched for the module already. */
+function withoutSignature(data: Buffer): Buffer {
+    const mark = data.length - SIGNED.length;
+    if (mark < 0 || data.toString("latin1", mark) !== SIGNED) return data;
+    // before the mark is a record of 12 bytes, which ends with the signature's length
+    return data.subarray(0, mark - 12 - data.readUInt32BE(mark - 4));
+}
+
 export class KernelModules {
     readonly #byName = new Map<string, KernelModule>();
 
@@ -29,7 +39,7 @@ export class KernelModules {
         for (const [path, node] of files.walk(folder))
             if (node.kind === "file" && path.endsWith(".ko")) {
                 const name = moduleName(path);
-                this.#byName.set(name, { name, path: posix.relative(folder, path), data: node.data });
+                this.#byName.set(name, { name, path: posix.relative(folder, path), data: withoutSignature(node.data) });
             }
     }
 
