@@ -1,11 +1,9 @@
 // @module-tag slow
 import { expect, test } from "vitest";
 import { midterm, MINUTE, scheduleExam } from "../../../../class/exam-course";
-import { base64, clientOf, join } from "../../../../class/students";
+import { clientOf, join } from "../../../../class/students";
 import { openClass, START } from "../../../../unit/classroom/server/test-class";
 import { pass, refused } from "../../../../unit/classroom/server/exams/exam-class";
-
-const files = [{ path: "fish.txt", content: base64("7"), base: null }];
 
 test(
     "200 students start within a minute, and each is cut off at their own deadline",
