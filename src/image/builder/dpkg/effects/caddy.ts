@@ -1,5 +1,6 @@
 import { addToGroup, addUser } from "../accounts";
 import type { Effects } from "../effect";
+import { enableUnit } from "../services";
 
 export const caddyEffects: Effects = {
     caddy(tree) {
@@ -11,5 +12,6 @@ export const caddyEffects: Effects = {
         tree.chown(home, ids.uid, ids.gid, { recursive: true });
         tree.chmod(home, 0o700);
         tree.mkdir("/var/log/caddy", ids);
+        enableUnit(tree, "caddy.service");
     },
 };
