@@ -33,15 +33,20 @@ async function commandsPage(): Promise<string> {
     ].join("\n\n");
 }
 
+const stagesTable = (figures: Readonly<Record<string, number>>): string =>
+    table(
+        ["Stage", "Seconds"],
+        Object.entries(figures).map(([name, seconds]) => [`\`${name}\``, seconds]),
+    );
+
 const estimatesPage = (): string =>
     [
         "# Build estimates",
         "The page and `drydock status` make their estimates from these figures, which were [measured on two cores](performance.md). A slower computer takes longer.",
-        "## Stages of the VM image",
-        table(
-            ["Stage", "Seconds"],
-            Object.entries(BUILD_SECONDS.stages).map(([name, seconds]) => [`\`${name}\``, seconds]),
-        ),
+        "## Stages of the first image",
+        stagesTable(BUILD_SECONDS.first),
+        "## Later stages",
+        stagesTable(BUILD_SECONDS.stages),
         `Only the pack \`kubernetes\` has a figure of its own. The Python image's ${packSeconds("python")} seconds stand for each of the others.`,
         "## Clusters",
         table(

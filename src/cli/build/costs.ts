@@ -30,7 +30,7 @@ const baseSeconds = ["disk", "chunks", "snapshot"].reduce((all, name) => all + s
 export const secondBaseSeconds = baseSeconds + stages.rehearsal!;
 
 export const compileSeconds = (parts: readonly CompiledPart[]): number =>
-    parts.reduce((all, part) => all + BUILD_SECONDS.compile[part], 0);
+    parts.reduce((all, part) => all + stages[part]!, 0);
 
 const bareBaseSeconds = (image: BuiltImage | undefined): number => (image?.manifest.bareBase ? 0 : baseSeconds);
 

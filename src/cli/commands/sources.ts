@@ -19,8 +19,8 @@ export const sources: Command = {
     help: `npm run drydock -- sources OUT [--pack NAME]… [--only NAME]… [--list]
 
 Collects the sources of the current VM image and of the page, in the versions that NOTICES.txt lists. The GPL obliges whoever
-publishes the image to provide them. They come through apt, pip, npm and go with this computer's own settings, so run it on
-Debian or Ubuntu. Each download is checked by its hash; OUT/SHA256SUMS lists all files.
+publishes the image to provide them. They come from the build's Debian mirror, and through pip, npm and go with this computer's own
+settings. Each download is checked by its hash; OUT/SHA256SUMS lists all files.
 
 Run it again to resume. What it cannot get is named in OUT/MISSING.txt, and the exit status is then 1. Debian's mirrors drop
 replaced versions, so collect soon after a build, or run it again with DRYDOCK_DEBIAN_MIRROR set to a snapshot of that day.

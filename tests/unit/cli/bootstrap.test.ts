@@ -67,6 +67,7 @@ function run(argv: string[], computer: Computer = {}): string {
     if (hasImage) writeFileSync(join(cache, "images/current"), "0123\n");
     const { stdout, stderr } = spawnSync(process.execPath, ["--require", pretend, join(clone, SCRIPTS[0]!), ...argv], {
         encoding: "utf8",
+        cwd: cache, // on Linux, the named pipe of Windows becomes a file here
         env: { PATH: clone, DRYDOCK_CACHE: cache, DRYDOCK_SITE: site },
     });
     return stdout + stderr;

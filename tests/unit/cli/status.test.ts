@@ -9,6 +9,7 @@ import { status } from "../../../src/cli/commands/status";
 import { makeCurrent } from "../../../src/image/store/current-image";
 import { noteOrigin } from "../../../src/image/store/image-origin";
 import * as pipeline from "../../../src/image/builder/pipeline";
+import { BUILD_SECONDS } from "../../../src/image/builder/progress/build-times";
 import * as tools from "../../../src/image/builder/stage-runner/host-packages";
 import type { CompiledPart } from "../../../src/image/builder/stages/inputs";
 import { tryBuildLock } from "../../../src/image/builder/stage-runner/build-lock";
@@ -68,7 +69,8 @@ test("a running stage is listed in words, and shortens the image's estimate", as
     held!.close();
     expect(text).toMatch(/Being built\n +for .* Booting the VM for its snapshot, about \d minutes left\n/);
     expect([before.building, during.building]).toMatchObject([[], [{ stage: "snapshot" }]]);
-    expect(during.image.seconds).toBeLessThan(before.image.seconds / 2);
+    expect(during.image.seconds).toBeLessThanOrEqual(BUILD_SECONDS.first.snapshot!);
+    expect(before.image.seconds).toBeGreaterThan(BUILD_SECONDS.first.snapshot!);
 });
 
 test("an image's packs are ready, unless its sources have changed", async () => {

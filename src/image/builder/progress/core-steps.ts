@@ -4,7 +4,7 @@
  */
 import type { BuildStep } from "../../../shared/domain/pack-status";
 import { stageWords, withCount } from "../stage-runner/stage-words";
-import { stageSeconds } from "./build-times";
+import { BUILD_SECONDS } from "./build-times";
 import { stageSecondsLeft, type RunningStage } from "./running-stages";
 
 interface Step {
@@ -13,34 +13,43 @@ interface Step {
     /** Those of its stages that decide its duration, in order. */
     chain: readonly string[];
     after: readonly Step[];
+    /** Stages of another step, before whose end this one cannot begin. */
+    waitsFor?: RegExp;
 }
 
-const kernel: Step = { words: stageWords("kernel"), stages: /^kernel$/, chain: ["kernel"], after: [] };
+const programs: Step = {
+    words: stageWords("agent"),
+    stages: /^(agent|c-toolchain|runtime)$/,
+    chain: ["agent"],
+    after: [],
+};
 const system: Step = {
     words: stageWords("guest-root"),
-    stages: /^(guest-root|guest-git|agent|runtime|trust)$/,
-    chain: ["guest-root"],
+    stages: /^(trust|base-root|guest-root|guest-git|debian-kernel|bios|emulator)$/,
+    chain: ["base-root", "guest-root"],
     after: [],
 };
 const images: Step = {
     words: "Building the first container images",
-    stages: /^(base-root|wheels|hub-(hello-world|debian|busybox|python)|images-core|pack-core)$/,
-    chain: ["base-root", "hub-debian", "hub-busybox"],
+    stages: /^(debian-busybox|hub-(hello-world|debian|busybox|python))$/,
+    chain: ["hub-python"],
     after: [],
+    waitsFor: /^(trust|base-root)$/,
 };
 const disk: Step = {
     words: stageWords("disk"),
     stages: /^(preloaded|disk)$/,
     chain: ["disk"],
-    after: [system, images],
+    after: [programs, system, images],
 };
 const snapshot: Step = {
     words: stageWords("snapshot"),
-    stages: /^(snapshot|chunks|base)$/,
+    // the pack "core" is built beside the snapshot, which keeps only one CPU busy
+    stages: /^(snapshot|chunks|base|wheels|images-core|pack-core)$/,
     chain: ["snapshot"],
-    after: [kernel, disk],
+    after: [disk],
 };
-const STEPS = [kernel, system, images, disk, snapshot];
+const STEPS = [programs, system, images, disk, snapshot];
 
 export interface CoreProgress {
     steps: BuildStep[];
@@ -48,7 +57,8 @@ export interface CoreProgress {
     seconds: number;
 }
 
-const sum = (stages: readonly string[]): number => stages.reduce((all, name) => all + stageSeconds(name)!, 0);
+const usual = BUILD_SECONDS.first;
+const sum = (stages: readonly string[]): number => stages.reduce((all, name) => all + usual[name]!, 0);
 
 export const isCoreStage = ({ name }: RunningStage): boolean => STEPS.some(({ stages }) => stages.test(name));
 
@@ -57,6 +67,7 @@ export function coreProgress(running: readonly RunningStage[], now = Date.now())
     const runningIn = (step: Step): RunningStage[] => running.filter(({ name }) => step.stages.test(name));
     const hasBegun = running.some(isCoreStage);
     function stateOf(step: Step): BuildStep["state"] {
+        if (running.some(({ name }) => step.waitsFor?.test(name))) return "next";
         if (runningIn(step).length > 0) return "now";
         return !hasBegun || step.after.some(earlier => stateOf(earlier) !== "done") ? "next" : "done";
     }
@@ -65,7 +76,11 @@ export function coreProgress(running: readonly RunningStage[], now = Date.now())
         if (stateOf(step) === "next") return Math.max(0, ...step.after.map(secondsUntilDone)) + sum(step.chain);
         const lefts = runningIn(step)
             .filter(({ name }) => step.chain.includes(name))
-            .map(stage => stageSecondsLeft(stage, now)! + sum(step.chain.slice(step.chain.indexOf(stage.name) + 1)));
+            .map(
+                stage =>
+                    stageSecondsLeft(stage, now, usual[stage.name])! +
+                    sum(step.chain.slice(step.chain.indexOf(stage.name) + 1)),
+            );
         // the other stages are short, but 0 would say that they are overdue
         return lefts.length > 0 ? Math.max(...lefts) : 1;
     }

@@ -10,7 +10,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^(agent|runtime)$/, "Compiling Drydock's programs for the VM"],
     [/^(emulator|bios)$/, "Preparing the emulator"],
     [/^trust$/, "Creating certificates"],
-    [/^base-root$/, "Installing Debian for the container images"],
+    [/^base-root$/, "Installing Debian"],
     [/^hub-(.+)$/, "Building the $1 image"],
     [/^(bundle-images|images-.+|pack-.+|preloaded)$/, "Packing images and packages"],
     [/^(wheels|wheels-.+|pip-wheels|compiled-wheels)$/, "Fetching Python packages"],

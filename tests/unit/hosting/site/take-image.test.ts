@@ -18,6 +18,11 @@ import { LARGEST_FILE, partPath, pointerTo } from "../../../../src/shared/bytes/
 import { canAddPacks } from "../../../../src/cli/build/builder";
 import { fixedImage } from "../../../../src/cli/build/fixed-image";
 import { configuredSite, followSite } from "../../../../src/cli/build/site-image";
+import { start } from "../../../../src/cli/commands/start";
+import * as page from "../../../../src/hosting/server/page";
+import * as tools from "../../../../src/image/builder/stage-runner/host-packages";
+import { deferred } from "../../../../src/shared/async/deferred";
+import * as signals from "../../../../src/shared/node/interrupted";
 import { ensurePacks } from "../../../../src/cli/set-up";
 import { currentImage, makeCurrent } from "../../../../src/image/store/current-image";
 import { fingerprintOf } from "../../../../src/shared/node/file-hash";
@@ -28,7 +33,10 @@ import { openSource } from "../../../../src/hosting/site/image-use/source";
 import { takeImage } from "../../../../src/hosting/site/image-use/take-image";
 import type { ImageFile, ImageManifest } from "../../../../src/machine/image/image";
 import { KNOWN_EMULATOR } from "../../../../src/machine/image/known-emulator";
+import { reuseOwnCourse } from "../../authoring/cached-course";
 import { manifest as anyManifest } from "../../machine/v86/fake-manifest";
+
+reuseOwnCourse();
 
 const [FIRST, SECOND] = ["a".repeat(20), "b".repeat(20)];
 const PACKAGE = "internet/debian/pool/g++_1~2 #3%.deb";
@@ -328,6 +336,27 @@ describe("the site that a setting names", () => {
         symlinkSync(publish(SECOND), folder);
         await followSite(openSource(url));
         expect((await fixedImage())?.id).toBe(SECOND);
+    });
+
+    test("is what `start` serves, without Go or pip and without a build", async () => {
+        vi.stubEnv("DRYDOCK_SITE", (await host(publish(FIRST))).url);
+        const [address, end] = [deferred<string>(), deferred<void>()];
+        const requireTools = vi.spyOn(tools, "requireTools");
+        vi.spyOn(page, "ensurePage").mockResolvedValue(mkdtempSync(join(top, "dist-")));
+        vi.spyOn(signals, "interrupted").mockReturnValue(end.promise);
+        vi.spyOn(console, "log").mockImplementation(line =>
+            address.resolve((JSON.parse(line as string) as { url: string }).url),
+        );
+        const running = start.run(["--port", "0", "--json"]);
+        try {
+            const url = await Promise.race([address.promise, running]);
+            expect(await (await fetch(`${url}vm/image.json`)).json()).toMatchObject({ id: FIRST });
+            expect((await fetch(`${url}packs/redis`)).status).toBe(404);
+        } finally {
+            end.resolve();
+        }
+        expect(await running).toBe(0);
+        expect(requireTools).not.toHaveBeenCalled();
     });
 
     test("may be silent once its image is here, also after another has become current", async () => {

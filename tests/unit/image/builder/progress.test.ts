@@ -55,7 +55,7 @@ test("a stage runs while it has its folder and its lock", async () => {
     expect(await runningStages()).toEqual([]);
 });
 
-const { kernel, disk, snapshot } = BUILD_SECONDS.stages as Record<"kernel" | "disk" | "snapshot", number>;
+const { agent, disk, snapshot } = BUILD_SECONDS.first as Record<"agent" | "disk" | "snapshot", number>;
 const since = (name: string, seconds: number, progress?: string): RunningStage => ({
     name,
     started: -seconds * 1000,
@@ -63,17 +63,24 @@ const since = (name: string, seconds: number, progress?: string): RunningStage =
 });
 
 test.each<[string, RunningStage[], string, number]>([
-    ["the kernel is the last", [since("kernel", 100)], "now done done done next", kernel - 100 + snapshot],
-    ["it is slow", [since("kernel", 9_000, "compiling, 50 %")], "now done done done next", kernel / 2 + snapshot],
-    ["the cache has the kernel", [since("disk", 8)], "done done done now next", disk - 8 + snapshot],
+    [
+        "it has just begun",
+        [since("agent", 1), since("base-root", 1)],
+        "now now next next next",
+        agent - 1 + disk + snapshot,
+    ],
+    ["the agent is the last", [since("agent", 5)], "now done done next next", agent - 5 + disk + snapshot],
+    ["it is slow", [since("agent", 9_000, "0 %")], "now done done next next", agent + disk + snapshot],
+    ["the cache has all before the disk", [since("disk", 2)], "done done done now next", disk - 2 + snapshot],
+    ["the wheels outlast the snapshot", [since("wheels", 90)], "done done done done now", 1],
     ["the end is overdue", [since("snapshot", 9_000)], "done done done done now", 0],
 ])("the core's steps and estimate when %s", (_when, running, states, seconds) => {
     const progress = coreProgress(running, 0);
     expect([progress.steps.map(step => step.state).join(" "), progress.seconds]).toEqual([states, seconds]);
 });
 
-test("another process's pack says nothing about the core", () => {
-    expect(coreProgress([since("hub-redis", 5)], 0).steps.map(step => step.state)).toEqual(Array(5).fill("next"));
+test.each(["hub-redis", "kernel"])("another process's stage %s says nothing about the core", name => {
+    expect(coreProgress([since(name, 5)], 0).steps.map(step => step.state)).toEqual(Array(5).fill("next"));
 });
 
 /** Builds a pack in 61 seconds, during which the server logs an error. Resolves to what was written. */
