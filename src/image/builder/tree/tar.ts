@@ -42,7 +42,8 @@ export function readTar(archive: Buffer): ReadEntry[] {
     const byPath = new Map<string, TreeNode>();
     let extended = new Map<string, Buffer>();
     for (let at = 0; at < archive.length;) {
-        const header = new Header(archive, at);
+        // with its long name: the library takes a file for a folder if the shortened name ends with a slash
+        const header = new Header(archive, at, { path: extended.get("path")?.toString() });
         if (header.nullBlock) break;
         // the library reads these from POSIX headers only, not from GNU's
         header.devmaj = parseInt(archive.toString("latin1", at + 329, at + 337), 8) || 0;
@@ -123,7 +124,7 @@ export function tarPieces(entries: Iterable<TarEntry>, { mtime, prefix = "" }: T
     const fit = (text: string, type: "NextFileHasLongPath" | "NextFileHasLongLinkpath"): string => {
         if (text.length < NAME_BYTES && /^[ -~]*$/.test(text)) return text;
         add({ path: "././@LongLink", type }, Buffer.from(`${text}\0`));
-        return text.replace(/[^ -~]/g, "_").slice(0, NAME_BYTES - 1);
+        return text.replace(/[^ -~]/g, "_").slice(0, NAME_BYTES - 2) + "_";
     };
     const firstNames = new Map<TreeNode, string>();
     for (const { path, node } of entries) {

@@ -13,6 +13,19 @@ describe("tar", () => {
         expect(read.get("/usr/bin/su-too")).toBe(read.get("/usr/bin/su"));
     });
 
+    test("a long name may have a slash at any place", () => {
+        const tree = new Tree();
+        for (let length = 95; length < 105; length++) tree.write(`/${"d".repeat(length)}/file`, "content");
+        const archive = writeTar(entriesOf(tree));
+        expect(layerBetween(tree, unpack(readTar(archive)))).toEqual([]);
+
+        // GNU tar cuts the name in the header as it is
+        const { offset } = readTar(archive).find(({ name }) => name === `${"d".repeat(98)}/file`)!;
+        archive.write("/", offset - 512 + 98);
+        archive[offset - 512 + 265] = "_".charCodeAt(0) - "/".charCodeAt(0); // in the owner's name, for the checksum
+        expect(layerBetween(tree, unpack(readTar(archive)))).toEqual([]);
+    });
+
     test("a cut or damaged archive is refused", () => {
         const archive = writeTar(entriesOf(sampleTree()));
         const { offset } = readTar(archive).find(({ path }) => path === "/usr/bin/su")!;
