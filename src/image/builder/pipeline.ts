@@ -1,11 +1,12 @@
 /** Builds what a request lacks, and makes an image of it and of every other pack in the cache. */
 import { setMaxListeners } from "node:events";
 import { existsSync } from "node:fs";
-import { mkdir, readdir, rename, rm, utimes } from "node:fs/promises";
+import { mkdir, readdir, rm, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
 import { handBack } from "../../shared/node/as-root";
 import { cacheFolder, imagesFolder } from "../../shared/node/cache";
+import { renameFolder } from "../../shared/node/rename-folder";
 import { clusterBaseIds } from "../store/cluster-bases";
 import { currentImage, makeCurrent, openImage, type BuiltImage } from "../store/current-image";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
@@ -227,7 +228,7 @@ function publish(options: BuildOptions, followed: Plan): Promise<BuiltImage | un
             await mkdir(part, { recursive: true });
             await assemble(part, content);
             await rm(folder, { recursive: true, force: true });
-            await rename(part, folder);
+            await renameFolder(part, folder);
         }
         const image = await openImage(id);
         if (extended) await shareCheckpoints(extended, image);

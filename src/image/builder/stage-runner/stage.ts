@@ -5,11 +5,12 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, readlink, rename, rm, stat, utimes } from "node:fs/promises";
+import { mkdir, readdir, readFile, readlink, rm, stat, utimes } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { asDrydockError, DrydockError, isAbort, messageOf } from "../../../shared/errors";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
+import { renameFolder } from "../../../shared/node/rename-folder";
 import { FINDER_FILE } from "../tree/host-files";
 import { withBuildLock } from "./build-lock";
 import type { Reporter } from "./reporter";
@@ -134,7 +135,7 @@ async function make(workshop: Workshop, recipe: StageRecipe, folder: string): Pr
 async function remove(folder: string): Promise<void> {
     if (!existsSync(folder)) return;
     await rm(`${folder}.part`, { recursive: true, force: true });
-    await rename(folder, `${folder}.part`);
+    await renameFolder(folder, `${folder}.part`);
     await rm(`${folder}.part`, { recursive: true });
 }
 
@@ -152,7 +153,7 @@ async function fill(workshop: Workshop, recipe: StageRecipe, folder: string): Pr
         await recipe.run({ out: part, log, signal: workshop.signal, progress: text => report.progress(text) });
         await handBack(part);
         await rm(folder, { recursive: true, force: true });
-        await rename(part, folder);
+        await renameFolder(part, folder);
     } catch (thrown) {
         report.failed();
         if (workshop.signal.aborted || isAbort(thrown)) throw workshop.signal.reason ?? thrown;
