@@ -10,8 +10,12 @@ const STATE = "/var/lib/systemd/deb-systemd-helper-enabled";
 /** The links that a unit's section [Install] asks for, each with its target. */
 function linksOf(tree: Tree, unit: string): [string, string][] {
     const file = `/lib/systemd/system/${unit}`;
-    return readLines(tree, file).flatMap(line => {
-        const [, key, value = ""] = /^(WantedBy|RequiredBy|Alias|Also)=(.+)/.exec(line) ?? [];
+    // deb-systemd-helper records the aliases and the other units first
+    const lines = [/^(Alias|Also)=/, /^(Wanted|Required)By=/].flatMap(key =>
+        readLines(tree, file).filter(line => key.test(line)),
+    );
+    return lines.flatMap(line => {
+        const [key, value = ""] = line.split("=");
         return (value.match(/\S+/g) ?? []).flatMap((word): [string, string][] => {
             if (key === "Also") return linksOf(tree, word);
             if (key === "Alias") return [[`${UNITS}/${word}`, file]];
