@@ -94,6 +94,7 @@ keepPromises([
             "the entrypoint runs a script that is named alone":
                 "cd /tmp && echo 'console.log(6 * 7)' >a.js && [ $(docker-entrypoint.sh a.js) = 42 ]",
             "npm asks node.lab": "[ $(npm config get registry) = http://node.lab/ ]",
+            "yarn asks node.lab": "[ $(yarn config get registry) = http://node.lab/ ]",
         },
     },
     {

@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="node" \
       org.opencontainers.image.description="Node.js from Debian 13 (trixie) for linux/386 with npm and yarn; of languages' data English and German; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=icu,target=/icu --mount=type=bind,source=npm,target=/npm --mount=type=bind,source=pick-manifest.js,target=/pick-manifest.js --mount=type=bind,source=sandbox,target=/sandbox --mount=type=bind,source=start,target=/start --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/node.ts
 COPY --chmod=755 docker-entrypoint.sh /usr/local/bin/
 # the sandbox's authority, which Node.js does not look for where Debian keeps it
 ENV NODE_VERSION=${VERSION} \

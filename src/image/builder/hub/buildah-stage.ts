@@ -2,10 +2,9 @@
 import { cp, link, mkdir, rm } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import type { Versions } from "../pins/debian";
-import { epochOf, NODE_ADDONS, nodePrograms } from "../pins/lock";
-import { fetchNpmProgram } from "../pins/npm-program";
+import { epochOf } from "../pins/lock";
 import { run } from "../stage-runner/program";
-import { defineStage, type Stage, type StageContext } from "../stage-runner/stage";
+import { defineStage, type Stage } from "../stage-runner/stage";
 import { HUB } from "../stages/container-image";
 import type { Inputs } from "../stages/inputs";
 import { joinLayouts, writeLayout } from "./buildah-layout";
@@ -30,7 +29,6 @@ export function buildahStage(inputs: Inputs, planned: PlannedImage, parts: Build
             planned.files,
             ...(packages ? [parts.common] : []),
             JSON.stringify([packages, refs]),
-            ...(folder === "node" ? [JSON.stringify([nodePrograms(lock), lock.debian.images[NODE_ADDONS]])] : []),
         ],
         needs: [...below, ...[jars, wheels, icu].filter(stage => stage !== undefined)],
         needsRoot: true,
@@ -48,7 +46,6 @@ export function buildahStage(inputs: Inputs, planned: PlannedImage, parts: Build
                 await addFolder(source, "icu", folder =>
                     link(join(icu.folder, "libicudata.so"), join(folder, "libicudata.so")),
                 );
-            if (folder === "node") await addNodeTools(source, inputs, context);
 
             progress("building");
             // a separate store: the host's buildah or podman must not be affected
@@ -105,11 +102,4 @@ async function addFolder(source: string, name: string, fill: (folder: string) =>
 async function addPackages(source: string, versions: Versions, { debian }: Inputs): Promise<void> {
     await cp(join(HUB, "common"), join(source, "common"), { recursive: true });
     await addFolder(source, "packages", async folder => (await debian()).download(versions, folder));
-}
-
-async function addNodeTools(source: string, { lock, debian }: Inputs, context: StageContext): Promise<void> {
-    await addFolder(source, "npm", async folder => {
-        for (const program of nodePrograms(lock)) await fetchNpmProgram(program, folder, context);
-        await (await debian()).download(lock.debian.images[NODE_ADDONS]!, folder);
-    });
 }

@@ -42,7 +42,7 @@ const void *embedded_snapshot(void) {
     return snapshot;
 }
 
-/* libnode reads it at this fixed address (relink.c), even in its constructors. */
+/* libnode reads it at this fixed address (builder/node/relink.ts), even in its constructors. */
 Elf32_Addr libnode_got;
 
 static void find_got(void) {

@@ -144,7 +144,7 @@ describe("npm", { timeout: 60_000 }, () => {
             const installed = join(realpathSync(execFileSync("which", ["npm"], { encoding: "utf8" }).trim()), "../..");
             const copy = join(scratch, "npm");
             cpSync(installed, copy, { recursive: true });
-            // as vm-images/hub/node/install.sh does
+            // as src/image/builder/node/npm-programs.ts does
             const pick = join(copy, "node_modules/npm-pick-manifest/lib");
             renameSync(join(pick, "index.js"), join(pick, "usual.js"));
             cpSync(join(projectRoot, "vm-images/hub/node/pick-manifest.js"), join(pick, "index.js"));

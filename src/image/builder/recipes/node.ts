@@ -1,0 +1,102 @@
+/** The node image: Debian's Node.js with a program that starts from a snapshot, and npm and yarn from npm's registry. */
+import { readFile } from "node:fs/promises";
+import { join, posix } from "node:path";
+import { addUser } from "../dpkg/accounts";
+import { divert } from "../dpkg/diversions";
+import { nodeEffects } from "../dpkg/effects/node";
+import { installWithout } from "../dpkg/remove";
+import { runInGuest } from "../guest-step/run-in-guest";
+import { ElfFile } from "../node/elf-file";
+import { removeDocuments } from "../node/npm-programs";
+import { relink } from "../node/relink";
+import { nodePrograms } from "../pins/lock";
+import type { Stage } from "../stage-runner/stage";
+import { HUB } from "../stages/container-image";
+import { npmProgramsStage } from "../stages/npm-programs";
+import { cToolchainStage, compileC } from "../toolchain/c";
+import { readTar, unpack } from "../tree/tar";
+import type { Tree } from "../tree/tree";
+import { finish } from "./common";
+import { recordOwnPackage } from "./own-package";
+import type { Build, PlanRecipe } from "./recipe";
+
+export const LEFT_OUT = ["node-corepack"];
+
+const LIBRARIES = "/usr/lib/i386-linux-gnu";
+const OWN = "/usr/local/libexec/drydock";
+/** What only the step in the VM needs. */
+const START = "/start";
+/** What that step writes. */
+const RECORDED = ["node.snapshot", "npm-code", "npm-code.json"].map(name => `${OWN}/${name}`);
+
+export const node: PlanRecipe = async inputs => {
+    const [toolchain, programs] = [await cToolchainStage(inputs), await npmProgramsStage(inputs)];
+    return {
+        code: import.meta.filename,
+        needs: [toolchain, programs, inputs.icu],
+        async run(build) {
+            const { root, files, progress } = build;
+            installWithout(root, await build.debs(), LEFT_OUT, nodeEffects);
+            root.remove("/usr/share/nodejs/@types", "/usr/share/nodejs/undici-types", "/usr/share/systemtap");
+            removeDocuments(root, "/usr/share/nodejs");
+            const icu = await readFile(join(inputs.icu.folder, "libicudata.so"));
+            root.write(root.glob(`${LIBRARIES}/libicudata.so.*.*`)[0]!, icu);
+
+            unpack(readTar(await readFile(join(programs.folder, "files.tar"))), root);
+            for (const { name, version } of nodePrograms(inputs.lock)) recordOwnPackage(root, name, version);
+            // For scripts that begin with #!/usr/local/bin/node.
+            root.symlink("/usr/local/bin/node", "/usr/bin/node");
+            addNodeUser(root);
+
+            progress("relinking");
+            root.copy("/start", START, files);
+            await replaceProgram(build, toolchain);
+            progress("making the snapshot and npm's bytecode in a VM");
+            const after = await runInGuest(inputs, root, `sh -eu ${START}/record.sh`, { ...build, out: build.work });
+            for (const path of RECORDED) root.write(path, after.read(path));
+            root.remove(START);
+            finish(root);
+        },
+    };
+};
+
+/** For `USER node`, which Dockerfiles expect to work. */
+function addNodeUser(root: Tree): void {
+    const home = "/home/node";
+    const { uid, gid } = addUser(root, "node", { id: 1000, home, shell: "/bin/bash" });
+    root.copy("/etc/skel", home);
+    root.chmod(home, 0o700);
+    root.chown(home, uid, gid, { recursive: true });
+}
+
+/** Replaces Debian's `node` with node.c, which has a relinked libnode to itself. The original goes to `START`. */
+async function replaceProgram(build: Build, toolchain: Stage): Promise<void> {
+    const { root, work } = build;
+    const path = root.glob(`${LIBRARIES}/libnode.so.*`)[0]!;
+    const [name, original] = [posix.basename(path), root.read(path)];
+    root.move(path, `${START}/${name}`);
+    // An upgrade of Debian's packages leaves the program alone. ":" is dpkg's name for a local diversion.
+    divert(root, "/usr/bin/node", "/usr/bin/node.distrib", ":");
+
+    const source = (file: string): string[] => [join(HUB, "node/start", file)];
+    const [program, preload] = [join(work, "node"), join(work, "default-snapshot.so")];
+    await compileC(
+        toolchain,
+        {
+            kind: "dynamic",
+            sources: source("node.c"),
+            output: program,
+            flags: [`-DSNAPSHOT="${OWN}/node.snapshot"`],
+            linkFlags: [`-rpath=${OWN}`, "--enable-new-dtags", "--export-dynamic-symbol=libnode_got"],
+            libraries: new Map([[name, original]]),
+        },
+        build,
+    );
+    await compileC(toolchain, { kind: "shared", sources: source("default-snapshot.c"), output: preload }, build);
+    root.write("/usr/bin/node", await readFile(program), { mode: 0o755 });
+    root.write(`${START}/default-snapshot.so`, await readFile(preload));
+
+    const library = Buffer.from(original);
+    relink(library, new ElfFile(root.read("/usr/bin/node")).addressOf("libnode_got"));
+    root.write(`${OWN}/${name}`, library);
+}
