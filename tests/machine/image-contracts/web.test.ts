@@ -42,6 +42,8 @@ docker rm -f third`,
         ref: "httpd:2.4",
         inside: {
             programs: has("httpd httpd-foreground apachectl ab htpasswd rotatelogs"),
+            "every module has its libraries":
+                "ldd modules/*.so /usr/sbin/apache2 /usr/bin/ab >/tmp/libraries && ! grep 'not found' /tmp/libraries",
             folders:
                 "[ -f conf/httpd.conf ] && [ -f conf/extra/httpd-ssl.conf ] && [ -f conf/extra/httpd-vhosts.conf ] && [ -f htdocs/index.html ] && [ -d cgi-bin ] && [ -d modules ] && [ -d logs ]",
             "settings of another build, which load what is built in here":

@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="adminer" \
       org.opencontainers.image.description="Adminer with PHP from Debian 13 (trixie) for linux/386, for MariaDB, MySQL, PostgreSQL and SQLite; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/adminer.ts
 COPY --chmod=755 entrypoint.sh /usr/local/bin/
 COPY index.php /var/www/html/
 # answers several requests at a time

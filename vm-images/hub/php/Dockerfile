@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="php" \
       org.opencontainers.image.description="PHP in the Apache HTTP Server from Debian 13 (trixie) for linux/386, laid out as containers expect it; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/php.ts
 COPY --chmod=755 bin/ /usr/local/bin/
 ENV PHP_VERSION=${VERSION} \
     PHP_INI_DIR=/usr/local/etc/php \

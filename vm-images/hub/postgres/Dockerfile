@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="postgres" \
       org.opencontainers.image.description="PostgreSQL from Debian 13 (trixie) for linux/386 with a database cluster made in advance, without compilation of queries (JIT); built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=icu,target=/icu --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/postgres.ts
 COPY --chmod=755 docker-entrypoint.sh /usr/local/bin/
 ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/lib/postgresql/17/bin:/usr/sbin:/usr/bin:/sbin:/bin \
     LANG=C.UTF-8 \

@@ -4,7 +4,8 @@ LABEL org.opencontainers.image.title="ruby" \
       org.opencontainers.image.description="Ruby from Debian 13 (trixie) for linux/386 with RubyGems and Bundler; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh
+# Drydock's builder runs this file of src/image/builder.
+RUN recipes/ruby.ts
 COPY --chmod=755 bin/ /usr/local/bin/
 # system: a Gemfile.lock made with another Bundler does not fetch that one
 ENV LANG=C.UTF-8 \

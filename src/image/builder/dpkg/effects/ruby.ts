@@ -1,0 +1,3 @@
+import { nothing, type Effects } from "../effect";
+
+export const rubyEffects: Effects = { ruby: nothing };

@@ -1,0 +1,28 @@
+import { holdPackages } from "../dpkg/database";
+import { installWithout } from "../dpkg/remove";
+import { finish } from "./common";
+import type { PlanRecipe } from "./recipe";
+
+export const LEFT_OUT = ["libasan8", "libubsan1", "libitm1", "libcc1-0", "libgprofng0", "rpcsvc-proto", "libquadmath0"];
+
+/** The names to remove in each folder. */
+const UNUSED = {
+    "/usr/lib/gcc/i686-linux-gnu/14":
+        "lib*san*.a libitm.a libgomp.a libquadmath.a libgcov.a libcaf_single.a plugin finclude",
+    "/usr/libexec/gcc/i686-linux-gnu/14": "lto1 plugin",
+    "/usr/bin": "*lto-dump* *gcov* *gprof* *-gp-* *dwp* *ld.gold gold",
+    "/usr/lib/i386-linux-gnu": "gprofng",
+    "/usr/share": "gcc gdb",
+};
+
+export const gcc: PlanRecipe = () => ({
+    code: import.meta.filename,
+    async run({ root, debs }) {
+        installWithout(root, await debs(), LEFT_OUT);
+        for (const [folder, names] of Object.entries(UNUSED))
+            root.remove(...names.split(" ").map(name => `${folder}/${name}`));
+        // on debian.lab these need what was left out, so apt would fetch its 39 MB with the next package that anybody installs
+        holdPackages(root, /^(gcc|g\+\+|cpp|binutils|libc6-dev|libc-dev-bin|libgcc-|libstdc\+\+-)/);
+        finish(root);
+    },
+});

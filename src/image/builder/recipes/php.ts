@@ -1,0 +1,79 @@
+import { idsOf } from "../dpkg/accounts";
+import { apacheEffects, enableInApache } from "../dpkg/effects/apache";
+import { PHP, phpEffects } from "../dpkg/effects/php";
+import { installWithout } from "../dpkg/remove";
+import type { Tree } from "../tree/tree";
+import { finish } from "./common";
+import { HOST_TOOLS, PERL } from "./left-out";
+import type { PlanRecipe } from "./recipe";
+
+/** a2enmod and the like are in Perl; the image's bin/a2 stands in for them. */
+export const LEFT_OUT = [...PERL, ...HOST_TOOLS, "libjansson4"];
+
+const INI = "/usr/local/etc/php";
+/** The extensions that are compiled into PHP elsewhere, each after those that it builds on. */
+const BUILT_IN = (
+    "mysqlnd pdo ctype curl dom fileinfo ftp iconv mbstring pdo_sqlite phar posix readline simplexml sqlite3 tokenizer " +
+    "xml xmlreader xmlwriter"
+).split(" ");
+
+const HANDLER = `<FilesMatch \\.php$>
+    SetHandler application/x-httpd-php
+</FilesMatch>
+DirectoryIndex disabled
+DirectoryIndex index.php index.html
+<Directory /var/www/>
+    Options -Indexes
+    AllowOverride All
+</Directory>
+`;
+
+/** For a small machine: Debian starts five servers. */
+const SERVERS = { StartServers: 2, MinSpareServers: 2, MaxSpareServers: 4, MaxRequestWorkers: 20 };
+const LOGS = { access: "/dev/stdout", other_vhosts_access: "/dev/stdout", error: "/dev/stderr" };
+
+export const php: PlanRecipe = () => ({
+    code: import.meta.filename,
+    async run({ root, debs }) {
+        installWithout(root, await debs(), LEFT_OUT, { ...apacheEffects, ...phpEffects });
+        root.remove("/usr/lib/systemd", "/etc/cron.d", "/usr/share/perl5");
+        configurePhp(root);
+        configureApache(root);
+        finish(root);
+    },
+});
+
+/** Debian has settings for each SAPI (cli, apache2), and containers have one place for both. */
+function configurePhp(root: Tree): void {
+    for (const name of ["php.ini-development", "php.ini-production"])
+        root.copy(`/usr/lib/php/${PHP}/${name}`, `${INI}/${name}`);
+    root.remove("/etc/php", `/usr/lib/php/${PHP}`, "/usr/share/php*", "/var/lib/php/modules");
+    for (const sapi of ["cli", "apache2"])
+        for (const name of ["conf.d", "php.ini"]) root.symlink(`/etc/php/${PHP}/${sapi}/${name}`, `${INI}/${name}`);
+    BUILT_IN.forEach((name, index) => {
+        // others build on xml too
+        const number = name === "xml" ? 11 : 10 + index;
+        root.write(`${INI}/conf.d/${number}-${name}.ini`, `extension=${name}\n`);
+    });
+    // where scripts written for the image of this name look for it
+    root.symlink("/usr/local/bin/php", `/usr/bin/php${PHP}`);
+}
+
+function configureApache(root: Tree): void {
+    root.remove(
+        "/usr/lib/apache2/modules/mod_md.so",
+        "/var/www/html/*",
+        "/etc/apache2/sites-available/default-ssl.conf",
+    );
+    root.unlink(`/etc/apache2/mods-enabled/php${PHP}.conf`);
+    root.write("/etc/apache2/conf-available/docker-php.conf", HANDLER);
+    enableInApache(root, "conf", "docker-php");
+    for (const [name, count] of Object.entries(SERVERS))
+        root.edit("/etc/apache2/mods-available/mpm_prefork.conf", text =>
+            text.replace(new RegExp(`(?<=^${name}\\s+)\\d+`, "m"), String(count)),
+        );
+    for (const [name, stream] of Object.entries(LOGS)) root.symlink(`/var/log/apache2/${name}.log`, stream);
+    root.mkdir("/var/www/html", idsOf(root, "www-data"));
+    for (const name of ["a2enmod", "a2dismod", "a2ensite", "a2dissite", "a2enconf", "a2disconf"])
+        root.symlink(`/usr/sbin/${name}`, "/usr/local/bin/a2");
+}
