@@ -8,7 +8,7 @@ export const BUILD_SECONDS = {
         agent: 144,
         "base-root": 8,
         "guest-root": 14,
-        "hub-python": 22,
+        "hub-python": 25,
         disk: 28,
         /** With the stage "base" that follows it. */
         snapshot: 104,
@@ -21,15 +21,19 @@ export const BUILD_SECONDS = {
         chunks: 137,
         snapshot: 180,
         rehearsal: 240,
+        "hub-node": 340,
+        "hub-python-full": 70,
         "kubernetes-programs": 450,
     } as Readonly<Record<string, number>>,
+    /** A pack that needs root. The Python image took this long when buildah built it. */
+    rootPack: 140,
     /** Precompiling a cluster's commands. */
     clusterRehearsal: 300,
 } as const;
 
-/** Of a pack by itself. Only Kubernetes' was measured; the Python image stands for all others. */
+/** Of a pack that is built in Node, by itself. The Python image stands for those that were not measured. */
 export const packSeconds = (name: string): number =>
-    stageSeconds(name === "kubernetes" ? "kubernetes-programs" : "hub-python")!;
+    stageSeconds(name === "kubernetes" ? "kubernetes-programs" : `hub-${name}`) ?? stageSeconds("hub-python")!;
 
 /** undefined: it was not measured. */
 export function stageSeconds(stage: string): number | undefined {
