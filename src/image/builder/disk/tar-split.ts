@@ -2,8 +2,7 @@
  * The record from which the engine puts a layer's tar together again, byte for byte, for `docker save` and `push`: all
  * of the archive but the files' content, and a checksum of each file. The format is that of vbatts/tar-split.
  */
-import { promisify } from "node:util";
-import { gzip } from "node:zlib";
+import { gzipSync } from "fflate";
 import type { ReadEntry } from "../tree/tar";
 
 const [FILE, SEGMENT] = [1, 2];
@@ -18,7 +17,9 @@ export function tarSplit(archive: Buffer, entries: readonly ReadEntry[]): Promis
         done = offset + size;
     }
     records.push({ type: SEGMENT, payload: archive.toString("base64", done) });
-    return promisify(gzip)(records.map((record, position) => `${JSON.stringify({ ...record, position })}\n`).join(""));
+    const lines = records.map((record, position) => `${JSON.stringify({ ...record, position })}\n`);
+    // not Node's gzip, which writes the host's system into the header: the disk is the same on every host
+    return Promise.resolve(Buffer.from(gzipSync(Buffer.from(lines.join("")), { mtime: 0 })));
 }
 
 /** CRC-64/GO-ISO, reflected. Its lower half is zero, and eight shifts never reach that half. */
