@@ -1,10 +1,11 @@
 /** Compilers that the build downloads for this host. They are kept in the cache's `toolchains`, each under its version. */
 import { existsSync } from "node:fs";
-import { mkdir, rename, rm } from "node:fs/promises";
+import { mkdir, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { delay } from "../../../shared/async/abort";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder } from "../../../shared/node/cache";
+import { renameFolder } from "../../../shared/node/rename-folder";
 import { folderId, tryLock, type ProcessLock } from "../../../shared/process-locks/process-lock";
 
 /** Milliseconds. */
@@ -28,7 +29,7 @@ export async function downloadedTool(
         if (existsSync(folder)) return folder;
         await rm(work, { recursive: true, force: true });
         await mkdir(work);
-        await rename(await download(work), folder);
+        await renameFolder(await download(work), folder);
         await handBack(folder);
     } finally {
         await rm(work, { recursive: true, force: true }).finally(() => held.close());
