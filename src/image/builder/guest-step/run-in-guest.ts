@@ -47,7 +47,7 @@ exec sleep infinity
 export async function runInGuest(inputs: Inputs, tree: Tree, script: string, context: StageContext): Promise<Tree> {
     const parts = {
         emulator: emulatorStage(inputs),
-        bios: await biosStage(inputs),
+        bios: biosStage(inputs),
         kernel: await debianKernelStage(inputs),
     };
     await Promise.all(Object.values(parts).map(stage => stage.make()));

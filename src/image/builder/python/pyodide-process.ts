@@ -12,6 +12,12 @@ setFlagsFromString("--wasm-tiering-budget=30000000");
 
 // A fixed seed makes the order of sets, and so the output, the same in every build.
 const pyodide = await loadPyodide({ env: { PYTHONHASHSEED: "0", PYTHONDONTWRITEBYTECODE: "1" } });
+// Emscripten's own types are global, and would show in all code for Node
+const fileSystem = pyodide.FS as {
+    mkdirTree(path: string): void;
+    writeFile(path: string, content: Uint8Array): void;
+    readFile(path: string): Uint8Array;
+};
 const globals = pyodide.toPy({}) as PyDict;
 pyodide.runPython(await readFile(new URL("./bytecode.py", import.meta.url), "utf8"), { globals });
 const bytecodeOf = pyodide.runPython("lambda path, source, lazy: bytecode_of(path, source.to_bytes(), lazy)", {
@@ -30,17 +36,17 @@ function compile({ path, source, lazyAnnotations = false }: PythonSource): Uint8
 
 function runScript({ files, argv, output }: PythonScript): Uint8Array {
     for (const [path, content] of files) {
-        pyodide.FS.mkdirTree(posix.dirname(path));
-        pyodide.FS.writeFile(path, plain(content));
+        fileSystem.mkdirTree(posix.dirname(path));
+        fileSystem.writeFile(path, plain(content));
     }
-    pyodide.FS.mkdirTree(posix.dirname(output));
+    fileSystem.mkdirTree(posix.dirname(output));
     pyodide.runPython(`
 import sys
 sys.argv = ${JSON.stringify(argv)}
 with open(sys.argv[0], "rb") as script:
     code = compile(script.read(), sys.argv[0], "exec")
 exec(code, {"__name__": "__main__", "__file__": sys.argv[0]})`);
-    return pyodide.FS.readFile(output);
+    return fileSystem.readFile(output);
 }
 
 function respond(request: PythonRequest): PythonResponse {

@@ -9,7 +9,6 @@ import {
     readWishes,
     type ImageLock,
 } from "../../../../src/image/builder/pins/lock";
-import { containerImages } from "../../../../src/image/builder/stages/container-images";
 import { normalize } from "../../../../src/image/builder/pins/wheels";
 
 const small = (changes: Partial<ImageLock["debian"]> = {}): ImageLock => ({
