@@ -16,7 +16,7 @@ export function kernelSection(bzImage: Buffer, pins: ImageLock, guest: readonly 
     return prebuilt
         ? {
               title: "Linux, as Debian builds it",
-              remark: "GPL-2.0. The kernel is unchanged. Some of its modules are on the disk and in the initial RAM disk, which also has Debian's BusyBox (GPL-2.0) and the script in vm-images/initrd.",
+              remark: "GPL-2.0. The kernel is unchanged. Some of its modules, without their signatures, are on the disk and in the initial RAM disk, which also has Debian's BusyBox (GPL-2.0) and the script in vm-images/initrd.",
               components: [prebuilt, ...guest.filter(({ name }) => name === "busybox-static")],
           }
         : {
