@@ -316,7 +316,9 @@ const owners: Record<string, readonly string[]> = {
     jose: ["classroom/lti"],
     re2js: ["course/checks"],
     "node-sqlite3-wasm": ["classroom/server"],
-    yauzl: ["classroom/grades", "hosting/mirror"],
+    yauzl: ["classroom/grades", "hosting/mirror", "image/builder"],
+    pyodide: ["image/builder"],
+    openpgp: ["image/builder"],
 };
 
 function* files(folder: string): Generator<string> {
