@@ -1,6 +1,7 @@
 /** The scripts copy PHP's settings with ucf. No image keeps that package, so its records are not written. */
 import { posix } from "node:path";
 import type { Tree } from "../../tree/tree";
+import { idsOf } from "../accounts";
 import { installAlternative } from "../alternatives";
 import { DATABASE } from "../database";
 import { nothing, type Effects, type Script } from "../effect";
@@ -59,6 +60,9 @@ export const phpEffects: Effects = {
         const records = "/var/lib/apache2/module";
         tree.move(`${records}/enabled_by_maint/mpm_event`, `${records}/disabled_by_maint/mpm_event`);
         enableByScript(tree, "mods", `php${PHP}`);
+        // apache2ctl creates these when the script has it test the settings
+        for (const folder of ["/run/apache2/socks", "/run/lock/apache2"])
+            tree.mkdir(folder, { uid: idsOf(tree, "www-data").uid });
     },
     adminer: nothing,
 };
