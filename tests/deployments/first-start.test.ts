@@ -100,7 +100,8 @@ test.skipIf(process.getuid?.() !== 0)(
             reached("the VM image");
             await lesson.student.ready();
             await lesson.succeeds("docker run hello-world");
-            await lesson.terminalShows("Hello from Docker!");
+            // its first lines have scrolled out of view
+            await lesson.terminalShows("All of it happened inside this browser tab.");
             reached("hello-world");
         });
 
