@@ -1,5 +1,5 @@
 /** Builds an image that has no recipe, because its install.sh must run the guest's programs. buildah needs Linux and root. */
-import { cp, link, mkdir, rm } from "node:fs/promises";
+import { cp, mkdir, rm } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import type { Versions } from "../pins/debian";
 import { epochOf } from "../pins/lock";
@@ -13,7 +13,6 @@ import { imageTurn, type PlannedImage } from "./planned-image";
 export interface BuildahParts {
     /** Hash of vm-images/hub/common. */
     common: string;
-    icu: Stage | undefined;
     jars: Stage | undefined;
     wheels: Stage | undefined;
 }
@@ -21,16 +20,12 @@ export interface BuildahParts {
 export function buildahStage(inputs: Inputs, planned: PlannedImage, parts: BuildahParts): Stage {
     const { workshop, lock } = inputs;
     const { folder, refs, version, packages, parent, below } = planned;
-    const { icu, jars, wheels } = parts;
+    const { jars, wheels } = parts;
     return defineStage(workshop, {
         name: `hub-${folder}`,
         code: [import.meta.filename],
-        inputs: [
-            planned.files,
-            ...(packages ? [parts.common] : []),
-            JSON.stringify([packages, refs]),
-        ],
-        needs: [...below, ...[jars, wheels, icu].filter(stage => stage !== undefined)],
+        inputs: [planned.files, ...(packages ? [parts.common] : []), JSON.stringify([packages, refs])],
+        needs: [...below, ...[jars, wheels].filter(stage => stage !== undefined)],
         needsRoot: true,
         turn: imageTurn,
         async run(context) {
@@ -42,10 +37,6 @@ export function buildahStage(inputs: Inputs, planned: PlannedImage, parts: Build
             if (packages) await addPackages(source, packages, inputs);
             if (jars) await cp(jars.folder, join(source, "jars"), { recursive: true });
             if (wheels) await cp(wheels.folder, join(source, "wheels"), { recursive: true });
-            if (icu)
-                await addFolder(source, "icu", folder =>
-                    link(join(icu.folder, "libicudata.so"), join(folder, "libicudata.so")),
-                );
 
             progress("building");
             // a separate store: the host's buildah or podman must not be affected

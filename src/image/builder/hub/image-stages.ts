@@ -9,7 +9,7 @@ import { GO_TESTS } from "../stage-runner/go";
 import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
 import { HUB, pinnedRefsOf, pinnedVersionOf } from "../stages/container-image";
 import { alpineLikeImages, containerImages, type ContainerImage } from "../stages/container-images";
-import { ICU_PACKAGE, icuStage } from "../stages/icu";
+import { icuStage } from "../stages/icu";
 import { imageWheelsStage } from "../stages/image-wheels";
 import type { Inputs } from "../stages/inputs";
 import { jarsStage } from "../stages/jars";
@@ -51,7 +51,6 @@ export async function containerImageStages(
             ? recipeStage(inputs, planned, recipe)
             : buildahStage(inputs, planned, {
                   common,
-                  icu: ICU_PACKAGE in (planned.packages ?? {}) ? icu : undefined,
                   jars: jarsStage(inputs, folder),
                   wheels: imageWheelsStage(inputs, folder),
               });

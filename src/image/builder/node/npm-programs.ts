@@ -1,5 +1,5 @@
 /** npm and yarn from npm's registry, changed for the sandbox. Debian's npm is the same program in 380 packages. */
-import { gzipSync } from "node:zlib";
+import { gzipSync } from "fflate";
 import { DrydockError } from "../../../shared/errors";
 import { writeTar } from "../tree/tar";
 import type { Tree } from "../tree/tree";
@@ -98,5 +98,8 @@ export function addSqliteAddon(tree: Tree, debian: Tree): void {
     const node = [...debian.walk()].find(([path, { kind }]) => kind === "file" && path.endsWith("/node_sqlite3.node"));
     if (!node) throw changed("Debian's node-sqlite3 has no node_sqlite3.node.");
     const archive = writeTar([{ path: "/build/Release/node_sqlite3.node", node: node[1] }]);
-    tree.write("/usr/local/share/prebuilds/sqlite3-v5.1.7-napi-v6-linux-ia32.tar.gz", gzipSync(archive));
+    tree.write(
+        "/usr/local/share/prebuilds/sqlite3-v5.1.7-napi-v6-linux-ia32.tar.gz",
+        Buffer.from(gzipSync(archive, { mtime: 0 })),
+    );
 }

@@ -9,7 +9,7 @@ import { unpack } from "../tree/tar";
 import type { Inputs } from "./inputs";
 
 /** Its version is in the library's name and in that of its table: change all of them together. */
-export const ICU_PACKAGE = "libicu76";
+const ICU_PACKAGE = "libicu76";
 const MAJOR = "76";
 
 /** ICU's data for fewer languages, for the images that contain the package. Output: libicudata.so. */
