@@ -120,17 +120,17 @@ export const pooledChunk = (hash: string, level: number): string =>
 /** Path of the chunk in an image's folder. */
 export const chunkPath = (hash: string): string => `disk/${hash.slice(0, 2)}/${hash}.zst`;
 
-/** Compresses the chunks that the pool lacks. */
+/** Compresses the chunks that the pool lacks, `width` at a time. Twice the threads keep those from waiting for the disk. */
 export async function fillPool(
     disk: LayeredDisk,
     plan: ChunkPlan,
     level: number,
     context: { signal?: AbortSignal; progress(text: string): void },
+    width = 2 * availableParallelism(),
 ): Promise<void> {
     const missing = [...plan.contents].filter(([hash]) => !existsSync(pooledChunk(hash, level)));
     let done = 0;
-    // twice the threads, so that these need not wait for the disk
-    await inParallel(2 * availableParallelism(), missing, async ([hash, chunk]) => {
+    await inParallel(width, missing, async ([hash, chunk]) => {
         context.signal?.throwIfAborted();
         if (done++ % 100 === 0) context.progress(`compressing the disk, ${done - 1} of ${missing.length} chunks`);
         const to = pooledChunk(hash, level);

@@ -1,4 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { PACKING, packFolder } from "../../../shared/node/file-serving/packed-files";
 import type { BaseManifest } from "../../../machine/image/image";
@@ -26,7 +27,9 @@ export function chunksStage({ workshop }: Inputs, disk: Stage): Stage {
         async run(context) {
             const file = await openDisk(join(disk.folder, "disk.img"));
             try {
-                await fillPool(file, await planChunks(file, context.signal), SHIPPED, context);
+                // one core is left for the snapshot, which everything waits for
+                const width = Math.max(1, availableParallelism() - 1);
+                await fillPool(file, await planChunks(file, context.signal), SHIPPED, context, width);
             } finally {
                 await file.close();
             }
