@@ -5,13 +5,13 @@
 export const BUILD_SECONDS = {
     /** The stages of the first image, by name. Those that are not listed are short, or run beside a longer one. */
     first: {
-        agent: 144,
-        "base-root": 8,
-        "guest-root": 14,
-        "hub-python": 25,
-        disk: 28,
+        agent: 124,
+        "base-root": 45,
+        "guest-root": 28,
+        "hub-python": 45,
+        disk: 9,
         /** With the stage "base" that follows it. */
-        snapshot: 104,
+        snapshot: 113,
     } as Readonly<Record<string, number>>,
     /** The stages that follow it. A later base has a larger disk, and compresses it and its snapshot harder. */
     stages: {
@@ -21,6 +21,7 @@ export const BUILD_SECONDS = {
         chunks: 137,
         snapshot: 180,
         rehearsal: 240,
+        debs: 147,
         "hub-node": 340,
         "hub-python-full": 70,
         "kubernetes-programs": 450,
@@ -31,9 +32,11 @@ export const BUILD_SECONDS = {
     clusterRehearsal: 300,
 } as const;
 
+const LONGEST_STAGES: Partial<Record<string, string>> = { kubernetes: "kubernetes-programs", apt: "debs" };
+
 /** Of a pack that is built in Node, by itself. The Python image stands for those that were not measured. */
 export const packSeconds = (name: string): number =>
-    stageSeconds(name === "kubernetes" ? "kubernetes-programs" : `hub-${name}`) ?? stageSeconds("hub-python")!;
+    stageSeconds(LONGEST_STAGES[name] ?? `hub-${name}`) ?? stageSeconds("hub-python")!;
 
 /** undefined: it was not measured. */
 export function stageSeconds(stage: string): number | undefined {
