@@ -125,7 +125,7 @@ describe("docker", { timeout: 300_000 }, () => {
 
     test("search", async () => {
         expect(await sh("docker search busy")).toMatch(
-            /^NAME +DESCRIPTION +STARS +OFFICIAL\nbusybox +BusyBox with the applets/,
+            /^NAME +DESCRIPTION +STARS +OFFICIAL\nbusybox +BusyBox, the usual Unix commands/,
         );
     });
 });
