@@ -15,6 +15,19 @@ docker run --rm -i openjdk:21 sh -c 'cat >A.java && java A.java'`,
 describe("as course materials use it", () => {
     const { sh } = useGuest({ native: nativeIfPossible });
 
+    test("JVMs share libjvm's code, and trust the sandbox's authority", async () => {
+        const printed = await sh(`docker run -qi openjdk:21 sh -c 'cat >A.java && java A.java' <<'END'
+class A {
+    public static void main(String[] a) throws Exception {
+        new java.net.URI("https://hub.lab/v2/").toURL().openConnection().connect();
+        System.out.println(java.nio.file.Files.readString(java.nio.file.Path.of("/proc/self/smaps")));
+    }
+}
+END`);
+        const [, copiedKilobytes] = / r-xp .*libjvm\.so$[^]*?^Anonymous: +(\d+)/m.exec(printed)!;
+        expect(Number(copiedKilobytes)).toBeLessThan(100);
+    });
+
     test("openjdk:21 compiles and runs a class", async () => {
         await sh("docker pull -q openjdk:21");
         await sh(

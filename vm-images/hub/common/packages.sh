@@ -36,11 +36,11 @@ drop_packages() {
     mv /var/lib/dpkg/status.new /var/lib/dpkg/status
 }
 
-# Nobody but the sandbox's own authority can sign anything here. Debian's list of 149 others, which the package ca-certificates
-# takes in when it is installed, is read by each program that makes a connection: 90 M instructions for Python's.
-trust_the_sandbox_alone() {
-    sed -i 's/^[^#!]/!&/' /etc/ca-certificates.conf
-    update-ca-certificates --fresh
+# Nobody but the sandbox's own authority can sign anything here. A JVM would take seconds to parse Debian's 149 others.
+trust_only_the_sandbox_in_java() {
+    rm /etc/ssl/certs/java/cacerts
+    keytool -importcert -noprompt -alias drydock -file /usr/local/share/ca-certificates/drydock.crt \
+        -keystore /etc/ssl/certs/java/cacerts -storetype JKS -storepass changeit
 }
 
 # gosu USER[:GROUP] COMMAND...: becomes another user, as entrypoints and scripts written for containers do it; setpriv is in the base.

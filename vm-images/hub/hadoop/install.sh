@@ -3,6 +3,7 @@
 # shellcheck source=/dev/null
 . /common/packages.sh
 install_packages
+trust_only_the_sandbox_in_java
 useradd --uid 1000 --home-dir /opt/hadoop hadoop
 install -d /opt/hadoop/bin /opt/hadoop/etc /opt/hadoop/lib /opt/hadoop/libexec /opt/hadoop/share
 install -d -m 777 /etc/hadoop /data /var/log/hadoop
@@ -31,6 +32,8 @@ chmod 644 lib/drydock.jar
 jlink --add-modules java.se,jdk.crypto.ec,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs \
     --vm=client --no-man-pages --no-header-files --output /tmp/jre
 rm -rf /tmp/jre/legal
+install -m 644 /common/libjvm.so /tmp/jre/lib/client/ # prelinked by src/image/builder/java
+perl /context/archive-lambdas.pl /tmp/jre/lib/modules
 ln -sf /etc/ssl/certs/java/cacerts /tmp/jre/lib/security/cacerts
 drop_packages openjdk-21-jdk-headless libnss3 libnspr4 libpcsclite1
 rm -rf "$JAVA_HOME" /etc/java-21-openjdk /etc/.java

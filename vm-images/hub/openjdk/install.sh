@@ -1,6 +1,7 @@
 # Makes the openjdk image out of Debian's packages. Runs in the build, on the host's CPU.
 . /common/packages.sh
 install_packages
+trust_only_the_sandbox_in_java
 home=/usr/lib/jvm/java-21-openjdk-i386
 modules=java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,java.logging,java.management,java.naming,java.net.http,java.prefs,java.rmi,java.scripting,java.security.jgss,java.sql,java.transaction.xa,java.xml,jdk.attach,jdk.charsets,jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jartool,jdk.jcmd,jdk.jdeps,jdk.jdi,jdk.jdwp.agent,jdk.jshell,jdk.jstatd,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 # The client machine compiles quickly and little: an emulated processor has to translate all that a compiler writes once more.
@@ -8,6 +9,7 @@ modules=java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,j
 $home/bin/jlink --add-modules $modules --vm=client --no-man-pages --output /tmp/jdk
 # signatures of older Javas' classes, a tenth of the image, for `javac --release` only
 rm -rf /tmp/jdk/legal /tmp/jdk/lib/ct.sym
+install -m 644 /common/libjvm.so /tmp/jdk/lib/client/ # prelinked by src/image/builder/java
 ln -sf /etc/ssl/certs/java/cacerts /tmp/jdk/lib/security/cacerts
 drop_packages libnss3 libnspr4 libpcsclite1
 rm -rf $home /etc/java-21-openjdk /etc/.java

@@ -29,6 +29,7 @@ const DF_1_PIE = 0x0800_0000;
 
 /** Both have five bytes. */
 const [CALL, MOVE_CONSTANT] = [0xe8, 0xb8];
+const EAX = 0;
 
 const unfit = (why: string): DrydockError =>
     new DrydockError(
@@ -42,6 +43,13 @@ const offsets = (from: number, count: number, bytes: number): number[] =>
 
 /** Changes `file` in place. Returns how many calls it replaced. Throws "image.fixed-address". */
 export function fixAddress(file: Buffer): number {
+    const count = relocate(file, BASE);
+    file.writeUInt16LE(ET_EXEC, HEADER.type);
+    return count;
+}
+
+/** As `fixAddress`, but a library stays a library. It then works only if the loader puts it at `base`. */
+export function relocate(file: Buffer, base: number): number {
     const half = (at: number): number => file.readUInt16LE(at);
     const word = (at: number): number => file.readUInt32LE(at);
     const add = (at: number, amount: number): number => file.writeUInt32LE((word(at) + amount) >>> 0, at);
@@ -63,10 +71,10 @@ export function fixAddress(file: Buffer): number {
 
     for (const at of entries(SHT.rel, PAIR_BYTES)) {
         const address = word(at);
-        add(at, BASE);
+        add(at, base);
         if (!Object.values(R_386).includes(file[at + 4]!)) continue;
         const home = loaded.findLast(one => one.type !== SHT.nobits && one.address <= address)!;
-        add(home.offset + address - home.address, BASE);
+        add(home.offset + address - home.address, base);
         if (file[at + 4] === R_386.relative) file.fill(0, at, at + PAIR_BYTES); // R_386_NONE
     }
     // The relative ones, which are now applied, come first: the loader can skip them.
@@ -74,7 +82,7 @@ export function fixAddress(file: Buffer): number {
     const applied = dynamic.filter(at => word(at) === DT.relcount).map(at => word(at + 4))[0] ?? 0;
     for (const at of dynamic) {
         const [tag, value] = [word(at), at + 4];
-        if (DT_ADDRESSES.includes(tag)) add(value, BASE);
+        if (DT_ADDRESSES.includes(tag)) add(value, base);
         if (tag === DT.rel) add(value, applied * PAIR_BYTES);
         if (tag === DT.relsz) add(value, -applied * PAIR_BYTES);
         if (tag === DT.relcount) add(value, -applied);
@@ -82,18 +90,17 @@ export function fixAddress(file: Buffer): number {
     }
     for (const at of [SHT.dynsym, SHT.symtab].flatMap(type => entries(type, SYMBOL.bytes))) {
         const isAddress = half(at + SYMBOL.shndx) < SHN_LORESERVE && (file[at + SYMBOL.info]! & 15) !== STT_TLS;
-        if (isAddress && word(at + SYMBOL.value) !== 0) add(at + SYMBOL.value, BASE);
+        if (isAddress && word(at + SYMBOL.value) !== 0) add(at + SYMBOL.value, base);
     }
     for (const at of offsets(word(HEADER.phoff), half(HEADER.phnum), SEGMENT.bytes))
-        if (word(at + SEGMENT.memsz) > 0) for (const field of [SEGMENT.vaddr, SEGMENT.paddr]) add(at + field, BASE);
-    for (const { at } of loaded) add(at + SECTION.addr, BASE);
-    add(HEADER.entry, BASE);
-    file.writeUInt16LE(ET_EXEC, HEADER.type);
+        if (word(at + SEGMENT.memsz) > 0) for (const field of [SEGMENT.vaddr, SEGMENT.paddr]) add(at + field, base);
+    for (const { at } of loaded) add(at + SECTION.addr, base);
+    add(HEADER.entry, base);
 
     return loaded
         .filter(({ flags }) => flags & SHF.execinstr)
         .reduce(
-            (sum, one) => sum + replaceThunks(file.subarray(one.offset, one.offset + one.size), BASE + one.address),
+            (sum, one) => sum + replaceThunks(file.subarray(one.offset, one.offset + one.size), base + one.address),
             0,
         );
 }
@@ -110,7 +117,9 @@ function replaceThunks(code: Buffer, address: number): number {
         const register = (thunk >> 19) & 7;
         // `offset(%REG)` after an opcode of up to three bytes, or `mov $offset, %REG` for the current goroutine
         const isUsed = code.subarray(next + 1, next + 4).some(byte => (byte & 0xc7) === (0x80 | register));
-        if (!isUsed && code.readUInt16BE(next) !== (0xc7c0 | register)) continue;
+        // gcc follows it with `add $distance, %REG`, which has a shorter form for eax
+        const isAdded = code.readUInt16BE(next) === (0x81c0 | register) || (register === EAX && code[next] === 0x05);
+        if (!isUsed && !isAdded && code.readUInt16BE(next) !== (0xc7c0 | register)) continue;
         code[at] = MOVE_CONSTANT | register;
         code.writeUInt32LE(address + next, at + 1);
         at = next - 1;

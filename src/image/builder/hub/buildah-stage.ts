@@ -1,6 +1,7 @@
 /** Builds an image that has no recipe, because its install.sh must run the guest's programs. buildah needs Linux and root. */
 import { cp, mkdir, rm } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
+import { addPrelinkedJvm } from "../java/prelinked-jvm";
 import type { Versions } from "../pins/debian";
 import { epochOf } from "../pins/lock";
 import { run } from "../stage-runner/program";
@@ -93,4 +94,5 @@ async function addFolder(source: string, name: string, fill: (folder: string) =>
 async function addPackages(source: string, versions: Versions, { debian }: Inputs): Promise<void> {
     await cp(join(HUB, "common"), join(source, "common"), { recursive: true });
     await addFolder(source, "packages", async folder => (await debian()).download(versions, folder));
+    await addPrelinkedJvm(join(source, "packages"), join(source, "common"));
 }

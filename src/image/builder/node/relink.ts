@@ -6,7 +6,7 @@
  */
 import { Decoder, DecoderOptions, Instruction } from "iced-x86";
 import { DrydockError } from "../../../shared/errors";
-import { ElfFile, type Section } from "./elf-file";
+import { ElfFile, type Section } from "../formats/elf-file";
 
 /** node.c replaces this function, so it is still looked up. */
 const REPLACED = "_ZN4node15SnapshotBuilder23GetEmbeddedSnapshotDataEv";

@@ -6,7 +6,7 @@ import { divert } from "../dpkg/diversions";
 import { nodeEffects } from "../dpkg/effects/node";
 import { installWithout } from "../dpkg/remove";
 import { runInGuest } from "../guest-step/run-in-guest";
-import { ElfFile } from "../node/elf-file";
+import { ElfFile } from "../formats/elf-file";
 import { removeDocuments, YARN } from "../node/npm-programs";
 import { relink } from "../node/relink";
 import { nodePrograms } from "../pins/lock";

@@ -18,17 +18,19 @@ const BUSYBOX = /^(usr\/)?bin\/busybox$/;
 const UV_REMARK =
     "uv (MIT or Apache-2.0) is its makers' build from PyPI, unchanged. /usr/share/doc/uv has its licenses.";
 
+const JAVA_REMARK = "OpenJDK's modules are chosen with jlink, and src/image/builder/java changes its libjvm.";
+
 /** By the image's folder in vm-images/hub. */
 const REMARKS: Partial<Record<string, string>> = {
     cassandra:
         "Cassandra and cqlsh are under Apache-2.0. The jars are unchanged, and the source of cqlsh is in /opt/cassandra/pylib.",
-    hadoop: "Hadoop is under Apache-2.0, and its jars are unchanged. OpenJDK's modules are chosen with jlink.",
-    spark: "Spark (Apache-2.0) is a part of its release pyspark, with one line of spark-daemon.sh changed; /opt/spark/licenses covers its jars. JupyterLab and Py4J are under BSD-3-Clause.",
+    hadoop: `Hadoop is under Apache-2.0, and its jars are unchanged. ${JAVA_REMARK} vm-images/hub/hadoop/archive-lambdas.pl changes one of Java's classes.`,
+    spark: "Spark (Apache-2.0) is a part of its release pyspark, with one line of spark-daemon.sh changed and the signatures of two jars removed; /opt/spark/licenses covers its jars. JupyterLab and Py4J are under BSD-3-Clause.",
     kafka: "Kafka is under Apache-2.0. Its jars and those of its libraries are unchanged.",
     kubernetes:
         "Apache-2.0; Traefik is under the MIT license. Compiled by Drydock, with the changes in vm-images/hub/kubernetes/edits.json.",
     node: "npm (Artistic-2.0), Corepack and libnode (both MIT) are changed by Drydock's recipe for this image. ICU's data is cut to fewer languages.",
-    openjdk: "GPL-2.0 with the Classpath exception. Its modules are chosen with jlink.",
+    openjdk: `GPL-2.0 with the Classpath exception. ${JAVA_REMARK}`,
     uv: UV_REMARK,
     "uv-python": UV_REMARK,
 };

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { dataLibrary } from "../../../../src/image/builder/formats/data-library";
-import { ElfFile } from "../../../../src/image/builder/node/elf-file";
+import { ElfFile } from "../../../../src/image/builder/formats/elf-file";
 import { relink } from "../../../../src/image/builder/node/relink";
 
 let scratch: string;

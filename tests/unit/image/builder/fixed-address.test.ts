@@ -21,6 +21,7 @@ function program(code: string): Buffer {
 test.each([
     ["before the address of a global", "e8f7ffffff", "8d8110000000", "b909810408"],
     ["before the lookup of the goroutine", "e8f7ffffff", "c7c1fcffffff", "b909810408"],
+    ["before gcc's addition", "e8f7ffffff", "81c110000000", "b909810408"],
     ["before the use of another register", "e8f7ffffff", "8d8310000000", "e8f7ffffff"],
     ["of another function", "e8f8ffffff", "8d8110000000", "e8f8ffffff"],
     ["out of the section", "e800000080", "8d8110000000", "e800000080"],

@@ -1,4 +1,4 @@
-/** The sections and dynamic symbols of a 32-bit, little-endian ELF file. Offsets are those of elf(5). */
+/** The sections and symbols of a 32-bit, little-endian ELF file. Offsets are those of elf(5). */
 
 export interface Section {
     address: number;
@@ -25,6 +25,8 @@ const PT_LOAD = 1;
 const offsets = (from: number, count: number, bytes: number): number[] =>
     Array.from({ length: count }, (_, index) => from + index * bytes);
 
+const stringAt = (bytes: Buffer, at: number): string => bytes.toString("latin1", at, bytes.indexOf(0, at));
+
 export class ElfFile {
     /** Those of .dynsym, in their order. */
     readonly symbols: readonly ElfSymbol[];
@@ -34,7 +36,6 @@ export class ElfFile {
     constructor(readonly bytes: Buffer) {
         const half = (at: number): number => bytes.readUInt16LE(at);
         const word = (at: number): number => bytes.readUInt32LE(at);
-        const string = (at: number): string => bytes.toString("latin1", at, bytes.indexOf(0, at));
         this.#segments = offsets(word(HEADER.phoff), half(HEADER.phnum), SEGMENT.bytes)
             .filter(at => word(at) === PT_LOAD)
             .map(at => ({
@@ -46,17 +47,23 @@ export class ElfFile {
         const sectionNames = word(headers[half(HEADER.shstrndx)]! + SECTION.offset);
         this.#sections = new Map(
             headers.map(at => [
-                string(sectionNames + word(at)),
+                stringAt(bytes, sectionNames + word(at)),
                 { address: word(at + SECTION.addr), offset: word(at + SECTION.offset), size: word(at + SECTION.size) },
             ]),
         );
-        const names = this.section(".dynstr").offset;
-        this.symbols = this.entries(".dynsym", SYMBOL.bytes).map(at => ({
-            name: string(names + word(at)),
-            address: word(at + SYMBOL.value),
-            size: word(at + SYMBOL.size),
+        this.symbols = this.symbolsOf(".dynsym", ".dynstr");
+    }
+
+    /** `table` and `strings` name sections. */
+    symbolsOf(table: string, strings: string): ElfSymbol[] {
+        const { bytes } = this;
+        const names = this.section(strings).offset;
+        return this.entries(table, SYMBOL.bytes).map(at => ({
+            name: stringAt(bytes, names + bytes.readUInt32LE(at)),
+            address: bytes.readUInt32LE(at + SYMBOL.value),
+            size: bytes.readUInt32LE(at + SYMBOL.size),
             type: bytes[at + SYMBOL.info]! & 15,
-            isDefined: half(at + SYMBOL.shndx) !== 0,
+            isDefined: bytes.readUInt16LE(at + SYMBOL.shndx) !== 0,
         }));
     }
 
