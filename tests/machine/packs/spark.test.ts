@@ -25,6 +25,16 @@ END`);
         expect(printed).toMatch(/^a 3$/m);
     });
 
+    test("takes Spark SQL, Janino and Scala's lambdas from the archive", async () => {
+        const sources =
+            await sh(`docker run -qi -e SPARK_SUBMIT_OPTS=-Xlog:class+load:file=loaded apache/spark sh -c 'cat >a.py; spark-submit a.py >&2; cat loaded' <<END | grep -E 'janino|catalyst.analysis'
+from pyspark.sql import SparkSession
+SparkSession.builder.getOrCreate().range(3).show()
+END`);
+        for (const name of [/janino\.UnitCompiler /, /analysis\.Analyzer /, /analysis\.Analyzer\S+Lambda/])
+            expect(sources.split("\n").find(line => name.test(line))).toContain("source: shared objects file");
+    });
+
     test("its scripts start and stop a cluster and a history server, and a Hive table outlives its session", async () => {
         const printed = await sh(`docker run -qi --init -h chief apache/spark bash -e <<'END'
 shows() { until python3 -c 'import sys, requests; assert sys.argv[2] in requests.get(sys.argv[1]).text' "$@" 2>/dev/null; do sleep 1; done; }

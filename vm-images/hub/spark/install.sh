@@ -27,6 +27,9 @@ rm -r jars/{algebra,arpack,bcprov,blas,breeze,cats-,connect-repl,curator,hadoop-
     jars/{leveldb,netty-tcnative-boringssl,rocksdb,scala-compiler,spire,vertx,zookeeper}* \
     jars/hive-{beeline,cli,jdbc,service}* jars/spark-{connect,hive-thriftserver,kubernetes,mllib,repl,yarn}*
 
+# A class archive takes nothing from a signed jar. These two have a dummy signature.
+python3 /context/remove-signatures.py jars/{commons-compiler,janino}-*.jar
+
 # The release for PyPI has only some of the start scripts.
 install -m 755 /context/sbin/* sbin/
 # It gives the launcher five seconds and then reports a failure, but an emulated CPU needs longer.
@@ -52,12 +55,18 @@ python3 -m compileall -fq --invalidation-mode unchecked-hash "$modules" /usr/lib
 
 # as in ../hadoop/install.sh
 touch -r /etc/debian_version jars/*
-# Hive's jars come last, by Spark's own wildcard, so that other jobs rarely open them.
+# Hive's jars come last, so that other jobs rarely open them.
+hive='/(datanucleus|derby|hive-(common|exec|metastore|serde|shims))'
 printf '%s\n' /opt/spark/jars/*.jar /opt/hadoop/lib/{commons-{beanutils,configuration,net},jetty-util,kerb,re2j,stax2,woodstox}* \
-    /opt/hadoop/lib/hadoop-{annotations,auth,common,hdfs-client,mapreduce,shaded}* |
-    grep -Ev '/(datanucleus|derby|hive-(common|exec|metastore|serde|shims))' | paste -sd: >classpath
+    /opt/hadoop/lib/hadoop-{annotations,auth,common,hdfs-client,mapreduce,shaded}* >/tmp/jars
+{ grep -Ev "$hive" /tmp/jars; grep -E "$hive" /tmp/jars; } | paste -sd: >classpath
 bash /context/list-classes.sh /tmp/classes.list
-java -cp "$(cat classpath)" -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
+# Only an archive that a running JVM writes can hold Scala's lambdas. Its base has just Java's own classes, because that
+# JVM crashes on a class in the base whose superclass is older than Java 6.
+grep -E '^(@lambda-form|(@lambda-proxy )?(java|javax|jdk|sun|com/sun)/)' /tmp/classes.list >/tmp/java.list
+java -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/java.list -XX:SharedArchiveFile=java.jsa >/dev/null
+(cd /tmp && SPARK_LOCAL_IP=127.0.0.1 SPARK_SUBMIT_OPTS="-XX:SharedArchiveFile=/opt/spark/java.jsa -XX:ArchiveClassesAtExit=/opt/spark/spark.jsa \
+    -Xlog:cds=error -Djdk.net.hosts.file=/tmp/hosts" spark-submit --master 'local[1]' /context/load-classes.py classes.list)
 SPARK_SUBMIT_OPTS="-Xshare:on -Djdk.net.hosts.file=/tmp/hosts" spark-submit --version
 jupyter lab --version
 add_adduser
