@@ -1,6 +1,6 @@
 /**
  * Programs that multiply without end hit a limit, and the machine keeps running: in a container and in the student's
- * own shell.
+ * own shell. A new container's share of the CPU is here too, since it needs the same groups.
  */
 // @module-tag slow
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -35,6 +35,13 @@ async function sh(line: string): Promise<string> {
     if (code !== 0) throw new Error(`${line}\nended with status ${code}: ${stderr}`);
     return stdout;
 }
+
+test("containers have priority for a moment after one has started", async () => {
+    const weight = "/sys/fs/cgroup/docker/cpu.weight";
+    const watch = `while read -r now <${weight} && [ $now = 100 ]; do :; done; echo $now`;
+    expect(Number(await sh(`timeout 300 sh -c '${watch}' & docker run --rm busybox true; wait`))).toBeGreaterThan(100);
+    await expect.poll(() => group("docker", "cpu.weight"), { timeout: MINUTES }).toBe("100");
+});
 
 describe("a fork bomb", () => {
     test("the groups: containers and shell limited, engine and agent not", async () => {

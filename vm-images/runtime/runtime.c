@@ -24,6 +24,7 @@
 
 #include "config.h"
 #include "crun-errors.h"
+#include "head-start.h"
 #include "words.h"
 
 #ifndef SETKEY
@@ -187,6 +188,7 @@ int main(int argc, char **argv) {
 
     int is_runc = !strcmp(name ? name + 1 : argv[0], "runc"), builds = call.verb > CREATE && !call.root;
     if (is_runc && !builds) return become(RUNC, argv);
+    if (call.verb_at && !strcmp(argv[call.verb_at], "start")) give_head_start();
     if (makes) {
         char path[4096];
         struct config config;

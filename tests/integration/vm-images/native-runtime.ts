@@ -17,6 +17,8 @@ export class NativeRuntime {
     readonly folder = mkdtempSync(join(tmpdir(), "drydock-runtime-"));
     /** Where runc keeps the state of containers when no other folder is named. */
     readonly runcRoot = join(this.folder, "run-runc");
+    /** Stands for the containers' cpu.weight. It does not exist until a test writes it. */
+    readonly weight = join(this.folder, "cpu.weight");
 
     constructor() {
         const at = (name: string) => join(this.folder, name);
@@ -31,6 +33,7 @@ export class NativeRuntime {
             define("CRUN", at("crun")),
             define("RUNC", at("runc")),
             define("RUNC_ROOT", this.runcRoot),
+            define("WEIGHT", this.weight),
             define("SETKEY", "/the/setkey"),
             define("ERRORS", at("crun-errors.so")),
         ];
@@ -39,7 +42,7 @@ export class NativeRuntime {
             ...places,
             "-o",
             at("runtime"),
-            ...["runtime.c", "config.c", "json.c", "words.c"].map(name => join(SOURCE, name)),
+            ...["runtime.c", "config.c", "head-start.c", "json.c", "words.c"].map(name => join(SOURCE, name)),
         ]);
         execFileSync("gcc", [
             ...WARNINGS,

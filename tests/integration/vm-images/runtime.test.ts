@@ -39,6 +39,18 @@ describe("runtime", () => {
         });
     });
 
+    test("raises the containers' CPU weight at a start, and lowers it after the last", async () => {
+        const weight = () => Number(readFileSync(runtime.weight, "utf8"));
+        expect(call("runtime", "start", "first")).toEqual({ status: 7, stdout: "crun start first" });
+        expect(existsSync(runtime.weight)).toBe(false);
+
+        writeFileSync(runtime.weight, "100\n");
+        call("runtime", "start", "second");
+        call("runtime", "start", "third");
+        await expect.poll(weight, { timeout: 20_000 }).toBeGreaterThan(100);
+        await expect.poll(weight, { timeout: 20_000 }).toBe(100);
+    });
+
     test("points the network hook at setkey and changes nothing else", () => {
         const config = {
             ociVersion: "1.0.2",
