@@ -24,8 +24,10 @@ describe("editor", () => {
         const file = made.workbench.editor.active!;
         made.workbench.editor.edited(file, "typed\n");
         expect(file.dirty).toBe(true);
+        // A started workbench has timers that repeat, so running all of them may never end.
+        await vi.advanceTimersByTimeAsync(500);
         expect(await text(made, "app.py")).toBe("start\n");
-        await vi.runAllTimersAsync();
+        await vi.advanceTimersByTimeAsync(500);
         expect(await text(made, "app.py")).toBe("typed\n");
         expect(file.dirty).toBe(false);
     });
