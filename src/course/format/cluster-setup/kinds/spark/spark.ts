@@ -66,7 +66,7 @@ export const sparkCluster = {
     kernel: ["cgroups"],
     healthCheck: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
     rehearsal: commandsOf(rehearsal),
-    downloadMegabytes: 280,
+    downloadMegabytes: 300,
     setupSeconds: 4_980,
     builtOnRequest: true,
 } satisfies ClusterDefinition;
