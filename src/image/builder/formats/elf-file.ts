@@ -20,6 +20,7 @@ const HEADER = { phoff: 28, shoff: 32, phnum: 44, shnum: 48, shstrndx: 50 };
 const SEGMENT = { offset: 4, vaddr: 8, filesz: 16, bytes: 32 };
 const SECTION = { addr: 12, offset: 16, size: 20, bytes: 40 };
 const SYMBOL = { value: 4, size: 8, info: 12, shndx: 14, bytes: 16 };
+const DYNAMIC_BYTES = 8;
 const PT_LOAD = 1;
 
 const offsets = (from: number, count: number, bytes: number): number[] =>
@@ -65,6 +66,12 @@ export class ElfFile {
             type: bytes[at + SYMBOL.info]! & 15,
             isDefined: bytes.readUInt16LE(at + SYMBOL.shndx) !== 0,
         }));
+    }
+
+    /** The values of the dynamic section, by tag. */
+    dynamic(): Map<number, number> {
+        const word = (at: number): number => this.bytes.readUInt32LE(at);
+        return new Map(this.entries(".dynamic", DYNAMIC_BYTES).map(at => [word(at), word(at + 4)]));
     }
 
     section(name: string): Section {

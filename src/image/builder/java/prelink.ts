@@ -18,7 +18,7 @@ export const JVM_ADDRESS = 0x0f00_0000;
 // Names and numbers are those of elf(5).
 const R_386 = { absolute: 1, pc32: 2, relative: 8 };
 const [DT_PLTGOT, DT_FLAGS, DF_BIND_NOW] = [3, 30, 8];
-/** Of a relocation, and of an entry of the dynamic section. */
+/** Of a relocation. */
 const PAIR_BYTES = 8;
 const PLT_ENTRY_BYTES = 16;
 /** `jmp *offset(%ebx)` and `jmp *address` */
@@ -27,9 +27,7 @@ const [JUMP_BY_GOT, JUMP_BY_ADDRESS] = [0xffa3, 0xff25];
 /** Changes `library` in place. Throws "image.prelink". */
 export function prelink(library: Buffer): void {
     const elf = new ElfFile(library);
-    const dynamic = new Map(
-        elf.entries(".dynamic", PAIR_BYTES).map(at => [library.readUInt32LE(at), library.readUInt32LE(at + 4)]),
-    );
+    const dynamic = elf.dynamic();
     if (!((dynamic.get(DT_FLAGS) ?? 0) & DF_BIND_NOW))
         throw new DrydockError(
             "image.prelink",

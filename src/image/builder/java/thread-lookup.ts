@@ -22,16 +22,16 @@ function littleEndian(value: number): number[] {
     return [...bytes];
 }
 
-/** `got`: its address at run time. Returns whether the library had the expected shape; if not, it is only slower. */
-export function inlineThreadLookup(elf: ElfFile, got: number): boolean {
+/** `got`: its address at run time. A library of another shape is left as it is, which only costs time. */
+export function inlineThreadLookup(elf: ElfFile, got: number): void {
     const symbols = elf.symbolsOf(".symtab", ".strtab");
     const [current, getThread, emitByte] = [CURRENT, GET_THREAD, EMIT_BYTE].map(name =>
         symbols.find(symbol => symbol.name === name),
     );
-    if (!current || !getThread || !emitByte) return false;
+    if (!current || !getThread || !emitByte) return;
     const body = elf.bytes.subarray(elf.offsetOf(current.address)).subarray(0, current.size);
     const read = body.indexOf(READS_VARIABLE);
-    if (read < 0) return false;
+    if (read < 0) return;
     const slot = got + body.readInt32LE(read + READS_VARIABLE.length);
 
     // The new get_thread puts a spare byte and the instruction on the stack, and emits it from there.
@@ -54,7 +54,6 @@ export function inlineThreadLookup(elf: ElfFile, got: number): boolean {
         const address = elf.bytes.readUInt32LE(at);
         return address >= getThread.address && address < end;
     });
-    if (code.length > getThread.size || isRelocated) return false;
+    if (code.length > getThread.size || isRelocated) return;
     elf.bytes.set(code, elf.offsetOf(getThread.address));
-    return true;
 }

@@ -15,7 +15,7 @@ const REPLACED = "_ZN4node15SnapshotBuilder23GetEmbeddedSnapshotDataEv";
 const R_386 = { absolute: 1, globDat: 6, jumpSlot: 7, relative: 8 };
 const [STT_OBJECT, STT_FUNC] = [1, 2];
 const [DT_PLTGOT, DT_FLAGS, DF_BIND_NOW] = [3, 30, 8];
-/** Of a relocation, and of an entry of the dynamic section. */
+/** Of a relocation. */
 const PAIR_BYTES = 8;
 
 const [CALL, JUMP, CALL_BYTES] = [0xe8, 0xe9, 5];
@@ -43,9 +43,7 @@ const unfit = (why: string): DrydockError =>
  */
 export function relink(library: Buffer, variable: number): Relinked {
     const elf = new ElfFile(library);
-    const dynamic = new Map(
-        elf.entries(".dynamic", PAIR_BYTES).map(at => [library.readUInt32LE(at), library.readUInt32LE(at + 4)]),
-    );
+    const dynamic = elf.dynamic();
     if (!((dynamic.get(DT_FLAGS) ?? 0) & DF_BIND_NOW)) throw unfit("lazy binding takes no relative relocations");
     const got = dynamic.get(DT_PLTGOT) ?? 0;
     const counts = {
