@@ -213,15 +213,12 @@ describe("checks that need the VM's memory controller or its slow CPU", () => {
         });
     });
 
-    test("out of memory", async () => {
-        const result = await after(
-            ["docker run --name web -m 8m busybox sh -c 'x=a; while :; do x=$x$x; done'"],
-            "container",
-            {
-                name: "web",
-                state: "running",
-            },
-        );
+    test.each([
+        ["as it grows", "sh -c 'x=a; while :; do x=$x$x; done'"],
+        ["the moment it starts", "dd if=/dev/zero of=/dev/null bs=20M count=1"],
+    ])("out of memory %s", async (_, command) => {
+        const run = `docker run --name web -m 8m busybox ${command}`;
+        const result = await after([run], "container", { name: "web", state: "running" });
         expect(result).toMatchObject({ code: "container.out-of-memory", message: expect.stringContaining("8 MB") });
     });
 });

@@ -106,10 +106,15 @@ static int read_process_limits(struct reader *r, struct span key, void *context)
     return equals(r, key, "rlimits") && peek(r) == '[' ? read_array(r, read_limit, context) : skip_value(r);
 }
 
+static int read_linux_field(struct reader *r, struct span key, void *context) {
+    return equals(r, key, "cgroupsPath") && peek(r) == '"' ? read_string(r, &((struct config *)context)->cgroup) : skip_value(r);
+}
+
 static int read_top(struct reader *r, struct span key, void *context) {
     if (equals(r, key, "process") && peek(r) == '{') return read_object(r, read_process_limits, context);
     if (equals(r, key, "hooks") && peek(r) == '{') return read_object(r, read_stage, context);
     if (equals(r, key, "mounts") && peek(r) == '[') return read_array(r, read_mount, context);
+    if (equals(r, key, "linux") && peek(r) == '{') return read_object(r, read_linux_field, context);
     return skip_value(r);
 }
 

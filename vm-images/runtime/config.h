@@ -14,6 +14,8 @@ struct config {
     /* A limit that the runtime itself may break before the program starts: on the size of files, on memory, on fewer than 1000 open
      * files. crun sets it earlier than runc, and fails where runc does not. */
     int limits_runtime;
+    /* The value of linux.cgroupsPath, without its quotes; empty when there is none. */
+    struct span cgroup;
 };
 
 /* Returns 0 when the text is no JSON that this reader understands. */

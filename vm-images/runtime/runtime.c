@@ -15,6 +15,7 @@
  * version) gets the real runc. */
 #define _GNU_SOURCE
 #include <fcntl.h>
+#include <libgen.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,6 +26,7 @@
 #include "config.h"
 #include "crun-errors.h"
 #include "head-start.h"
+#include "oom-report.h"
 #include "words.h"
 
 #ifndef SETKEY
@@ -156,6 +158,17 @@ static int answer_for_crun(const struct call *call, const char *said) {
     return 1;
 }
 
+/* `delete` names no bundle, but the shim keeps the log there. */
+static void look_for_oom_kill(const struct call *call, const char *id) {
+    char path[4096];
+    struct config config;
+    if (!call->log || snprintf(path, sizeof path, "%s/config.json", dirname(strdupa(call->log))) >= (int)sizeof path) return;
+    size_t length = read_file(path);
+    if (!length || !read_config(text, length, &config) || config.cgroup.start == config.cgroup.end) return;
+    text[config.cgroup.end] = 0;
+    report_missed_oom_kill(id, text + config.cgroup.start);
+}
+
 static int become(const char *program, char **argv) {
     execv(program, argv);
     perror(program);
@@ -173,7 +186,6 @@ static int become_crun_read_only(char **argv) {
 }
 
 int main(int argc, char **argv) {
-    (void)argc;
     struct call call = { .bundle = "." };
     const char *name = strrchr(argv[0], '/'), *said = getenv(CRUN_SAID);
     parse(argv, &call);
@@ -189,6 +201,7 @@ int main(int argc, char **argv) {
     int is_runc = !strcmp(name ? name + 1 : argv[0], "runc"), builds = call.verb > CREATE && !call.root;
     if (is_runc && !builds) return become(RUNC, argv);
     if (call.verb_at && !strcmp(argv[call.verb_at], "start")) give_head_start();
+    if (call.verb == DELETE) look_for_oom_kill(&call, argv[argc - 1]);
     if (makes) {
         char path[4096];
         struct config config;

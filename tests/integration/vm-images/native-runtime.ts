@@ -19,6 +19,9 @@ export class NativeRuntime {
     readonly runcRoot = join(this.folder, "run-runc");
     /** Stands for the containers' cpu.weight. It does not exist until a test writes it. */
     readonly weight = join(this.folder, "cpu.weight");
+    /** Stand for the cgroup file system, and for the engine's folder of containers. */
+    readonly cgroups = join(this.folder, "cgroups");
+    readonly containers = join(this.folder, "containers");
 
     constructor() {
         const at = (name: string) => join(this.folder, name);
@@ -28,12 +31,16 @@ export class NativeRuntime {
             `#!/bin/sh\necho runc "$@"\nenv | sed -n 's/^\\(LD_PRELOAD\\|DRYDOCK_[A-Z_]*\\|_LIBCONTAINER[A-Z_]*\\)=.*/has \\1/p'\necho open files: $(ulimit -n), blocked signals: $(sed -n 's/^SigBlk:\\t//p' /proc/self/status) >"$0.limits"\nexit 7\n`,
         );
         chmodSync(at("runc"), 0o755);
+        writeFileSync(at("containerd"), '#!/bin/sh\necho containerd "$@"\ncat\necho\n', { mode: 0o755 });
         execFileSync("gcc", [...WARNINGS, "-o", at("crun"), join(import.meta.dirname, "fake-crun.c")]);
         const places = [
             define("CRUN", at("crun")),
             define("RUNC", at("runc")),
             define("RUNC_ROOT", this.runcRoot),
             define("WEIGHT", this.weight),
+            define("CGROUPS", this.cgroups),
+            define("CONTAINERS", this.containers),
+            define("CONTAINERD", at("containerd")),
             define("SETKEY", "/the/setkey"),
             define("ERRORS", at("crun-errors.so")),
         ];
@@ -42,7 +49,9 @@ export class NativeRuntime {
             ...places,
             "-o",
             at("runtime"),
-            ...["runtime.c", "config.c", "head-start.c", "json.c", "words.c"].map(name => join(SOURCE, name)),
+            ...["runtime.c", "config.c", "head-start.c", "json.c", "oom-report.c", "words.c"].map(name =>
+                join(SOURCE, name),
+            ),
         ]);
         execFileSync("gcc", [
             ...WARNINGS,
@@ -66,12 +75,12 @@ export class NativeRuntime {
     call(
         program: string,
         argv: readonly string[],
-        { cwd, crun = [] }: { cwd?: string; crun?: readonly string[] } = {},
+        { cwd, crun = [], env }: { cwd?: string; crun?: readonly string[]; env?: Record<string, string> } = {},
     ): Ended {
         const { status, stdout, stderr } = spawnSync(join(this.folder, program), argv, {
             encoding: "utf8",
             cwd,
-            env: { PATH: process.env.PATH, FAKE_CRUN: crun.join("\x1e") },
+            env: { PATH: process.env.PATH, FAKE_CRUN: crun.join("\x1e"), ...env },
         });
         return { status, stdout: stdout.trimEnd(), stderr: stderr.trimEnd() };
     }

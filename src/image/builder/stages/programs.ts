@@ -24,7 +24,8 @@ export async function runtimeStage(inputs: Inputs): Promise<Stage> {
                 const sources = files.map(file => join(RUNTIME, file));
                 return compileC(toolchain, { kind, sources, output: join(context.out, name) }, context);
             };
-            await compile("static", "runtime", "runtime.c", "config.c", "head-start.c", "json.c", "words.c");
+            const parts = ["config.c", "head-start.c", "json.c", "oom-report.c", "words.c"];
+            await compile("static", "runtime", "runtime.c", ...parts);
             await compile("shared", "crun-errors.so", "crun-errors.c");
             await compile("static", "shim", "shim.c");
             await compile("static", "plugin", "plugin.c");

@@ -1,0 +1,2 @@
+/* Call before the container's cgroup is deleted. Tells the engine of an OOM kill there, unless it knows of one. */
+void report_missed_oom_kill(const char *id, const char *cgroup);
