@@ -43,6 +43,13 @@ test("containers have priority for a moment after one has started", async () => 
     await expect.poll(() => group("docker", "cpu.weight"), { timeout: MINUTES }).toBe("100");
 });
 
+test("a container with a memory limit gets no priority", async () => {
+    await expect.poll(() => group("docker", "cpu.weight"), { timeout: MINUTES }).toBe("100");
+    const watch = "for i in 1 2 3 4 5; do cat /host/cpu.weight; sleep 0.2; done";
+    const run = `docker run --rm -m 32m -v /sys/fs/cgroup/docker:/host:ro busybox sh -c '${watch}'`;
+    expect(await sh(run)).toBe("100\n".repeat(5));
+});
+
 describe("a fork bomb", () => {
     test("the groups: containers and shell limited, engine and agent not", async () => {
         expect(Number(await group("docker", "pids.max"))).toBeGreaterThan(200);

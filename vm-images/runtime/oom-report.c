@@ -28,7 +28,7 @@
 static const char *value_in(const char *root, const char *folder, const char *name, const char *key) {
     static char text[1024];
     char path[4096];
-    if (snprintf(path, sizeof path, "%s/%s/%s", root, folder, name) >= (int)sizeof path) return 0;
+    if (!folder || snprintf(path, sizeof path, "%s/%s/%s", root, folder, name) >= (int)sizeof path) return 0;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return 0;
     ssize_t length = read(fd, text, sizeof text - 1);
@@ -53,6 +53,11 @@ static void publish(const char *address, const char *namespace, const char *id) 
     }
     close(ends[0]);
     if (child > 0) waitpid(child, 0, 0);
+}
+
+int has_memory_limit(const char *cgroup) {
+    const char *limit = value_in(CGROUPS, cgroup, "memory.max", "");
+    return limit && strncmp(limit, "max", 3);
 }
 
 void report_missed_oom_kill(const char *id, const char *cgroup) {

@@ -158,15 +158,15 @@ static int answer_for_crun(const struct call *call, const char *said) {
     return 1;
 }
 
-/* `delete` names no bundle, but the shim keeps the log there. */
-static void look_for_oom_kill(const struct call *call, const char *id) {
+/* The container's cgroup, in `text`; 0 when it is unknown. `start` and `delete` name no bundle, but the shim keeps the log there. */
+static const char *cgroup_of(const struct call *call) {
     char path[4096];
     struct config config;
-    if (!call->log || snprintf(path, sizeof path, "%s/config.json", dirname(strdupa(call->log))) >= (int)sizeof path) return;
+    if (!call->log || snprintf(path, sizeof path, "%s/config.json", dirname(strdupa(call->log))) >= (int)sizeof path) return 0;
     size_t length = read_file(path);
-    if (!length || !read_config(text, length, &config) || config.cgroup.start == config.cgroup.end) return;
+    if (!length || !read_config(text, length, &config) || config.cgroup.start == config.cgroup.end) return 0;
     text[config.cgroup.end] = 0;
-    report_missed_oom_kill(id, text + config.cgroup.start);
+    return text + config.cgroup.start;
 }
 
 static int become(const char *program, char **argv) {
@@ -200,8 +200,9 @@ int main(int argc, char **argv) {
 
     int is_runc = !strcmp(name ? name + 1 : argv[0], "runc"), builds = call.verb > CREATE && !call.root;
     if (is_runc && !builds) return become(RUNC, argv);
-    if (call.verb_at && !strcmp(argv[call.verb_at], "start")) give_head_start();
-    if (call.verb == DELETE) look_for_oom_kill(&call, argv[argc - 1]);
+    /* With a head start, a container can reach its memory limit before the shim looks, and its `oom` event would come late. */
+    if (call.verb_at && !strcmp(argv[call.verb_at], "start") && !has_memory_limit(cgroup_of(&call))) give_head_start();
+    if (call.verb == DELETE) report_missed_oom_kill(argv[argc - 1], cgroup_of(&call));
     if (makes) {
         char path[4096];
         struct config config;
