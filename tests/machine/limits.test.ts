@@ -63,8 +63,10 @@ describe("a fork bomb", () => {
     test(
         "in a container: engine and shell still answer, and it can be removed",
         async () => {
-            await sh(`docker run -d --name bomb busybox sh -c '${BOMB}'`);
-            await expect.poll(() => refusals("docker"), { timeout: 4 * MINUTES, interval: 500 }).toBeGreaterThan(0);
+            const id = (await sh(`docker run -d --name bomb busybox sh -c '${BOMB}'`)).trim();
+            // Our kernel counts a refusal in the group that has the limit, and Debian's in the group that forked.
+            const refused = async () => (await refusals("docker")) + (await refusals(`docker/${id}`));
+            await expect.poll(refused, { timeout: 4 * MINUTES, interval: 500 }).toBeGreaterThan(0);
             expect(await machine.docker.ping()).toBe(true);
             expect(await sh("echo still here")).toBe("still here\n");
             expect((await machine.docker.containers.list({ all: true })).flatMap(({ names }) => names)).toContain(
