@@ -14,7 +14,13 @@ import { readPack } from "./pack-stage";
 export async function baseRecords(): Promise<BaseRecord[]> {
     const names = await readdir(stagesFolder()).catch(() => []); // nothing built yet
     const folders = names.filter(name => /^base-[0-9a-f]+$/.test(name)).map(name => join(stagesFolder(), name));
-    return Promise.all(folders.map(readBase));
+    const records = folders.map(folder =>
+        readBase(folder).catch((thrown: NodeJS.ErrnoException) => {
+            if (thrown.code === "ENOENT") return []; // another build has just pruned it
+            throw thrown;
+        }),
+    );
+    return (await Promise.all(records)).flat();
 }
 
 /** Those with the most layers first, and a quick one last. */

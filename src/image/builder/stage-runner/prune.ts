@@ -8,6 +8,7 @@ import { manifestIn, storedImages } from "../../store/stored-images";
 import { baseIdOf } from "../../../machine/image/base";
 import { poolFolder } from "../pins/archive/pool";
 import { tryBuildLock } from "./build-lock";
+import { removeOutput } from "./stage";
 
 /** How many outputs of each stage a build leaves in the cache: going back to an earlier commit then costs nothing. */
 const KEPT_STAGES = 3;
@@ -75,7 +76,8 @@ export async function prune({ folders, chunks }: Pick<Pruning, "folders" | "chun
     for (const path of [...folders, ...chunks]) {
         const held = await tryBuildLock(basename(path, ".part"));
         if (!held) continue; // a build is writing it
-        await rm(path, { recursive: true, force: true }).finally(() => held.close());
+        const isOutput = dirname(path) === stagesFolder() && !path.endsWith(".part");
+        await (isOutput ? removeOutput(path) : rm(path, { recursive: true, force: true })).finally(() => held.close());
     }
 }
 

@@ -113,7 +113,7 @@ export function defineStage(workshop: Workshop, recipe: StageRecipe): Stage {
         folder,
         make: () => (made ??= make(workshop, recipe, folder)),
         isBuilt: () => existsSync(folder),
-        discard: () => withBuildLock(basename(folder), workshop, () => remove(folder)),
+        discard: () => withBuildLock(basename(folder), workshop, () => removeOutput(folder)),
     };
 }
 
@@ -132,7 +132,7 @@ async function make(workshop: Workshop, recipe: StageRecipe, folder: string): Pr
 }
 
 /** Renamed first: a removal that is interrupted must not leave half an output under its final name. */
-async function remove(folder: string): Promise<void> {
+export async function removeOutput(folder: string): Promise<void> {
     if (!existsSync(folder)) return;
     await rm(`${folder}.part`, { recursive: true, force: true });
     await renameFolder(folder, `${folder}.part`);

@@ -1,7 +1,8 @@
 /** The lock against a second build, cleaning up, and what a build reports. */
-import { existsSync, linkSync, mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
+import { existsSync, linkSync, mkdirSync, mkdtempSync, readdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -82,6 +83,24 @@ describe("build lock", () => {
         await withBuildLock("disk-5e", quiet, async () => prune(await planPruning(1)));
         expect(existsSync(join(folder, "stages/disk-5e.part"))).toBe(true);
     });
+});
+
+test("prune never shows half of a stage's output under its final name", async () => {
+    const output = join(folder, "stages/disk-5e");
+    const files = Array.from({ length: 200 }, (_, index) => join(output, `${index}/file`));
+    for (const file of files) {
+        mkdirSync(dirname(file), { recursive: true });
+        writeFileSync(file, "");
+    }
+    const pruning = prune({ folders: [output], chunks: [] });
+    let wasPartial = false;
+    while (existsSync(output)) {
+        wasPartial ||= !files.every(file => existsSync(file)) && existsSync(output);
+        await setImmediate();
+    }
+    await pruning;
+    expect(wasPartial).toBe(false);
+    expect(readdirSync(join(folder, "stages"))).toEqual([]);
 });
 
 describe("current image", () => {

@@ -238,6 +238,11 @@ test("two builds at once build each stage once, and the image has the packs of b
     expect(packsOf(await currentImage())).toEqual(["core", "alpine-like", "nginx", "redis"]);
 });
 
+test("a base that another build is removing stops no build", async () => {
+    mkdirSync(join(cache, "stages/base-5e"), { recursive: true });
+    expect(packsOf(await quickly())).toEqual(["core"]);
+});
+
 test("an empty lock file of an earlier version stops no build", async () => {
     writeFileSync(join(cache, "build.lock"), "");
     expect(packsOf(await quickly())).toEqual(["core"]);
