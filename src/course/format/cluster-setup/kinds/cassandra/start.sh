@@ -36,12 +36,12 @@ done
 case $1 in
 jdk)
     mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
+    trap 'umount -l /var/lib/docker/tmp' EXIT
     docker pull -q @JDK_IMAGE@
     ;;
 image)
     mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
+    trap 'umount -l /var/lib/docker/tmp' EXIT
     docker pull -q @IMAGE@
     docker rmi -f @JDK_IMAGE@
     docker network create --subnet 172.28.1.0/24 cassandra

@@ -19,7 +19,8 @@ visit() { for url; do again curl -fsSL -o /dev/null "127.0.0.1:$url"; done; }
 # on the disk, the pull's temporary files would stay in every checkpoint
 mount -t tmpfs tmpfs /var/lib/docker/tmp
 for image in $(sed -n 's/^ *image: //p' compose.yaml | uniq); do docker pull -q "$image"; done
-umount /var/lib/docker/tmp
+# lazily, because the engine may close its last file there after the pull has returned
+umount -l /var/lib/docker/tmp
 docker compose create
 docker inspect -f '{{.Id}}' client >client.id
 for tool in hdfs hadoop; do install client /usr/local/bin/$tool; done

@@ -37,12 +37,12 @@ at=(--bootstrap-server kafka1:9092)
 case $1 in
 jdk)
     mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
+    trap 'umount -l /var/lib/docker/tmp' EXIT
     docker pull -q @JDK_IMAGE@
     ;;
 image)
     mount -t tmpfs tmpfs /var/lib/docker/tmp
-    trap 'umount /var/lib/docker/tmp' EXIT
+    trap 'umount -l /var/lib/docker/tmp' EXIT
     docker pull -q @IMAGE@
     docker rmi -f @JDK_IMAGE@
     docker network create --subnet 10.92.0.0/24 --gateway 10.92.0.254 kafka
