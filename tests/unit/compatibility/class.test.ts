@@ -13,7 +13,7 @@ import { openClass, temporaryFolder } from "../classroom/server/test-class";
 import { fixture, releasesWith } from "./releases";
 
 type Expected = Record<"token" | "personalCode" | "secret" | "gradebook", string> &
-    Record<"board" | "work" | "recording", object>;
+    Record<"board" | "work" | "recording", object> & { second?: { token: string; inbox: object; practice: object[] } };
 
 describe.each(releasesWith("class"))("a class of %s", release => {
     test.each(["stopped", "running"])("opens whole from the folder of a %s server", async state => {
@@ -28,6 +28,12 @@ describe.each(releasesWith("class"))("a class of %s", release => {
         const { content } = await clientOf(room, expected.secret).download("board/gradebook", {});
         expect(String(Buffer.from(await content.arrayBuffer()))).toBe(expected.gradebook);
         expect(await clientOf(room, expected.token).call("load", { lesson })).toEqual(expected.work);
+        if (expected.second) {
+            const second = clientOf(room, expected.second.token);
+            expect(await second.call("inbox", {})).toEqual(expected.second.inbox);
+            const { entries } = await second.call("practice", { entries: [], cursor: null });
+            expect(entries).toEqual(expected.second.practice);
+        }
         const { client, view } = await resume(room, expected.personalCode);
         expect((await client.call("files", { lesson, paths: ["notes.txt"] })).files).toMatchObject([
             { content: base64("my notes") },

@@ -2,9 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { readLessons } from "../../../src/authoring/read-lessons";
 import { readBackup } from "../../../src/classroom/backup/backup-file";
+import { restorePractice } from "../../../src/classroom/backup/practice";
 import { readBundleLock } from "../../../src/image/builder/pins/bundle-lock";
 import { readLock } from "../../../src/image/builder/pins/lock";
 import { readPackage } from "../../../src/course/format/packaging/course-package";
@@ -36,6 +37,13 @@ test.each(releasesWith("work.drydock-backup"))("a backup of %s is read whole", a
         seed: "0123456789abcdef",
         lessons: [{ id: "images/flask", files: new Map([["app.py", new TextEncoder().encode("# mine")]]) }],
     });
+});
+
+test.each(releasesWith("practice.drydock-backup"))("a backup of %s restores the practice history", async release => {
+    const { practice } = await readBackup(new Blob([readFileSync(fixture(release, "practice.drydock-backup"))]));
+    const merge = vi.fn(async () => 1);
+    expect(await restorePractice(practice, { merge })).toEqual({ attempts: 1 });
+    expect(merge).toHaveBeenCalledWith([expect.objectContaining({ item: "cache", outcome: "failed" })]);
 });
 
 test.each(releasesWith("image.lock.json"))("the lock files of %s are read whole", async release => {

@@ -5,6 +5,7 @@ import { unpackFiles } from "../../../src/course/links/inline-files";
 import { readLink } from "../../../src/course/links/link";
 import { sourceOf } from "../../../src/course/links/source";
 import { encodeText } from "../../../src/shared/bytes/bytes";
+import { fixture, releasesWith } from "./releases";
 
 const links = JSON.parse(readFileSync(new URL("links-1.json", import.meta.url), "utf8")) as Record<
     "workspace" | "github" | "zip" | "course",
@@ -36,4 +37,14 @@ test.each([
     const { url } = readLink(links[kind]).content as { url: string };
     const source = sourceOf(url, new URL("https://example.org/docker/"));
     expect([source.kind, source.url.href]).toEqual([kind, href]);
+});
+
+test.each(releasesWith("link.txt"))("a link of %s opens whole", async release => {
+    const { content, command } = readLink(readFileSync(fixture(release, "link.txt"), "utf8"));
+    expect(command).toBe("./run.sh");
+    expect(await unpackFiles((content as { files: string }).files)).toEqual({
+        files: [{ path: "run.sh", bytes: encodeText("echo größe\n"), executable: true }],
+        folders: ["data"],
+        leftOut: [],
+    });
 });

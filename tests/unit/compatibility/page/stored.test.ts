@@ -4,7 +4,12 @@ import { Lessons } from "../../../../src/web/app/courses/lessons";
 import { keptCourseIds } from "../../../../src/web/app/startup/first-page";
 import { StandInChoice } from "../../../../src/web/app/session/stand-ins";
 import { studentSeed } from "../../../../src/web/app/lesson/student";
-import { decodeText } from "../../../../src/shared/bytes/bytes";
+import { heldLink } from "../../../../src/web/app/links/pending-link";
+import { attemptStorage } from "../../../../src/web/app/practice/attempt-storage";
+import { canContinue, DrillAttempts } from "../../../../src/course/practice/drill-attempts";
+import { savedHistory } from "../../../../src/course/practice/saved-history";
+import { decodeText, encodeText } from "../../../../src/shared/bytes/bytes";
+import { openedLinks } from "../../../../src/shared/storage/opened-links";
 import { Transcript } from "../../../../src/course/runner/transcript";
 import { browserStorage } from "../../../../src/sandbox/internet/hub/storage/storage";
 import { keptTranscripts } from "../../../../src/shared/storage/saved-transcripts";
@@ -75,6 +80,41 @@ describe.each(releases.filter(release => release !== "99c6034"))("and from %s al
         expect([studentSeed(kept), new StandInChoice(kept).on.state, lastLesson()]).toEqual([seed, true, FLASK]);
     });
 });
+
+describe.each(releases.filter(release => "drydock-practice" in browserOf(release).databases))(
+    "and from %s",
+    release => {
+        test("the practice history", async () => {
+            await openBrowser(browserOf(release));
+            expect(await savedHistory().all()).toEqual([
+                { id: "5f0c9a31d2e47b68", at: THEN, kind: "question", lesson: FLASK, item: "cache", outcome: "failed" },
+            ]);
+        });
+
+        test("an attempt at a drill, with its fault and its files", async () => {
+            await openBrowser(browserOf(release));
+            const drill = "repairs/drill";
+            const attempt = new DrillAttempts(tell).all()[drill]!;
+            expect(canContinue(attempt, { version: 1, variants: { cause: 3 } })).toBe(true);
+            const store = attemptStorage(await openStorage(), drill, attempt.seed).workspace;
+            const workspace = await createWorkspace({ lesson: drill, start: {}, store });
+            expect([decodeText(await workspace.read("notes.txt")), told]).toEqual(["the port?", []]);
+        });
+
+        test("an opened link whose files have not arrived yet", async () => {
+            await openBrowser(browserOf(release));
+            const [link] = openedLinks();
+            expect(link).toMatchObject({ title: "run.sh", address: "#/playground", at: THEN });
+            expect(await heldLink(link!.id)).toMatchObject({
+                workspace: {
+                    files: [{ path: "run.sh", bytes: encodeText("echo größe\n"), executable: true }],
+                    folders: ["data"],
+                },
+                command: "./run.sh",
+            });
+        });
+    },
+);
 
 test.each([
     ["#/images/flask", { lesson: FLASK, step: undefined }],

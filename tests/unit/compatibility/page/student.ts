@@ -26,6 +26,10 @@ export async function openBrowser(dump: BrowserDump): Promise<BrowserDump> {
     told.length = 0;
     vi.stubGlobal("window", { matchMedia: () => ({ matches: false }) });
     vi.stubGlobal("localStorage", {
+        get length() {
+            return Object.keys(dump.localStorage).length;
+        },
+        key: (index: number) => Object.keys(dump.localStorage)[index] ?? null,
         getItem: (key: string) => dump.localStorage[key] ?? null,
         setItem: (key: string, text: string) => void (dump.localStorage[key] = text),
         removeItem: (key: string) => void delete dump.localStorage[key],

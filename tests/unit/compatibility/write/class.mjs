@@ -3,9 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { load } from "./tree.mjs";
+import { has, load } from "./tree.mjs";
 
 const { startClass } = await load("src/classroom/server/start.ts", "src/class-server/start.ts");
+const { randomToken } = await load("src/classroom/api/codes.ts");
 const { writeSmallSite, PORTS: lesson, REPAIR } = await load("tests/class/small-site.ts");
 const {
     base64,
@@ -49,6 +50,20 @@ await client.call("report", { id: "1".repeat(32), lesson, step: "stop", message:
 const override = { passed: true, points: 0.5, note: "Nearly" };
 await instructor.call("board/override", { student: view.student, lesson, step: "stop", override });
 
+/** A second student has a conversation and a practice history. */
+async function helpAndPractice() {
+    const { answered } = await load("tests/class/practice.ts");
+    const al = await joinClass(room, { entry: entries[1].entry });
+    await al.client.call("hand", { hand: { lesson, step: null, message: "Which port?" } });
+    await instructor.call("board/reply", { student: al.view.student, token: randomToken(), text: "Try 8080." });
+    await instructor.call("board/announce", { section: null, token: randomToken(), text: "Welcome." });
+    const inbox = await al.client.call("inbox", {});
+    await client.call("read-inbox", { message: 0, announcement: inbox.announcements[0].id });
+    const practice = await al.client.call("practice", { entries: [answered("port", "failed", now)], cursor: null });
+    return { token: al.token, inbox, practice: practice.entries };
+}
+const second = has("src/classroom/api/practice.ts") ? await helpAndPractice() : undefined;
+
 const watched = await watchBoard(room);
 watched.stop();
 const download = async route => Buffer.from(await (await instructor.download(route, {})).content.arrayBuffer());
@@ -60,6 +75,7 @@ const expected = {
     work: await client.call("load", { lesson }),
     gradebook: String(await download("board/gradebook")),
     recording,
+    second,
 };
 function keep(folder, names) {
     mkdirSync(join(out, folder), { recursive: true });

@@ -155,5 +155,38 @@ async function backup() {
     writeFileSync(join(folder, "work.drydock-backup"), new Uint8Array(await file.arrayBuffer()));
 }
 
-for (const step of [backup, work, push, settings, course, lenient, locks]) await step();
+/** A wrong answer, and an attempt at a drill that is under way, with a file. */
+async function practice() {
+    if (!has("src/course/practice/saved-history.ts")) return;
+    const history = (await load("src/course/practice/saved-history.ts")).savedHistory();
+    const answer = { kind: "question", lesson: "images/flask", item: "cache", outcome: "failed" };
+    await history.merge([{ id: "5f0c9a31d2e47b68", at: now(), ...answer }]);
+    const { writeBackup } = await load("src/classroom/backup/backup-file.ts");
+    const practice = await (await load("src/classroom/backup/practice.ts")).backUpPractice(history);
+    const file = await writeBackup({ createdAt: now(), seed: "0123456789abcdef", lessons: [], practice });
+    writeFileSync(join(folder, "practice.drydock-backup"), new Uint8Array(await file.arrayBuffer()));
+
+    const { DrillAttempts, newAttempt } = await load("src/course/practice/drill-attempts.ts");
+    const [drill, attempt] = ["repairs/drill", newAttempt({ version: 1, variants: { cause: 3 } }, undefined, now())];
+    new DrillAttempts().save(drill, attempt);
+    const { attemptStorage } = await load("src/web/app/practice/attempt-storage.ts");
+    const storage = await (await load("src/shared/storage/indexed-db.ts")).openIndexedDb();
+    await attemptStorage(storage, drill, attempt.seed).workspace.put(drill, "notes.txt", bytes("the port?"));
+}
+
+/** A link, and what the browser has of it between the visitor's consent and the first boot. */
+async function link() {
+    if (!has("src/course/links/link.ts")) return;
+    const files = [{ path: "run.sh", bytes: bytes("echo größe\n"), executable: true }];
+    const workspace = { files, folders: ["data"], leftOut: [] };
+    const content = { files: await (await load("src/course/links/inline-files.ts")).packFiles(workspace) };
+    const hash = (await load("src/course/links/link.ts")).writeLink({ content, command: "./run.sh" });
+    writeFileSync(join(folder, "link.txt"), hash);
+    const id = "00112233445566ff";
+    await (await load("src/web/app/links/pending-link.ts")).holdLink(id, { workspace, command: "./run.sh" });
+    const { saveOpenedLink } = await load("src/shared/storage/opened-links.ts");
+    saveOpenedLink({ id, digest: "0".repeat(64), title: "run.sh", address: "#/playground", at: now() });
+}
+
+for (const step of [backup, work, push, settings, course, lenient, locks, practice, link]) await step();
 writeFileSync(join(folder, "browser.json"), `${toJson({ databases: await dumpDatabases(), localStorage: local })}\n`);
