@@ -2,10 +2,12 @@
 import { parseArgs } from "node:util";
 import { interrupted } from "../../shared/node/interrupted";
 import { networkHosts } from "../../shared/node/network-hosts";
+import { embedOriginsOf } from "../../hosting/server/security/embedding";
 import { startServer } from "../../hosting/server/server";
 import { siteServerOptions } from "../../hosting/site/serve-folder";
 import type { Command } from "../command";
 import { port } from "../port";
+import { embedFlags, portableEmbedHelp } from "../publishing/embed-option";
 import { isBehindWslNat, wslAdvice } from "../../shared/node/wsl";
 import { prefetchFlags, prefetchHelp, prefetchRate } from "../prefetch";
 import { withPrefetch } from "../../hosting/prefetch/route";
@@ -24,6 +26,7 @@ pass their options on.
   --port N        the port (default ${DEFAULT_PORT}, or the next free pair)
   --host ADDRESS  where to listen (default ${EVERY_ADDRESS}; localhost for this computer only)
   --json          print {"url", "addresses"} on one line
+${portableEmbedHelp}
 ${prefetchHelp}`,
 
     async run(argv) {
@@ -33,13 +36,15 @@ ${prefetchHelp}`,
                 port: { type: "string" },
                 host: { type: "string", default: EVERY_ADDRESS },
                 json: { type: "boolean", default: false },
+                ...embedFlags,
                 ...prefetchFlags,
             },
         });
         const { host } = values;
         const wanted = port("serve", values.port, "--port") ?? DEFAULT_PORT;
         const served = withPrefetch(await siteServerOptions(folder), prefetchRate("serve", values));
-        const server = await startServer({ ...served, host, port: wanted });
+        const embedOrigins = embedOriginsOf(values["embed-origin"]);
+        const server = await startServer({ ...served, embedOrigins, host, port: wanted });
         const { url } = server;
         const hosts = host === EVERY_ADDRESS || host === "::" ? networkHosts() : undefined;
         const addresses = hosts?.map(hostname => Object.assign(new URL(url), { hostname }).href);

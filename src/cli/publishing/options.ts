@@ -1,25 +1,24 @@
 /** The options with which `serve`, `class` and `site` publish less than everything. */
 import type { Selection } from "../../authoring/selection";
 import { isPlayground } from "../../course/format/lesson-address";
-import { embedOriginsOf } from "../../hosting/server/security/embedding";
+import { embedOriginsOf, type EmbedOrigins } from "../../hosting/server/security/embedding";
+import { embedFlags, embedHelp } from "./embed-option";
 
 export const publishFlags = {
     only: { type: "string", multiple: true },
     "no-webcontainers": { type: "boolean" },
-    "embed-origin": { type: "string", multiple: true },
+    ...embedFlags,
 } as const;
 
 export const publishHelp = `  --only ID,…       publish only these courses, parts and lessons, such as my-course,containers,images/flask; may be repeated.
                     A --course of which you name nothing is published whole
   --no-webcontainers  do not offer StackBlitz's Node.js in the browser, which needs a licence for commercial use
-  --embed-origin ORIGIN  let only pages of this origin embed the site; may be repeated. "self" allows no other site.
-                    Without it, any page may`;
+${embedHelp("any for `site`, and self for a server")}`;
 
 export interface PublishSettings {
     only: string[];
     webContainers: boolean;
-    /** Left out: every page may embed the site. */
-    embedOrigins?: string[] | undefined;
+    embedOrigins?: EmbedOrigins | undefined;
 }
 
 export const publishSettings = (values: {

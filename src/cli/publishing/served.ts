@@ -36,7 +36,6 @@ export async function openPublished(
     const courses = await ServedCourses.open(folders, text => console.error(text), selection?.isSelected);
     const config: Record<string, unknown> = {
         ...(!webContainers && { webContainers }),
-        ...(embedOrigins && { embedOrigins }),
     };
     if (selection) {
         const { others, warnings } = selection;
@@ -52,6 +51,7 @@ export async function openPublished(
     return async server => ({
         ...server,
         courses,
+        embedOrigins,
         config: { ...server.config, ...config },
         ...(leftOut.length > 0 && { lessons: await lessonsWithout(server.dist, leftOut) }),
         isLeftOut: path => (!webContainers && path === WEBCONTAINER_PAGE) || isUnused?.(path) === true,

@@ -18,7 +18,7 @@ import {
     previewOrigins,
     tabPolicy,
 } from "./security/headers";
-import { EMBED_PAGE } from "./security/embedding";
+import { EMBED_PAGE, listedOrigins, type EmbedOrigins } from "./security/embedding";
 import { answerPack, type ServedPacks } from "./pack-routes";
 import { configuredEmbedders, configuredOrigins, RUNNER_FILE } from "./security/preview-policy";
 import { previewTab } from "./preview-tab";
@@ -46,6 +46,8 @@ export interface ServerOptions extends ServedImages {
     previewPort?: number;
     /** The page's and the preview's public origins, if a proxy forwards them to the two ports. */
     secondOrigin?: Origins;
+    /** Default: those that `site` lists, or else none. A server is often private, which a foreign page must not undo. */
+    embedOrigins?: EmbedOrigins | undefined;
     /** Address to listen on, default "localhost" (this machine only). */
     host?: string;
     /** Folder of the built page. */
@@ -92,6 +94,17 @@ export interface RunningServer {
 /** Ports tried after the first before giving up. */
 const TRIES = 20;
 
+/** Hyper-V and WSL reserve ports in blocks of this size, often several in a row, and Windows then reports EACCES. */
+const RESERVED_BLOCK = 100;
+
+/** Below this, EACCES means that the user is not root, and moving far away would only hide that. */
+const FIRST_UNPRIVILEGED_PORT = 1024;
+
+function nextPort(port: number, code: string): number {
+    if (port === 0) return 0;
+    return port + (code === "EACCES" && port >= FIRST_UNPRIVILEGED_PORT ? RESERVED_BLOCK : 2);
+}
+
 /**
  * Rejects with "serve.port-taken" if no pair of ports is free, and with "serve.address" if `host` is not an address of
  * this machine.
@@ -112,8 +125,7 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
         (request, response, embedders) => servePreview(request, response, embedders, options),
     );
     const first = options.port ?? 5173;
-    for (let attempt = 0; ; attempt++) {
-        const wanted = first === 0 ? 0 : first + attempt * 2;
+    for (let attempt = 0, wanted = first; ; attempt++) {
         const open: Listening[] = [];
         try {
             open.push(await listen(page, wanted, host, options.tls, options.upgrade));
@@ -134,10 +146,11 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
             if ((code !== "EADDRINUSE" && code !== "EACCES") || pinned || attempt >= TRIES)
                 throw new DrydockError(
                     "serve.port-taken",
-                    `Port ${wanted} or the next one cannot be used (${messageOf(thrown)}).`,
+                    `Port ${first} or the next one cannot be used (${messageOf(thrown)}).`,
                     "Choose another port with --port.",
                     { cause: thrown },
                 );
+            wanted = nextPort(wanted, code);
             continue;
         }
         const name = host === "0.0.0.0" || host === "::" ? "localhost" : host.includes(":") ? `[${host}]` : host;
@@ -247,9 +260,10 @@ async function servePage(
     return sendFile(request, response, file, { cache: isVersioned ? "forever" : "revalidate" });
 }
 
-/** From where config.json takes them, so that the header and the embedded page agree. */
-async function configuredEmbedOrigins({ site, config }: ServerOptions): Promise<string[] | undefined> {
-    return ({ ...(await site?.config()), ...config } as { embedOrigins?: string[] }).embedOrigins;
+/** For both the header and config.json, so that the browser and the embedded page agree. */
+async function configuredEmbedOrigins({ site, embedOrigins }: ServerOptions): Promise<readonly string[] | undefined> {
+    const written: { embedOrigins?: string[] } | undefined = await site?.config();
+    return listedOrigins(embedOrigins ?? written?.embedOrigins ?? []);
 }
 
 async function servePreview(
@@ -298,6 +312,7 @@ async function sendConfig(response: ServerResponse, origins: Origins, options: S
         ...(await options.site?.config()),
         previewOrigins: origins.previews,
         previewOrigin: origins.previews[0], // the first release's field
+        embedOrigins: await configuredEmbedOrigins(options),
         version: options.version ?? "development",
         ...(options.isImagePending?.() ? { imagePending: true } : { image: await currentImageId(options) }),
         courses: options.courses?.ids ?? [],

@@ -32,9 +32,17 @@ afterAll(async () => {
     rmSync(top, { recursive: true });
 });
 
+/** It admits the host, unless `options` say otherwise. */
 async function serve(options: Partial<ServerOptions> = {}): Promise<string> {
     const image = (await currentImage()).folder;
-    const server = await startServer({ port: 0, host: "127.0.0.1", dist: await ensurePage(), image, ...options });
+    const server = await startServer({
+        port: 0,
+        host: "127.0.0.1",
+        dist: await ensurePage(),
+        image,
+        embedOrigins: [new URL(host.url).origin],
+        ...options,
+    });
     onTestFinished(() => server.close());
     return server.url;
 }
@@ -206,7 +214,7 @@ test("a hostile host page gets no exam, challenge or other class's course", asyn
 const MISTAKE = '<drydock-sandbox step="absent"></drydock-sandbox>';
 
 test.each([
-    ["with headers", (embedOrigins: string[]) => serve({ config: { embedOrigins } }), "embed.unreachable"],
+    ["with headers", (embedOrigins: string[]) => serve({ embedOrigins }), "embed.unreachable"],
     ["without headers", serveWithoutHeaders, "embed.refused"],
 ])("a site that names its embedders refuses others, %s", async (_name, serveFor, refusal) => {
     const friend = host.url.replace("127.0.0.1", "localhost");
@@ -215,6 +223,17 @@ test.each([
     await visitHost(page, site);
     expect(await start(page, MISTAKE)).toBe(refusal);
     await visitHost(page, site, friend);
+    expect(await start(page, MISTAKE)).toBe("embed.no-step");
+});
+
+test("a server admits no other site by default, and every page when it is told to", async () => {
+    const page = await newPage();
+    const closed = await serve({ embedOrigins: undefined });
+    await visitHost(page, closed);
+    expect(await start(page, MISTAKE)).toBe("embed.unreachable");
+    await page.goto(`${closed}manual.html`);
+    expect(await start(page, MISTAKE)).toBe("embed.no-step");
+    await visitHost(page, await serve({ embedOrigins: "any" }));
     expect(await start(page, MISTAKE)).toBe("embed.no-step");
 });
 

@@ -1,7 +1,9 @@
 /** `class` in a portable folder. */
 import { parseArgs } from "node:util";
+import { embedOriginsOf } from "../../../hosting/server/security/embedding";
 import { siteServerOptions } from "../../../hosting/site/serve-folder";
 import type { Command } from "../../command";
+import { embedFlags, portableEmbedHelp } from "../../publishing/embed-option";
 import { classFlags, classFlagsHelp, classSettings } from "./options";
 import { restore } from "./restore";
 import { saveMemory } from "./save-memory";
@@ -15,18 +17,20 @@ Serves the site in this folder to a room, and saves the progress and files of th
 a QR code and a join code, and a secret link to your board. The class's start files run this command, and pass their options on.
 
   --exam FILE       a packed course with "exam: true", for the exams that you schedule on the board; may be repeated
+${portableEmbedHelp}
 ${classFlagsHelp}`,
 
     async run(argv) {
         const { values } = parseArgs({
             args: argv,
-            options: { ...classFlags, exam: { type: "string", multiple: true } },
+            options: { ...classFlags, ...embedFlags, exam: { type: "string", multiple: true } },
         });
         if (values.restore !== undefined) return restore(values.restore, classSettings(values));
+        const embedOrigins = embedOriginsOf(values["embed-origin"]);
         saveMemory();
         const { runClass } = await import("./run");
         const exams = await (await import("./exam-files")).readExamFiles(values.exam ?? []);
-        await runClass({ ...classSettings(values), exams }, await siteServerOptions(folder));
+        await runClass({ ...classSettings(values), exams }, { ...(await siteServerOptions(folder)), embedOrigins });
         return 0;
     },
 });

@@ -12,6 +12,7 @@ import { usage } from "../../../shared/node/usage";
 import { ensurePage } from "../../../hosting/server/page";
 import { writeScorm, type WrittenScorm } from "../../../classroom/scorm/package/write-scorm";
 import type { Amount, WrittenSite } from "../../../hosting/site/site-options";
+import { listedOrigins } from "../../../hosting/server/security/embedding";
 import { checkSiteFolder, writeSite } from "../../../hosting/site/write-site";
 import { COMPILED_PARTS } from "../../../image/builder/stages/inputs";
 import { warnOfPrebuilt } from "../../build/compiled-base";
@@ -107,7 +108,7 @@ export const site: Command = {
             dist,
             version,
             webContainers,
-            embedOrigins,
+            embedOrigins: listedOrigins(embedOrigins),
             previewOrigins: preview.origins,
             scorm: scorm !== undefined,
             image: await currentImage(),

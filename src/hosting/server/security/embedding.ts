@@ -16,9 +16,24 @@ const MOST_ORIGINS = 50;
 export const embedAncestors = (allowed: readonly string[] | undefined): string[] =>
     allowed ? [["frame-ancestors 'self'", ...allowed].join(" ")] : [];
 
+/** Who may embed a site besides itself. */
+export type EmbedOrigins = readonly string[] | "any";
+
+/** As config.json and `embedAncestors` have them. */
+export const listedOrigins = (allowed: EmbedOrigins | undefined): readonly string[] | undefined =>
+    allowed === "any" ? undefined : allowed;
+
 /** From the values of --embed-origin; undefined if there are none. Throws "embed.origin". */
-export function embedOriginsOf(given: readonly string[] | undefined): string[] | undefined {
+export function embedOriginsOf(given: readonly string[] | undefined): EmbedOrigins | undefined {
     if (given === undefined) return undefined;
+    if (given.includes("any")) {
+        if (given.every(text => text === "any")) return "any";
+        throw new DrydockError(
+            "embed.origin",
+            "--embed-origin any allows every page, so it cannot be combined with other values.",
+            'Give either "any" or the origins.',
+        );
+    }
     const origins = [...new Set(given.filter(text => text !== "self").map(parseOrigin))];
     if (origins.length > MOST_ORIGINS)
         throw new DrydockError(
@@ -37,6 +52,6 @@ function parseOrigin(text: string): string {
     throw new DrydockError(
         "embed.origin",
         `--embed-origin ${JSON.stringify(text)} is not an origin.`,
-        'Give the scheme, the host name and at most a port, such as https://slides.example.edu, or "self".',
+        'Give the scheme, the host name and at most a port, such as https://slides.example.edu, or "self" or "any".',
     );
 }

@@ -153,6 +153,7 @@ describe("the page's origin", () => {
                 previewOrigins: ["preview", "preview-1", "preview-2", "preview-3"].map(
                     name => `http://${name}.localhost:${port}`,
                 ),
+                embedOrigins: [],
                 version: "1.2.3",
                 image: "abc123",
                 courses: ["mine"],
@@ -162,6 +163,7 @@ describe("the page's origin", () => {
         for (const host of ["classroom.example", "192.168.1.5", "[::1]"]) {
             expect(JSON.parse((await get("/config.json", { Host: `${host}:5173` })).body.toString())).toEqual({
                 previewOrigins: [],
+                embedOrigins: [],
                 version: "1.2.3",
                 image: "abc123",
                 courses: ["mine"],

@@ -87,7 +87,7 @@ describe("the page of a site", () => {
         [["https://a.example"], "frame-ancestors 'self' https://a.example"],
     ])("only embed.html may be framed, by %j", async (embedOrigins, directive) => {
         const built = mkdtempSync(join(tmpdir(), "drydock-dist-"));
-        const server = await startServer({ port: 0, dist: built, image: built, config: { embedOrigins } });
+        const server = await startServer({ port: 0, dist: built, image: built, embedOrigins: embedOrigins ?? "any" });
         onTestFinished(() => server.close().then(() => rmSync(built, { recursive: true })));
         for (const name of ["index.html", "embed.html", "embed.js", "badge.svg"])
             writeFileSync(join(built, name), '<meta charset="utf-8">');
