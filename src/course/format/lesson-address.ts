@@ -58,6 +58,20 @@ export const isExamCourse = (course: string | undefined): boolean => course?.end
 
 export const isExamLesson = (lesson: string): boolean => isExamCourse(courseOf(lesson));
 
+/** One browser can hold several imported courses with the same id. From the second on, each has a number: "lab--2". */
+export const copyId = (course: string, number: number): string => (number === 1 ? course : `${course}--${number}`);
+
+const COPY_NUMBER = /--(\d+)(?=\/|$)/;
+
+/** The id of a course, or of a lesson within the page, as its author knows it. */
+export const withoutCopyNumber = (id: string): string => id.replace(COPY_NUMBER, "");
+
+/** Tells copies with the same title apart: "Docker basics (2)". */
+export function withCopyNumber(title: string, course: string): string {
+    const number = COPY_NUMBER.exec(course)?.[1];
+    return number === undefined ? title : `${title} (${number})`;
+}
+
 export const hasOwnCourse = ({ first }: CourseStart): boolean => first !== undefined && courseOf(first) === undefined;
 
 /** A course's frozen projects answer in its own lessons and in the playgrounds, never in another course. */

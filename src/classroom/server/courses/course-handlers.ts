@@ -78,6 +78,10 @@ function warningsFor({ db, courses, catalog }: Classroom, course: UploadedCourse
         const gone = steps.filter(step => !next.steps.some(one => one.id === step.id));
         return gone.map(step => `The step "${step.title}" of "${title}" is gone, with the points earned in it.`);
     });
+    if (earlier && earlier.about.title !== course.about.title)
+        warnings.push(`This file replaces "${earlier.about.title}", which has the same id. Passes in it carry over.`);
+    if (!earlier && course.lessons.some(({ id }) => begun.has(id)))
+        warnings.push("Students have worked in an earlier course with the same id. Their passes carry over.");
     const linked = linkedTargets(db);
     for (const [part, ids] of Object.entries(outlineOf(course.lessons).parts))
         if (linked.has(part) && !haveSameIds(catalog.outline.parts[part] ?? ids, ids))

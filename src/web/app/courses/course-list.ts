@@ -3,6 +3,7 @@ import { asDrydockError } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import { earlierResults } from "../../../course/runner/earlier-results";
 import { scoreOf } from "../../../course/runner/scoring/score";
+import { withCopyNumber } from "../../../course/format/lesson-address";
 import type { CourseIndex } from "../../../course/format/packaging/packed-course";
 import type { SearchText } from "../../../course/format/search-texts";
 import type { ProgressStore, StoredProgress } from "../../../shared/storage/stores";
@@ -12,10 +13,12 @@ import { progressIn } from "./finished";
 import { lastLesson } from "../startup/last-lesson";
 import type { Lessons } from "./lessons";
 import type { OpenedCourses } from "./opened-courses";
+import { sameIdQuestion } from "./same-id";
+import type { Unpacked } from "./unpack";
 
 export interface CourseListOptions {
     lessons: Pick<Lessons, "loadIndex" | "loadTexts" | "forget">;
-    opened: Pick<OpenedCourses, "ids" | "add" | "remove">;
+    opened: Pick<OpenedCourses, "ids" | "copiesOf" | "add" | "remove">;
     progress: ProgressStore;
     /** Ids of the courses that the server has beside the page's own. */
     served: readonly string[];
@@ -59,12 +62,19 @@ export class Courses extends Store<CourseListState> implements CourseList {
     async open(file: Blob): Promise<void> {
         const { opened, lessons } = this.options;
         try {
-            const id = await opened.add(file);
+            const id = await opened.add(file, course => this.#chooseId(course));
+            if (id === undefined) return await this.load();
             lessons.forget(id);
             await this.#load([], "The course has been added.");
         } catch (thrown) {
             await this.#load([troubleOf(thrown, "This file could not be opened.", "Choose a packed course.")], "");
         }
+    }
+
+    async #chooseId(course: Unpacked): Promise<string | undefined> {
+        const { opened, progress } = this.options;
+        const question = await sameIdQuestion(course, await opened.copiesOf(course.id), progress);
+        return question ? (await import("./ask-same-id")).askSameId(question) : course.id;
     }
 
     async remove(id: string): Promise<void> {
@@ -128,7 +138,7 @@ function onShow(
 ): CourseOnShow {
     return {
         id,
-        title: index.course?.title ?? id ?? "Lessons",
+        title: withCopyNumber(index.course?.title ?? id ?? "Lessons", id ?? ""),
         summary: index.course?.summary ?? "",
         language: index.course?.language ?? "en",
         practice: index.course?.practice ?? false,

@@ -1,10 +1,11 @@
 /** Courses from files that the student opened: kept by the browser, and served to the page as if from its server. */
 import { toBase64, type Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
-import { isExamCourse } from "../../../course/format/lesson-address";
-import { PACKED_FORMAT } from "../../../course/format/packaging/packed-course";
+import { indexPath, isExamCourse, withoutCopyNumber } from "../../../course/format/lesson-address";
+import { PACKED_FORMAT, readIndex } from "../../../course/format/packaging/packed-course";
 import type { KeptCourses } from "../../../shared/storage/saved-courses";
 import type { FetchFile } from "./lessons";
+import type { Unpacked } from "./unpack";
 import { noteKeptCourses } from "../startup/first-page";
 
 type Files = ReadonlyMap<string, string | Uint8Array>;
@@ -48,20 +49,39 @@ export class OpenedCourses {
         return [...this.#courses.keys()];
     }
 
+    /** The titles of the courses that have this id in their files, by their ids here. Includes what other tabs have added. */
+    async copiesOf(id: string): Promise<Map<string, string>> {
+        await this.read();
+        await this.#read();
+        const titles = new Map<string, string>();
+        for (const copy of this.#courses.keys()) {
+            const index = withoutCopyNumber(copy) === id && (await this.#find(indexPath(copy)));
+            if (typeof index === "string") titles.set(copy, readIndex(JSON.parse(index)).course?.title ?? copy);
+        }
+        return titles;
+    }
+
     /**
-     * Opens a file; resolves to the course's id. Rejects as `readPackage` does, with "course.empty" if no lesson can be
+     * Opens a file under the id that `chooseId` resolves to, in place of any course with that id. Resolves to the id;
+     * undefined if there is none, and nothing has changed. Rejects as `readPackage` does, with "course.empty" if no lesson can be
      * read, with "course.id-taken" if the server has a course of this id, and with "course.not-kept" if it is there only
      * until the page is closed.
      */
-    async add(packed: Blob): Promise<string> {
+    async add(
+        packed: Blob,
+        chooseId: (course: Unpacked) => Promise<string | undefined> = async ({ id }) => id,
+    ): Promise<string | undefined> {
         await this.read();
-        const { id, files } = await unpack(packed);
-        if ((await this.#options.served).includes(id))
+        const course = await unpack(packed);
+        if ((await this.#options.served).includes(course.id))
             throw new DrydockError(
                 "course.id-taken",
-                `This page already has a course with the id "${id}".`,
+                `This page already has a course with the id "${course.id}".`,
                 "Use that one, or ask the file's author for another id.",
             );
+        const id = await chooseId(course);
+        if (id === undefined) return undefined;
+        const { files } = course;
         this.#courses.set(id, files);
         this.#forgetHandouts(id);
         if (this.#unreadable.has(id)) await this.#options.kept.setAside(id);
@@ -127,7 +147,7 @@ export class OpenedCourses {
         try {
             const served = await this.#options.served;
             for (const { id, format } of await kept.all()) {
-                if (served.includes(id)) continue;
+                if (served.includes(id) || this.#courses.has(id) || this.#unreadable.has(id)) continue;
                 try {
                     this.#courses.set(id, format === PACKED_FORMAT ? undefined : await this.#again(id));
                 } catch (thrown) {
@@ -187,4 +207,4 @@ export const pictureType = (path: string): string => {
     return `image/${{ svg: "svg+xml", jpg: "jpeg" }[ending] ?? ending}`;
 };
 
-const unpack = async (packed: Blob): Promise<{ id: string; files: Files }> => (await import("./unpack")).unpack(packed);
+const unpack = async (packed: Blob): Promise<Unpacked> => (await import("./unpack")).unpack(packed);

@@ -7,16 +7,25 @@ import { packCourse, type PackedCourse } from "../../../course/format/packaging/
 import { readIndex } from "../../../course/format/packaging/packed-course";
 import { DrydockError } from "../../../shared/errors";
 
-export async function unpack(packed: Blob): Promise<{ id: string; files: PackedCourse["files"] }> {
+export interface Unpacked {
+    id: string;
+    title: string;
+    /** Their ids within the course. */
+    lessons: string[];
+    files: PackedCourse["files"];
+}
+
+export async function unpack(packed: Blob): Promise<Unpacked> {
     const { about, files } = await readPackage(packed);
     const course = packCourse(files, checkKinds);
     if (course.problems.some(({ code }) => code === NEWER_FORMAT)) throw newerCourse();
-    const { drills } = readIndex(JSON.parse(course.files.get(INDEX_PATH) as string));
+    const { parts, drills } = readIndex(JSON.parse(course.files.get(INDEX_PATH) as string));
     if (course.start.first === undefined && !drills)
         throw new DrydockError(
             "course.empty",
             `The course "${about.title}" has no lesson that this page can read.`,
             "Reload the page for its newest version, or tell the course's author.",
         );
-    return { id: about.id, files: course.files };
+    const lessons = parts.flatMap(part => part.lessons.map(({ id }) => id));
+    return { id: about.id, title: about.title, lessons, files: course.files };
 }

@@ -126,8 +126,21 @@ test("a removed course loses its assignments, but no work", async () => {
     await room.instructor.call("board/remove-course", { id: "midterm" });
     expect((await lessonAt(room)).status).toBe(404);
     expect(await room.snapshot()).toMatchObject({ results: [], settings: { assignments: [] } });
-    await publish(room.instructor, await packed());
+    expect(await publish(room.instructor, await packed())).toEqual({
+        isPublished: false,
+        warnings: [expect.stringContaining("an earlier course with the same id")],
+    });
+    await publish(room.instructor, await packed(), true);
     expect((await room.snapshot()).results).toEqual(results);
+});
+
+test("publishing asks before it replaces a course with another title", async () => {
+    const room = await withWork();
+    const { title } = (await room.instructor.call("board/courses", {})).courses[0]!;
+    expect(await publish(room.instructor, await packed(`title: ${title}`, "title: Another"))).toEqual({
+        isPublished: false,
+        warnings: [expect.stringContaining(`replaces "${title}"`)],
+    });
 });
 
 test("a bad upload is refused with its reason, and the course stays", async () => {
