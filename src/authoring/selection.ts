@@ -1,4 +1,5 @@
 /** Which lessons and playgrounds `--only` publishes. */
+import { basename } from "node:path";
 import { DrydockError } from "../shared/errors";
 import { suggestion } from "../shared/text/closest";
 import { checkKinds } from "../course/checks/registry";
@@ -24,7 +25,7 @@ export interface Selection {
     warnings: string[];
 }
 
-type Course = Pick<CourseFolder, "about" | "files">;
+type Course = Pick<CourseFolder, "about" | "files"> & Partial<Pick<CourseFolder, "folder">>;
 
 const namesOf = (course: string, part: string, lesson: string): string[] => [
     course,
@@ -37,14 +38,17 @@ export const readSelection = async (folders: readonly string[], only: readonly s
     select(await ownCourse(), folders.length > 0 ? await readCourses(folders) : [], only);
 
 /**
- * `only`: ids of courses, parts, lessons and playgrounds; none selects everything. One of `others` that none of them
- * refers to is published whole. Throws "course.bad-selection".
+ * `asked`: ids of courses, parts, lessons and playgrounds; none selects everything. The name of a course's folder
+ * stands for its id. One of `others` that none of them refers to is published whole. Throws "course.bad-selection".
  */
-export function select(own: Course, others: readonly Course[], only: readonly string[]): Selection {
+export function select(own: Course, others: readonly Course[], asked: readonly string[]): Selection {
     const all = [own, ...others].flatMap(({ about: { id: course }, files }) =>
         parseCourse(files, checkKinds).course.parts.flatMap(({ id: part, lessons }) =>
             lessons.map(lesson => ({ course, part, lesson, names: namesOf(course, part, lesson.id) })),
         ),
+    );
+    const only = asked.map(name =>
+        playgroundOf(name) || all.some(({ names }) => names.includes(name)) ? name : withCourseId(name, others),
     );
     const named = only.filter(name => !playgroundOf(name)).map(name => courseWith(name, all));
     const limited = only.length > 0 ? [own.about.id, ...named] : [];
@@ -75,6 +79,13 @@ export function select(own: Course, others: readonly Course[], only: readonly st
                 .map(one => `Note: ${lesson.id} builds on ${one.lesson.id}, which --only leaves out.`),
         ),
     };
+}
+
+/** A new course's id has a random ending, which nobody should have to type. */
+function withCourseId(name: string, courses: readonly Course[]): string {
+    const [, first, rest = ""] = /^@([^/]+)(\/.*)?$/.exec(name) ?? [name, name];
+    const [course, ...more] = courses.filter(({ folder }) => folder !== undefined && basename(folder) === first);
+    return course && more.length === 0 ? `@${course.about.id}${rest}` : name;
 }
 
 function courseWith(name: string, all: readonly { course: string; names: string[] }[]): string {

@@ -95,7 +95,7 @@ describe.each(installs)("installed $way", ({ way, program, package: below, insta
         });
 
         await step("new, lint and solve", async () => {
-            expect(await drydock("new", "course", "mine")).toContain("drydock lint --course mine");
+            expect(await drydock("new", "course", "mine", "--id", "mine")).toContain("drydock lint --course mine");
             expect(await drydock("lint", "--course", "mine")).toContain("1 lesson, no problems");
             await drydock("solve", "--course", "mine", "--runs", "1", "--output", "results");
             const results = readFileSync(join(work, "results/basics-first.results.json"), "utf8");

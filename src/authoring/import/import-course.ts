@@ -3,6 +3,7 @@ import { basename, posix } from "node:path";
 import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
 import { lintedKinds } from "../../course/checks/reference/remarks";
 import type { FileContent } from "../../course/format/file-tree";
+import { newCourseId } from "../../course/format/new-ids";
 import { lintCourse, type BundledImage } from "../lint/lint";
 import { draftFiles, type LessonDraft } from "./draft";
 import { available } from "./images";
@@ -78,8 +79,12 @@ export function importCourse(options: ImportOptions): Imported {
         lessons.length === 1
             ? lessons[0]!.draft
             : { title: titleFrom(sourceName), summary: `Imported from ${sourceName}: ${lessons.length} lessons.` };
-    const id = nameFor(basename(sourceName) || title, new Set(), "imported");
-    return { ...place(lessons, { ...target, part: part ?? id }, { title, summary }, id), notes: report.notes };
+    const name = basename(sourceName) || title;
+    const id = nameFor(name, new Set(), "imported");
+    return {
+        ...place(lessons, { ...target, part: part ?? id }, { title, summary }, newCourseId(name)),
+        notes: report.notes,
+    };
 }
 
 const scenarios = (source: SourceFiles, report: ImportReport): Unit[] =>

@@ -1,17 +1,9 @@
 /** Names and one-line texts from what the source calls things. */
+import { idFrom } from "../../course/format/new-ids";
 
 /** "Run a container!" → "run-a-container". `taken` gets the name; `otherwise` is taken where no letter is left. */
 export function nameFor(title: string, taken: Set<string>, otherwise: string): string {
-    const plain = title
-        .normalize("NFKD")
-        .replace(/\p{M}/gu, "")
-        .toLowerCase()
-        .replace(/[^a-z0-9]+/g, "-")
-        .replace(/^-+|-+$/g, "");
-    const base = plain.length <= 40 ? plain : plain.slice(0, 40).replace(/-[^-]*$/, "");
-    const first = base === "" ? otherwise : base;
-    let name = first;
-    for (let number = 2; taken.has(name); number++) name = `${first}-${number}`;
+    const name = idFrom(title, otherwise, one => taken.has(one));
     taken.add(name);
     return name;
 }

@@ -6,6 +6,7 @@ import { DrydockError } from "../../shared/errors";
 import { callerPath } from "../../shared/node/caller-path";
 import { jsonSchemaOf } from "../lint/json-schema";
 import { lessonFolders } from "../../course/format/read/lesson-folders";
+import { newCourseId } from "../../course/format/new-ids";
 import { drillChecks, drillMd, drillSolve } from "./drill-skeleton";
 import { githubWorkflow, WORKFLOW_FILE } from "./github-workflow";
 import { nextNumber, openCourse, partFolders, requireId, taken, writeFolder } from "./place";
@@ -30,15 +31,15 @@ export async function newCourse(
 ): Promise<Created> {
     const shown = named.replace(/(?<=.)\/+$/, "");
     const folder = callerPath(named);
-    const id = options.id ?? basename(folder);
-    requireId(id, `a course${options.id === undefined ? " (give one with --id)" : ""}`);
+    const id = options.id ?? newCourseId(basename(folder));
+    requireId(id, "a course");
     if (options.github && existsSync(join(folder, WORKFLOW_FILE)))
         throw taken(
             `${shown}/${WORKFLOW_FILE} is there already.`,
             "Rename it, or leave out --github; nothing was changed.",
         );
     const files = {
-        "course.yaml": courseYaml(id, options.title ?? titleOf(id)),
+        "course.yaml": courseYaml(id, options.title ?? titleOf(options.id ?? basename(folder))),
         [SCHEMA_FILE]: `${JSON.stringify(jsonSchemaOf("checks"), null, 2)}\n`,
         "01-basics/part.yaml": partYaml("basics", "Basics"),
         ...below("01-basics/01-first", lessonFiles("basics/first", "First", true)),

@@ -58,8 +58,8 @@ lower-case letters, digits and single hyphens.
   --course FOLDER  the course to add to, instead of Drydock's own lessons
   --github         add a GitHub workflow that lints and solves the course, and publishes it to GitHub Pages. The course's folder
                    must be the root of its repository; the top of the workflow lists the settings that it needs
-  --id ID          the course's id (default: the folder's name)
-  --title TITLE    what the student reads (default: made from the id)
+  --id ID          the course's id (default: the folder's name and a random ending, so that no other course has it)
+  --title TITLE    what the student reads (default: made from the id, or from a course's folder)
 
 Exits with status 0, or with 1 if nothing was written.`,
 

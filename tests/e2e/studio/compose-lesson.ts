@@ -99,9 +99,9 @@ async function afterProof(studio: StudioPage): Promise<void> {
     });
 }
 
-async function take(lesson: LessonPage): Promise<void> {
+async function take(lesson: LessonPage, courseId: string): Promise<void> {
     const { page, student, url } = lesson;
-    await student.open(url, "@shop/basics/a-shop-in-compose");
+    await student.open(url, `@${courseId}/basics/a-shop-in-compose`);
     for (const title of ["Start the shop", "Visit it", "Add a worker", "Scale up", "Close the shop"]) {
         await student.openStep(title);
         if (title === "Visit it") await page.getByLabel("The shop is open").check();

@@ -26,8 +26,8 @@ export const kubernetesLesson: RecordedLesson = {
                 await studio.add(title, "Run this.");
             });
     },
-    async take(lesson) {
-        await lesson.student.open(lesson.url, "@kube/basics/web");
+    async take(lesson, courseId) {
+        await lesson.student.open(lesson.url, `@${courseId}/basics/web`);
         for (const [title, commands] of Object.entries(STEPS)) {
             await lesson.student.openStep(title);
             for (const command of commands) {

@@ -1,8 +1,8 @@
 /** A lesson's whole way: recorded, exported, proved, taken in another profile, and judged by the command line. */
 import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished } from "vitest";
 import { root } from "../../../src/shared/node/project";
@@ -14,12 +14,12 @@ import { StudioPage } from "./studio-page";
 const run = promisify(execFile);
 
 export interface RecordedLesson {
-    /** The course's id. */
+    /** The course's title, in lower case. */
     course: string;
     record(studio: StudioPage): Promise<void>;
     /** What the author does once the lesson is proved. */
     afterProof?(studio: StudioPage): Promise<void>;
-    take(lesson: LessonPage): Promise<void>;
+    take(lesson: LessonPage, courseId: string): Promise<void>;
     /** Whether `solve` can do without the emulator. */
     native: boolean;
 }
@@ -42,7 +42,6 @@ async function inNewProfile(open: OpenProfile, work: (studio: StudioPage) => Pro
 export async function roundTrip(lesson: RecordedLesson, open: OpenProfile): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), "drydock-studio-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    const course = join(folder, lesson.course);
     await inNewProfile(open, async studio => {
         await lesson.record(studio);
         await step("the downloads", async () => {
@@ -59,12 +58,17 @@ export async function roundTrip(lesson: RecordedLesson, open: OpenProfile): Prom
         });
         await lesson.afterProof?.(studio);
     });
+    const courseId = basename(
+        readdirSync(folder).find(name => name.endsWith(".zip"))!,
+        ".zip",
+    );
+    const course = join(folder, courseId);
     await step("a student takes it", () =>
         inNewProfile(open, async visit => {
             await visit.page.goto(`${visit.url}#/`);
             await visit.page.getByLabel("A packed course").setInputFiles(`${course}.drydock`);
             await visit.page.getByRole("button", { name: `Remove ${lesson.course}` }).waitFor();
-            await lesson.take(visit);
+            await lesson.take(visit, courseId);
         }),
     );
     await step("the command line agrees", async () => {

@@ -7,6 +7,7 @@ import { PLACEHOLDER } from "../../../src/authoring/lint/lint-placeholders";
 import { formatProblems, lintCourse } from "../../../src/authoring/lint/lint";
 import { newCourse, newLesson, newPart } from "../../../src/authoring/new/create";
 import { newStep } from "../../../src/authoring/new/step";
+import { select } from "../../../src/authoring/selection";
 import { titleOf } from "../../../src/authoring/lint/skeletons";
 import { lintedKinds } from "../../../src/course/checks/reference/remarks";
 import { solveActions } from "../../../src/course/format/solve-script";
@@ -42,6 +43,19 @@ const everything = () =>
         .sort()
         .map(path => [path, readFileSync(path, "utf8")]);
 
+test("courses in folders of the same name get different ids, and --only takes the folder's name", async () => {
+    const [other, russian] = [join(home, "other/my-course"), join(home, "Тома и сети")];
+    for (const folder of [other, russian]) await newCourse(folder);
+    const [one, two, three] = [await readCourse(course), await readCourse(other), await readCourse(russian)];
+    expect(one.about.id).not.toBe(two.about.id);
+    expect([one.about.title, three.about.title]).toEqual(["My course", "Тома и сети"]);
+    for (const name of ["my-course", "@my-course/basics", one.about.id]) {
+        const { own, others } = select(three, [one], [name]);
+        expect([own, others.map(({ id }) => id)]).toEqual([[], [`@${one.about.id}/basics/first`]]);
+    }
+    expect(() => select(three, [one, two], ["my-course"])).toThrow('no course, part or lesson "my-course"');
+});
+
 describe("a course for GitHub", () => {
     const workflow = ".github/workflows/course.yml";
 
@@ -69,7 +83,7 @@ describe("what new writes lints clean", () => {
     test("a course, with its title, and a lesson to begin with", async () => {
         const { about, problems, parts } = await linted();
         expect(problems).toBe("");
-        expect(about).toMatchObject({ id: "my-course", title: "My course" });
+        expect(about).toMatchObject({ id: expect.stringMatching(/^my-course-[0-9a-f]{8}$/), title: "My course" });
         expect(parts.map(part => part.lessons.map(lesson => lesson.id))).toEqual([["basics/first"]]);
     });
 
@@ -131,7 +145,7 @@ describe("what new writes lints clean", () => {
     test("in a folder with nothing but Git's, and with an id of its own", async () => {
         course = join(home, "Kurs 2026");
         mkdirSync(join(course, ".git"), { recursive: true });
-        await expect(newCourse(course)).rejects.toEqual(fails("new.bad-id", "kurs-2026"));
+        await expect(newCourse(course, { id: "Kurs 2026" })).rejects.toEqual(fails("new.bad-id", "kurs-2026"));
         await newCourse(course, { id: "kurs", title: "Kurs: Container" });
         const { about, problems } = await linted();
         expect([about.id, about.title, problems]).toEqual(["kurs", "Kurs: Container", ""]);

@@ -6,6 +6,7 @@ import { lessonPath, picturePath } from "../../../course/format/lesson-address";
 import { parseDocument } from "../../../course/format/markdown/document";
 import { publishedName } from "../../../course/format/markdown/links";
 import { isPublishedBeside } from "../../../course/format/markdown/markdown";
+import { idFrom, newCourseId } from "../../../course/format/new-ids";
 import { readPackage } from "../../../course/format/packaging/course-package";
 import { readPacked } from "../../../course/format/packaging/packed-course";
 import { readBack } from "../../../course/format/packaging/written-content";
@@ -19,7 +20,6 @@ import { FROZEN_LOCK } from "../../../shared/domain/frozen-paths";
 import type { DraftFiles } from "../../../shared/storage/saved-drafts";
 import { titleOf } from "../../lint/skeletons";
 import { LessonEdit } from "../lessons/lesson-edit";
-import { idFrom } from "../lessons/new-lesson";
 import { lessonsIn } from "../lessons/outline";
 import { requireValid, withEdits } from "./draft";
 import { findCourse } from "./find-course";
@@ -77,7 +77,7 @@ function completed(files: DraftFiles, rules: object = {}): DraftFiles {
     const { title, summary, folder } = lesson;
     const part = idFrom(lesson.id.split("/")[0]!, "basics");
     const wanted = new Map([
-        ["course.yaml", writeYaml({ id: idFrom(`my ${title}`, "my-course"), title, summary, ...rules })],
+        ["course.yaml", writeYaml({ id: newCourseId(title), title, summary, ...rules })],
         [`${folder.split("/")[0]}/part.yaml`, writeYaml({ id: part, title: titleOf(part), summary })],
     ]);
     for (const path of files.keys()) wanted.delete(standardPath(path));

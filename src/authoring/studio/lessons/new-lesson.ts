@@ -1,5 +1,6 @@
 /** The files of a course or a lesson whose steps are yet to be recorded. */
 import type { LessonCluster } from "../../../course/format/cluster-setup/cluster";
+import { idFrom, newCourseId } from "../../../course/format/new-ids";
 import { writeYaml } from "../../../course/format/yaml/write-yaml";
 import { DrydockError } from "../../../shared/errors";
 import type { DraftFiles } from "../../../shared/storage/saved-drafts";
@@ -14,24 +15,8 @@ export interface NewLesson {
     cluster?: LessonCluster | undefined;
 }
 
-const LONGEST_ID = 40;
-
-/** `fallback`: for a title without Latin letters or digits. */
-export function idFrom(title: string, fallback: string, isTaken: (id: string) => boolean = () => false): string {
-    const plain = title.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase();
-    const stem =
-        plain
-            .replace(/[^a-z0-9]+/g, "-")
-            .slice(0, LONGEST_ID)
-            .replace(/^-|-$/g, "") || fallback;
-    let id = stem;
-    for (let number = 2; isTaken(id); number++) id = `${stem}-${number}`;
-    return id;
-}
-
 export function newCourse(title: string, lesson: NewLesson): DraftFiles {
-    // students' progress is saved under the id, so two courses must not get the same fallback
-    const about = writeYaml({ id: idFrom(title, `course-${Date.now().toString(36)}`), title, summary: lesson.summary });
+    const about = writeYaml({ id: newCourseId(title), title, summary: lesson.summary });
     return withEdits(new Map(), new Map([["course.yaml", about], ...newLesson(new Map(), lesson).edits]));
 }
 

@@ -1,9 +1,9 @@
 /** The text, questions and checks of a recorded step. */
 import type { Lesson } from "../../../course/format/lesson";
+import { idFrom } from "../../../course/format/new-ids";
 import { stablePhrases } from "../../../course/proposals/volatile";
 import { DrydockError } from "../../../shared/errors";
 import { hasLine } from "../../../shared/text/wildcards";
-import { idFrom } from "../lessons/new-lesson";
 import { blockOf } from "./blocks";
 import { readCheck } from "./check-text";
 import { isEndless, type Action, type CommandAction, type Take } from "./take";

@@ -2,6 +2,7 @@
 import { hostOfTerminal } from "../../../course/format/cluster-setup/cluster";
 import { asText } from "../../../course/format/file-tree";
 import type { Lesson } from "../../../course/format/lesson";
+import { idFrom } from "../../../course/format/new-ids";
 import { parseSolveLine } from "../../../course/format/solve-script";
 import { appendInYaml } from "../../../course/format/yaml/edit-yaml";
 import { canonicalImage } from "../../../shared/domain/image-reference";
@@ -11,7 +12,6 @@ import type { BundledImage } from "../../lint/lint";
 import { usedImages } from "../../lint/lint-images";
 import type { Edits } from "../drafts/draft";
 import { LessonEdit } from "../lessons/lesson-edit";
-import { idFrom } from "../lessons/new-lesson";
 import { courseFilesOf } from "../lessons/outline";
 import { lessonProblems, readLesson } from "../lessons/read-lesson";
 import { insertStep } from "../lessons/steps";

@@ -67,7 +67,7 @@ function record(files: DraftFiles, more: Partial<Take>, failure?: string): Draft
 
 describe("a take", () => {
     test("can begin a lesson, which has no problems until then but cannot be packed", () => {
-        expect(lessonOf(empty)).toMatchObject({ id: "@shop/basics/web", steps: [] });
+        expect(lessonOf(empty)).toMatchObject({ id: expect.stringMatching(/^@shop-\w+\/basics\/web$/), steps: [] });
         expect(lessonProblems(empty, folder, bundled)).toEqual([]);
         expect(lintPackage(courseFilesOf(empty), bundled).blocking).not.toEqual([]);
     });
@@ -159,8 +159,8 @@ describe("a take", () => {
 
     test("between two steps moves only the later checkpoints, and can be removed again", () => {
         const two = record(record(empty, {}), { title: "Конец" });
-        const three = record(two, { title: "Middle", step: "step", actions: [saved("a", "b")] });
-        expect(lessonOf(three).steps.map(({ id }) => id)).toEqual(["run", "middle", "step"]);
+        const three = record(two, { title: "Middle", step: "step-9e6f8f", actions: [saved("a", "b")] });
+        expect(lessonOf(three).steps.map(({ id }) => id)).toEqual(["run", "middle", "step-9e6f8f"]);
         const before = positionsOf(lessonOf(two));
         expect(positionsOf(lessonOf(three)).map(one => before.includes(one))).toEqual([true, true, false, false]);
         const edit = new LessonEdit(three, folder);
