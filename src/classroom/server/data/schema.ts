@@ -1,12 +1,14 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
 import { assignmentTables } from "../assignments/tables";
 import { examTables } from "../exams/tables";
+import { announcementTables } from "../help/tables";
 import { scoreTables } from "../lti/data/score-tables";
 import { ltiTables } from "../lti/data/tables";
 import { practiceTables } from "../practice/tables";
 import { markTables } from "../verification/tables";
 import { accessTables } from "./access-tables";
 import { helpTables } from "./help-tables";
+import { markingTables } from "./marking-tables";
 
 /** "Dock", as the file's `application_id`. */
 export const APPLICATION_ID = 0x446f636b;
@@ -142,4 +144,5 @@ export const migrations: readonly string[] = [
     "CREATE TABLE courses (id TEXT PRIMARY KEY, published_at INTEGER NOT NULL, package BLOB NOT NULL);",
     markTables + assignmentTables + accessTables + scoreTables + helpTables,
     practiceTables,
+    markingTables + announcementTables,
 ];

@@ -12,6 +12,7 @@ import { answered, drilled, practise } from "../../../class/practice";
 import { PORTS } from "../../../class/small-site";
 import { clientOf, join, type Joined } from "../../../class/students";
 import { pass } from "../../../lti/browser";
+import { downgrade } from "../server/downgrade";
 import { openClass, post, START } from "../server/test-class";
 
 const historyOf = async ({ client }: Joined) => (await client.call("practice", { entries: [], cursor: null })).entries;
@@ -108,7 +109,8 @@ test("deleting a student erases it from the file, and a classmate's cursor stays
 test("a database of version 6 gets the table", async () => {
     const before = await openClass();
     const { token } = await join(before, "Ada");
-    before.classes.main.db.rewrite("DROP TABLE practice; PRAGMA user_version = 6");
+    await before.close();
+    downgrade(before.data, 6);
     const room = await before.restart();
     await practise({ client: clientOf(room, token) }, drilled("passed", 1));
     expect(loadHistory(room.classes.main.db, 1)).toHaveLength(1);
