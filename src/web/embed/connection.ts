@@ -46,7 +46,7 @@ export class Connection {
             const detail = {
                 code: "embed.unreachable",
                 message: `The Drydock site at ${page.host} did not respond.`,
-                advice: "It may be offline, or may not allow this page to embed it.",
+                advice: "It may be offline, or may not allow this page to embed it. Its owner can allow that with --embed-origin.",
             };
             this.#timer = setTimeout(
                 () => this.#receive({ kind: "event", name: "drydock-error", detail }),

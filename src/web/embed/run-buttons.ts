@@ -2,20 +2,12 @@
 import type { DrydockSandbox, SandboxError } from "./api";
 import { button, element, styleSheet } from "./controls";
 import { createProbe, themeAt } from "./host-theme";
-import { codeOf, commandsIn } from "./markup";
-
-/** Shell blocks as MkDocs, Docsify, Docusaurus, Jekyll, Hugo, Sphinx and reveal.js mark them. */
-const SHELL_BLOCKS = ["sh", "bash", "shell", "console"]
-    .flatMap(name => [`.language-${name}`, `.lang-${name}`, `.highlight-${name}`, `code.${name}`])
-    .join();
+import { codeOf } from "./markup";
+import { shellBlocks, warnAboutUnmarkedBlocks } from "./shell-blocks";
 
 const sheet = styleSheet(`
 :host{display:block;margin:4px 0 12px}
 div{display:flex;align-items:center;gap:10px}`);
-
-/** A selector may match a `pre`, the `code` in it, or a wrapper around it. Sphinx has line numbers in a `pre` before. */
-const blockOf = (match: Element): Element | undefined =>
-    match.closest("pre") ?? Array.from(match.querySelectorAll("pre")).at(-1);
 
 /** `selector`: "" for all shell blocks. `sandboxId`: of the element that runs them, in place of the dock. */
 export function addRunButtons(selector: string, sandboxId: string | undefined): void {
@@ -23,6 +15,7 @@ export function addRunButtons(selector: string, sandboxId: string | undefined): 
     /** The dock is outside the page's content, which may have another theme, so it takes that of the last button. */
     let themeSource: HTMLElement | undefined;
     let ownDock: DrydockSandbox | undefined;
+    let hasWarned = false;
 
     function sandbox(): DrydockSandbox {
         const found = document.querySelector<DrydockSandbox>(
@@ -50,8 +43,7 @@ export function addRunButtons(selector: string, sandboxId: string | undefined): 
             const target = sandbox();
             themeSource = probe;
             paint();
-            if (file === undefined)
-                return target.run(commandsIn(codeOf(block)), terminal ? { terminal: Number(terminal) } : {});
+            if (file === undefined) return target.run(codeOf(block), terminal ? { terminal: Number(terminal) } : {});
             await target.writeFile(file, codeOf(block));
             note.textContent = "Saved.";
         };
@@ -81,15 +73,9 @@ export function addRunButtons(selector: string, sandboxId: string | undefined): 
     }
 
     function scan(): void {
-        for (const match of document.querySelectorAll(`${selector || SHELL_BLOCKS},[data-file]`)) {
-            const block = blockOf(match);
-            if (
-                !block ||
-                seen.has(block) ||
-                block.closest("drydock-sandbox, .no-run") ||
-                block.querySelector(".no-run")
-            )
-                continue;
+        if (!selector) hasWarned ||= warnAboutUnmarkedBlocks(document.body);
+        for (const block of shellBlocks(document.body, selector)) {
+            if (seen.has(block)) continue;
             seen.add(block);
             // a page may have the script twice
             if (!block.nextElementSibling?.shadowRoot?.host.matches(".drydock-run")) addButton(block);

@@ -3,7 +3,7 @@ import type { CheckResult, DrydockSandbox, ExecResult, SandboxError } from "./ap
 import { Connection } from "./connection";
 import { button, element, styleSheet } from "./controls";
 import { createProbe, themeAt } from "./host-theme";
-import { codeOf } from "./markup";
+import { FileMarkup } from "./markup";
 import type { Request, Results, SandboxEvent, Setup, Theme } from "./protocol";
 
 /** This runs while embed.js is the current script. */
@@ -36,6 +36,7 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
     #isReady = false;
     #problem: SandboxError | undefined;
     #isFolded = false;
+    readonly #files = new FileMarkup(this);
     readonly #probe = createProbe(() => this.#followTheme());
     readonly #words = element("p", { role: "status" });
     readonly #command = element("code", {});
@@ -66,6 +67,7 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
     }
 
     connectedCallback(): void {
+        this.#files.remember();
         this.attributeChangedCallback();
     }
 
@@ -145,10 +147,9 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
 
     #setup(): Setup {
         const attribute = (name: string): string | undefined => this.getAttribute(name) ?? undefined;
-        const files = this.querySelectorAll<HTMLElement>("[data-file]");
         return {
             theme: this.#theme(),
-            files: Array.from(files, file => [file.dataset.file!, codeOf(file)]),
+            files: this.#files.read(),
             editor: this.hasAttribute("editor"),
             preview: attribute("preview"),
             lesson: attribute("lesson"),

@@ -5,6 +5,7 @@ import { DrydockError } from "../../../shared/errors";
 import type { CheckResult, ExecResult } from "../../embed/api";
 import type { Request } from "../../embed/protocol";
 import { reached } from "../../ui/common/reached";
+import { commandsIn } from "./commands";
 import type { Parts } from "./compose";
 import { checkResult } from "./events";
 
@@ -31,8 +32,10 @@ export async function perform(parts: Parts, request: Exclude<Request, { kind: "t
         case "run": {
             const { command, terminal, interrupt } = request;
             if (workbench.terminals.tabs.flatMap(tab => tab.queued).length >= MOST_WAITING) throw busy();
-            // it would resolve only at the next prompt, which a server in the foreground never gives
-            return void workbench.run(command, { terminal, interrupt });
+            // each would resolve only at the next prompt, which a server in the foreground never gives
+            for (const [index, one] of commandsIn(command).entries())
+                void workbench.run(one, { terminal, interrupt: interrupt && index === 0 });
+            return undefined;
         }
         case "exec":
             return exec(parts, request.command);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseRequest, parseSetup } from "../../../../../src/web/app/embed/messages";
-import { commandsIn, dedent } from "../../../../../src/web/embed/markup";
+import { dedent } from "../../../../../src/web/embed/markup";
 
 const setup = { theme: "dark", files: [["a", "b"]], editor: true, preview: "80/a", lesson: "@own/week-1/intro" };
 const MEBIBYTE = "x".repeat(1 << 20);
@@ -41,9 +41,3 @@ test.each([
     ["FROM busybox", "FROM busybox\n"],
     ["", "\n"],
 ])("the file %j is %j", (written, file) => expect(dedent(written)).toBe(file));
-
-test.each([
-    ["ls\necho $ x\n", "ls\necho $ x"],
-    ["$ ls\na b\n$ pwd\n/\n", "ls\npwd"],
-    ["$ ls \\\n> -l \\\n  -a\ntotal 0\n", "ls \\\n-l \\\n  -a"],
-])("the block %j runs %j", (block, commands) => expect(commandsIn(block)).toBe(commands));
