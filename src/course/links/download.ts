@@ -61,15 +61,17 @@ export async function download(network: Network, url: string, limit: number, acc
     }
 }
 
-/** As `download`, for a response that must have status 200. Also rejects with "link.missing". */
+/** As `download`, for a response that must have status 200. Also rejects with "link.missing" and "link.rate-limited". */
 export async function downloadFile(network: Network, url: string, limit: number): Promise<Bytes> {
-    const { status, bytes } = await download(network, url, limit);
-    if (status !== 200) throw failedWith(status, url);
-    return bytes;
+    const response = await download(network, url, limit);
+    if (response.status !== 200) throw failedWith(response, url);
+    return response.bytes;
 }
 
-export function failedWith(status: number, url: string): DrydockError {
+export function failedWith({ status, headers }: Downloaded, url: string): DrydockError {
     const { host } = new URL(url);
+    const isLimited = headers.get("x-ratelimit-remaining") === "0" || headers.has("retry-after");
+    if (status === 429 || (status === 403 && isLimited)) return rateLimited(url, headers);
     return [401, 403, 404, 410].includes(status)
         ? new DrydockError(
               "link.missing",
@@ -79,6 +81,20 @@ export function failedWith(status: number, url: string): DrydockError {
         : new DrydockError("link.unreachable", `${host} responded with status ${status}.`, "Try again later.");
 }
 
+const isGitHub = (url: string): boolean => /^(api\.github|raw\.githubusercontent)\.com$/.test(new URL(url).host);
+
+const BY_HAND = "download the files yourself, and drop a zip on the playground or a course on the start page";
+
+function rateLimited(url: string, headers: Headers): DrydockError {
+    const seconds = Number(headers.get("retry-after") ?? Number(headers.get("x-ratelimit-reset")) - Date.now() / 1_000);
+    const when = seconds > 0 ? `in ${Math.ceil(seconds / 60)} min` : "later";
+    return new DrydockError(
+        "link.rate-limited",
+        `${isGitHub(url) ? "GitHub" : new URL(url).host} has had too many requests from your network.`,
+        `Try again ${when}, or ${BY_HAND}.`,
+    );
+}
+
 const silent = (url: string): DrydockError =>
     new DrydockError(
         "link.unreachable",
@@ -86,12 +102,12 @@ const silent = (url: string): DrydockError =>
         "Check your connection, then try again.",
     );
 
-/** Browsers do not say which of these it was. */
+/** Browsers do not say which of these it was. GitHub lets pages read its files, but a refusal may lack that header. */
 const unreadable = (url: string, cause: unknown): DrydockError =>
     new DrydockError(
         "link.unreachable",
-        `${new URL(url).host} could not be reached, or does not let other sites read its files (CORS).`,
-        "Check your connection. If you are online, download the file yourself, and drop a zip on the playground or a course on the start page.",
+        `${new URL(url).host} could not be reached, or ${isGitHub(url) ? "has had too many requests from your network" : "does not let other sites read its files (CORS)"}.`,
+        `Check your connection. If you are online, ${BY_HAND}.`,
         { cause },
     );
 

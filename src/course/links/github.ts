@@ -1,6 +1,6 @@
 /**
  * A folder of a public GitHub repository. Pages cannot read GitHub's archives, so the API lists the folder, usually in two
- * requests, and the files come from the host of raw files, which does not count towards the API's limit.
+ * requests, and the files come from the host of raw files, which has a rate limit of its own.
  */
 import * as v from "valibot";
 import { decodeText } from "../../shared/bytes/bytes";
@@ -57,12 +57,12 @@ const apiOf =
     (network: Network, repository: string): Api =>
     async (path, accept) => {
         const url = `https://api.github.com/repos/${repository}/${path}`;
-        const { status, headers, bytes } = await download(network, url, RESPONSE_LIMIT, accept);
+        const response = await download(network, url, RESPONSE_LIMIT, accept);
+        const { status, bytes } = response;
         if (status === 200) return decodeText(bytes);
         // 409: the repository is empty. 422: it has no such commit
         if ([404, 409, 422].includes(status)) return undefined;
-        const isLimited = headers.get("x-ratelimit-remaining") === "0" || headers.has("retry-after");
-        throw status === 429 || (status === 403 && isLimited) ? rateLimited(headers) : failedWith(status, url);
+        throw failedWith(response, url);
     };
 
 /** An address does not say where a branch's name ends. Git allows no branch "a/b" beside "a", so the first match is it. */
@@ -117,13 +117,3 @@ const missing = (message: string): DrydockError =>
 
 const unexpected = (): DrydockError =>
     new DrydockError("link.unreachable", "GitHub's response could not be read.", "Try again later.");
-
-function rateLimited(headers: Headers): DrydockError {
-    const seconds = Number(headers.get("retry-after") ?? Number(headers.get("x-ratelimit-reset")) - Date.now() / 1_000);
-    const when = seconds > 0 ? `in ${Math.ceil(seconds / 60)} min` : "later";
-    return new DrydockError(
-        "link.rate-limited",
-        "GitHub has had too many requests from your network.",
-        `Try again ${when}, or download the repository as a zip and drop it on the playground.`,
-    );
-}

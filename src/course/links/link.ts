@@ -38,7 +38,7 @@ export function writeLink({ content, cluster, command }: Link): string {
 
 /** Ignores fields that it does not know. Throws "link.damaged", "link.newer", "link.bad-command" and "link.too-large". */
 export function readLink(hash: string): Link {
-    const fields = new URLSearchParams(hash.replace(/^[^?]*\??/, ""));
+    const fields = fieldsOf(hash);
     const version = fields.get("v") ?? "1";
     if (!/^[1-9]\d*$/.test(version)) throw damagedLink();
     if (Number(version) > VERSION) throw newer("This link needs a newer version of Drydock.");
@@ -51,6 +51,25 @@ export function readLink(hash: string): Link {
         cluster: clusterOf(fields.get("cluster")),
         command: command ? checkedCommand(command) : undefined,
     };
+}
+
+/** As the link's author meant them, even if HTML has escaped its "&" or it has taken in the end of a sentence. */
+function fieldsOf(hash: string): URLSearchParams {
+    const fields = [...new URLSearchParams(hash.replace(/^[^?]*\??/, "").replace(/&(?:amp(?:;|%3B))+/gi, "&"))];
+    const last = fields.at(-1);
+    // a command may end in any sign: "docker build ."
+    if (last && last[0] !== "run") last[1] = withoutPunctuation(last[1]);
+    return new URLSearchParams(fields);
+}
+
+const PUNCTUATION = /[\s.,;:!?'"*>\]…’”»。，、！？）]/;
+
+/** A closing bracket stays if the text has opened it. */
+function withoutPunctuation(text: string): string {
+    let unopened = text.split(")").length - text.split("(").length;
+    let end = text.length;
+    while (end > 0 && (PUNCTUATION.test(text[end - 1]!) || (text[end - 1] === ")" && unopened-- > 0))) end--;
+    return text.slice(0, end);
 }
 
 function clusterOf(name: string | null): LinkCluster | undefined {

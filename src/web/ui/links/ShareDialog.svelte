@@ -66,7 +66,8 @@
                     The link holds these files as they are now, and opens them in a playground. Anybody who has it can
                     read them, so look for passwords first. Containers, images and progress are not included.
                 {:else}
-                    The link downloads from this address when a visitor opens it. The source must be public.
+                    The link downloads from this address when a visitor opens it. The source must be public. GitHub
+                    limits the requests from one network, so for a class use a zip on this site or on GitHub Pages.
                 {/if}
                 {#if cluster}Files open in the {playgroundTitle(cluster)}.{/if}
             </Dialog.Description>

@@ -81,3 +81,18 @@ test("the rate limit says when to come back", async () => {
         advice: expect.stringContaining("in 10 min") as string,
     });
 });
+
+test.each([
+    ["with status 429", () => new Response("", { status: 429, headers: { "retry-after": "120" } }), "in 2 min"],
+    ["without the CORS header", () => Promise.reject(new TypeError("Failed to fetch")), "download the files yourself"],
+])("raw files that are refused halfway %s name the rate limit", async (_name, refuse, advice) => {
+    let served = 0;
+    const network = networkOf(request =>
+        request.url.includes("//raw.") && served++ > 0 ? refuse() : github.respond(request),
+    );
+    const source = sourceOf("github.com/ada/shop/archive/main.zip", SITE) as GitHubSource;
+    await expect(readGitHubFolder(network, source)).rejects.toMatchObject({
+        message: expect.stringContaining("too many requests from your network") as string,
+        advice: expect.stringContaining(advice) as string,
+    });
+});

@@ -15,6 +15,24 @@ test("a link is read as it was written, and survives a URL parser and Markdown",
     expect(hash).toContain("url=https://example.org/");
 });
 
+test.each([".", ")", ",", ").", "!", "%22", "%3E", "%E3%80%82"])("a link that is followed by %s is the same", sign => {
+    for (const content of [{ files: "H4sI-A_" }, { url: "https://github.com/ada/shop" }, { url: "labs/a_(b)" }])
+        expect(readLink(writeLink({ content, command: "docker build ." }) + sign)).toEqual({
+            content,
+            command: "docker build .",
+        });
+    expect(readLink(`#/open?url=a.zip&cluster=kafka${sign}`).cluster).toBe("kafka");
+});
+
+test("a command at the end of a link keeps its last sign", () => {
+    expect(readLink("#/open?url=a.zip&run=docker+build+.").command).toBe("docker build .");
+});
+
+test.each(["&amp;", "&amp;amp;", "&amp%3B"])("a link whose & has become %s is the same", escaped => {
+    const link: Link = { content: { url: "a.zip?x=1&amp;y" }, cluster: "kafka", command: "echo '&amp;' && ls" };
+    expect(readLink(writeLink(link).replaceAll("&", escaped))).toEqual(link);
+});
+
 test("a link written by hand needs no version, and unknown fields are ignored", () => {
     expect(readLink("#/open?url=https://github.com/a/b&utm_source=mail")).toEqual({
         content: { url: "https://github.com/a/b" },
