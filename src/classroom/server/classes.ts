@@ -16,8 +16,10 @@ import { Classroom, type ClassroomParts, type ClassServer } from "./classroom";
 import { ClassDatabase } from "./data/database";
 import { DATABASE_NAME, syncFolder } from "./data/database-file";
 import { ensureClass } from "./data/settings";
-import { eraseDeleted, studentByToken } from "./data/students";
+import { studentByToken } from "./data/students";
+import { diskFull, hasNoSpace } from "./data/write-error";
 import { Backups } from "./operations/backups";
+import { StartCommit } from "./operations/start-commit";
 import { refusal } from "./refusal";
 import { storedRoster } from "./roster";
 import { ClassSandboxes } from "./sandboxes";
@@ -39,9 +41,10 @@ export class Classes implements ClassServer {
     readonly #inTurn = pLimit(1);
     readonly #running = new Lifetime();
     readonly #folder: string;
+    #startCommit: StartCommit | undefined;
     #isClosed = false;
 
-    /** `db`: of the main class. */
+    /** `db`: of the main class, from `ClassDatabase.openDeferred`. */
     constructor(
         db: ClassDatabase,
         private readonly parts: ServerParts,
@@ -52,19 +55,32 @@ export class Classes implements ClassServer {
         this.verification = parts.verifier && new VerificationQueue(parts.verifier, parts.now);
     }
 
-    /** Opens the further classes. Rejects as `ClassDatabase.open` does. */
+    /** Opens the further classes. Rejects as `ClassDatabase.openDeferred` does. */
     async load(): Promise<void> {
         const folders = (existsSync(this.#folder) ? readdirSync(this.#folder) : [])
             .map(name => join(this.#folder, name))
             .filter(folder => existsSync(join(folder, DATABASE_NAME)));
         // together, since each may wait for the lock of a server that crashed
-        const opened = await Promise.allSettled(folders.map(folder => this.#open(folder, "Untitled class")));
+        const opened = await Promise.allSettled(
+            folders.map(async folder => this.#open(await ClassDatabase.openDeferred(folder), "Untitled class")),
+        );
         for (const one of opened) if (one.status === "rejected") throw one.reason;
+    }
+
+    /** Saves what the start has written, or makes the classes read-only. Before the first request. */
+    commitStart(): Promise<void> {
+        this.#startCommit = new StartCommit(
+            this.all().map(room => room.db),
+            this.backups,
+            this.parts.tell,
+        );
+        return this.#startCommit.run();
     }
 
     /** Starts what happens without a request. */
     start(): void {
         const { verification } = this;
+        if (this.#startCommit) this.#running.add(this.#startCommit.retry());
         this.#running.add(this.each(room => room.start()));
         this.#running.add(this.backups.start());
         this.#running.add(this.parts.catalog.onChange(() => this.#followCourses()));
@@ -94,7 +110,9 @@ export class Classes implements ClassServer {
                     `This server is full: it has ${LIMITS.classes} classes.`,
                     "Ask whoever runs it to remove those of earlier terms.",
                 );
-            const room = await this.#open(join(this.#folder, randomToken()), title);
+            // the error of `open` is for the operator, and names the folder
+            if (hasNoSpace(this.main.db.folder)) throw diskFull(undefined);
+            const room = await this.#open(await ClassDatabase.open(join(this.#folder, randomToken())), title);
             await loadOutline(room);
             for (const folder of [this.#folder, this.main.db.folder]) syncFolder(folder);
             room.log("class-created");
@@ -114,7 +132,7 @@ export class Classes implements ClassServer {
     async stop(): Promise<void> {
         this.#isClosed = true;
         this.#running.end();
-        await Promise.all([this.verification?.close(), this.backups.idle()]);
+        await Promise.all([this.verification?.close(), this.#startCommit?.idle(), this.backups.idle()]);
     }
 
     close(): Promise<unknown> {
@@ -128,10 +146,9 @@ export class Classes implements ClassServer {
             );
     }
 
-    async #open(folder: string, title: string): Promise<Classroom> {
-        const db = await ClassDatabase.open(folder);
+    async #open(db: ClassDatabase, title: string): Promise<Classroom> {
         try {
-            await db.write(() => ensureClass(db, title, { id: basename(folder), isOpen: false }));
+            await db.write(() => ensureClass(db, title, { id: basename(db.folder), isOpen: false }));
             return this.#add(db);
         } catch (thrown) {
             await db.close();
@@ -141,11 +158,6 @@ export class Classes implements ClassServer {
 
     #add(db: ClassDatabase): Classroom {
         const { service, tell } = this.parts;
-        try {
-            eraseDeleted(db);
-        } catch (thrown) {
-            tell(`A deleted student's data could not be erased from the database file yet. ${messageOf(thrown)}`);
-        }
         const sandboxes = service && new ClassSandboxes(service, db, tell);
         const room = new Classroom({ ...this.parts, classes: this, db, roster: storedRoster(db), sandboxes });
         const twin = this.byId(room.id);

@@ -46,7 +46,7 @@ export interface ClassOptions {
     sandboxes?: SandboxService | undefined;
     /** Replays challenges as their results arrive. */
     verifier?: Verifier | undefined;
-    /** The folder for daily backups. */
+    /** The folder for backups. Without it there are no daily ones, and others go into the data folder. */
     backups?: string | undefined;
     log?: Log | undefined;
     /** For the instructor's terminal. */
@@ -91,7 +91,7 @@ function refuseServed(data: string, flag: string, { dist, image, site }: ServerO
         );
 }
 
-/** Rejects as `ClassDatabase.open`, `Catalog.refresh`, `readRoster` and `startServer` do. */
+/** Rejects as `ClassDatabase.openDeferred`, `Catalog.refresh`, `readRoster` and `startServer` do. */
 export async function startClass(options: ClassOptions): Promise<RunningClass> {
     const { tell, sandboxes: service, addresses: named = [], now = Date.now } = options;
     const { verifier, backups, log = () => undefined } = options;
@@ -99,7 +99,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
     if (backups !== undefined) refuseServed(backups, "--backups", options.server);
     const catalog = new Catalog(publishedLessons(options.server), options.exams);
     await catalog.refresh();
-    const db = await ClassDatabase.open(options.data);
+    const db = await ClassDatabase.openDeferred(options.data);
     let opened: Classes | ClassDatabase = db;
     let stopOutages: Stop | undefined;
     try {
@@ -128,6 +128,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
                         "Review the changes under Assignments on its board.",
                 );
         }
+        await classes.commitStart();
         stopOutages = classes.each(room => watchOutages({ db: room.db, now, tell }));
         const lti = new LtiService(classes, () => addresses()[0]!, tell);
         const live = new LiveEndpoint();

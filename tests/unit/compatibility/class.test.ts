@@ -1,10 +1,9 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { gunzipSync } from "node:zlib";
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { ClassDatabase } from "../../../src/classroom/server/data/database";
 import { loadRecordings } from "../../../src/classroom/server/data/recordings";
 import { answered, practise } from "../../class/practice";
+import { unpackClass } from "../../class/released-class";
 import { PORTS as lesson, REPAIR } from "../../class/small-site";
 import { base64, clientOf, resume } from "../../class/students";
 import { viewOf } from "../classroom/server/exams/exam-class";
@@ -18,9 +17,7 @@ type Expected = Record<"token" | "personalCode" | "secret" | "gradebook", string
 describe.each(releasesWith("class"))("a class of %s", release => {
     test.each(["stopped", "running"])("opens whole from the folder of a %s server", async state => {
         const expected = JSON.parse(readFileSync(fixture(release, "class/expected.json"), "utf8")) as Expected;
-        const [from, data] = [fixture(release, `class/${state}`), temporaryFolder()];
-        for (const name of readdirSync(from))
-            writeFileSync(join(data, basename(name, ".gz")), gunzipSync(readFileSync(join(from, name))));
+        const data = unpackClass(release, state, temporaryFolder());
         // the second start reads what the migrations wrote
         const room = await (await openClass({ data })).restart({ addresses: ["http://lab.test/"] });
 

@@ -5,12 +5,12 @@
  * another writer's, so SQLite would never roll back the journal of a killed process and would read half a transaction.
  * Recovery from a write-ahead log does not ask about locks. Without shared memory, that log needs exclusive locking.
  */
-import { chmodSync, closeSync, existsSync, fsyncSync, openSync, renameSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import fs, { chmodSync, closeSync, copyFileSync, existsSync, fsyncSync, openSync, renameSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
 import sqlite, { type Database } from "node-sqlite3-wasm";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { APPLICATION_ID, migrations } from "./schema";
-import { writeError } from "./write-error";
+import { hasNoSpace, isFull, writeError } from "./write-error";
 
 export const DATABASE_NAME = "class.sqlite";
 
@@ -21,6 +21,26 @@ function connect(path: string): Database {
     const database = new sqlite.Database(path);
     database.exec("PRAGMA locking_mode = EXCLUSIVE");
     return database;
+}
+
+/**
+ * `read` takes the library's lock, which is a directory that it makes with `fs.mkdirSync`. On ext4 that needs a free
+ * block, and the library has no option to read without it. The folder's own lock already keeps other servers out.
+ */
+function lockingIfPossible<T>(read: () => T): T {
+    const { mkdirSync } = fs;
+    fs.mkdirSync = (path: fs.PathLike): undefined => {
+        try {
+            mkdirSync(path);
+        } catch (thrown) {
+            if (!isFull(thrown)) throw thrown;
+        }
+    };
+    try {
+        return read();
+    } finally {
+        fs.mkdirSync = mkdirSync;
+    }
 }
 
 function sync(path: string, flags: string): void {
@@ -73,29 +93,37 @@ const damaged = (path: string, why: string) =>
     new DrydockError(
         "class.damaged",
         `${path} is damaged, or is not a class's database (${why}).`,
-        "It was not changed. Restore the data folder from a backup, or start a new class with another --data.",
+        'It was not changed. Move the folder aside and --restore a backup, by default in its folder "backups", or start a new class with another --data.',
     );
 
-function verify(database: Database, path: string): number {
-    let version: number;
+/** The number of migrations that it has had; 0 for a new class. */
+export const versionOf = (database: Database): number => Number(pragma(database, "user_version"));
+
+export function migrate(database: Database): void {
+    for (const sql of migrations.slice(versionOf(database))) database.exec(sql);
+    if (versionOf(database) < migrations.length) database.exec(`PRAGMA user_version = ${migrations.length}`);
+}
+
+function verify(database: Database, path: string): void {
     try {
         if (pragma(database, "application_id") !== APPLICATION_ID) throw new Error("Drydock did not write it");
-        version = Number(pragma(database, "user_version"));
         const finding = pragma(database, "quick_check(1)");
         if (finding !== "ok") throw new Error(String(finding));
     } catch (thrown) {
-        throw damaged(path, messageOf(thrown));
+        // without a free inode for its log, a sound file cannot be read
+        throw hasNoSpace(dirname(path)) && /unable to open/.test(messageOf(thrown))
+            ? thrown
+            : damaged(path, messageOf(thrown));
     }
-    if (version > migrations.length)
+    if (versionOf(database) > migrations.length)
         throw new DrydockError(
             "class.newer",
             `A newer version of Drydock wrote ${path}.`,
             "It was not changed. Update Drydock to open this class.",
         );
-    return version;
 }
 
-/** Creates the file if there is none. Throws "class.damaged", "class.newer" or a `writeError`. */
+/** Creates the file if there is none, and migrates nothing. Throws "class.damaged", "class.newer" or a `writeError`. */
 export function openDatabaseFile(folder: string): Database {
     const path = join(folder, DATABASE_NAME);
     removeDraft(folder);
@@ -105,7 +133,7 @@ export function openDatabaseFile(folder: string): Database {
     }
     const database = connect(path);
     try {
-        const version = verify(database, path);
+        lockingIfPossible(() => verify(database, path));
         // The mode is set again in case another tool has changed it.
         database.exec(`
             PRAGMA journal_mode = WAL;
@@ -115,8 +143,6 @@ export function openDatabaseFile(folder: string): Database {
             PRAGMA foreign_keys = ON;
             PRAGMA cache_size = -16000;
         `);
-        for (const [index, sql] of migrations.entries())
-            if (index >= version) database.exec(`BEGIN; ${sql}; PRAGMA user_version = ${index + 1}; COMMIT`);
         syncFolder(folder);
         return database;
     } catch (thrown) {
@@ -126,9 +152,20 @@ export function openDatabaseFile(folder: string): Database {
     }
 }
 
-/** Writes what is committed into another folder. Throws a `writeError`. */
-export function copyDatabaseFile(database: Database, folder: string): void {
-    install(folder, draft => database.run("VACUUM INTO ?", draft), "");
+/** The endings of the files that hold what is committed. */
+const endingsIn = (folder: string): string[] =>
+    ["", "-wal"].filter(ending => existsSync(join(folder, DATABASE_NAME + ending)));
+
+/** An upper bound for the size of a copy. */
+export const databaseBytes = (folder: string): number =>
+    endingsIn(folder).reduce((sum, ending) => sum + fs.statSync(join(folder, DATABASE_NAME + ending)).size, 0);
+
+/** Writes what is committed into another folder, as one file. It only reads `home`. Throws a `writeError`. */
+export function copyDatabaseFile(home: string, folder: string): void {
+    const copy = (draft: string): void => {
+        for (const ending of endingsIn(home)) copyFileSync(join(home, DATABASE_NAME + ending), draft + ending);
+    };
+    install(folder, copy, "");
     syncFolder(folder);
 }
 

@@ -5,10 +5,11 @@ import type { Database, JSValue, Statement } from "node-sqlite3-wasm";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import { refusal } from "../refusal";
-import { copyDatabaseFile, openDatabaseFile, rewriteDatabaseFile } from "./database-file";
+import { copyDatabaseFile, migrate, openDatabaseFile, rewriteDatabaseFile, versionOf } from "./database-file";
+import { DeferredTransaction } from "./deferred-transaction";
 import { lockFolder } from "./folder-lock";
 import { checkpoint, takeSnapshot, type Snapshot } from "./snapshot";
-import { writeError } from "./write-error";
+import { cannotSave, forOperator, isFull, noSpaceToOpen, writeError } from "./write-error";
 
 interface Write {
     /** Makes the change, and returns what tells the caller once it is on disk. */
@@ -20,10 +21,15 @@ interface Write {
 const storable = (value: JSValue): JSValue => (typeof value === "string" ? value.toWellFormed() : value);
 
 export class ClassDatabase {
-    /** Why the last write failed; undefined once one has succeeded. */
+    /** Why the last write failed, for staff; undefined once one has succeeded. */
     readonly problem = new Store<DrydockError | undefined>(undefined);
     readonly #statements = new Map<string, Statement>();
     #database: Database;
+    /** The schema's version when the file was opened; 0 for a new class. */
+    readonly openedVersion: number;
+    #deferred: DeferredTransaction | undefined;
+    /** Inside a `write`, the transaction that must be able to repeat its statements. */
+    #recording: DeferredTransaction | undefined;
     #waiting: Write[] = [];
     #isClosed = false;
 
@@ -32,10 +38,34 @@ export class ClassDatabase {
         private readonly unlock: () => void,
     ) {
         this.#database = openDatabaseFile(folder);
+        try {
+            this.openedVersion = versionOf(this.#database);
+            this.#deferred = new DeferredTransaction(this.#database);
+            this.#deferred.run(() => migrate(this.#database));
+        } catch (thrown) {
+            this.#database.close();
+            throw writeError(thrown, folder);
+        }
     }
 
-    /** Rejects with "class.in-use", "class.damaged", "class.newer", "class.disk-full" or "class.data-folder". */
+    /** For a new class: it migrates the file without a copy. Rejects as `openDeferred` and `commitDeferred` do. */
     static async open(folder: string): Promise<ClassDatabase> {
+        const db = await ClassDatabase.openDeferred(folder);
+        try {
+            db.commitDeferred();
+            return db;
+        } catch (thrown) {
+            await db.close();
+            throw thrown;
+        }
+    }
+
+    /**
+     * Migrations and writes stay in memory until `commitDeferred`, so the file can be copied first, and can be read on a
+     * full disk. Setting `problem` meanwhile refuses further writes. Rejects with "class.in-use", "class.damaged",
+     * "class.newer", "class.disk-full" or "class.data-folder".
+     */
+    static async openDeferred(folder: string): Promise<ClassDatabase> {
         let unlock: (() => void) | undefined;
         try {
             mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -43,6 +73,7 @@ export class ClassDatabase {
             return new ClassDatabase(folder, unlock);
         } catch (thrown) {
             unlock?.();
+            if (isFull(thrown)) throw noSpaceToOpen(folder, thrown);
             if (thrown instanceof DrydockError) throw thrown;
             throw new DrydockError(
                 "class.data-folder",
@@ -50,6 +81,22 @@ export class ClassDatabase {
                 "Name a folder that you may write to with --data.",
             );
         }
+    }
+
+    get isDeferred(): boolean {
+        return this.#deferred !== undefined;
+    }
+
+    /** Throws a `writeError`, and can then be tried again. */
+    commitDeferred(): void {
+        this.#commit();
+        try {
+            this.#deferred?.commit();
+        } catch (thrown) {
+            throw writeError(thrown, this.folder);
+        }
+        this.#deferred = undefined;
+        if (this.problem.state) this.problem.set(undefined);
     }
 
     all<Row>(sql: string, ...values: JSValue[]): Row[] {
@@ -107,7 +154,7 @@ export class ClassDatabase {
 
     /** It blocks for as long as the copy takes, but writes nothing to the database's own folder. Not inside a `write`. */
     copyTo(folder: string): void {
-        copyDatabaseFile(this.#database, folder);
+        copyDatabaseFile(this.folder, folder);
     }
 
     /** Moves the log into class.sqlite, which is then the only file. */
@@ -124,6 +171,7 @@ export class ClassDatabase {
     #commit(): void {
         const batch = this.#waiting.splice(0);
         if (batch.length === 0) return;
+        if (this.#deferred) return this.#defer(batch);
         const changes = () => this.get<{ count: number }>("SELECT total_changes() AS count")!.count;
         try {
             const before = changes();
@@ -136,7 +184,19 @@ export class ClassDatabase {
             const error = writeError(thrown, this.folder);
             for (const write of batch) write.reject(error);
             if (this.#database.isOpen && this.#database.inTransaction) this.#database.exec("ROLLBACK");
-            if (this.problem.state?.code !== error.code) this.problem.set(error);
+            if (this.problem.state?.code !== error.code) this.problem.set(forOperator(error, this.folder));
+        }
+    }
+
+    #defer(batch: readonly Write[]): void {
+        this.#recording = this.#deferred;
+        try {
+            if (this.problem.state) throw cannotSave(this.problem.state);
+            for (const tell of batch.map(write => this.#attempt(write))) tell();
+        } catch (thrown) {
+            for (const write of batch) write.reject(thrown);
+        } finally {
+            this.#recording = undefined;
         }
     }
 
@@ -157,6 +217,11 @@ export class ClassDatabase {
     }
 
     #with<T>(sql: string, use: (statement: Statement) => T): T {
+        const step = (): T => this.#execute(sql, use);
+        return this.#recording ? this.#recording.run(step) : step();
+    }
+
+    #execute<T>(sql: string, use: (statement: Statement) => T): T {
         const statement = this.#statements.get(sql) ?? this.#database.prepare(sql);
         this.#statements.set(sql, statement);
         try {

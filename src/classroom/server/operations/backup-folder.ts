@@ -11,6 +11,7 @@ import type { ClassDatabase } from "../data/database";
 import { DATABASE_NAME, syncFolder } from "../data/database-file";
 import { classRow } from "../data/settings";
 import type { Snapshot } from "../data/snapshot";
+import { hasNoSpace } from "../data/write-error";
 
 const MANIFEST = "backup.json";
 const FORMAT = 1;
@@ -33,19 +34,26 @@ async function sha256(path: string): Promise<string> {
     return hash.digest("hex");
 }
 
+/** False on a full disk, where a class needs its backup most, and while a migration must stay out of the file. */
+function checkpoint(db: ClassDatabase): boolean {
+    if (db.problem.state || db.isDeferred || hasNoSpace(db.folder)) return false;
+    db.checkpoint();
+    return true;
+}
+
 /** Copies each database into its folder while the server keeps answering. Resolves to false if one was rewritten meanwhile. */
 async function copyAll(databases: readonly ClassDatabase[], folders: readonly string[]): Promise<boolean> {
+    const checkpointed = new Set<ClassDatabase>();
     for (const db of databases) {
-        if (!db.problem.state) db.checkpoint();
+        if (checkpoint(db)) checkpointed.add(db);
         await nextTurn();
     }
     const snapshots = new Map<string, Snapshot>();
     try {
         // Nothing is awaited in this loop, so all copies are of one moment.
         for (const [index, db] of databases.entries())
-            // a class that cannot save may have no space for a checkpoint, and needs its backup most
-            if (db.problem.state) db.copyTo(folders[index]!);
-            else snapshots.set(folders[index]!, db.snapshot());
+            if (checkpointed.has(db)) snapshots.set(folders[index]!, db.snapshot());
+            else db.copyTo(folders[index]!);
         for (const [folder, snapshot] of snapshots) if (!(await snapshot.copyTo(folder))) return false;
         return true;
     } finally {

@@ -1,16 +1,19 @@
 /** When a running server makes backups, and which of them it keeps. */
-import { readdir, rm } from "node:fs/promises";
+import { mkdir, readdir, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import pLimit from "p-limit";
 import type { Stop } from "../../../shared/async/lifetime";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import type { ClassDatabase } from "../data/database";
+import { databaseBytes } from "../data/database-file";
 import { classRow } from "../data/settings";
+import { isFull, spaceAdvice } from "../data/write-error";
 import { refusal } from "../refusal";
 import { writeBackup } from "./backup-folder";
 import type { Log } from "./log";
 
 export const DAILY_KEPT = 14;
+export const UPGRADES_KEPT = 3;
 
 /** Milliseconds; also the wait after a failure. */
 const CHECK_INTERVAL = 10 * 60_000;
@@ -48,7 +51,7 @@ export class Backups {
         return () => clearInterval(timer);
     }
 
-    /** Resolves to the folder of a backup that is never removed. Rejects with "class.failed". */
+    /** Resolves to the folder of a backup that is never removed. Rejects with "class.disk-full" or "class.failed". */
     make(): Promise<string> {
         return this.#inTurn(() => this.#write(`${this.#stamp()}-${this.#tag}`));
     }
@@ -56,16 +59,15 @@ export class Backups {
     /** Makes today's if there is none, and then removes the oldest. Never rejects. */
     daily(): Promise<void> {
         return this.#inTurn(async () => {
-            const ending = `-daily-${this.#tag}`;
-            const today = this.#stamp().slice(0, 10) + ending;
-            const names = await readdir(this.#folder).catch((): string[] => []);
-            if (names.includes(today)) return;
-            const remove = (name: string): Promise<void> => rm(join(this.#folder, name), { recursive: true });
-            await Promise.all(names.filter(name => name.endsWith(`-${this.#tag}.part`)).map(remove));
-            await this.#write(today);
-            const earlier = names.filter(name => name.endsWith(ending)).sort();
-            await Promise.all(earlier.slice(0, 1 - DAILY_KEPT).map(remove));
+            const today = this.#stamp().slice(0, 10);
+            if (!(await this.#names()).includes(`${today}-daily-${this.#tag}`))
+                await this.#rotate(today, "daily", DAILY_KEPT);
         }).catch((thrown: unknown) => this.parts.tell(messageOf(thrown)));
+    }
+
+    /** Of the files as they are, while their migrations are deferred. Resolves and rejects as `make` does. */
+    beforeUpgrade(): Promise<string> {
+        return this.#inTurn(() => this.#rotate(this.#stamp(), "before-upgrade", UPGRADES_KEPT));
     }
 
     idle(): Promise<void> {
@@ -77,19 +79,48 @@ export class Backups {
         return new Date(this.parts.now()).toISOString().replaceAll(":", "-");
     }
 
+    #names(): Promise<string[]> {
+        return readdir(this.#folder).catch((): string[] => []); // the write that follows reports why
+    }
+
+    /** Writes a backup of this kind, and only then removes the oldest. */
+    async #rotate(time: string, kind: string, kept: number): Promise<string> {
+        const ending = `-${kind}-${this.#tag}`;
+        const names = await this.#names();
+        const remove = (name: string): Promise<void> => rm(join(this.#folder, name), { recursive: true });
+        await Promise.all(names.filter(name => name.endsWith(`-${this.#tag}.part`)).map(remove));
+        const folder = await this.#write(time + ending);
+        const earlier = names.filter(name => name.endsWith(ending)).sort();
+        await Promise.all(earlier.slice(0, 1 - kept).map(remove));
+        return folder;
+    }
+
     async #write(name: string): Promise<string> {
         const folder = join(this.#folder, name);
+        // Twice the copy: by default it shares the disk with the class, whose space it must not use up.
+        const needed = 2 * this.databases().reduce((sum, db) => sum + databaseBytes(db.folder), 0);
         try {
+            await mkdir(this.#folder, { recursive: true, mode: 0o700 });
+            const { bavail, bsize, blocks } = await statfs(this.#folder);
+            // some network file systems report no size at all
+            if (blocks > 0 && bavail * bsize < needed) throw Object.assign(new Error("no space"), { code: "ENOSPC" });
             await writeBackup(this.databases(), folder);
         } catch (thrown) {
             // the database's own sentences are about the data folder
             const why = messageOf(thrown instanceof DrydockError ? thrown.cause : thrown);
-            this.problem = refusal(
-                "class.failed",
-                `No backup could be written to ${this.#folder} (${why}).`,
-                "Check that the server may write there, and that the disk has space.",
-                thrown,
-            );
+            this.problem = isFull(thrown)
+                ? refusal(
+                      "class.disk-full",
+                      "No backup could be written, because the disk is full or nearly so.",
+                      spaceAdvice(this.#folder, needed),
+                      thrown,
+                  )
+                : refusal(
+                      "class.failed",
+                      `No backup could be written to ${this.#folder} (${why}).`,
+                      "Check that the server may write there.",
+                      thrown,
+                  );
             throw this.problem;
         }
         this.problem = undefined;

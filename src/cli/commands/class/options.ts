@@ -29,6 +29,7 @@ export const classFlags = {
     key: { type: "string" },
     "revoke-links": { type: "boolean" },
     backups: { type: "string" },
+    "no-backups": { type: "boolean" },
     restore: { type: "string" },
     log: { type: "boolean" },
     json: { type: "boolean" },
@@ -46,7 +47,9 @@ export const classFlagsHelp = `  --data FOLDER     where the class is saved (def
   --cert FILE       serve https with this certificate chain, in PEM format
   --key FILE        the certificate's private key, in PEM format
   --revoke-links    invalidate the instructor's links of earlier starts
-  --backups FOLDER  write a backup there every day, while the server runs, and keep the last 14
+  --backups FOLDER  where backups go (default: backups in the data folder). The server writes one every day that it runs and
+                    keeps the last 14, and one before each upgrade of the class's data and keeps the last 3
+  --no-backups      write no daily backups
   --restore BACKUP  check this backup, copy it into the data folder, which must hold no class, and exit
   --log             write sign-ins, staff's requests, refusals and backups to standard error, as lines of JSON
 ${prefetchHelp}
@@ -114,18 +117,25 @@ function roster(values: ClassValues): ClassOptions["roster"] {
     return { name: basename(values.roster), content };
 }
 
+function backupsFolder({ backups, "no-backups": isOff }: ClassValues, data: string): string | undefined {
+    if (isOff && backups !== undefined) throw usage("class", "give either --backups or --no-backups");
+    if (isOff) return undefined;
+    return backups === undefined ? join(data, "backups") : callerPath(backups);
+}
+
 /** Throws "cli.usage", "class.file-unreadable", "class.certificate", and as `readRoster` does. */
 export function classSettings(values: ClassValues): ClassSettings {
     const title = v.safeParse(v.optional(personName), values.title);
     if (!title.success) throw usage("class", `--title takes a text of at most ${LIMITS.name} characters`);
+    // Not beside the program: a portable folder may be read-only, and gets copied to students.
+    const data = values.data === undefined ? join(homedir(), "drydock-class") : callerPath(values.data);
     return {
-        // Not beside the program: a portable folder may be read-only, and gets copied to students.
-        data: values.data === undefined ? join(homedir(), "drydock-class") : callerPath(values.data),
+        data,
         title: title.output,
         roster: roster(values),
         addresses: values.address?.map(address) ?? [],
         revokeLinks: values["revoke-links"] ?? false,
-        backups: values.backups === undefined ? undefined : callerPath(values.backups),
+        backups: backupsFolder(values, data),
         log: values.log ? jsonLog(line => console.error(line)) : undefined,
         listen: { port: port("class", values.port, "--port"), host: values.host, tls: certificate(values) },
         prefetch: prefetchRate("class", values),

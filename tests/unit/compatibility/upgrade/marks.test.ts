@@ -56,7 +56,7 @@ test("a class of ed2222ff keeps its gradebook", async () => {
     const room = await openClass({ data, server: { dist: siteWith(laterCourse) } });
     const expected = String(unzipped("ed2222ff", "course-class/gradebook.csv.gz"));
     expect(String(await download(room.instructor, "board/gradebook"))).toBe(expected);
-    expect(room.told).toEqual([expect.stringContaining("keeps its marks")]);
+    expect(room.told).toEqual([expect.stringContaining("keeps its marks"), expect.stringContaining("before-upgrade")]);
     // nothing else was in use, so the rest follows the new course
     const { changes } = await room.instructor.call("board/course-changes", {});
     expect(changes.map(({ id }) => id)).toEqual([`lesson:${LIFECYCLE}`]);
