@@ -22,10 +22,10 @@ export function usedImages(folder: string, files: ReadonlyMap<string, FileConten
         const content = files.get(`${folder}/${name}`);
         return typeof content === "string" ? content : "";
     };
-    const scenes = [
-        ...headerScene(`${folder}/lesson.md`, text("lesson.md")),
-        ...stepScenes(folder, text("checks.yaml")),
-    ];
+    // the commands of one entry are named by its first line: YAML may have folded them
+    const scenes = setupScripts(folder, files).flatMap(({ text: script, file, line }) =>
+        commandLines(script, file, line).map(one => ({ ...one, line })),
+    );
     const { fences } = parseDocument(text("lesson.md"));
     const prose = fences.flatMap(({ action, code, line }) =>
         action.kind === "run" && !action.fails ? commandLines(code, `${folder}/lesson.md`, line + 1) : [],
@@ -86,6 +86,12 @@ interface Scene {
     run?: unknown;
 }
 
+/** The entries of `prepare.run`, of the lesson and of its steps. */
+export const setupScripts = (folder: string, files: ReadonlyMap<string, FileContent>): TypedLine[] => [
+    ...headerScene(`${folder}/lesson.md`, textOf(files.get(`${folder}/lesson.md`))),
+    ...stepScenes(folder, textOf(files.get(`${folder}/checks.yaml`))),
+];
+
 function headerScene(file: string, text: string): TypedLine[] {
     const { header } = parseDocument(text);
     if (!header?.text.includes("prepare:")) return [];
@@ -105,8 +111,7 @@ function sceneLines(yaml: YamlFile, path: (string | number)[], scene: Scene | nu
     const run: unknown[] = Array.isArray(scene?.run) ? scene.run : [];
     return run.flatMap((command, index) => {
         const line = yaml.lineOf([...path, "run", index]);
-        // the commands of one entry are named by its first line: YAML may have folded them
-        return typeof command === "string" ? commandLines(command, yaml.file, line).map(one => ({ ...one, line })) : [];
+        return typeof command === "string" ? { text: command, file: yaml.file, line } : [];
     });
 }
 

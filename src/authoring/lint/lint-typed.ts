@@ -35,12 +35,6 @@ export function lineProblem({ text, file, line }: TypedLine): Problem | undefine
             "This command does not end before its step does.",
             "Close its quotes, end its here-document with the delimiter alone in a line, or remove the sign at its end.",
         );
-    if (/[^\\]\\[ \t]+$/.test(text))
-        return problem(
-            "lesson.unfinished-line",
-            "A space follows the backslash, so the command does not continue in the next line.",
-            "Remove the space.",
-        );
     if (text.includes("\t"))
         return problem(
             "lesson.typed-tab",
@@ -77,7 +71,8 @@ function isEndless({ verb: [program, ...rest], flags, words }: Command): boolean
             return !has("--until");
         case "run":
         case "exec": {
-            const [, ...inside] = words;
+            const entrypoint = flags.flatMap(flag => /^--entrypoint=(.+)/.exec(flag)?.[1] ?? []);
+            const inside = [...entrypoint, ...words.slice(1)];
             const asks = inside.length === 0 ? rest[0] === "run" : inside.length === 1 && shells.includes(inside[0]!);
             return asks && has("-i") && has("-t") && !has("-d");
         }

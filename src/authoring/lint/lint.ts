@@ -11,6 +11,7 @@ import type { ImageUse } from "../../course/format/requirements/image-uses";
 import { CourseFiles } from "../../course/format/read/course-files";
 import { choiceProblems } from "./lint-choices";
 import { otherCauseProblems } from "./lint-drills";
+import { pastedProblems, type PastedProblem } from "./lint-pasted";
 import { placeholderProblems } from "./lint-placeholders";
 import { setupFileNotes } from "./lint-setup-files";
 import { svgNotes } from "./lint-svg";
@@ -54,10 +55,16 @@ export function lintCourse(
         const told = new Set(
             images.flatMap(use => (use.file === `${folder}/lesson.md` ? canonicalImage(use.ref) : [])),
         );
+        const ofImages: Problem[] = [];
         for (const use of usedImages(folder, files))
             if (!told.has(canonicalImage(use.ref)) && parseImage(use.ref).registry === "docker.io")
                 for (const problem of imageProblems({ ...use, standIns }, bundled, shelf))
-                    problems.push(use.needed ? problem : { ...problem, note: true });
+                    ofImages.push(use.needed ? problem : { ...problem, note: true });
+        const pasted = pastedProblems(folder, files);
+        // the parser reports some curly quotes in YAML itself
+        const isNew = (one: Problem) =>
+            !problems.some(({ code, ...at }) => code === one.code && placeOf(at) === placeOf(one));
+        problems.push(...withRealCauses(ofImages, pasted).filter(one => ofImages.includes(one) || isNew(one)));
     }
     problems.push(...placeholderProblems(files), ...svgNotes(files));
     const located = problems.map(problem => files.located(problem));
@@ -68,7 +75,21 @@ export function lintCourse(
     return { course, problems: wanted };
 }
 
-const placeOf = ({ file, line }: Problem): string => `${file}:${line}`;
+const placeOf = ({ file, line }: Pick<Problem, "file" | "line">): string => `${file}:${line}`;
+
+/** A pasted character makes another word look like the image's name. Its problem replaces that one, and is as severe. */
+function withRealCauses(ofImages: readonly Problem[], pasted: readonly PastedProblem[]): Problem[] {
+    const causedBy = ({ problem: { file }, commandLine }: PastedProblem): Problem[] =>
+        ofImages.filter(one => one.file === file && one.line === commandLine);
+    const caused = pasted.flatMap(causedBy);
+    return [
+        ...ofImages.filter(one => !caused.includes(one)),
+        ...pasted.map(one => {
+            const { note: _note, ...error } = one.problem;
+            return causedBy(one).some(({ note }) => !note) ? error : one.problem;
+        }),
+    ];
+}
 
 /** For a lesson that cannot be read: whether it, its part or its course may let images stand in. */
 const mentionsStandIns = (folder: string, files: ReadonlyMap<string, FileContent>): boolean =>

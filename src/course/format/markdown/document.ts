@@ -5,7 +5,10 @@ import { placedQuestion } from "./placed-questions";
 
 export interface DocumentStep {
     id: string | undefined;
+    /** Plain text, without the backticks of code spans. */
     title: string;
+    /** Text after the id, which is a mistake. */
+    afterId?: string;
     /** of the heading, from 1 */ line: number;
     prose: string;
     /** What follows the paragraph `{passed}`, for when the step has passed; "" if there is none. */
@@ -38,6 +41,10 @@ export interface LessonDocument {
 const htmlTag = /<\/[a-z][a-z0-9]*>|<(?:br|hr|img|details|div|p|iframe|video)(?:\s[^<>]*)?\/?>/i;
 
 const stepHeading = /^(.*?)\s*\{#([^}]*)\}\s*$/;
+const idInHeading = /^(.*?)\s*\{#([^}]*)\}\s*(.+)$/;
+
+/** Titles are shown as plain text. */
+export const plainTitle = (title: string): string => title.replace(/`([^`]+)`/g, "$1");
 
 export function parseDocument(text: string): LessonDocument {
     const lines = text.split(/\r?\n/);
@@ -100,13 +107,14 @@ export function parseDocument(text: string): LessonDocument {
     const prose = (from: number, to: number | undefined) => body.slice(from, to).join("\n").trim();
     document.introduction = prose(0, headings[0]?.index);
     document.steps = headings.map((heading, index) => {
-        const [, title, id] = stepHeading.exec(heading.content) ?? [];
+        const [, title, id, afterId] = stepHeading.exec(heading.content) ?? idInHeading.exec(heading.content) ?? [];
         const passed = document.passed.find(({ alone, step }) => alone && step === index);
         const next = headings[index + 1]?.index;
         const end = passed ? passed.line - 1 - bodyStart : next;
         return {
             id,
-            title: title ?? heading.content,
+            title: plainTitle(title ?? heading.content),
+            ...(afterId && { afterId }),
             line: bodyStart + heading.index + 1,
             prose: prose(heading.end, end),
             after: passed ? prose(end! + 1, next) : "",

@@ -338,9 +338,10 @@ const foldersAbove = (path: string): string[] => [...path.matchAll(/\//g)].map((
 /** The ids of the steps, in order. */
 function checkHeadings(file: string, document: LessonDocument, problems: Problem[]): string[] {
     const ids: string[] = [];
-    for (const { id, title, line } of document.steps) {
+    for (const { id, title, afterId, line } of document.steps) {
         const problem = (code: string, message: string, advice: string) =>
             problems.push({ file, line, code, message, advice });
+        if (afterId) problem("lesson.text-after-id", `"${afterId}" follows the step's id.`, `Put {#${id}} last.`);
         if (id === undefined)
             problem(
                 "lesson.missing-id",

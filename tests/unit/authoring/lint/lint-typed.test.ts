@@ -14,7 +14,6 @@ test.each([
     "cat > app.py <<EOF",
     'cat <<-"END" > x',
     "docker ps |",
-    "docker run -d \\ ",
 ])("a line for which the shell waits for more: %s", line => expect(codeOf(line)).toBe("lesson.unfinished-line"));
 
 test.each([
