@@ -1,5 +1,6 @@
 /** The files of a course or a lesson whose steps are yet to be recorded. */
 import type { LessonCluster } from "../../../course/format/cluster-setup/cluster";
+import { plainTitle } from "../../../course/format/markdown/document";
 import { idFrom, newCourseId } from "../../../course/format/new-ids";
 import { writeYaml } from "../../../course/format/yaml/write-yaml";
 import { DrydockError } from "../../../shared/errors";
@@ -16,17 +17,18 @@ export interface NewLesson {
 }
 
 export function newCourse(title: string, lesson: NewLesson): DraftFiles {
-    const about = writeYaml({ id: newCourseId(title), title, summary: lesson.summary });
+    const about = writeYaml({ id: newCourseId(title), title: plainTitle(title), summary: lesson.summary });
     return withEdits(new Map(), new Map([["course.yaml", about], ...newLesson(new Map(), lesson).edits]));
 }
 
 export function newLesson(
     files: DraftFiles,
-    { title, summary, part: partTitle, cluster }: NewLesson,
+    { title: typedTitle, summary, part: typedPart, cluster }: NewLesson,
 ): { folder: string; edits: Edits } {
+    const [title, partTitle] = [plainTitle(typedTitle), plainTitle(typedPart)];
     const edits = new Map<string, string>();
     const parts = partsIn(files);
-    let part: { id: string; folder: string } | undefined = parts.find(one => one.title === partTitle);
+    let part: { id: string; folder: string } | undefined = parts.find(one => plainTitle(one.title) === partTitle);
     if (!part) {
         const id = idFrom(partTitle, "part", one => parts.some(other => other.id === one));
         part = { id, folder: nextFolder(files, "", id) };

@@ -37,11 +37,16 @@ export function lessonProblems(files: DraftFiles, folder: string, bundled: reado
 
 export const inDraft = (problem: Problem): Problem => ({ ...problem, file: problem.file.replace(/^lessons\//, "") });
 
+/** Whether its author has yet to begin the first step. */
+export function isEmptyLesson(files: DraftFiles, folder: string): boolean {
+    const edit = new LessonEdit(files, folder);
+    return parseDocument(edit.text("lesson.md")).steps.length === 0 && !/^[^#\s]/m.test(edit.text("checks.yaml"));
+}
+
 /** The parser takes no lesson without a step. undefined if this one has begun its first. */
 function withOneStep(files: DraftFiles, folder: string): DraftFiles | undefined {
+    if (!isEmptyLesson(files, folder)) return undefined;
     const edit = new LessonEdit(files, folder);
-    if (parseDocument(edit.text("lesson.md")).steps.length > 0 || /^[^#\s]/m.test(edit.text("checks.yaml")))
-        return undefined;
     edit.change("lesson.md", text => `${text}\n\n## First {#first}\n`);
     edit.put("checks.yaml", stepTexts("first", "First", undefined).checks);
     edit.put("solve.sh", "## step: first\ntrue\n");

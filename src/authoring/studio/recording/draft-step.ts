@@ -1,5 +1,6 @@
 /** The text, questions and checks of a recorded step. */
 import type { Lesson } from "../../../course/format/lesson";
+import { parseDocument } from "../../../course/format/markdown/document";
 import { idFrom } from "../../../course/format/new-ids";
 import { stablePhrases } from "../../../course/proposals/volatile";
 import { DrydockError } from "../../../shared/errors";
@@ -61,8 +62,19 @@ export function draftStep(
         expect,
         ...(Object.keys(observe).length > 0 && { observe }),
     };
-    const prose = [take.text.trim(), ...(isOwnWork ? [] : blocks)].filter(part => part !== "").join("\n\n");
+    const prose = [stepText(take.text), ...(isOwnWork ? [] : blocks)].filter(part => part !== "").join("\n\n");
     return { prose, fields, answers };
+}
+
+/** "##" would begin another step, so such headings become "###". Throws if the text would swallow what follows it. */
+function stepText(typed: string): string {
+    // the empty first line keeps a leading "---" from being read as a front matter
+    const lines = ["", ...typed.trim().split("\n")];
+    const { steps } = parseDocument([...lines, "", "## End"].join("\n"));
+    if (steps.pop()?.line !== lines.length + 2)
+        throw incomplete("The text has a code block or a comment that is not closed.", "End it with ``` or -->.");
+    for (const { id, line } of steps) if (id === undefined) lines[line - 1] = lines[line - 1]!.replace("##", "###");
+    return lines.join("\n").trim();
 }
 
 const onlyReads = ({ command }: CommandAction): boolean =>

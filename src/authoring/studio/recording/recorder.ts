@@ -1,9 +1,10 @@
 /** Lists what an author does in the terminals and the editor. */
 import type { CommandRecord } from "../../../course/checks/check";
+import { opensShell } from "../../../course/proposals/container-shell";
 import { WORKSPACE, type WorkspaceChange } from "../../../course/workspace/workspace";
 import { Store } from "../../../shared/state/store";
 import { shellWord } from "../../../shared/text/shell-word";
-import { isEndless, programOf, type Action, type CommandAction } from "./take";
+import { programOf, scriptedCommand, type Action, type CommandAction } from "./take";
 
 /** What they write is recorded in their place. */
 const EDITORS = ["nano", "vi", "vim"];
@@ -27,7 +28,7 @@ export class Recorder {
         // until the next command, since the guest reports a file a moment after the editor has exited
         this.#isEditing = EDITORS.includes(programOf(command));
         if (!this.#isEditing && !/^(clear$|#|$)/.test(command))
-            this.#add({ kind: "command", isKept: false, command, terminal, printed: "" });
+            this.#add({ kind: "command", isKept: opensShell({ command }), command, terminal, printed: "" });
     }
 
     ended({ command, terminal, code, printed = "" }: CommandRecord): void {
@@ -41,7 +42,7 @@ export class Recorder {
         );
         if (at < 0) return;
         const action = { ...(state[at] as CommandAction), code, printed };
-        this.actions.set(state.with(at, { ...action, isKept: code === 0 && !isEndless(action) }));
+        this.actions.set(state.with(at, { ...action, isKept: code === 0 && scriptedCommand(action) !== undefined }));
     }
 
     changed({ kind, path, by }: WorkspaceChange): void {

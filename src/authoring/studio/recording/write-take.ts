@@ -17,7 +17,7 @@ import { lessonProblems, readLesson } from "../lessons/read-lesson";
 import { insertStep } from "../lessons/steps";
 import { lineOf } from "./blocks";
 import { draftStep, incomplete, linesIn } from "./draft-step";
-import { replayed, type Action, type Take } from "./take";
+import { isEndless, replayed, type Action, type Take } from "./take";
 
 export interface TakeContext {
     files: DraftFiles;
@@ -96,7 +96,9 @@ function withoutStartFiles(edit: LessonEdit, { actions, kind }: Take): Action[] 
 /** One entry for the commands of each terminal in turn, so that a `cd` or a variable lasts. */
 function addSetup(edit: LessonEdit, actions: readonly Action[], { cluster }: Lesson): void {
     const scripts: { terminal: number; lines: string[] }[] = [];
-    for (const { terminal, command, code } of replayed(actions).filter(action => action.kind === "command")) {
+    // a setup has no terminal, so it cannot open a shell either
+    const commands = actions.filter(action => action.kind === "command").filter(action => !isEndless(action));
+    for (const { terminal, command, code } of commands) {
         if (scripts.at(-1)?.terminal !== terminal) scripts.push({ terminal, lines: [] });
         scripts.at(-1)!.lines.push(code === 0 ? command : `! ${command}`);
     }

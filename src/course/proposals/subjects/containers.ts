@@ -1,5 +1,6 @@
 /** Containers that the author ran by hand. */
 import type { ContainerDetails } from "../../../machine/docker/docker";
+import { opensShell } from "../container-shell";
 import { changedFields, filterFields, isEmpty, notAmong, type Draft, type Fields } from "../draft";
 import type { Recorded } from "../guest-state";
 import { FIRST_RANDOM_PORT, isGeneratedName, isVolatile } from "../volatile";
@@ -52,12 +53,12 @@ const draft = (fields: Fields): Draft => ({ kind: "container", fields, grades: "
 
 export const containerDrafts = (recorded: Recorded): Draft[] => [...named(recorded), ...unnamed(recorded)];
 
-function named({ before, after, typed }: Recorded): Draft[] {
+function named({ before, after, typed, commands }: Recorded): Draft[] {
     const among = (state: State) => byHand(state).filter(({ name }) => !isGeneratedName(name, typed));
     const changed = among(after).flatMap(container => {
         const { name } = container;
         const earlier = among(before).find(one => one.name === name);
-        const settings = settingsOf(container, after);
+        const settings = { ...settingsOf(container, after), ...(commands.some(opensShell) && { exitCode: undefined }) };
         const changes = changedFields(settings, earlier ? settingsOf(earlier, before) : DEFAULTS);
         if (isEmpty(changes)) return [];
         // whoever replaces a container can get any setting wrong

@@ -1,11 +1,12 @@
 /** What happened and left no trace: a container that ran with --rm, a restart, a push. */
 import type { DockerEvent } from "../../../machine/docker/docker";
+import { opensShell } from "../container-shell";
 import { changedFields, type Draft, type Fields } from "../draft";
 import type { Recorded } from "../guest-state";
 import { isGeneratedName, isVolatile } from "../volatile";
 import { isOfCompose, ownExitCode } from "./containers";
 
-export function eventDrafts(events: readonly DockerEvent[], { before, after, typed }: Recorded): Draft[] {
+export function eventDrafts(events: readonly DockerEvent[], { before, after, typed, commands }: Recorded): Draft[] {
     return events.flatMap(({ type, action, id, attributes }) => {
         const { name = "", image = "", exitCode } = attributes;
         const draft = (wanted: Fields, grades: Draft["grades"] = "event"): Draft => ({
@@ -28,6 +29,6 @@ export function eventDrafts(events: readonly DockerEvent[], { before, after, typ
         const isLeft = isNamed && after.containers.some(one => one.id === id);
         if (earlier || isLeft || isVolatile(image) || !["die", "oom"].includes(action)) return [];
         if (isOfCompose(attributes) && isNamed) return draft({ name });
-        return draft({ image, exitCode: ownExitCode(Number(exitCode)) });
+        return draft({ image, exitCode: commands.some(opensShell) ? undefined : ownExitCode(Number(exitCode)) });
     });
 }

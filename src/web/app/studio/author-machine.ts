@@ -2,12 +2,13 @@
 import { contentOf, failures, sceneProblem } from "../../../authoring/solver/solve-run";
 import { positionsOf } from "../../../authoring/studio/recording/positions";
 import { Recorder } from "../../../authoring/studio/recording/recorder";
-import { isEndless, type Action } from "../../../authoring/studio/recording/take";
+import { isEndless, scriptedCommand, type Action } from "../../../authoring/studio/recording/take";
 import type { CommandRecord, ExpectationResult } from "../../../course/checks/check";
 import { filesOf, type FileContent } from "../../../course/format/file-tree";
 import type { Lesson, Step } from "../../../course/format/lesson";
 import type { Scene } from "../../../course/format/setup";
 import { solveActions, terminalOf } from "../../../course/format/solve-script";
+import { opensShell } from "../../../course/proposals/container-shell";
 import type { GuestState } from "../../../course/proposals/guest-state";
 import { observe, propose, type Proposal } from "../../../course/proposals/propose";
 import { LESSON_SCENE } from "../../../course/runner/lesson-setups";
@@ -88,9 +89,10 @@ export class AuthorMachine implements RecordingMachine {
         const done: Action[] = [];
         work.progress("Replaying the recording");
         for (const action of actions) {
-            if (action.isKept && action.kind === "command" && !isEndless(action)) {
-                const { code, printed = "" } = await this.#type(action.command, action.terminal, work);
-                done.push({ ...action, code, printed });
+            const command = action.isKept && action.kind === "command" && scriptedCommand(action);
+            if (command) {
+                const { code, printed = "" } = await this.#type(command, action.terminal, work);
+                done.push(isEndless(action) ? action : { ...action, code, printed });
                 continue;
             }
             if (action.isKept && action.kind === "save") await this.#write(action.path, action.content);
@@ -117,7 +119,9 @@ export class AuthorMachine implements RecordingMachine {
     #observed(actions: readonly Action[], step?: Step): Observed {
         const at = Date.now();
         const commands = actions.flatMap(one =>
-            one.kind === "command" && one.code !== undefined ? { ...one, code: one.code, at } : [],
+            one.kind === "command" && (one.code !== undefined || opensShell(one))
+                ? { ...one, code: one.code ?? 0, at }
+                : [],
         );
         const answers = solveActions(step?.solve ?? []).filter(one => one.kind === "answer");
         return {

@@ -1,7 +1,7 @@
 <script lang="ts">
     import Download from "@lucide/svelte/icons/download";
     import { lintPackage } from "../../../authoring/lint/lint-package";
-    import { folderZip, packageFile } from "../../../authoring/studio/drafts/export-course";
+    import { folderZip, packageFile, withoutEmptyLessons } from "../../../authoring/studio/drafts/export-course";
     import { LessonEdit } from "../../../authoring/studio/lessons/lesson-edit";
     import { courseFilesOf } from "../../../authoring/studio/lessons/outline";
     import { inDraft } from "../../../authoring/studio/lessons/read-lesson";
@@ -15,10 +15,13 @@
     let { studio }: { studio: Studio } = $props();
     const { course, proof } = $derived(studio);
     const submission = new Submission();
-    const { publication, problems, blocking } = $derived(lintPackage(courseFilesOf(course.files), course.images));
-    const shown = $derived(course.certain(problems).map(inDraft));
-    const canPack = $derived(course.about && course.lessons.length > 0 && course.certain(blocking).length === 0);
-    const unproved = $derived(course.lessons.filter(({ folder }) => !proof.isProved(folder)));
+    const { files, lessons, empty } = $derived(withoutEmptyLessons(course.files));
+    const { publication, problems, blocking } = $derived(lintPackage(courseFilesOf(files), course.images));
+    const shown = $derived(lessons.length > 0 ? course.certain(problems).map(inDraft) : []);
+    const canPack = $derived(course.about && lessons.length > 0 && course.certain(blocking).length === 0);
+    const failed = $derived(lessons.filter(({ folder }) => proof.hasPassed(folder) === false));
+    const unproved = $derived(lessons.filter(({ folder }) => proof.hasPassed(folder) === undefined));
+    const titles = (some: readonly { title: string }[]): string => some.map(({ title }) => title).join(", ");
     const save = (file: File): void => saveBlob(file.name, file);
 
     async function withhold(box: HTMLInputElement): Promise<void> {
@@ -57,9 +60,15 @@
         {#each publication.revealed as { lesson, paths } (lesson)}
             <p class="studio-note">{lesson} starts from a withheld solution, so it publishes {paths.join(", ")}.</p>
         {/each}
-        {#if !canPack}<p class="studio-note bad">This needs a course.yaml, at least one lesson, and no problems.</p>
+        {#if empty.length > 0}<p class="studio-note">Left out, with no steps yet: {titles(empty)}.</p>{/if}
+        {#if failed.length > 0}<p class="studio-note bad">
+                The proof failed, so students may be unable to finish: {titles(failed)}. See why under Prove.
+            </p>{/if}
+        {#if lessons.length === 0}<p class="studio-note bad">Record at least one step first.</p>
+        {:else if !course.about}<p class="studio-note bad">This needs a course.yaml without mistakes.</p>
+        {:else if !canPack}<p class="studio-note bad">Correct the problems below first.</p>
         {:else if unproved.length > 0}<p class="studio-note">
-                Not proved in this visit, or changed since: {unproved.map(({ title }) => title).join(", ")}.
+                Not proved in this visit, or changed since: {titles(unproved)}.
             </p>{/if}
         <div>
             <button

@@ -66,6 +66,25 @@ function record(files: DraftFiles, more: Partial<Take>, failure?: string): Draft
 }
 
 describe("a take", () => {
+    test.each([
+        ["docker run -it busybox sh", 0, "docker run -it busybox sh -c exit"],
+        ["docker exec -ti web /bin/bash", 130, "docker exec -ti web /bin/bash -c exit"],
+        ["docker compose exec web sh", undefined, "docker compose exec web sh -c exit"],
+        ["docker run --rm -it busybox", 0, "docker run --entrypoint true --rm -it busybox"],
+        ["docker run -it --name box busybox sh", undefined, "docker run -d -it --name box busybox sh"],
+    ])("can be only %s (exit status %s)", (command, code, solution) => {
+        const [step] = lessonOf(record(empty, { actions: [typed(command, { code })] })).steps;
+        expect([step!.prose, step!.solve]).toEqual([`\`\`\`bash copy\n${command}\n\`\`\``, [solution]]);
+    });
+
+    test("keeps the text below a heading of its own, and shows no backticks in its title", () => {
+        const text = "Look.\n\n## Tip\n\n```text\n## as it is\n```";
+        const [step] = lessonOf(record(empty, { title: "Run `ls`", text })).steps;
+        expect(step!.title).toBe("Run ls");
+        expect(step!.prose).toBe(`${text.replace("## Tip", "### Tip")}\n\n\`\`\`bash run\nls\n\`\`\``);
+        expect(() => record(empty, { text: "```text\nopen" })).toThrow("not closed");
+    });
+
     test("can begin a lesson, which has no problems until then but cannot be packed", () => {
         expect(lessonOf(empty)).toMatchObject({ id: expect.stringMatching(/^@shop-\w+\/basics\/web$/), steps: [] });
         expect(lessonProblems(empty, folder, bundled)).toEqual([]);
@@ -134,7 +153,7 @@ describe("a take", () => {
     test.each<[Partial<Take>, RegExp]>([
         [{ checks: [] }, /no check/],
         [{ checks: [{ yaml: "container: { nmae: a }", isTicked: true }] }, /has a mistake/],
-        [{ actions: [typed("docker run -it busybox sh")] }, /Nothing is left/],
+        [{ actions: [typed("docker stats")] }, /Nothing is left/],
         [{ actions: [saved("a b.txt", "")] }, /cannot save/],
         [{ actions: [typed("ls", { prediction: { ask: "?", answer: "x", others: "" } })] }, /does not contain/],
         [{ text: "## More {#more}" }, /could not be read/],

@@ -96,3 +96,21 @@ test("ids, times and assigned addresses are told from what an author chose", () 
     expect([...generated, ...chosen].filter(isVolatile)).toEqual(generated);
     expect(stablePhrases('{"greeting":"Good morning","at":"Tuesday, 5 May"}')).toEqual(["Good morning", "greeting"]);
 });
+
+test("a short table is checked by its command, since every form of that prints the heading", async () => {
+    const printed = "CONTAINER ID   IMAGE     COMMAND   STATUS\n";
+    const after = { ...sourcesOf({}), commands: [{ command: "docker ps -a", code: 0, at: Date.now(), printed }] };
+    const proposed = await propose(await observe(sourcesOf({}), false, signal), after, signal);
+    expect(proposed).toMatchObject([{ check: { command: { ran: "docker ps -a" } }, isTicked: true }]);
+});
+
+test("a shell in a container may end with any exit status", async () => {
+    const after: World = {
+        containers: [{ name: "box", image: "busybox", state: "exited" }],
+        commands: [["docker run -it --name box busybox sh", 0]],
+    };
+    expect((await proposals({}, after)).map(({ check }) => check)).toEqual([
+        { container: { name: "box", image: "busybox", state: "exited" } },
+        { command: { ran: "docker run -it --name box busybox sh", code: "any" } },
+    ]);
+});

@@ -52,8 +52,9 @@ export class ProofView {
         );
     }
 
-    isProved(folder: string): boolean {
-        return this.#proofs[folder]?.passed === true && !this.isStale(folder);
+    /** undefined: no proof of the lesson as it is now has ended. */
+    hasPassed(folder: string): boolean | undefined {
+        return this.isStale(folder) ? undefined : this.#proofs[folder]?.passed;
     }
 
     run(): Promise<void> {

@@ -1,5 +1,10 @@
 <script lang="ts">
-    import { isEndless, type Action, type CommandAction } from "../../../../authoring/studio/recording/take";
+    import {
+        isEndless,
+        scriptedCommand,
+        type Action,
+        type CommandAction,
+    } from "../../../../authoring/studio/recording/take";
     import { stablePhrases } from "../../../../course/proposals/volatile";
     import TickedRow from "./TickedRow.svelte";
 
@@ -30,7 +35,13 @@
             required={action.isKept}
             bind:value={action.command}
             oninput={() => Object.assign(command, { code: 0, isKept: true })}></textarea>
-        {#if isEndless(action)}
+        {#if isEndless(action) && scriptedCommand(action) !== undefined}
+            <p class="form-note">
+                What you typed in this shell is not recorded. Students get the command to copy, and the solution runs <code
+                    >{scriptedCommand(action)}</code
+                >.
+            </p>
+        {:else if isEndless(action)}
             <p class="form-note">
                 It does not exit by itself, so no solution can run it. If it is ticked, students get it to copy.
             </p>

@@ -1,7 +1,17 @@
 import { LessonEdit } from "../../../../authoring/studio/lessons/lesson-edit";
 import { removeStep } from "../../../../authoring/studio/lessons/steps";
 import { lineOf } from "../../../../authoring/studio/recording/blocks";
-import { effectOf, isEndless, replayed, type Action, type Take } from "../../../../authoring/studio/recording/take";
+import { incomplete } from "../../../../authoring/studio/recording/draft-step";
+import {
+    effectOf,
+    isEndless,
+    repeated,
+    replayed,
+    scriptedCommand,
+    withProposals,
+    type Action,
+    type Take,
+} from "../../../../authoring/studio/recording/take";
 import { indexOfTake, writeTake } from "../../../../authoring/studio/recording/write-take";
 import type { ExpectationResult } from "../../../../course/checks/check";
 import { writeYaml } from "../../../../course/format/yaml/write-yaml";
@@ -123,25 +133,23 @@ export class Recording {
             this.#isRunning = false;
             // a command that fails may be the point of a wrong way
             if (take.kind === "wrong")
-                for (const one of take.actions) one.isKept = one.kind === "save" || !isEndless(one);
-            if (this.machine.isAt(this.#positionOf(take))) await this.#examine(take, work);
+                for (const one of take.actions) one.isKept = one.kind === "save" || scriptedCommand(one) !== undefined;
+            // what was typed in a container's shell is not recorded, so the checks must not rest on it
+            const hasShell = repeated(take.actions).some(one => one.kind === "command" && isEndless(one));
+            if (take.kind === "step" && hasShell) await this.#replay(work);
+            else if (this.machine.isAt(this.#positionOf(take))) await this.#examine(take, work);
         });
     }
 
     /** Goes back, and does only what the take keeps. */
     replay(): Promise<void> {
-        return this.task.run(async work => {
-            const take = this.take!;
-            this.#examined = undefined;
-            await this.machine.goTo(this.#positionOf(take), work);
-            take.actions = await this.machine.perform(this.#plain.actions, work);
-            await this.#examine(take, work);
-        });
+        return this.task.run(work => this.#replay(work));
     }
 
     accept(): Promise<void> {
         return this.task.run(async work => {
             const { course, machine } = this;
+            if (this.take!.kind === "step" && !this.isExamined) await this.#confirmChecks(work);
             const take = this.#plain;
             const from = this.#positionOf(take);
             const [failure] =
@@ -222,9 +230,27 @@ export class Recording {
                     take.undo = `${take.undo}\n${lineOf(one, lesson, true)}`.trim();
     }
 
+    async #replay(work: Work): Promise<void> {
+        const take = this.take!;
+        this.#examined = undefined;
+        await this.machine.goTo(this.#positionOf(take), work);
+        take.actions = await this.machine.perform(this.#plain.actions, work);
+        await this.#examine(take, work);
+    }
+
+    /** A check may rest on a command that has been unticked since, and the step could then never pass. */
+    async #confirmChecks(work: Work): Promise<void> {
+        const ticked = (): string =>
+            JSON.stringify((this.take!.checks ?? []).flatMap(({ yaml, isTicked }) => (isTicked ? yaml : [])).sort());
+        const before = ticked();
+        await this.#replay(work);
+        if (ticked() !== before)
+            throw incomplete("The ticked commands and files call for other checks.", "Review them, then add the step.");
+    }
+
     async #examine(take: Take, work: Work): Promise<void> {
         const actions = this.machine.actions.state;
-        const kept = replayed(this.#plain.actions);
+        const kept = repeated(this.#plain.actions);
         if (isWay(take)) {
             work.progress("Running the step's checks");
             const { lesson, index } = this.#positionOf(take);
@@ -233,15 +259,11 @@ export class Recording {
         }
         if (take.kind === "step") {
             work.progress("Looking at what changed");
-            const earlier = take.checks ?? [];
             const proposed = (await this.machine.propose(kept, work)).map(({ check, isTicked }) => ({
                 yaml: writeYaml(check),
                 isTicked,
             }));
-            take.checks = [
-                ...proposed.map(one => earlier.find(({ yaml, isEdited }) => yaml === one.yaml && !isEdited) ?? one),
-                ...earlier.filter(({ isEdited }) => isEdited),
-            ];
+            take.checks = withProposals(take.checks ?? [], proposed);
         }
         this.#examined = { actions };
     }

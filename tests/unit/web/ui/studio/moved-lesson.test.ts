@@ -28,6 +28,7 @@ async function makeDraft() {
         actions: new Store([{ kind: "command", isKept: true, command: "touch a", terminal: 1, code: 0, printed: "" }]),
         isAt: () => true,
         propose: async () => [{ check: { file: { path: "a" } }, isTicked: true }],
+        perform: async (actions: unknown) => actions,
         ...{ goTo: nothing, advance: nothing, forget: nothing },
     } as unknown as RecordingMachine;
     const draft = async () => {
