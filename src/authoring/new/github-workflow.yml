@@ -1,11 +1,6 @@
 # Lints and solves the course for every push and pull request, and publishes the default branch to GitHub Pages.
 #
-# In the repository's settings, choose "GitHub Actions" as the source of Pages, and add these Actions variables:
-#
-#   DRYDOCK_REPOSITORY  where Drydock's code is on GitHub, as OWNER/NAME
-#   DRYDOCK_SITE        the address of a Drydock site that you trust, of the same version. Its VM image is used, so it must
-#                       have the packs that your lessons need
-#   DRYDOCK_REF         optional: another tag or commit of Drydock than the one below
+# In the repository's settings, choose "GitHub Actions" as the source of Pages. Then fill in `env` below.
 name: Course
 
 on:
@@ -20,19 +15,25 @@ permissions:
 concurrency:
   group: course-${{ github.ref }}
 
+# Not the repository's variables, which a pull request from a fork does not get.
 env:
-  DRYDOCK_REPOSITORY: ${{ vars.DRYDOCK_REPOSITORY }}
-  DRYDOCK_SITE: ${{ vars.DRYDOCK_SITE }}
+  # where Drydock's code is on GitHub, as OWNER/NAME
+  DRYDOCK_REPOSITORY: ""
+  # its tag or commit
+  DRYDOCK_REF: v@VERSION@
+  # The address of a Drydock site that you trust, of the same version. Its VM image is used, so it must have the packs
+  # that your lessons need.
+  DRYDOCK_SITE: ""
 
 jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
-      - name: Check the variables
+      - name: Check the settings
         run: |
           if [ -z "$DRYDOCK_REPOSITORY" ] || [ -z "$DRYDOCK_SITE" ]; then
-              echo "::error::Set the variables DRYDOCK_REPOSITORY and DRYDOCK_SITE under Settings > Secrets and variables > Actions."
+              echo "::error::Set DRYDOCK_REPOSITORY and DRYDOCK_SITE at the top of .github/workflows/course.yml."
               exit 1
           fi
 
@@ -43,7 +44,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           repository: ${{ env.DRYDOCK_REPOSITORY }}
-          ref: ${{ vars.DRYDOCK_REF || 'v@VERSION@' }}
+          ref: ${{ env.DRYDOCK_REF }}
           path: drydock
           persist-credentials: false
       - uses: actions/setup-node@v6

@@ -65,7 +65,9 @@ describe("a course for GitHub", () => {
         await newCourse(course, { id: "lab", github: true });
         const text = readFileSync(join(course, workflow), "utf8");
         expect(text).toContain("--only lab ");
-        expect(text).toMatch(/vars\.DRYDOCK_REF \|\| 'v\d+\.\d+\.\d+'/);
+        expect(text).toMatch(/DRYDOCK_REF: v\d+\.\d+\.\d+\n/);
+        // a pull request from a fork gets neither
+        expect(text).not.toMatch(/\b(vars|secrets)\.\w/);
         expect((await linted()).problems).toBe("");
         expect([...(await readCourse(course)).files.keys()].join()).not.toContain(".github");
     });
