@@ -45,6 +45,13 @@ test("a copy of a lesson is edited with completion, problems and the student's v
 
     await studio.openFile("lesson.md");
     await page.keyboard.press("Control+End");
+    await page.keyboard.insertText("\nZebrafish swim.\n\n");
+    await page.keyboard.type("- Look at the zebra");
+    await page.keyboard.press("Control+Space");
+    await page.locator(".suggest-widget.visible").waitFor();
+    await page.keyboard.type("\n- Find its name");
+    await page.locator(".view-line", { hasText: /^-\sLook\sat\sthe\szebra$/ }).waitFor();
+
     await page.keyboard.insertText("\n## One more {#more}");
     await studio.shows('The step "more" has no checks.');
     await page.locator(".squiggly-error").first().waitFor({ state: "attached" });

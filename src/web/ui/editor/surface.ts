@@ -5,6 +5,7 @@ import type { SchemaSource } from "./kubernetes/cluster-schemas";
 import { languageOf } from "./languages";
 import { colourise, monaco, useTheme } from "./monaco";
 import type { OpenFile } from "./open-file.svelte";
+import { suggestionOptions } from "./suggestions";
 import type { FileSchema, YamlHelp } from "./yaml-language";
 
 export { colourise, monaco, useTheme };
@@ -57,7 +58,6 @@ const look = {
     scrollbar: { verticalScrollbarSize: 10, horizontalScrollbarSize: 10, useShadows: false },
     wordWrap: "on", // beside the lesson and a panel there is room for some fifty columns
     wrappingIndent: "indent",
-    wordBasedSuggestions: "currentDocument",
     occurrencesHighlight: "singleFile",
     unicodeHighlight: { ambiguousCharacters: false },
 } as const satisfies monaco.editor.IStandaloneEditorConstructionOptions;
@@ -90,13 +90,14 @@ export class Surface {
             fontFamily: fontFamily(),
             model: null,
             ariaLabel: "Editor",
-            // after a word that is typed out, Enter starts a line even if the word is suggested
-            acceptSuggestionOnEnter: "smart",
         });
         this.#addKey(monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyS, () => {
             if (this.#current) this.#events.onSave(this.#current);
         });
-        this.#editor.onDidFocusEditorText(() => this.help());
+        this.#editor.onDidFocusEditorText(() => {
+            this.help();
+            this.#setSuggestions(); // Monaco shares some of these options among all editors
+        });
         this.#addKeys();
         this.#keepCursorInView();
     }
@@ -161,12 +162,9 @@ export class Surface {
         const { model, view } = this.#shown.get(file) ?? this.#open(file);
         this.#editor.setModel(model);
         this.#editor.restoreViewState(view);
-        const { id, label, tabSize, spaces } = languageOf(file.path, file.text);
-        this.#editor.updateOptions({
-            ariaLabel: `${file.path}, ${label}`,
-            // Most values in YAML are text to Monaco, and they are what its schemas know.
-            quickSuggestions: { other: true, comments: false, strings: id === "yaml" },
-        });
+        const { label, tabSize, spaces } = languageOf(file.path, file.text);
+        this.#editor.updateOptions({ ariaLabel: `${file.path}, ${label}` });
+        this.#setSuggestions();
         // After the editor's options: when those change, Monaco takes new models back to its own indentation.
         model.updateOptions({
             tabSize,
@@ -176,6 +174,10 @@ export class Surface {
         });
         this.#followYaml();
         this.#reveal();
+    }
+
+    #setSuggestions(): void {
+        this.#editor.updateOptions(suggestionOptions(this.model?.getLanguageId() ?? "plaintext"));
     }
 
     /** Shows the line that somebody asked for. A surface outside the page has no height to scroll in, so the line waits. */
