@@ -69,10 +69,12 @@
         await focus(path);
     }
 
-    /** The folder for a new file: that of the row. */
-    const folderAt = (row: TreeRow | undefined) =>
-        row === undefined ? "" : row.kind === "folder" ? row.path : parentOf(row.path);
-    const focusedRow = $derived(rows.find(row => row.path === focusedPath));
+    /** New files go beside the row that the student chose, or into it; without one, to the top level. */
+    const folder = $derived.by(() => {
+        const row = rows.find(({ path }) => path === focused);
+        return row === undefined ? "" : row.kind === "folder" ? row.path : parentOf(row.path);
+    });
+    const where = $derived(folder === "" ? "at the top level" : `in ${folder}`);
 
     async function focus(path: string) {
         focused = path;
@@ -113,6 +115,9 @@
             case "Enter":
             case " ":
                 activate(row);
+                break;
+            case "Escape":
+                focused = "";
                 break;
             case "F2":
                 begin({ kind: "rename", path: row.path }, row.name);
@@ -172,25 +177,27 @@
         hidden
         aria-label="Files from your computer"
         onchange={() => {
-            void transfer.add([...(chooser.files ?? [])], folderAt(focusedRow));
+            void transfer.add([...(chooser.files ?? [])], folder);
             chooser.value = "";
         }}
     />
     <div class="head">
-        {#if other}<span>{other.title}</span>{:else}<span
-                title="The folder in the machine that holds these files. Terminals start in it.">{WORKSPACE}</span
-            >{/if}
+        <button
+            class="top"
+            title="{other ? '' : 'Terminals start in this folder. '}Select it to add files at the top level."
+            onclick={() => (focused = "")}>{other?.title ?? WORKSPACE}</button
+        >
         <button
             class="icon-button"
             aria-label="New file"
-            title="New file"
-            onclick={() => begin({ kind: "file", folder: folderAt(focusedRow) })}><FilePlus size={15} /></button
+            title="New file {where}"
+            onclick={() => begin({ kind: "file", folder })}><FilePlus size={15} /></button
         >
         <button
             class="icon-button"
             aria-label="New folder"
-            title="New folder"
-            onclick={() => begin({ kind: "folder", folder: folderAt(focusedRow) })}><FolderPlus size={15} /></button
+            title="New folder {where}"
+            onclick={() => begin({ kind: "folder", folder })}><FolderPlus size={15} /></button
         >
         <button
             class="icon-button"
@@ -204,6 +211,7 @@
         role={rows.length > 0 ? "tree" : "group"}
         aria-label={other?.title ?? "Files of the workspace"}
         bind:this={list}
+        onpointerdown={event => event.target === list && (focused = "")}
     >
         {#if naming && naming.kind !== "rename" && naming.folder === ""}{@render field(0)}{/if}
         {#each rows as row (row.path)}
@@ -211,7 +219,7 @@
                 {@render field(row.depth)}
             {:else}
                 {@const shown = editor.active?.path === row.path}
-                <div class="row" class:shown>
+                <div class="row" class:shown class:chosen={row.kind === "folder" && row.path === focused}>
                     <div
                         class="name"
                         role="treeitem"
@@ -223,7 +231,6 @@
                         style:padding-left="{10 + row.depth * 12}px"
                         onclick={() => activate(row)}
                         onkeydown={event => onKey(event, row)}
-                        onfocus={() => (focused = row.path)}
                     >
                         {#if row.kind === "folder"}{#if closed.has(row.path)}<ChevronRight
                                     size={13}
@@ -273,8 +280,17 @@
         font-weight: 600;
         font-size: var(--text-xs);
     }
-    .head span {
+    .top {
         flex: 1;
+        min-width: 0;
+        height: 26px;
+        padding: 0;
+        border: 0;
+        background: none;
+        color: inherit;
+        font: inherit;
+        text-align: left;
+        cursor: pointer;
     }
     .head .icon-button {
         width: 26px;
@@ -293,7 +309,8 @@
         height: 25px;
         color: var(--ink-2);
     }
-    .row:hover {
+    .row:hover,
+    .row.chosen {
         background: var(--hover);
     }
     .row.shown {
