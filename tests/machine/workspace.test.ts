@@ -105,3 +105,36 @@ test("a new machine in place of the old one gets the files, edits made meanwhile
     detach = await workspace.attach(machine.agent.files);
     expect((await shell("cat app.py; find . -type f | sort")).stdout).toBe("print('meanwhile')\n./app.py\n./go.sh\n");
 });
+
+test.each(["deletion", "reset"])("a %s is undone by another page, with modes, links and large files", async way => {
+    const { agent } = machine;
+    const { workspace: store } = createMemoryStorage();
+    const load = async () => {
+        detach();
+        workspace = await createWorkspace({ lesson: "images/flask", start, store });
+        detach = await workspace.attach(agent.files, agent);
+    };
+    await load();
+    const made = await shell(`set -e; mkdir -p site/empty site/private; cd site
+        echo binary > tool; chmod 4750 tool; echo key > private/key; chmod 600 private/key; chmod 700 private
+        head -c 2000000 /dev/urandom > large.bin
+        ln -s tool current; ln -s /etc outside; ln -s -- '-no $(such) file' "it's dangling"`);
+    expect(made.code).toBe(0);
+    const describe = async () =>
+        (await shell("find . -exec stat -c '%A %N' {} + | sort; find . -type f -exec md5sum {} + | sort")).stdout;
+    const before = await describe();
+    expect(before).toContain("/etc");
+    await (way === "reset" ? workspace.trash.reset() : workspace.trash.remove("site"));
+    expect((await shell("ls -A")).stdout).toBe("app.py\nbin\n");
+    await load();
+    await workspace.trash.restore(workspace.trash.items.state[0]!.id);
+    expect(await describe()).toBe(before);
+});
+
+test("a reset replaces a link that took a starter file's place, and leaves its target alone", async () => {
+    detach();
+    detach = await workspace.attach(machine.agent.files, machine.agent);
+    await shell("echo precious > /tmp/target; ln -sf /tmp/target app.py");
+    await workspace.trash.reset();
+    expect((await shell("test ! -L app.py && cat app.py /tmp/target")).stdout).toBe("print('hello')\nprecious\n");
+});

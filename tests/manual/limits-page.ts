@@ -9,6 +9,7 @@ import { LIVE_LIMITS as LIVE } from "../../src/classroom/api/live/protocol";
 import { inUnits, LIMITS as COURSE } from "../../src/course/format/read/limits";
 import { ATTEMPTS_PER_CARD, HISTORY_LIMIT } from "../../src/course/practice/history";
 import { DOWNLOAD_LIMITS } from "../../src/course/workspace/transfer/write-zip";
+import { TRASH_LIMITS } from "../../src/course/workspace/trash/trash";
 import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT } from "../../src/course/workspace/workspace";
 import { CPU, RECORDS, REQUESTS, SESSION } from "../../src/hosting/sandboxes/internet/limits";
 import { FROZEN_LIMITS } from "../../src/sandbox/internet/frozen/lock";
@@ -19,6 +20,7 @@ type Row = [what: string, limit: string | number, beyond?: string];
 const binary = (bytes: number): string => (bytes < 1 << 20 ? `${bytes / 1024} KiB` : `${bytes / (1 << 20)} MiB`);
 
 const DROPPED = "The oldest is dropped.";
+const NO_COPY = "The page names what it cannot copy, and asks first.";
 const IN_VM = "The file exists only in the VM.";
 const INCOMPLETE = "It is cut and marked incomplete.";
 const WAITS = "The sandbox waits.";
@@ -49,6 +51,10 @@ const sections: Record<string, Row[]> = {
         ["A saved file of the workspace", binary(FILE_LIMIT), IN_VM],
         ["A lesson's saved workspace", binary(TOTAL_LIMIT), IN_VM],
         ["Saved files in a lesson", COUNT_LIMIT, IN_VM],
+        ["Items in a lesson's trash", TRASH_LIMITS.items, DROPPED],
+        ["A lesson's trash", binary(TRASH_LIMITS.bytes), DROPPED],
+        ["An item in the trash", binary(TRASH_LIMITS.itemBytes), NO_COPY],
+        ["Links, and files that only the VM has, in an item", TRASH_LIMITS.fromGuest, NO_COPY],
         ["A download of the workspace", binary(DOWNLOAD_LIMITS.bytes)],
         ["Files and folders in that download", DOWNLOAD_LIMITS.entries],
         ["A backup, uncompressed", inUnits(BACKUP_LIMIT)],

@@ -8,9 +8,17 @@ import { sameBytes } from "../../shared/bytes/same-bytes";
 import { Signal, Store } from "../../shared/state/store";
 import { filesOf } from "../format/file-tree";
 import type { WorkspaceStore } from "../../shared/storage/stores";
-import { damaged, exists, missing } from "./refusals";
-import { GuestSync, isGone, type GuestNews } from "./guest-sync";
-import { goodPath, isPath, KeptFiles } from "./saved-files";
+import { exists, missing } from "./refusals";
+import type { GuestShell } from "./guest-links";
+import { GuestSync, isGone, listGuest, type GuestNews } from "./guest-sync";
+import { readStored } from "./read-stored";
+import { foldersAbove, goodPath, KeptFiles } from "./saved-files";
+import { SavedLayout } from "./saved-layout";
+import { fileEntries } from "./trash/archive";
+import type { Plan } from "./trash/plan";
+import { SetupFiles } from "./trash/setup-files";
+import { TrashStore } from "./trash/trash-store";
+import { nothingToUndo, WorkspaceTrash } from "./trash/workspace-trash";
 import type { Listing, Workspace, WorkspaceChange, WorkspaceEntry } from "./workspace";
 import { WorkspaceSaver } from "./workspace-saver";
 
@@ -44,9 +52,15 @@ class KeptWorkspace implements Workspace {
     readonly notices = new Store<readonly DrydockError[]>([]);
     readonly canUndo = new Store(false);
     readonly saved;
+    readonly unsaved;
+    readonly trash: WorkspaceTrash;
+    readonly setups: SetupFiles;
+    readonly #trashStore: TrashStore;
+    readonly #layout: SavedLayout;
     readonly #kept = new KeptFiles();
     readonly #saver: WorkspaceSaver;
     readonly #changes = new Signal<WorkspaceChange>();
+    readonly #folderChanges = new Signal<WorkspaceChange>();
     readonly #noticeOf = new Map<string, DrydockError>();
     #sync: GuestSync | undefined;
     /** Changed or removed while there was no guest. */
@@ -61,15 +75,31 @@ class KeptWorkspace implements Workspace {
     ) {
         this.#saver = new WorkspaceSaver(store, lesson, error => this.#notice("store", error));
         this.saved = this.#saver.saved;
+        this.unsaved = store.unsaved?.(lesson);
+        this.#layout = new SavedLayout(store, lesson, this.#kept, error => this.#notice("layout", error));
+        this.setups = new SetupFiles(store, lesson, this);
+        this.#trashStore = new TrashStore(store, lesson);
+        this.trash = new WorkspaceTrash(this.#trashStore, {
+            list: () => this.list(),
+            contents: () => this.contents(),
+            idle: () => this.idle(),
+            original: async starterOnly => [...fileEntries(first), ...(starterOnly ? [] : await this.setups.entries())],
+            apply: plan => this.#apply(plan),
+        });
+        this.trash.items.subscribe(items => this.canUndo.set(items.length > 0));
     }
 
     async load(): Promise<void> {
         let stored: Files | undefined;
         try {
-            stored = await this.#read(this.lesson);
-            this.canUndo.set((await this.store.load(this.#beforeReset)) !== undefined);
+            stored = await readStored(this.lesson, {
+                store: this.store,
+                saver: this.#saver,
+                starter: this.first,
+                onDamage: (path, error) => this.#notice(`damaged ${path}`, error),
+            });
         } catch (thrown) {
-            if (!stored) this.#saver.protect();
+            this.#saver.protect();
             this.#notice(
                 "store",
                 asDrydockError(
@@ -85,34 +115,10 @@ class KeptWorkspace implements Workspace {
             // an unreadable store is not overwritten before the student changes something
             if (!stored && !this.#noticeOf.has("store")) this.#saver.put(path, bytes);
         }
+        await Promise.all([this.#layout.load(), this.#trashStore.load()]).catch((thrown: unknown) =>
+            console.warn("Could not read the workspace's trash or its empty folders.", thrown),
+        );
         this.#publish();
-    }
-
-    /**
-     * What is kept for `lesson`. A damaged file is set aside and named; the lesson's own version, if there is one,
-     * takes its place.
-     */
-    async #read(lesson: string): Promise<Files | undefined> {
-        const found = await this.store.load(lesson);
-        if (!found) return undefined;
-        const files = new Map<string, Uint8Array>();
-        for (const [path, bytes] of found) {
-            if (bytes && isPath(path)) {
-                files.set(path, bytes);
-                continue;
-            }
-            const own = this.first.get(path);
-            if (own) files.set(path, own);
-            try {
-                await this.store.setAside(lesson, path);
-                if (own && lesson === this.lesson) this.#saver.put(path, own);
-                this.#notice(`damaged ${path}`, damaged(path, own !== undefined));
-            } catch (thrown) {
-                if (lesson === this.lesson) this.#saver.protect(path);
-                this.#notice(`damaged ${path}`, damaged(path, own !== undefined, thrown));
-            }
-        }
-        return files;
     }
 
     async read(path: string): Promise<Bytes> {
@@ -164,8 +170,8 @@ class KeptWorkspace implements Workspace {
         await this.#inGuest(gone, sync => sync.remove(path));
     }
 
-    reset(): Promise<void> {
-        return this.replace(this.first);
+    async reset(): Promise<void> {
+        await this.trash.reset();
     }
 
     contents(): Files {
@@ -176,10 +182,8 @@ class KeptWorkspace implements Workspace {
         return this.#sync?.list() ?? this.#kept.list();
     }
 
-    async replace(files: Files): Promise<void> {
-        await this.#keepBeforeReset(this.#snapshot());
-        this.canUndo.set(true);
-        await this.#replace(files);
+    replace(files: Files): Promise<void> {
+        return this.trash.replace(files);
     }
 
     changedSince(files: Files | undefined): void {
@@ -189,37 +193,43 @@ class KeptWorkspace implements Workspace {
             // a file that was too large then is only in the machine
             if (now ? !then || !sameBytes(now, then) : !this.#kept.files.has(path)) this.#dirty.add(path);
         }
+        const folders = new Set([...(files?.keys() ?? [])].flatMap(foldersAbove));
+        for (const path of folders) if (!this.#kept.has(path)) this.#dirty.add(path);
+        for (const path of this.#kept.emptyFolders()) this.#dirty.add(path);
     }
 
     async giveIn(): Promise<void> {
-        await this.#keepBeforeReset(this.#snapshot());
-        this.canUndo.set(true);
+        await this.trash.backUpAll();
         this.#dirty.clear();
     }
 
     saveAgain(): void {
-        this.canUndo.set(false);
+        this.trash.items.set([]);
         for (const [path, bytes] of this.#snapshot()) this.#saver.put(path, bytes);
+        this.#layout.saveAgain();
     }
 
     async undo(): Promise<void> {
-        const before = await this.#read(this.#beforeReset);
-        if (!before)
-            throw new DrydockError("workspace.nothing-to-undo", "The files were not reset.", "Nothing has changed.");
-        const now = this.#snapshot();
-        await this.#replace(before);
-        await this.#keepBeforeReset(now);
+        const [newest] = this.trash.items.state;
+        if (!newest) throw nothingToUndo();
+        await this.trash.restore(newest.id);
     }
 
     changes(listener: (change: WorkspaceChange) => void): Stop {
         return this.#changes.listen(listener);
     }
 
-    async attach(guest: GuestFiles): Promise<Stop> {
+    folderChanges(listener: (change: WorkspaceChange) => void): Stop {
+        return this.#folderChanges.listen(listener);
+    }
+
+    async attach(guest: GuestFiles, shell?: GuestShell): Promise<Stop> {
+        if (this.setups.expectsPrebuilt) await this.setups.recordPrebuilt(() => listGuest(guest, shell), this.first);
         this.#sync?.stop();
         const news: GuestNews = {
             changed: (path, bytes, executable) => {
                 this.#fromGuest(path, bytes);
+                if (this.#kept.executables.has(path) !== executable) this.#publishSoon();
                 this.#kept.setExecutable(path, executable);
             },
             hasRoom: (path, size) => this.#kept.hasRoom(path, size),
@@ -242,12 +252,18 @@ class KeptWorkspace implements Workspace {
         };
         const dirty = this.#dirty;
         this.#dirty = new Set();
-        const sync = new GuestSync(guest, this.lesson, news, () => ({
-            files: new Map(this.#kept.files),
-            folders: new Set(this.#kept.folders),
-            executables: new Set(this.#kept.executables),
-            dirty,
-        }));
+        const sync = new GuestSync(
+            guest,
+            this.lesson,
+            news,
+            () => ({
+                files: new Map(this.#kept.files),
+                folders: new Set(this.#kept.folders),
+                executables: new Set(this.#kept.executables),
+                dirty,
+            }),
+            shell,
+        );
         this.#sync = sync;
         try {
             await sync.start();
@@ -263,11 +279,7 @@ class KeptWorkspace implements Workspace {
     async idle(): Promise<void> {
         await this.#sync?.idle();
         this.#publishNow();
-        await this.#saver.idle();
-    }
-
-    get #beforeReset(): string {
-        return `${this.lesson}~before-reset`;
+        await Promise.all([this.#saver.idle(), this.#layout.idle()]);
     }
 
     #detach(sync: GuestSync): void {
@@ -303,15 +315,15 @@ class KeptWorkspace implements Workspace {
         this.#changes.emit({ kind: "removed", path, by });
     }
 
-    /** Returns the paths that were forgotten. */
+    /** Returns the paths that were forgotten: files first, then folders. */
     #forgetAll(path: string, by: WorkspaceChange["by"]): string[] {
         const gone = [...(this.#kept.files.has(path) ? [path] : []), ...this.#kept.below(path)];
         for (const file of gone) this.#forget(file, by);
-        for (const folder of [...this.#kept.folders])
-            if (folder === path || folder.startsWith(`${path}/`)) this.#kept.folders.delete(folder);
+        const folders = [...this.#kept.folders].filter(folder => folder === path || folder.startsWith(`${path}/`));
+        for (const folder of folders) this.#kept.folders.delete(folder);
         this.#publish();
         this.#fillRoom();
-        return gone;
+        return [...gone, ...folders];
     }
 
     /** Files that had no room are read again when there is some. */
@@ -351,7 +363,7 @@ class KeptWorkspace implements Workspace {
                 );
             for (const path of paths) this.#dirty.add(path);
         } finally {
-            await this.#saver.idle();
+            await Promise.all([this.#saver.idle(), this.#layout.idle()]);
         }
     }
 
@@ -360,21 +372,24 @@ class KeptWorkspace implements Workspace {
         return new Map([...this.#kept.files].flatMap(([path, { bytes }]) => (bytes ? [[path, bytes] as const] : [])));
     }
 
-    async #replace(files: Files): Promise<void> {
-        const gone = [...this.#snapshot().keys()].filter(path => !files.has(path));
-        for (const path of gone) {
-            this.#forget(path, "reset");
-            await this.#inGuest([path], sync => sync.remove(path));
+    async #apply({ remove, write }: Pick<Plan, "remove" | "write">): Promise<void> {
+        for (const path of remove) {
+            if (!this.#kept.files.has(path)) this.#folderChanges.emit({ kind: "removed", path, by: "reset" });
+            await this.#inGuest(this.#forgetAll(path, "reset"), sync => sync.remove(path));
         }
-        for (const [path, bytes] of files) await this.#put(path, bytes, "reset");
-        this.#publish();
-    }
-
-    async #keepBeforeReset(files: Files): Promise<void> {
-        await this.store.clear(this.#beforeReset);
-        // even an empty workspace is something to return to
-        if (files.size === 0) await this.store.remove(this.#beforeReset, "");
-        for (const [path, bytes] of files) await this.store.put(this.#beforeReset, path, bytes);
+        for (const entry of write) {
+            const { path } = entry;
+            if (entry.kind === "file") {
+                this.#keep(path, entry.bytes!, "reset");
+                if (entry.mode !== undefined) this.#kept.setExecutable(path, (entry.mode & 0o100) !== 0);
+            } else if (entry.kind === "folder") {
+                this.#kept.addFolder(path);
+                this.#folderChanges.emit({ kind: "changed", path, by: "reset" });
+            }
+            this.#publishSoon();
+            await this.#inGuest([path], sync => sync.restore(entry));
+        }
+        await this.idle();
     }
 
     #notice(about: string, error: DrydockError | undefined): void {
@@ -397,6 +412,7 @@ class KeptWorkspace implements Workspace {
         clearTimeout(this.#publishing);
         this.#publishing = undefined;
         this.#notice("room", this.#kept.overflow);
+        this.#layout.save();
         this.files.set(this.#kept.entries());
     }
 }

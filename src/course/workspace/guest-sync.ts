@@ -6,7 +6,9 @@
 import { adviceFor, RUN_AGAIN } from "../../shared/advice";
 import type { GuestFiles } from "../../machine/agent/agent";
 import { DrydockError, messageOf } from "../../shared/errors";
+import { makeLink, readLinks, setMode, type GuestShell } from "./guest-links";
 import { isScript } from "./saved-files";
+import type { ArchiveEntry } from "./trash/archive";
 import { WORKSPACE, type Listing } from "./workspace";
 
 /** Names the lesson whose files a guest holds. It is kept in the guest's memory, so a fresh machine has none. */
@@ -61,6 +63,7 @@ export class GuestSync {
         private readonly news: GuestNews,
         /** What the workspace holds now. */
         private readonly local: () => JoinedFiles,
+        private readonly shell?: GuestShell,
     ) {}
 
     /** Once we have left the guest, it may hold another lesson's files, and what it still reports is not about ours. */
@@ -119,9 +122,17 @@ export class GuestSync {
         await Promise.all([...local.files].map(async ([path, { bytes }]) => bytes && this.#putFrom(local, path)));
     }
 
-    #putFrom({ files, folders, executables }: JoinedFiles, path: string): Promise<void> {
+    async #putFrom({ files, folders, executables }: JoinedFiles, path: string): Promise<void> {
         if (folders.has(path)) return this.#replaceByFolder(path);
+        if (!files.has(path) && (await this.#holdsFiles(path))) return;
         return this.#put(path, files.get(path)?.bytes, executables.has(path) || undefined);
+    }
+
+    /** A folder that was deleted without a machine may hold links and large files, of which the trash has no copy. */
+    async #holdsFiles(path: string): Promise<boolean> {
+        const at = `${WORKSPACE}/${path}`;
+        if ((await this.guest.stat(at))?.kind !== "folder") return false;
+        return (await this.guest.list(at, { recursive: true })).some(({ kind }) => kind !== "folder");
     }
 
     async #replaceByFolder(path: string): Promise<void> {
@@ -132,6 +143,23 @@ export class GuestSync {
 
     write(path: string, bytes: Uint8Array, executable?: boolean): Promise<void> {
         return this.#enqueue([path], () => this.#put(path, bytes, executable));
+    }
+
+    /** Writes an entry of an archive, with its exact mode. */
+    restore(entry: ArchiveEntry): Promise<void> {
+        const { shell } = this;
+        const { path } = entry;
+        return this.#enqueue([path], async () => {
+            if (entry.kind === "link") return shell && makeLink(shell, path, entry.target);
+            const { mode } = entry;
+            const at = `${WORKSPACE}/${path}`;
+            if (entry.kind === "folder") await this.guest.makeFolder(at);
+            else if (mode === undefined) await this.#put(path, entry.bytes);
+            else await this.guest.write(at, entry.bytes!, { mode });
+            // the agent sets neither a folder's mode nor the setuid, setgid and sticky bits
+            if (shell && mode !== undefined && (await this.guest.stat(at))?.mode !== mode)
+                await setMode(shell, path, mode);
+        });
     }
 
     remove(path: string): Promise<void> {
@@ -156,8 +184,7 @@ export class GuestSync {
 
     async list(): Promise<Listing> {
         await this.#queue;
-        const entries = await this.guest.list(WORKSPACE, { recursive: true });
-        return { fromGuest: true, entries, read: (path, limit) => this.guest.read(`${WORKSPACE}/${path}`, { limit }) };
+        return listGuest(this.guest, this.shell);
     }
 
     /** Resolves when nothing that touches the guest is under way or waiting. */
@@ -288,6 +315,15 @@ export class GuestSync {
         this.stop();
         this.news.gone();
     }
+}
+
+export async function listGuest(guest: GuestFiles, shell: GuestShell | undefined): Promise<Listing> {
+    return {
+        fromGuest: true,
+        entries: await guest.list(WORKSPACE, { recursive: true }),
+        read: (path, limit) => guest.read(`${WORKSPACE}/${path}`, { limit }),
+        readLinks: shell && (paths => readLinks(shell, paths)),
+    };
 }
 
 /** True if the agent or its machine is gone; false for a refusal by one of them. */

@@ -14,7 +14,7 @@ export class KeptFiles {
     readonly files = new Map<string, KeptFile>();
     /** All folders. As in the guest, a folder stays when its last file goes. */
     readonly folders = new Set<string>();
-    /** Files that a fresh machine gets as executable. The store has only contents, so a reload learns them from the guest. */
+    /** Files that a fresh machine gets as executable. */
     readonly executables = new Set<string>();
     /** Of the files that are kept. */
     #total = { bytes: 0, files: 0 };
@@ -67,6 +67,25 @@ export class KeptFiles {
         this.files.delete(path);
         this.executables.delete(path);
         this.folders.delete(path);
+    }
+
+    /** Whether no file is in the way. */
+    mayBeFolder(path: string): boolean {
+        return ![path, ...foldersAbove(path)].some(one => this.files.has(one));
+    }
+
+    /** Folders with nothing in them. */
+    emptyFolders(): string[] {
+        const parents = new Set([...this.files.keys(), ...this.folders].map(path => foldersAbove(path)[0]));
+        return [...this.folders].filter(path => !parents.has(path)).slice(0, COUNT_LIMIT);
+    }
+
+    /** Kept files that are executable without starting with "#!". */
+    plainExecutables(): string[] {
+        return [...this.executables].filter(path => {
+            const bytes = this.files.get(path)?.bytes;
+            return bytes && !isScript(bytes);
+        });
     }
 
     /** Paths of the files in the folder `path`, at any depth. */

@@ -6,11 +6,13 @@
  * it there. Text that has not been saved belongs to the editor alone; `changes` reports what the guest did, and the
  * editor asks the student.
  */
-import type { FileEntry, GuestFiles } from "../../machine/agent/agent";
+import type { Agent, FileEntry, GuestFiles } from "../../machine/agent/agent";
 import type { Bytes } from "../../shared/bytes/bytes";
 import type { DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
 import type { Readable } from "../../shared/state/store";
+import type { UnsavedTexts } from "../../shared/storage/stores";
+import type { Trash } from "./trash/trash";
 
 /** Where the workspace is in the guest. */
 export const WORKSPACE = "/workspace";
@@ -34,7 +36,7 @@ export interface WorkspaceEntry {
     kept: boolean;
 }
 
-/** "guest": a program in the machine did it; "editor": one of the methods below; "reset": reset or undo. */
+/** "guest": a program in the machine did it; "editor": one of the methods below; "reset": the trash. */
 export interface WorkspaceChange {
     kind: "changed" | "removed";
     path: string;
@@ -54,9 +56,24 @@ export type SaveState =
 export interface Listing {
     /** False: no machine is attached, and these are the files that the browser has. */
     fromGuest: boolean;
-    entries: readonly Omit<FileEntry, "modified">[];
+    entries: readonly (Omit<FileEntry, "modified"> & { modified?: number })[];
     /** `limit` in bytes, as in `GuestFiles.read`. */
     read(path: string, limit: number): Promise<Uint8Array>;
+    /** The targets of links; undefined if they cannot be read. */
+    readLinks?: ((paths: readonly string[]) => Promise<string[]>) | undefined;
+}
+
+/** The setups that have run, in their order, each with the workspace's part of its `prepare.files`. */
+export type SetupsDone = () => { place: string; files: ReadonlyMap<string, Uint8Array> }[];
+
+/** Tells the workspace what the lesson's setups write, so that a reset restores it. */
+export interface Setups {
+    /** `version`: the lesson's. */
+    follow(version: number, done: SetupsDone): void;
+    /** Runs a setup, and stores what its commands have written unless it fails. */
+    record<Failure>(place: string, run: () => Promise<Failure | undefined>): Promise<Failure | undefined>;
+    /** The next machine is a prebuilt checkpoint, in which this setup has run. */
+    expectPrebuilt(place: string): void;
 }
 
 /** Methods resolve when the file is kept and, while a machine is attached, visible in the guest. */
@@ -66,6 +83,10 @@ export interface Workspace {
     readonly saved: Readable<SaveState>;
     /** What is not kept, and why: "workspace.file-too-large", "workspace.full", "storage.full"... */
     readonly notices: Readable<readonly DrydockError[]>;
+    readonly trash: Trash;
+    readonly setups: Setups;
+    /** undefined where nothing outlives the page. */
+    readonly unsaved: UnsavedTexts | undefined;
     /** Whether `undo` has something to bring back. */
     readonly canUndo: Readable<boolean>;
     /** Rejects with "workspace.missing". */
@@ -80,31 +101,33 @@ export interface Workspace {
     create(path: string, kind: "file" | "folder"): Promise<void>;
     /** Moves a folder with everything in it. Rejects with "workspace.missing", "workspace.exists". */
     rename(from: string, to: string): Promise<void>;
-    /** Removes a folder with everything in it. */
+    /** Removes a folder with everything in it, without a copy in the trash. */
     remove(path: string): Promise<void>;
-    /** Goes back to the lesson's initial files. The current ones are kept until the next reset. */
+    /** As `Trash.reset`. */
     reset(): Promise<void>;
-    /** Swaps the files with those from before the last reset. */
+    /** Restores the trash's newest item. */
     undo(): Promise<void>;
     changes(listener: (change: WorkspaceChange) => void): Stop;
+    /** The folders and links that the trash creates or removes; `changes` reports only files. */
+    folderChanges(listener: (change: WorkspaceChange) => void): Stop;
     /**
      * Joins a machine: a fresh one gets the files; one that already has them reports what changed meanwhile. Resolves
      * when both are the same; from then on, changes go both ways until the returned stop is called or the agent is
-     * gone.
+     * gone. Without `shell`, the trash can neither copy nor restore links.
      */
-    attach(guest: GuestFiles): Promise<Stop>;
+    attach(guest: GuestFiles, shell?: Pick<Agent, "exec">): Promise<Stop>;
     /** The files that are kept, at once. */
     contents(): ReadonlyMap<string, Uint8Array>;
     /** Asks the guest, if there is one, after what is on its way there has arrived. */
     list(): Promise<Listing>;
-    /** Takes these files in place of the current ones, which are kept until the next reset. */
+    /** Takes these files in place of the current ones, which go to the trash. */
     replace(files: ReadonlyMap<string, Uint8Array>): Promise<void>;
     /**
      * For the next machine, which has been kept with these files. What differs here was changed later and goes there. If it was
      * kept without them (undefined), everything here does.
      */
     changedSince(files: ReadonlyMap<string, Uint8Array> | undefined): void;
-    /** For the next machine, whose own files replace those here. The current ones are kept until the next reset. */
+    /** For the next machine, whose own files replace those here. The current ones go to the trash. */
     giveIn(): Promise<void>;
     /** The store has lost everything: saves all files once more. */
     saveAgain(): void;
@@ -113,4 +136,5 @@ export interface Workspace {
 }
 
 /** What an editor needs of it. */
-export type EditedFiles = Pick<Workspace, "files" | "read" | "write" | "create" | "rename" | "remove" | "changes">;
+export type EditedFiles = Pick<Workspace, "files" | "read" | "write" | "create" | "rename" | "remove" | "changes"> &
+    Partial<Pick<Workspace, "trash" | "unsaved" | "saved">>;

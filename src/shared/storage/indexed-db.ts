@@ -1,9 +1,10 @@
 /** Storage in the browser's database. When the browser refuses something, it becomes a named error. */
 import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction, type StoreNames } from "idb";
 import { DrydockError, messageOf } from "../errors";
-import { profileName } from "../browser/profile";
+import { profileName, profileStorage } from "../browser/profile";
 import { asideKey, type StoredProgress } from "./stores";
 import type { Storage } from "./memory";
+import { unsavedTexts } from "./unsaved-texts";
 
 interface Schema extends DBSchema {
     /** By lesson. Parsed where it is read: another version of this page may have written it. */
@@ -110,6 +111,7 @@ export async function openIndexedDb(
                 }),
         },
         workspace: {
+            unsaved: lesson => unsavedTexts(() => profileStorage(profile), lesson),
             load: lesson =>
                 use(async opened => {
                     const transaction = opened.transaction(["workspaces", "files"]);

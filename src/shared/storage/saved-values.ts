@@ -66,9 +66,15 @@ export class KeptValues {
         }
     }
 
-    write(key: string, text: string): void {
+    /** False if the value lasts only as long as the page. */
+    write(key: string, text: string): boolean {
         this.#memory.set(key, text);
-        if (!this.#stuck.has(key)) this.#store(key, text);
+        return !this.#stuck.has(key) && this.#store(key, text) && this.#storage !== undefined;
+    }
+
+    remove(key: string): void {
+        this.#memory.delete(key);
+        if (!this.#stuck.has(key)) this.#remove(key);
     }
 
     /** False if the browser refuses. */

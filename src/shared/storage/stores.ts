@@ -63,6 +63,21 @@ export interface ClaimStore {
     take(lesson: string, tab: string): Promise<void>;
 }
 
+/** What was typed into a file, and is not stored with the other files yet. */
+export interface UnsavedText {
+    path: string;
+    text: string;
+    /** The stored text that it began from. */
+    base: string;
+}
+
+/** Synchronous, because a page that is closing does not wait for the database. */
+export interface UnsavedTexts {
+    read(): UnsavedText[];
+    /** False if the browser refuses. */
+    write(texts: readonly UnsavedText[]): boolean;
+}
+
 export interface WorkspaceStore {
     /**
      * Path relative to the workspace -> content, or undefined where the stored value is not content. undefined: never
@@ -74,6 +89,8 @@ export interface WorkspaceStore {
     clear(lesson: string): Promise<void>;
     /** As in `ProgressStore`, for one file. */
     setAside(lesson: string, path: string): Promise<void>;
+    /** Absent where nothing outlives the page. */
+    unsaved?: ((lesson: string) => UnsavedTexts | undefined) | undefined;
 }
 
 /** The key under which damaged data of `lesson` is kept. */

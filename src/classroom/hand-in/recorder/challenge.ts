@@ -4,6 +4,7 @@ import type { Readable } from "../../../shared/state/store";
 import type { LessonState, StepState } from "../../../course/runner/runner";
 import type { SceneState } from "../../../course/runner/lesson-setups";
 import { written } from "../../../course/format/packaging/written-content";
+import { isPath } from "../../../course/workspace/saved-files";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { RecordedEvent } from "../recording";
 
@@ -40,12 +41,21 @@ export function recordChallenge(
     });
 
     workspace.changes(({ kind, path, by }) => {
-        if (by !== "reset") return;
+        // a recording cannot name every file that a program can create
+        if (by !== "reset" || !isPath(path)) return;
         const bytes = kind === "changed" ? workspace.contents().get(path) : undefined;
         const at = Date.now();
         add(bytes ? { kind: "write", at, path, content: written(bytes) } : { kind: "remove", at, path });
     });
+    workspace.folderChanges(({ kind, path }) => {
+        if (isPath(path)) add({ kind: kind === "changed" ? "folder" : "remove", at: Date.now(), path });
+    });
+    const { trash } = workspace;
     return overriding<Workspace>(workspace, {
+        trash: overriding(trash, {
+            reset: options => trash.reset({ ...options, recordable: true }),
+            restore: (id, options) => trash.restore(id, { ...options, recordable: true }),
+        }),
         // a recording has no modes, so a file gets none that its replay would lack
         write(path, content) {
             add({ kind: "write", at: Date.now(), path, content: written(content) });

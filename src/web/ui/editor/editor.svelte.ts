@@ -1,13 +1,15 @@
 import { decodeText, type Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
-import type { Stop } from "../../../shared/async/lifetime";
+import { Lifetime, type Stop } from "../../../shared/async/lifetime";
 import { Signal } from "../../../shared/state/store";
 import type { EditedFiles, WorkspaceChange, WorkspaceEntry } from "../../../course/workspace/workspace";
 import { explain } from "../common/explain";
 import type { Notices } from "../common/notices.svelte";
+import type { Question } from "../common/question.svelte";
 import { Watched } from "../common/watched.svelte";
 import { OpenFile } from "./open-file.svelte";
 import { textOf } from "./text";
+import { TrashView } from "./trash-view.svelte";
 
 /** Milliseconds without typing after which the file is saved. */
 const SAVE_AFTER_MILLISECONDS = 700;
@@ -22,6 +24,8 @@ export interface Proposal {
 
 /** The open files: which one is shown, how they are saved, and how changes from outside affect them. */
 export class Editor {
+    /** undefined for files that have none. */
+    readonly trash: TrashView | undefined;
     #open = $state.raw<readonly OpenFile[]>([]);
     #active = $state.raw<OpenFile>();
     readonly #settled = new Signal<{ path: string; accepted: boolean }>();
@@ -29,6 +33,8 @@ export class Editor {
     readonly #entries: Watched<readonly WorkspaceEntry[]>;
     readonly #timers = new Map<OpenFile, ReturnType<typeof setTimeout>>();
     readonly #saves = new Map<OpenFile, Promise<void>>();
+    /** Whether `unsaved` has every text that is not saved. */
+    #isBackedUp = true;
 
     constructor(
         private readonly workspace: EditedFiles,
@@ -36,8 +42,11 @@ export class Editor {
         /** Whether the lesson wrote this text, and not the student. Such a text may be replaced without asking. */
         private readonly isLessons: (text: string) => boolean,
         private readonly onShown: () => void,
+        question?: Pick<Question, "ask">,
     ) {
         this.#entries = new Watched(workspace.files);
+        const { trash } = workspace;
+        this.trash = trash && question && new TrashView(trash, { notices, question, saveAll: () => this.saveAll() });
     }
 
     get open(): readonly OpenFile[] {
@@ -60,11 +69,24 @@ export class Editor {
         return this.entries.some(entry => entry.path === path);
     }
 
-    /** Starts following the workspace. */
+    /** Starts following the workspace, and brings back what was unsaved when the page last closed. */
     start(): Stop {
-        return this.workspace.changes(({ path, by }: WorkspaceChange) => {
-            if (by !== "editor") void this.#guarded(() => this.#changed(path, by === "reset"));
-        });
+        const lifetime = new Lifetime();
+        lifetime.add(
+            this.workspace.changes(({ path, by }: WorkspaceChange) => {
+                if (by !== "editor") void this.#guarded(() => this.#changed(path, by === "reset"));
+            }),
+        );
+        const onLeave = (event: BeforeUnloadEvent): void => {
+            const saved = this.workspace.saved?.state;
+            // a tab that has lost its lesson reloads itself, and has said that it saves nothing
+            const failed = saved?.kind === "failed" && saved.error.code !== "storage.taken";
+            if (failed || !this.#isBackedUp) event.preventDefault();
+        };
+        addEventListener("beforeunload", onLeave);
+        lifetime.add(() => removeEventListener("beforeunload", onLeave));
+        void this.#guarded(() => this.#recover());
+        return lifetime.end;
     }
 
     async show(path: string, options: { line?: number; quiet?: boolean } = {}): Promise<void> {
@@ -108,6 +130,7 @@ export class Editor {
     /** The surface reports typing. */
     edited(file: OpenFile, text: string): void {
         file.edit(text);
+        this.#backUpTexts();
         clearTimeout(this.#timers.get(file));
         if (file.dirty && !file.conflict)
             this.#timers.set(
@@ -130,6 +153,7 @@ export class Editor {
         ); // the next save waits until this one has ended, whatever its result
         try {
             await saving;
+            this.#backUpTexts();
             return true;
         } catch (thrown) {
             explain(this.notices, thrown);
@@ -177,8 +201,7 @@ export class Editor {
         if (!proposal) return;
         const { path, before, after } = proposal;
         try {
-            if (accepted) await this.#put(path, after, () => void this.#put(path, before));
-            this.#settled.emit({ path, accepted });
+            this.#settled.emit({ path, accepted: accepted && (await this.#overwrite(path, before, after)) });
         } catch (thrown) {
             this.#settled.emit({ path, accepted: false });
             explain(this.notices, thrown);
@@ -209,11 +232,13 @@ export class Editor {
                 if (file.path === from) file.path = to;
                 else if (file.path.startsWith(`${from}/`)) file.path = to + file.path.slice(from.length);
             }
+            this.#backUpTexts();
         });
     }
 
     /** Deletes a file, or a folder with everything in it, and offers to undo it. */
     async remove(path: string): Promise<void> {
+        if (this.trash) return this.trash.remove(path);
         await this.#guarded(async () => {
             const inside = this.entries.filter(entry => entry.path === path || entry.path.startsWith(`${path}/`));
             await this.saveAll();
@@ -247,13 +272,45 @@ export class Editor {
             });
         } else if (conflict.kind === "changed") file.replace(conflict.text);
         else this.#drop(file);
+        this.#backUpTexts();
     }
 
-    async #put(path: string, text: string, undo?: () => void): Promise<void> {
+    async #overwrite(path: string, before: string, after: string): Promise<boolean> {
+        if (this.trash) return this.trash.overwrite(path, () => this.#put(path, after));
+        await this.#put(path, after);
+        this.notices.say(`Saved ${path}.`, { label: "Undo", run: () => void this.#put(path, before) });
+        return true;
+    }
+
+    async #put(path: string, text: string): Promise<void> {
         await this.workspace.write(path, text);
         this.#find(path)?.replace(text);
+        this.#backUpTexts();
         await this.show(path);
-        if (undo) this.notices.say(`Saved ${path}.`, { label: "Undo", run: undo }); // otherwise the file that opens shows it
+    }
+
+    /** At every keystroke, since no event announces a crash or a tab that the system discards. */
+    #backUpTexts(): void {
+        const texts = this.#open.filter(({ dirty }) => dirty).map(({ path, text, base }) => ({ path, text, base }));
+        this.#isBackedUp = this.workspace.unsaved?.write(texts) ?? texts.length === 0;
+    }
+
+    /** A text whose file has changed since waits for the student, as any conflict does. */
+    async #recover(): Promise<void> {
+        const texts = this.workspace.unsaved?.read() ?? [];
+        if (texts.length === 0) return;
+        for (const { path, text, base } of texts) {
+            const bytes = await this.#read(path);
+            const stored = bytes && new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
+            if (stored === text) continue;
+            const file = this.#find(path) ?? this.#add(path, base);
+            file.replace(text, base);
+            if (stored === undefined) file.conflict = { kind: "removed" };
+            else if (stored !== base) file.conflict = { kind: "changed", text: stored };
+            this.#active = file;
+        }
+        this.#backUpTexts();
+        await this.saveAll();
     }
 
     /** The file at `path`, or files below it, were changed outside the editor. `force`: the student asked for it. */
@@ -271,6 +328,7 @@ export class Editor {
             if (file.text === text) file.markSaved(text);
             else if (file.dirty && !force) file.conflict = { kind: "changed", text };
             else file.replace(text);
+            this.#backUpTexts();
         }
     }
 
@@ -307,5 +365,6 @@ export class Editor {
         const at = this.#open.indexOf(file);
         this.#open = this.#open.filter(other => other !== file);
         if (this.#active === file) this.#active = this.#open[Math.min(at, this.#open.length - 1)];
+        this.#backUpTexts();
     }
 }

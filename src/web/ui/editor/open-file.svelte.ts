@@ -38,6 +38,11 @@ export class OpenFile {
         return this.#text;
     }
 
+    /** The stored text that the student's changes began from. */
+    get base(): string {
+        return this.#saved;
+    }
+
     get dirty(): boolean {
         return this.#dirty;
     }
@@ -80,10 +85,10 @@ export class OpenFile {
         return this.#saved === text;
     }
 
-    /** Shows `text`, which is the stored text. */
-    replace(text: string): void {
+    /** Shows `text`, which is the stored text unless `base` is. */
+    replace(text: string, base = text): void {
         this.#text = text;
-        this.markSaved(text);
+        this.markSaved(base);
         this.replaced.emit(text);
     }
 }

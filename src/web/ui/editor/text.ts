@@ -40,3 +40,7 @@ export function nameProblem(path: string, taken: (path: string) => boolean): str
     if (taken(path)) return `${path} already exists.`;
     return undefined;
 }
+
+/** "a, b, c, d, e and 7 more". */
+export const somePaths = (paths: readonly string[]): string =>
+    paths.slice(0, 5).join(", ") + (paths.length > 5 ? ` and ${paths.length - 5} more` : "");

@@ -108,6 +108,19 @@ async function page(checkpoint?: Checkpoint, storage = createMemoryStorage(), se
 }
 
 describe("the recorder", () => {
+    test("has what the trash deletes and restores, with its folders", async () => {
+        const { engine, workspace, told, storage } = await page();
+        await storage.workspace.put(`${lesson.id}~before-reset`, "bin/tool", encodeText("x"));
+        await workspace.trash.restore("before-reset");
+        await workspace.create("bin/empty", "folder");
+        const { item } = await workspace.trash.remove("bin");
+        await workspace.trash.restore(item!);
+        await engine.check("tidy");
+        const created = ["folder bin", "write bin/tool", "folder bin/empty"];
+        const restored = ["folder bin", "folder bin/empty", "write bin/tool"];
+        expect(await told()).toEqual([[...created, "remove bin", "remove bin/tool", ...restored, "tidy"]]);
+    });
+
     test("has commands, their input and saved files up to the last pass", async () => {
         const { engine, workspace, run, told } = await page();
         await workspace.write("a", "1");

@@ -10,7 +10,7 @@ import { LONG_SHOWN_MILLISECONDS, type Notices } from "../../common/notices.svel
 import type { Question } from "../../common/question.svelte";
 import { saveBlob } from "../../common/save-file";
 import type { Editor } from "../editor.svelte";
-import { textOf } from "../text";
+import { somePaths, textOf } from "../text";
 import { entriesOf, type Picked } from "./picked";
 
 export interface TransferParts {
@@ -44,7 +44,7 @@ export async function addPicked(parts: TransferParts, picked: readonly Picked[],
     if (replaced.length > 0) {
         const sure = await question.ask({
             title: `Replace ${plural(replaced.length, "file")}?`,
-            text: `Already in the workspace, with different content: ${some(replaced)}. What you replace moves to the folder ${aside}.`,
+            text: `Already in the workspace, with different content: ${somePaths(replaced)}. What you replace moves to the folder ${aside}.`,
             yes: "Replace",
             no: "Cancel",
         });
@@ -64,7 +64,7 @@ export async function addPicked(parts: TransferParts, picked: readonly Picked[],
     }
     if (selection.links.length > 0)
         notices.problem(
-            `Links cannot be added: ${some(selection.links)}.`,
+            `Links cannot be added: ${somePaths(selection.links)}.`,
             "Create them in the terminal with ln -s, or put copies in their place.",
         );
 }
@@ -82,7 +82,7 @@ export async function download({ workspace, editor, notices, onProgress }: Trans
     notices.say([`Downloaded ${file.name} with ${plural(files, "file")}.`, ...more].join(" "), undefined, time);
     if (skipped.length > 0)
         notices.problem(
-            `${file.name} lacks ${some(skipped)}.`,
+            `${file.name} lacks ${somePaths(skipped)}.`,
             "It cannot hold links, special files, or files that were deleted meanwhile. Create them again on your computer.",
         );
 }
@@ -116,7 +116,3 @@ function remarks({ leftOut }: Selection, { replaced, aside }: Addition, guessed:
         guessed !== undefined && `The zip does not state the encoding of its names, so check those like "${guessed}".`,
     ].filter(sentence => sentence !== false);
 }
-
-/** "a, b, c, d, e and 7 more". */
-const some = (paths: readonly string[]): string =>
-    paths.slice(0, 5).join(", ") + (paths.length > 5 ? ` and ${paths.length - 5} more` : "");
