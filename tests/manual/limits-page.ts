@@ -6,6 +6,8 @@ import { HAND_IN_LIMIT, HAND_IN_UNPACKED_LIMIT, RECORDING_LIMIT } from "../../sr
 import { TEXT_LIMIT } from "../../src/classroom/hand-in/recorder/append";
 import { EVENT_LIMIT } from "../../src/classroom/hand-in/recording";
 import { LIVE_LIMITS as LIVE } from "../../src/classroom/api/live/protocol";
+import { STUDENT_SOURCE_LIMIT } from "../../src/classroom/server/data/pass-sources";
+import { STAFF_REQUESTS } from "../../src/classroom/server/operations/staff-load";
 import { inUnits, LIMITS as COURSE } from "../../src/course/format/read/limits";
 import { ATTEMPTS_PER_CARD, HISTORY_LIMIT } from "../../src/course/practice/history";
 import { DOWNLOAD_LIMITS } from "../../src/course/workspace/transfer/write-zip";
@@ -70,6 +72,7 @@ const sections: Record<string, Row[]> = {
         ["Classes", CLASS.classes],
         ["Students in a class", CLASS.students],
         ["Instructors and assistants in a class", CLASS.staff],
+        ["Requests of one of them at once, with at most one large course", STAFF_REQUESTS, "Status 429"],
         ["Open boards", CLASS.feeds, "The oldest is disconnected."],
         ["Courses published from a class's board", CLASS.courses],
         ["Such courses of all classes, unpacked", inUnits(CLASS.allCourseBytes)],
@@ -100,6 +103,7 @@ const sections: Record<string, Row[]> = {
         ["All transcripts", binary(CLASS.allTranscriptBytes), "The oldest entries are dropped."],
         ["A recording", binary(CLASS.saveBytes), INCOMPLETE],
         ["All recordings", binary(CLASS.recordingBytes)],
+        ["Passes, counting each one in a recording", STUDENT_SOURCE_LIMIT],
         ["Unresolved reports", CLASS.reports],
         ["Attempts in the practice history", HISTORY_LIMIT, DROPPED],
         ["Attempts in one request", CLASS.attemptsPerRequest, "The page sends several requests."],

@@ -27,6 +27,7 @@ import { ltiHandlers } from "./lti/handlers";
 import type { LtiService } from "./lti/service";
 import { sendHealth } from "./operations/health";
 import { idsIn, type Log, type LogFields } from "./operations/log";
+import { StaffLoad } from "./operations/staff-load";
 import { practiceHandlers } from "./practice/practice-handlers";
 import { refusal } from "./refusal";
 import { statisticsHandlers } from "./statistics/statistics-handlers";
@@ -72,8 +73,20 @@ interface Routed extends Exchange {
     credential: string;
 }
 
+/** A pipelined response never closes if its connection does before its turn. */
+function whenClosed({ request, response }: Omit<Exchange, "entry">, listener: () => void): void {
+    const end = () => {
+        response.off("close", end);
+        request.socket.off("close", end);
+        listener();
+    };
+    response.on("close", end);
+    request.socket.on("close", end);
+}
+
 export class ClassApi {
     readonly #allowances = new Allowances();
+    readonly #staffLoad = new StaffLoad();
     readonly #codes = new CodeQueue();
     readonly #bodyMs: number;
     /** The table's types tie each handler to its route; a lookup by a name from the network cannot keep that tie. */
@@ -153,15 +166,10 @@ export class ClassApi {
         const release = this.#allowances.admit(`${room.id} ${id}`, size, room.now());
         // A client that does not read its response would hold it in memory.
         const timer = setTimeout(() => request.socket.destroy(), 2 * LIMITS.bodySeconds * 1_000).unref();
-        // A pipelined response never closes if its connection does before its turn.
-        const end = () => {
+        whenClosed({ request, response }, () => {
             clearTimeout(timer);
-            response.off("close", end);
-            request.socket.off("close", end);
             release();
-        };
-        response.on("close", end);
-        request.socket.on("close", end);
+        });
 
         const body = await readBody(request, routes[name].request, this.#bodyMs);
         // The instructor may have reset or deleted the student while the body arrived, or may before the write.
@@ -174,11 +182,23 @@ export class ClassApi {
         return this.#call(name, body, { room, student, token, write });
     }
 
-    async #asStaff({ name, room, credential: secret, request, response, entry }: Routed): Promise<unknown> {
+    async #asStaff(routed: Routed): Promise<unknown> {
+        const { name, room, credential: secret, request, entry } = routed;
         const { id, role } = staffOf(room, secret, "staff");
         Object.assign(entry, id === null ? { by: "operator" } : { by: role, staff: id });
         staffOf(room, secret, routes[name].access);
-        bodySize(request, name === "board/publish-course" ? LIMITS.courseBytes : LIMITS.requestBytes);
+        const size = bodySize(request, name === "board/publish-course" ? LIMITS.courseBytes : LIMITS.requestBytes);
+        // the memory is the operator's own, and feeds have their own limit
+        if (id === null || name === "board/feed") return this.#serveStaff(routed);
+        const release = this.#staffLoad.admit(`${room.id} ${id}`, name, size, room.now());
+        const closed = new Promise<void>(resolve => whenClosed(routed, resolve));
+        const result = this.#serveStaff(routed);
+        // a handler keeps running after its caller has gone
+        void Promise.allSettled([result, closed]).then(release);
+        return result;
+    }
+
+    async #serveStaff({ name, room, credential: secret, request, response, entry }: Routed): Promise<unknown> {
         const body: object = await readBody(request, routes[name].request, this.#bodyMs);
         Object.assign(entry, idsIn(body));
         // The link may have been revoked while the body arrived.

@@ -15,6 +15,9 @@ import { studentById, type Student } from "./students";
 /** SQLite uses the partial index only if the query repeats its condition. */
 const WITH_SEED = "FROM pass_sources WHERE seed != '' AND seed = ?";
 
+/** Of one student in all lessons, invented ones too. Every save of a pass reads them, so this bounds its memory. */
+export const STUDENT_SOURCE_LIMIT = 20_000;
+
 const idsOf = (rows: readonly { student: number }[]): number[] => rows.map(({ student }) => student);
 
 /** Returns whether any of them is new. Throws "class.quota". */
@@ -27,6 +30,13 @@ export function addSources(db: ClassDatabase, student: Student, lesson: string, 
         throw refusal(
             "class.quota",
             `The class server saves at most ${SOURCE_LIMIT} passes of one lesson's steps.`,
+            "Use Hand in, and give your instructor that file.",
+        );
+    const beyond = `SELECT 1 FROM pass_sources WHERE student = ? LIMIT 1 OFFSET ${STUDENT_SOURCE_LIMIT}`;
+    if (added > 0 && db.get(beyond, student.id))
+        throw refusal(
+            "class.quota",
+            `The class server saves at most ${STUDENT_SOURCE_LIMIT} of your passes.`,
             "Use Hand in, and give your instructor that file.",
         );
     return added > 0;

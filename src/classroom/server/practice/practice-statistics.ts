@@ -8,6 +8,7 @@ import { cardKey, type Outcome } from "../../../course/practice/history";
 import { FEWEST_PRACTISING, type PracticeStatistics } from "../../api/practice";
 import type { Catalog } from "../catalog";
 import type { Classroom } from "../classroom";
+import type { ClassDatabase } from "../data/database";
 import type { Student } from "../data/students";
 import { loadHistory } from "./histories";
 
@@ -17,14 +18,14 @@ type Difficulty = Pick<PracticeStatistics["items"][number], "missed" | "students
 /** By student. */
 type Outcomes = Map<number, Outcome>;
 
-/** By `cardKey`: the drills, and the questions of these lessons. All text comes from the course, none from students. */
-async function itemsOf(catalog: Catalog, lessons: ReadonlySet<string>): Promise<Map<string, Item>> {
+/** By `cardKey`: the drills and the questions. All text comes from the course, none from students. */
+async function itemsOf(catalog: Catalog): Promise<Map<string, Item>> {
     const items = new Map<string, Item>();
     for (const { id: lesson, title, practises } of catalog.drills)
         items.set(cardKey({ kind: "drill", lesson, item: "" }), { kind: "drill", title, lessons: practises });
     for (const { id: lesson } of catalog.currentLessons) {
         // assistants must not read an exam's questions before it begins
-        if (!lessons.has(lesson) || isExamLesson(lesson)) continue;
+        if (isExamLesson(lesson)) continue;
         const steps = (await catalog.example(lesson))?.steps ?? [];
         for (const { id, ask, review } of steps.flatMap(({ questions }) => questions))
             items.set(cardKey({ kind: "question", lesson, item: id }), {
@@ -54,23 +55,33 @@ const hardestFirst = (one: Difficulty, other: Difficulty): number =>
     other.missed - one.missed ||
     other.students - one.students;
 
+/** By `cardKey`. Only of `cards`: a history can name any card, and invented ones would add up in memory. */
+export async function firstOutcomes(
+    db: ClassDatabase,
+    students: readonly Pick<Student, "id">[],
+    cards: Pick<ReadonlySet<string>, "has">,
+): Promise<Map<string, Outcomes>> {
+    const firsts = new Map<string, Outcomes>();
+    for (const { id: student } of students) {
+        for (const entry of loadHistory(db, student)) {
+            const key = cardKey(entry);
+            if (!cards.has(key)) continue;
+            const outcomes = firsts.get(key) ?? new Map<number, Outcome>();
+            firsts.set(key, outcomes);
+            if (!outcomes.has(student)) outcomes.set(student, entry.outcome);
+        }
+        await nextTurn(); // live terminals pass through this process
+    }
+    return firsts;
+}
+
 export async function practiceStatistics(
     { db, catalog }: Classroom,
     students: readonly Student[],
 ): Promise<PracticeStatistics> {
-    const firsts = new Map<string, Outcomes>();
-    const named = new Set<string>();
-    for (const { id: student } of students) {
-        for (const entry of loadHistory(db, student)) {
-            const outcomes = firsts.get(cardKey(entry)) ?? new Map<number, Outcome>();
-            firsts.set(cardKey(entry), outcomes);
-            if (!outcomes.has(student)) outcomes.set(student, entry.outcome);
-            named.add(entry.lesson);
-        }
-        await nextTurn(); // live terminals pass through this process
-    }
-
-    const tried = [...(await itemsOf(catalog, named))].flatMap(([key, item]) => {
+    const known = await itemsOf(catalog);
+    const firsts = await firstOutcomes(db, students, known);
+    const tried = [...known].flatMap(([key, item]) => {
         const outcomes = firsts.get(key);
         return outcomes ? { item, outcomes } : [];
     });
