@@ -9,7 +9,7 @@ import { copyDatabaseFile, migrate, openDatabaseFile, rewriteDatabaseFile, versi
 import { DeferredTransaction } from "./deferred-transaction";
 import { lockFolder } from "./folder-lock";
 import { checkpoint, takeSnapshot, type Snapshot } from "./snapshot";
-import { cannotSave, forOperator, isFull, noSpaceToOpen, writeError } from "./write-error";
+import { cannotSave, forOperator, hasNoSpace, isFull, noSpaceToOpen, writeError } from "./write-error";
 
 interface Write {
     /** Makes the change, and returns what tells the caller once it is on disk. */
@@ -75,6 +75,7 @@ export class ClassDatabase {
             unlock?.();
             if (isFull(thrown)) throw noSpaceToOpen(folder, thrown);
             if (thrown instanceof DrydockError) throw thrown;
+            if (hasNoSpace(folder)) throw noSpaceToOpen(folder, thrown);
             throw new DrydockError(
                 "class.data-folder",
                 `The class cannot be saved in ${folder} (${messageOf(thrown)}).`,

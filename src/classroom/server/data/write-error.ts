@@ -1,6 +1,6 @@
 /** Explains a failed write. node-sqlite3-wasm reports every one as "disk I/O error", so the cause is probed for. */
-import { rmSync, statSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { refusal } from "../refusal";
 
@@ -16,6 +16,8 @@ export const isFull = (thrown: unknown): boolean =>
 
 /** A failed write has taken whatever space there was, so a small one fails too. */
 export function hasNoSpace(folder: string): boolean {
+    // Node's recursive mkdir reports a full disk as ENOENT, and leaves no folder to probe
+    if (!existsSync(folder) && dirname(folder) !== folder) return hasNoSpace(dirname(folder));
     const probe = join(folder, "space-probe");
     try {
         writeFileSync(probe, Buffer.alloc(256 << 10));
@@ -23,7 +25,7 @@ export function hasNoSpace(folder: string): boolean {
     } catch (thrown) {
         return isFull(thrown);
     } finally {
-        if (statSync(probe, { throwIfNoEntry: false })) rmSync(probe);
+        if (existsSync(probe)) rmSync(probe);
     }
 }
 

@@ -7,7 +7,7 @@ import { DrydockError, messageOf } from "../../../shared/errors";
 import type { ClassDatabase } from "../data/database";
 import { databaseBytes } from "../data/database-file";
 import { classRow } from "../data/settings";
-import { isFull, spaceAdvice } from "../data/write-error";
+import { hasNoSpace, isFull, spaceAdvice } from "../data/write-error";
 import { refusal } from "../refusal";
 import { writeBackup } from "./backup-folder";
 import type { Log } from "./log";
@@ -108,7 +108,8 @@ export class Backups {
         } catch (thrown) {
             // the database's own sentences are about the data folder
             const why = messageOf(thrown instanceof DrydockError ? thrown.cause : thrown);
-            this.problem = isFull(thrown)
+            const lacksSpace = isFull(thrown) || hasNoSpace(this.#folder);
+            this.problem = lacksSpace
                 ? refusal(
                       "class.disk-full",
                       "No backup could be written, because the disk is full or nearly so.",

@@ -11,13 +11,14 @@ import { clientOf, join, progressIn, type Joined } from "../../../class/students
 import { openClass, temporaryFolder, type TestClass } from "../../../unit/classroom/server/test-class";
 
 const SIZE = 8 << 20;
+const INODES = 100;
 const slowly = { timeout: 60_000 };
 
 /** A tmpfs in the mount namespace of a process that waits. */
 async function smallDisk() {
     const mountPoint = temporaryFolder();
     mkdirSync(path(mountPoint, "class")); // realpath looks here, outside the namespace
-    const mount = `mount -t tmpfs -o size=${SIZE} tmpfs "$0" && echo && exec cat`;
+    const mount = `mount -t tmpfs -o size=${SIZE},nr_inodes=${INODES} tmpfs "$0" && echo && exec cat`;
     const holder = spawn("unshare", ["--map-root-user", "--mount", "sh", "-c", mount, mountPoint], {
         stdio: ["pipe", "pipe", "inherit"],
     });
@@ -30,6 +31,10 @@ async function smallDisk() {
         fill(leave = 0) {
             expect(() => appendFileSync(filler, Buffer.alloc(SIZE + 1))).toThrow("ENOSPC");
             truncateSync(filler, statSync(filler).size - leave);
+        },
+        useUpInodes(leave: number) {
+            const count = statfsSync(top).ffree - leave;
+            for (let index = 0; index < count; index++) appendFileSync(path(top, `empty-${index}`), "");
         },
         free: () => rmSync(filler),
         available: () => statfsSync(top).bavail * statfsSync(top).bsize,
@@ -145,4 +150,21 @@ test("a new class does not start on a full disk, and names the folder and the am
             advice: `Free at least 10 MB for ${disk.data}.`,
         });
     }
+});
+
+test.each([0, 1, 2])("with %i free inodes, a class is refused for space, and not called damaged", async leave => {
+    const disk = await smallDisk();
+    const data = unpackClass("b6f5b185", "stopped", disk.data);
+    disk.useUpInodes(leave);
+    await expect(openClass({ data })).rejects.toMatchObject({
+        code: "class.disk-full",
+        advice: `Free at least 10 MB for ${data}.`,
+    });
+});
+
+test("a backups folder that cannot be made, as on a full ext4, is reported as a lack of space", async () => {
+    const disk = await smallDisk();
+    const data = unpackClass("b6f5b185", "stopped", disk.data);
+    disk.useUpInodes(3);
+    await expectReadOnly(await openClass({ data }), releasedAnswers("b6f5b185").token);
 });
