@@ -14,7 +14,7 @@ class:
   address: ""
   # Further options of `drydock class`, such as --roster.
   extraArgs: []
-  # The class and the mirror's cache. `helm uninstall` keeps the claim.
+  # The class, its backups and the mirror's cache. `helm uninstall` keeps the claim.
   storage:
     size: 20Gi
     className: ""
