@@ -1,9 +1,10 @@
 /** The mirror's files on disk: a file appears only when it is whole and checked, and the least recently used go first. */
 import { createHash, randomUUID } from "node:crypto";
-import { mkdir, open, readdir, rename, rm, stat, utimes } from "node:fs/promises";
+import { mkdir, open, readdir, rm, stat, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
 import { oneAtATime } from "../../shared/async/exclusively";
+import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { RATE_LIMITED } from "../../sandbox/internet/mirror/mirror";
 
 export interface Content {
@@ -100,7 +101,7 @@ export class FileStore {
         }
         await this.#exclusively(async () => {
             this.#writing -= written;
-            await rename(part, path);
+            await renameWithRetry(part, path);
         });
     }
 

@@ -3,11 +3,12 @@
  * the server does not hand it out.
  */
 import { existsSync } from "node:fs";
-import { chmod, mkdir, rename, writeFile } from "node:fs/promises";
+import { chmod, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { encodeText } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
 import { fingerprintOf, hasContent } from "../../shared/node/file-hash";
+import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { bundleServer, SERVER_FILE } from "./bundle-server";
 import { pins, type System } from "./runtimes/pins";
 import type { Runtime } from "./runtimes/runtime";
@@ -44,7 +45,7 @@ async function put(file: string, content: string | Uint8Array, { executable = fa
         if (!(await hasContent(file, fingerprintOf(bytes)))) {
             await mkdir(dirname(file), { recursive: true });
             await writeFile(`${file}.part`, bytes);
-            await rename(`${file}.part`, file);
+            await renameWithRetry(`${file}.part`, file);
         }
     } catch (thrown) {
         throw new DrydockError(

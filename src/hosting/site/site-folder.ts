@@ -3,11 +3,12 @@
  * what a run is about to write. No other file is ever replaced or deleted.
  */
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, rmdir, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, rmdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../shared/errors";
 import { folderId, tryLock } from "../../shared/process-locks/process-lock";
+import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { measure } from "./content";
 import { isSitePath, parseSiteFile, SITE_FILE, type SiteFile, type StoredFile } from "./site-file";
 
@@ -79,7 +80,7 @@ export class SiteFolder {
         const [staged, file] = [join(this.path, STAGING, String(this.#staged++)), join(this.path, path)];
         await writeFile(staged, content);
         await mkdir(dirname(file), { recursive: true });
-        return () => rename(staged, file);
+        return () => renameWithRetry(staged, file);
     }
 
     /** With the folders that it leaves empty. */

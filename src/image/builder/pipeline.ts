@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
 import { handBack } from "../../shared/node/as-root";
 import { cacheFolder, imagesFolder } from "../../shared/node/cache";
-import { renameFolder } from "../../shared/node/rename-folder";
+import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { clusterBaseIds } from "../store/cluster-bases";
 import { currentImage, makeCurrent, openImage, type BuiltImage } from "../store/current-image";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
@@ -228,7 +228,7 @@ function publish(options: BuildOptions, followed: Plan): Promise<BuiltImage | un
             await mkdir(part, { recursive: true });
             await assemble(part, content);
             await rm(folder, { recursive: true, force: true });
-            await renameFolder(part, folder);
+            await renameWithRetry(part, folder);
         }
         const image = await openImage(id);
         if (extended) await shareCheckpoints(extended, image);

@@ -4,12 +4,13 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { readdir, readFile, rename, writeFile } from "node:fs/promises";
+import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
 import { IMAGE_FORMAT, type ImageManifest } from "../../machine/image/image";
 import { imagesFolder } from "../../shared/node/cache";
 import { root } from "../../shared/node/project";
+import { renameWithRetry } from "../../shared/node/rename-with-retry";
 
 export interface BuiltImage {
     id: string;
@@ -47,7 +48,7 @@ export async function makeCurrent(id: string): Promise<void> {
     for (const file of [own, shared]) {
         const path = join(imagesFolder(), file);
         await writeFile(`${path}.part`, `${id}\n${file === own ? `${root}\n` : ""}`);
-        await rename(`${path}.part`, path);
+        await renameWithRetry(`${path}.part`, path);
     }
 }
 

@@ -1,10 +1,11 @@
 /** Writes a SCORM 1.2 package for a site: the launcher, and the site itself unless it is hosted elsewhere. */
-import { open, readFile, rename, rm, stat } from "node:fs/promises";
+import { open, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { Zip, ZipDeflate } from "fflate";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { indexPath } from "../../../course/format/lesson-address";
 import { readIndex } from "../../../course/format/packaging/packed-course";
 import { bytesOf } from "../../../hosting/site/content";
@@ -52,7 +53,7 @@ export async function writeScorm({ file, folder, site, url, only }: ScormOptions
     const draft = `${file}.${process.pid}.part`;
     try {
         await writeZip(draft, new Map([["imsmanifest.xml", manifest(title, [...files.keys()])], ...files]));
-        await rename(draft, file);
+        await renameWithRetry(draft, file);
     } catch (thrown) {
         await rm(draft, { force: true });
         throw new DrydockError(

@@ -1,6 +1,6 @@
 /** Takes the VM image of a published site into the cache. Nothing in use changes until every file has been verified. */
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, utimes } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, utimes } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { DrydockError, messageOf } from "../../../shared/errors";
@@ -21,6 +21,7 @@ import { parseSiteFile, SITE_FILE, type SiteFile, type StoredFile } from "../sit
 import { Download, readWhole } from "./download";
 import type { SiteSource } from "./source";
 import { unescapePlus } from "../../../shared/domain/plus-in-paths";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 
 const IMAGE = "vm/";
 const MANIFEST = "image.json";
@@ -98,7 +99,7 @@ async function install(
         // the same image, which a server may be reading: it only gets what it lacks or has in damaged form
         for (const path of files.keys()) {
             await mkdir(dirname(join(folder, path)), { recursive: true });
-            await rename(join(staging, path), join(folder, path));
+            await renameWithRetry(join(staging, path), join(folder, path));
         }
         return rm(staging, { recursive: true });
     }
@@ -108,7 +109,7 @@ async function install(
         if (entry.isFile() && !files.has(file.slice(staging.length + 1).replaceAll("\\", "/"))) await rm(file);
     }
     await noteOrigin(staging, source.name);
-    await rename(staging, folder);
+    await renameWithRetry(staging, folder);
 }
 
 export async function readList(source: SiteSource, signal: AbortSignal): Promise<SiteFile> {

@@ -4,10 +4,11 @@
  */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
 import { DrydockError } from "../../../shared/errors";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { parseCatalogue, type Catalogue } from "../../../sandbox/internet/hub/catalogue";
 import { isManifestType } from "../../../sandbox/internet/hub/manifest";
 import { isRepositoryName, isTag } from "../../../sandbox/internet/hub/names";
@@ -183,9 +184,9 @@ export async function fetchImages(
                 `${image.name} does not have its pinned digest ${image.digest}.`,
                 "Build again. If that fails too, check what the registry serves.",
             );
-        await rename(join(work, "manifest.json"), join(blobs, image.digest.slice("sha256:".length)));
+        await renameWithRetry(join(work, "manifest.json"), join(blobs, image.digest.slice("sha256:".length)));
         for (const file of await readdir(work))
-            if (/^[0-9a-f]{64}$/.test(file)) await rename(join(work, file), join(blobs, file));
+            if (/^[0-9a-f]{64}$/.test(file)) await renameWithRetry(join(work, file), join(blobs, file));
         await rm(work, { recursive: true });
         const { mediaType } = JSON.parse(manifest.toString()) as { mediaType?: string };
         const part: Catalogue = {
@@ -254,5 +255,5 @@ async function writeCatalogue(hub: string, catalogue: Catalogue): Promise<void> 
     catalogue.repositories.sort((a, b) => (a.name < b.name ? -1 : 1));
     const path = join(hub, "catalogue.json");
     await writeFile(`${path}.part`, `${JSON.stringify(parseCatalogue(JSON.stringify(catalogue)), undefined, 1)}\n`);
-    await rename(`${path}.part`, path);
+    await renameWithRetry(`${path}.part`, path);
 }

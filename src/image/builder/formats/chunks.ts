@@ -1,11 +1,12 @@
 /** Cuts a disk into chunks named after their content, and compresses each chunk once for all images on this machine. */
 import { createHash, randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
-import { link, mkdir, open, readdir, rename, rm, stat, writeFile, copyFile, type FileHandle } from "node:fs/promises";
+import { link, mkdir, open, readdir, rm, stat, writeFile, copyFile, type FileHandle } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { dirname, join } from "node:path";
 import { inParallel } from "../../../shared/async/parallel";
 import { cacheFolder } from "../../../shared/node/cache";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { compressZstd } from "./compression";
 
 export const HASH_BYTES = 16;
@@ -138,7 +139,7 @@ export async function fillPool(
         await mkdir(dirname(to), { recursive: true });
         try {
             await writeFile(part, await compressZstd(await disk.read(chunk), level));
-            await rename(part, to);
+            await renameWithRetry(part, to);
         } catch (thrown) {
             await rm(part, { force: true });
             throw thrown;

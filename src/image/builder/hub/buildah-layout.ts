@@ -1,8 +1,9 @@
 /** OCI layouts for buildah to read, and from what it wrote. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { cp, mkdir, readFile, rename, rm, stat } from "node:fs/promises";
+import { cp, mkdir, readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import {
     blobOf,
     CONFIG_TYPE,
@@ -46,7 +47,7 @@ export async function writeLayout(
     const keep = async (file: string, mediaType: string): Promise<Descriptor> => {
         const digest = `sha256:${await hashFile(file)}`;
         const { size } = await stat(file);
-        await rename(file, blobOf(folder, digest));
+        await renameWithRetry(file, blobOf(folder, digest));
         return { mediaType, digest, size };
     };
     const blobIn = (digest: string): string => join(pushed, digest.replace(/^.*:/, ""));

@@ -1,9 +1,10 @@
 /** npm, yarn and Corepack, for the node image: each is one package of npm's registry, pinned by its integrity. */
 import { createHash } from "node:crypto";
-import { mkdtemp, readFile, rename, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import type { PinnedNpmPackage } from "./pinned";
 import { npm, type NpmContext } from "./npm-packages";
 
@@ -41,5 +42,5 @@ export async function fetchNpmProgram(
             `${name} ${version} does not have its pinned hash.`,
             "Build again. If that fails too, check what npm's registry serves.",
         );
-    await rename(file, join(folder, `${name}.tgz`));
+    await renameWithRetry(file, join(folder, `${name}.tgz`));
 }

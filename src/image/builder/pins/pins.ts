@@ -4,11 +4,12 @@
  * built. In that case the build pins the mirror's current versions for this machine, in its cache, and says so; the
  * lock in the repository stays as it is.
  */
-import { mkdir, rename } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readBundleLock, withBundle, writeBundleLock, type BundleItem, type BundleLock } from "./bundle-lock";
 import { cacheFolder } from "../../../shared/node/cache";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import type { Debian } from "./debian";
 import { differences, readLock, readWishes, saveLock, today, type ImageLock, type Wishes } from "./lock";
 import { resolveDebian, resolveDebItem } from "./resolve-debian";
@@ -79,5 +80,5 @@ async function replace(file: string, write: (path: string) => Promise<void>): Pr
     const temporary = `${file}.${process.pid}.part`;
     await mkdir(dirname(file), { recursive: true });
     await write(temporary);
-    await rename(temporary, file);
+    await renameWithRetry(temporary, file);
 }

@@ -5,7 +5,7 @@ import { dirname, resolve } from "node:path";
 import { delay } from "../../../shared/async/abort";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder } from "../../../shared/node/cache";
-import { renameFolder } from "../../../shared/node/rename-folder";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { folderId, tryLock, type ProcessLock } from "../../../shared/process-locks/process-lock";
 
 /** Milliseconds. */
@@ -29,7 +29,7 @@ export async function downloadedTool(
         if (existsSync(folder)) return folder;
         await rm(work, { recursive: true, force: true });
         await mkdir(work);
-        await renameFolder(await download(work), folder);
+        await renameWithRetry(await download(work), folder);
         await handBack(folder);
     } finally {
         await rm(work, { recursive: true, force: true }).finally(() => held.close());

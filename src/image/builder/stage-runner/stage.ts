@@ -10,7 +10,7 @@ import { basename, join } from "node:path";
 import { asDrydockError, DrydockError, isAbort, messageOf } from "../../../shared/errors";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
-import { renameFolder } from "../../../shared/node/rename-folder";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { FINDER_FILE } from "../tree/host-files";
 import { withBuildLock } from "./build-lock";
 import type { Reporter } from "./reporter";
@@ -135,7 +135,7 @@ async function make(workshop: Workshop, recipe: StageRecipe, folder: string): Pr
 export async function removeOutput(folder: string): Promise<void> {
     if (!existsSync(folder)) return;
     await rm(`${folder}.part`, { recursive: true, force: true });
-    await renameFolder(folder, `${folder}.part`);
+    await renameWithRetry(folder, `${folder}.part`);
     await rm(`${folder}.part`, { recursive: true });
 }
 
@@ -153,7 +153,7 @@ async function fill(workshop: Workshop, recipe: StageRecipe, folder: string): Pr
         await recipe.run({ out: part, log, signal: workshop.signal, progress: text => report.progress(text) });
         await handBack(part);
         await rm(folder, { recursive: true, force: true });
-        await renameFolder(part, folder);
+        await renameWithRetry(part, folder);
     } catch (thrown) {
         report.failed();
         if (workshop.signal.aborted || isAbort(thrown)) throw workshop.signal.reason ?? thrown;

@@ -1,6 +1,6 @@
 /** The frozen projects in a course's folder. */
 import { randomUUID } from "node:crypto";
-import { copyFile, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { asDrydockError, DrydockError } from "../../../shared/errors";
 import { FROZEN_FOLDER, FROZEN_LOCK, frozenPartPath, isFrozenPart } from "../../../shared/domain/frozen-paths";
@@ -15,6 +15,7 @@ import {
 } from "../../../sandbox/internet/frozen/lock";
 import { createFileBundle } from "../../store/file-bundle";
 import { locate } from "../../../shared/node/file-serving/files";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 
 export interface CoursePlace {
     folder: string;
@@ -70,13 +71,13 @@ export async function writeFrozen(
             // also those that are there: freezing again repairs a damaged file
             for (const { sha256 } of partsOf([added.project])) {
                 await copyFile(join(added.from, frozenPartPath(sha256)), temporary);
-                await rename(temporary, join(folder, frozenPartPath(sha256)));
+                await renameWithRetry(temporary, join(folder, frozenPartPath(sha256)));
             }
         }
         if (projects.length === 0) await rm(join(folder, FROZEN_LOCK), { force: true });
         else {
             await writeFile(temporary, lockText(projects));
-            await rename(temporary, join(folder, FROZEN_LOCK));
+            await renameWithRetry(temporary, join(folder, FROZEN_LOCK));
         }
     } catch (thrown) {
         await rm(temporary, { force: true });

@@ -2,12 +2,13 @@
  * A separate apt for one suite of one mirror: lists, cache and package state are in the cache folder; everything else
  * (proxy, certificates, credentials) comes from the host's apt.
  */
-import { mkdir, readFile, rename, stat, writeFile } from "node:fs/promises";
+import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import { handBack } from "../../../shared/node/as-root";
 import { cacheFolder } from "../../../shared/node/cache";
 import { withFolderLock } from "../../../shared/process-locks/folder-lock";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { run, type RunOptions } from "../../builder/stage-runner/program";
 import { hashOf } from "../../builder/stage-runner/stage";
 
@@ -61,7 +62,7 @@ export async function openApt(source: AptSource, context: RunOptions): Promise<A
 async function ensureFile(path: string, content: string): Promise<boolean> {
     if ((await readFile(path, "utf8").catch(() => undefined)) === content) return false;
     await writeFile(`${path}.new`, content);
-    await rename(`${path}.new`, path);
+    await renameWithRetry(`${path}.new`, path);
     return true;
 }
 

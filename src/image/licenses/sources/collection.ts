@@ -1,9 +1,10 @@
 /** A folder of sources, with one folder for each. Whatever SHA256SUMS lists is complete, so a later run continues. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 
 export interface Source {
     /** Below the collection: "debian/bash_5.2.37-2". */
@@ -60,7 +61,7 @@ export async function collect(
             await fetch(part);
             if ((await readdir(part)).length === 0) throw new Error("nothing was downloaded");
             await rm(path, { recursive: true, force: true });
-            await rename(part, path);
+            await renameWithRetry(part, path);
             sums.push(...(await sumsOf(out, folder)));
             collected.fetched.push(folder);
         } catch (thrown) {
@@ -69,7 +70,7 @@ export async function collect(
             if ((await readdir(part).catch(() => [])).length === 0) await rm(part, { recursive: true, force: true });
         }
         await writeFile(join(out, `${SUMS}.part`), sums.map(line => `${line}\n`).join(""));
-        await rename(join(out, `${SUMS}.part`), join(out, SUMS));
+        await renameWithRetry(join(out, `${SUMS}.part`), join(out, SUMS));
     }
     return collected;
 }

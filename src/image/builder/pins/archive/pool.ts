@@ -4,13 +4,14 @@
  */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { mkdir, rename, rm, stat, utimes } from "node:fs/promises";
+import { mkdir, rm, stat, utimes } from "node:fs/promises";
 import { join, posix } from "node:path";
 import pLimit from "p-limit";
 import { delay } from "../../../../shared/async/abort";
 import { handBack } from "../../../../shared/node/as-root";
 import { cacheFolder } from "../../../../shared/node/cache";
 import { tryLock, type ProcessLock } from "../../../../shared/process-locks/process-lock";
+import { renameWithRetry } from "../../../../shared/node/rename-with-retry";
 import { hashOf } from "../../stage-runner/stage";
 import type { ArchiveFile } from "../debian";
 import { downloadError, type Attempt } from "./download-error";
@@ -133,7 +134,7 @@ export class Pool {
         for (const file of files) {
             const path = this.#pathOf(file);
             if (await isIntact(`${path}.part`, file)) {
-                await rename(`${path}.part`, path);
+                await renameWithRetry(`${path}.part`, path);
                 await touch(path); // apt gives a file the mirror's date
             } else {
                 await rm(`${path}.part`, { force: true });

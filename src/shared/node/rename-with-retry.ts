@@ -6,10 +6,10 @@ const PAUSE = 250;
 const ATTEMPTS = 240;
 
 /**
- * Windows refuses to rename a folder while any file in it is open, and its virus scanner opens every new file. So this
- * waits there. `to` must not exist: Windows reports that with the same code.
+ * Windows refuses to rename an open file, or a folder that has one, and its virus scanner opens every new file. So this
+ * waits there. A folder must not exist at `to`: Windows reports that with the same code.
  */
-export async function renameFolder(from: string, to: string): Promise<void> {
+export async function renameWithRetry(from: string, to: string): Promise<void> {
     for (let attempt = 1; ; attempt++) {
         try {
             return await rename(from, to);

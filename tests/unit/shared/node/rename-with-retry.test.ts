@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { renameFolder } from "../../../../src/shared/node/rename-folder";
+import { renameWithRetry } from "../../../../src/shared/node/rename-with-retry";
 
 const rename = vi.hoisted(() => vi.fn());
 vi.mock("node:fs/promises", () => ({ rename }));
@@ -22,7 +22,7 @@ test.each([
     rename.mockImplementation(() =>
         rename.mock.calls.length > failures ? Promise.resolve() : Promise.reject(Object.assign(new Error(), { code })),
     );
-    const ended = renameFolder("a.part", "a").then(
+    const ended = renameWithRetry("a.part", "a").then(
         () => "renamed",
         (thrown: NodeJS.ErrnoException) => thrown.code,
     );
