@@ -6,6 +6,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
+import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { DrydockError } from "../../../shared/errors";
 import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
@@ -50,7 +51,7 @@ export function debian(source: Source): Resolver {
             const table = await unlessMissing(
                 source.fixed(`packages ${sha256}`, async () => {
                     const list = await byHash(`${suite}/${name}`, sha256);
-                    const text = packing === "gz" ? createReadStream(list).pipe(createGunzip()) : unxz(list);
+                    const text = packing === "gz" ? gunzip(list) : unxz(list);
                     return textContent(await tableOf(text));
                 }),
             );
@@ -99,23 +100,36 @@ const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
         throw thrown;
     });
 
+/** Of a decompressed list, and of one of its stanzas. The mirror does not check their signature, so they may be anything. */
+const MAX_LIST_BYTES = 256 << 20;
+const MAX_STANZA_BYTES = 4 << 20;
+
 /** The list has over 50 MB, so it is read in pieces. */
 async function tableOf(packages: AsyncIterable<Buffer>): Promise<string> {
     const pieces: Buffer[] = [];
     const add = (stanzas: string[]) => {
         const field = (stanza: string, pattern: RegExp) => pattern.exec(stanza)?.[1] ?? "";
-        const lines = stanzas.map(one => `\n${field(one, /^Filename: (\S+)$/m)} ${field(one, /^SHA256: (\S+)$/m)}`);
+        const lines = stanzas
+            .filter(one => one.includes("Filename: "))
+            .map(one => `\n${field(one, /^Filename: (\S+)$/m)} ${field(one, /^SHA256: (\S+)$/m)}`);
         pieces.push(Buffer.from(lines.join("")));
     };
-    let rest = "";
+    let [rest, bytes] = ["", 0];
     for await (const chunk of packages) {
         const stanzas = (rest + chunk.toString("latin1")).split("\n\n");
         rest = stanzas.pop()!;
+        bytes += chunk.length;
+        if (bytes > MAX_LIST_BYTES || rest.length > MAX_STANZA_BYTES)
+            throw notMirrored("The upstream's list of Debian's packages is too large to be genuine.");
         add(stanzas);
     }
     add([rest]);
     return Buffer.concat(pieces).toString();
 }
+
+/** Unlike `pipe`, this closes the file when the reader stops early. An error reaches the reader through the stream. */
+const gunzip = (file: string): AsyncIterable<Buffer> =>
+    pipeline(createReadStream(file), createGunzip(), () => undefined);
 
 async function* unxz(file: string): AsyncGenerator<Buffer> {
     const xz = spawn("xz", ["--decompress", "--stdout", file], { stdio: ["ignore", "pipe", "ignore"] });

@@ -54,12 +54,12 @@ export interface Deb {
     entries: TarEntry[];
 }
 
-/** Rejects with "image.deb-damaged". */
-export async function readDeb(path: string): Promise<Deb> {
+/** Rejects with "image.deb-damaged", also if one of its two archives expands to more than `maxBytes`. */
+export async function readDeb(path: string, maxBytes?: number): Promise<Deb> {
     const members = readArchive(await readFile(path), path);
     const [controlEntries, entries] = await Promise.all([
-        tarIn(members, "control", path),
-        tarIn(members, "data", path),
+        tarIn(members, "control", path, maxBytes),
+        tarIn(members, "data", path, maxBytes),
     ]);
     const controlFiles = new Map<string, Buffer>();
     for (const { path, node } of controlEntries) if (node.kind === "file") controlFiles.set(path.slice(1), node.data);
@@ -69,11 +69,16 @@ export async function readDeb(path: string): Promise<Deb> {
     return { name, version, control, controlFiles, entries };
 }
 
-async function tarIn(members: readonly Member[], part: "control" | "data", path: string): Promise<TarEntry[]> {
+async function tarIn(
+    members: readonly Member[],
+    part: "control" | "data",
+    path: string,
+    maxBytes?: number,
+): Promise<TarEntry[]> {
     const member = members.find(({ name }) => name.startsWith(`${part}.tar`));
     if (!member) throw damaged(path);
     try {
-        return readTar(await decompress(member.content));
+        return readTar(await decompress(member.content, maxBytes));
     } catch (cause) {
         throw damaged(path, cause);
     }

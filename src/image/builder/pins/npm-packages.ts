@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
 import { DrydockError } from "../../../shared/errors";
+import { decompress } from "../formats/compression";
 import type { PinnedNpmPackage } from "./pinned";
 import { run } from "../stage-runner/program";
 import { readTar, unpack } from "../tree/tar";
@@ -159,7 +159,7 @@ export async function fetchNpmPackages(
                 "Build again. If that fails too, check what npm's registry serves.",
             );
         // the package.json in the archive's top folder, which is not always called "package"
-        const files = unpack(readTar(gunzipSync(bytes)));
+        const files = unpack(readTar(await decompress(bytes)));
         const own = files.text(files.glob("/*/package.json")[0]!);
         (packages[name] ??= []).push({
             manifest: manifestOf(JSON.parse(own) as Record<string, unknown>),

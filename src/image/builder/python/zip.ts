@@ -3,6 +3,7 @@ import { promisify } from "node:util";
 import { crc32, deflateRawSync, inflateRawSync } from "node:zlib";
 import yauzl, { type Entry, type Options, type ZipFile } from "yauzl";
 import { DrydockError } from "../../../shared/errors";
+import { MAX_DECOMPRESSED_BYTES } from "../formats/compression";
 
 export interface ZipMember {
     /** The bytes as they are in the archive. */
@@ -48,7 +49,10 @@ function memberAt(archive: Buffer, entry: Entry): ZipMember {
     };
 }
 
-export const contentOf = ({ stored, method }: ZipMember): Buffer => (method === 0 ? stored : inflateRawSync(stored));
+/** Throws if the member expands to more than the size that the archive declares for it. */
+export const contentOf = ({ stored, method, size }: ZipMember): Buffer =>
+    // zlib does not accept a limit of 0
+    method === 0 ? stored : inflateRawSync(stored, { maxOutputLength: Math.min(size || 1, MAX_DECOMPRESSED_BYTES) });
 
 export const zipMember = (content: Uint8Array, attributes = 0o644 << 16): ZipMember => ({
     stored: deflateRawSync(content),

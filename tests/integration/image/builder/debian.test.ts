@@ -15,12 +15,15 @@ import { createServer, type IncomingMessage, type ServerResponse } from "node:ht
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { writeDeb } from "../../../../src/image/builder/formats/deb-file";
 import { sha256 } from "../../../../src/image/builder/formats/deb-repository";
 import { openDebian, type DebianOptions } from "../../../../src/image/builder/pins/archive/open";
 import { poolFolder } from "../../../../src/image/builder/pins/archive/pool";
 import { throughApt, throughNode, type Transport } from "../../../../src/image/builder/pins/archive/transport";
 import { findMirrors } from "../../../../src/image/builder/pins/mirrors";
+import { fileNode } from "../../../../src/image/builder/tree/node";
 import { makeKey, publish, write, type TestKey } from "./signed-archive";
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
@@ -270,6 +273,41 @@ describe("the signed lists", () => {
         await expect(listsAt("changed")).rejects.toMatchObject({ code: "image.download-damaged" });
         write(release, readFileSync(release, "utf8").replaceAll(sha256(before), sha256(after)));
         await expect(listsAt("changed")).rejects.toMatchObject(refused);
+    });
+
+    describe("a mirror cannot fill the memory before its signature is checked", () => {
+        function publishUnsigned(list: Buffer, bytes = list.length): void {
+            const name = "main/binary-i386/Packages.gz";
+            write(join(www, "unsigned/dists/trixie", name), list);
+            write(join(www, "unsigned/dists/trixie/InRelease"), `SHA256:\n ${sha256(list)} ${bytes} ${name}\n`);
+        }
+
+        test("with a list that expands too far", async () => {
+            publishUnsigned(Buffer.concat(Array<Buffer>(257).fill(gzipSync(Buffer.alloc(1 << 20)))));
+            await expect(listsAt("unsigned")).rejects.toThrow(/unsigned did not provide.*more than 256 MiB/);
+        });
+
+        test("with a list that is too large to download", async () => {
+            publishUnsigned(Buffer.from("x"), 2 ** 30);
+            await expect(listsAt("unsigned")).rejects.toThrow("Packages.gz is too large");
+            expect(requests).toEqual(["/unsigned/dists/trixie/InRelease"]);
+        });
+
+        test("with a large InRelease", async () => {
+            write(join(www, "unsigned/dists/trixie/InRelease"), Buffer.alloc(17 << 20));
+            await expect(listsAt("unsigned")).rejects.toThrow("InRelease is too large");
+        });
+
+        test("with a keyring's package that expands too far", async () => {
+            const control = "Package: debian-archive-keyring\nVersion: 1\n";
+            const entries = [{ path: "/large", node: fileNode(Buffer.alloc(17 << 20)) }];
+            const controlFiles = new Map([["control", Buffer.from(control)]]);
+            const deb = await writeDeb({ controlFiles, entries }, { level: 1 });
+            write(join(www, "unsigned/pool/keys.deb"), deb);
+            const stanza = `${control}Filename: pool/keys.deb\nSize: ${deb.length}\nSHA256: ${sha256(deb)}\n`;
+            publishUnsigned(gzipSync(stanza));
+            await expect(listsAt("unsigned")).rejects.toMatchObject({ code: "image.deb-damaged" });
+        });
     });
 
     test("the lists of one suite do not pass for another's", async () => {

@@ -1,8 +1,8 @@
 /** The signed lists of a suite, without apt or gpg. They are kept in the pool, by their hashes. */
-import { constants, copyFile, mkdtemp, readFile, rm } from "node:fs/promises";
+import { constants, copyFile, mkdtemp, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
-import { DrydockError } from "../../../../shared/errors";
+import { DrydockError, messageOf } from "../../../../shared/errors";
 import { decompress } from "../../formats/compression";
 import { readDeb } from "../../formats/deb-file";
 import { ARCHITECTURE, type ArchiveFile, type SuiteLists } from "../debian";
@@ -20,6 +20,11 @@ export interface ListsContext extends Omit<PoolContext, "isMirror"> {
 const PACKAGES = `main/binary-${ARCHITECTURE}/Packages`;
 const SOURCES = "main/source/Sources";
 const KEYRING = "debian-archive-keyring";
+
+/** These files are read before their signature can be checked. Debian's lists expand to 57 MB. */
+const MAX_LIST_BYTES = 256 << 20;
+/** For InRelease and the keyring's package, which have less than 1 MB. */
+const MAX_SMALL_FILE_BYTES = 16 << 20;
 
 /**
  * Uses the first mirror whose lists carry Debian's signature. Rejects with "image.no-mirror", or with the first
@@ -46,7 +51,11 @@ export async function fetchRelease(mirror: string, suite: string, context: Lists
     try {
         const transfer = { path: `dists/${suite}/InRelease`, to: join(folder, "InRelease") };
         const failures = await transport(mirror, [transfer], { log, signal });
-        return failures.get(transfer.path) ?? (await readFile(transfer.to, "utf8"));
+        const failure = failures.get(transfer.path);
+        if (failure) return failure;
+        if ((await stat(transfer.to)).size > MAX_SMALL_FILE_BYTES)
+            return { kind: "damaged", reason: "its InRelease is too large" };
+        return await readFile(transfer.to, "utf8");
     } finally {
         await rm(folder, { recursive: true, force: true });
     }
@@ -69,8 +78,18 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
         if (!file || !/^[0-9a-f]{64}$/.test(file.sha256)) throw noList(`its InRelease does not name ${name}`);
         return { ...file, path: `dists/${suite}/${file.path}` };
     }
-    const read = async (file: ArchiveFile): Promise<string> =>
-        (await decompress(await readFile((await pool.get([file]))[0]!))).toString();
+    async function download(file: ArchiveFile, maxBytes: number): Promise<string> {
+        if (file.bytes > maxBytes) throw noList(`its ${posix.basename(file.path)} is too large`);
+        return (await pool.get([file]))[0]!;
+    }
+    async function read(file: ArchiveFile): Promise<string> {
+        const compressed = await readFile(await download(file, MAX_LIST_BYTES));
+        try {
+            return (await decompress(compressed, MAX_LIST_BYTES)).toString();
+        } catch (thrown) {
+            throw noList(`its ${posix.basename(file.path)} cannot be read. ${messageOf(thrown)}`);
+        }
+    }
 
     const inRelease = await fetchRelease(mirror, suite, context);
     if (typeof inRelease !== "string") throw noList(inRelease.reason);
@@ -78,7 +97,10 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
     const claimed = listIn(inRelease, PACKAGES);
     const packages = parsePackages(await read(claimed));
     const keyring = packages.get(KEYRING)?.file;
-    const keys = keyring && /^[0-9a-f]{64}$/.test(keyring.sha256) && (await keysIn((await pool.get([keyring]))[0]!));
+    const keys =
+        keyring &&
+        /^[0-9a-f]{64}$/.test(keyring.sha256) &&
+        (await keysIn(await download(keyring, MAX_SMALL_FILE_BYTES)));
     const verified = keys && (await verifyRelease(inRelease, keys, context.fingerprints ?? FINGERPRINTS));
     if (
         !verified ||
@@ -107,7 +129,7 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
 
 /** The file ends in .gpg in bookworm. In trixie, that is a link to the one that ends in .pgp. */
 async function keysIn(deb: string): Promise<Buffer | undefined> {
-    for (const { path, node } of (await readDeb(deb)).entries)
+    for (const { path, node } of (await readDeb(deb, MAX_SMALL_FILE_BYTES)).entries)
         if (node.kind === "file" && path.startsWith(`/usr/share/keyrings/${KEYRING}.`)) return node.data;
     return undefined;
 }
