@@ -120,16 +120,9 @@ export function pinnedIn(packageLock: string): PinnedNpmPackage[] {
     return [...pinned].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, one]) => one);
 }
 
-interface Packed {
-    name: string;
-    version: string;
-    filename: string;
-    size: number;
-    unpackedSize: number;
-    shasum: string;
-    integrity: string;
-    entryCount: number;
-}
+/** The name under which `npm pack` writes a package. */
+const tarballOf = ({ name, version }: PinnedNpmPackage): string =>
+    `${name.replace("@", "").replace("/", "-")}-${version}.tgz`;
 
 /** Fetches the pinned packages and writes them to `folder` with an `index.json`. */
 export async function fetchNpmPackages(
@@ -142,40 +135,39 @@ export async function fetchNpmPackages(
         otherPlatform ? [{ manifest: { name, version, ...otherPlatform }, integrity }] : [],
     );
     await mkdir(folder, { recursive: true });
-    const said = await npm(
-        ["pack", "--json", "--pack-destination", folder, ...pinned.map(({ name, version }) => `${name}@${version}`)],
+    // not --json: from npm 12 on, it reports only one version of each package (npm/cli#9247)
+    await npm(
+        ["pack", "--pack-destination", folder, ...pinned.map(({ name, version }) => `${name}@${version}`)],
         folder,
         context,
     );
-    const packed = new Map(packedIn(said).map(one => [`${one.name}@${one.version}`, one]));
     const packages: Record<string, IndexVersion[]> = {};
-    for (const { name, version, integrity } of pinned) {
-        const found = packed.get(`${name}@${version}`);
-        const bytes = found && (await readFile(join(folder, found.filename)));
-        if (!found || !bytes || integrity !== `sha512-${createHash("sha512").update(bytes).digest("base64")}`)
+    for (const one of pinned) {
+        const { name, version, integrity } = one;
+        const file = tarballOf(one);
+        const bytes = await readFile(join(folder, file));
+        if (integrity !== `sha512-${createHash("sha512").update(bytes).digest("base64")}`)
             throw new DrydockError(
                 "image.npm-damaged",
                 `${name} ${version} does not have its pinned hash.`,
                 "Build again. If that fails too, check what npm's registry serves.",
             );
+        const entries = readTar(await decompress(bytes));
         // the package.json in the archive's top folder, which is not always called "package"
-        const files = unpack(readTar(await decompress(bytes)));
+        const files = unpack(entries);
         const own = files.text(files.glob("/*/package.json")[0]!);
         (packages[name] ??= []).push({
             manifest: manifestOf(JSON.parse(own) as Record<string, unknown>),
-            file: found.filename,
+            file,
             bytes: bytes.length,
-            unpackedBytes: found.unpackedSize,
-            fileCount: found.entryCount,
+            unpackedBytes: entries.reduce((sum, { size }) => sum + size, 0),
+            fileCount: entries.length,
             integrity,
             shasum: createHash("sha1").update(bytes).digest("hex"),
         });
     }
     await writeFile(join(folder, "index.json"), `${JSON.stringify({ packages, otherPlatforms })}\n`);
 }
-
-/** `npm pack --json` prints a list; from npm 12 on, an object keyed by package name (npm/cli#9247). */
-const packedIn = (said: string): Packed[] => Object.values(JSON.parse(said) as Packed[] | Record<string, Packed>);
 
 /** The manifest as a registry gives it: with `bin` in its long form, and `hasInstallScript`. */
 export function manifestOf(own: Record<string, unknown>): Record<string, unknown> {

@@ -13,7 +13,7 @@ import {
     writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { Store } from "../../../../../src/shared/state/store";
 import { root as projectRoot } from "../../../../../src/shared/node/project";
@@ -239,13 +239,20 @@ describe("npm", { timeout: 60_000 }, () => {
         expect(output).toContain("EINTEGRITY");
     });
 
-    test("the image build resolves, fetches and lists what npm gives it", async () => {
+    /** A PATH on which `npm` is that version. */
+    function pathWithNpm(version: string): string {
+        execFileSync("npm", ["install", "--no-audit", "--loglevel=error", `npm@${version}`], { cwd: project });
+        return [join(project, "node_modules/.bin"), process.env.PATH].join(delimiter);
+    }
+
+    test.each(["10.9.4", "12.2.3"])("the image build resolves, fetches and lists with npm %s", async version => {
+        const PATH = pathWithNpm(version);
         await serve();
         const before = { ...process.env };
         const context = { log: join(scratch, "log") };
-        const out = join(scratch, "fetched");
+        const out = join(project, "fetched");
         try {
-            Object.assign(process.env, environment());
+            Object.assign(process.env, environment(), { PATH });
             const pinned = await resolveNpmPackages(["greet", "greet@1.0.0"], context);
             expect(pinned.map(({ name, version }) => `${name}@${version}`)).toEqual([
                 "@lab/words@2.3.0",
@@ -266,6 +273,7 @@ describe("npm", { timeout: 60_000 }, () => {
         expect(index.packages.greet![1]).toMatchObject({
             manifest: { version: "1.10.0", bin: { greet: "cli.js" } },
             file: "greet-1.10.0.tgz",
+            fileCount: 4,
             integrity: integrityOf(files.get("internet/node/greet-1.10.0.tgz")!),
         });
         expect(
