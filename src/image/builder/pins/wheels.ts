@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
+import { root } from "../../../shared/node/project";
 import type { PinnedWheel } from "./pinned";
 import { metadataOf } from "../python/wheel";
 import { requirePip } from "../stage-runner/host-packages";
@@ -53,8 +54,8 @@ export async function downloadWheels(
     const program = requirePip();
     const platform = PLATFORMS.flatMap(name => ["--platform", name]);
     const common = [
-        "-m",
-        "pip",
+        join(root, "src/image/builder/pins/guest_pip.py"),
+        python,
         "download",
         "--no-input",
         "--progress-bar",
