@@ -11,6 +11,7 @@ import { readBundleLock, withBundle, writeBundleLock, type BundleItem, type Bund
 import { cacheFolder } from "../../../shared/node/cache";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import type { Debian } from "./debian";
+import { refuseOlderPins } from "./downgrades";
 import { differences, readLock, readWishes, saveLock, today, type ImageLock, type Wishes } from "./lock";
 import { resolveDebian, resolveDebItem } from "./resolve-debian";
 import { hashOf } from "../stage-runner/stage";
@@ -55,11 +56,13 @@ export async function readPins(): Promise<Pins> {
 
 /**
  * Pins the current versions of `debian` for this machine. Resolves to the lines that say what differs from the lock.
+ * Rejects with "image.mirror-outdated" if any of them is older than its pin.
  */
 export async function renewPins(debian: Debian): Promise<string[]> {
     const [lock, wishes, bundle] = await Promise.all([readLock(), readWishes(), readBundleLock()]);
     const before = await localLock(lock, bundle);
     const packages = await resolveDebian(debian, wishes, before.debian);
+    refuseOlderPins(before.debian, packages);
     // the date is an input of both roots, so a new one rebuilds every container image
     const sameRoots = (["guest", "base"] as const).every(root =>
         isDeepStrictEqual(packages[root], before.debian[root]),

@@ -6,6 +6,7 @@ import { Resolver } from "./archive/resolve";
 import { fieldOf } from "./archive/stanzas";
 import type { BundleItem } from "./bundle-lock";
 import { KERNEL_SUITE, type Debian, type DebianPackage, type SuiteLists, type Versions } from "./debian";
+import { refuseOlderLists } from "./downgrades";
 import { pinnedPackages, type ImageLock, type Wishes } from "./lock";
 
 type KernelPins = Pick<ImageLock["debian"], "kernel" | "files">;
@@ -85,7 +86,9 @@ export async function resolveDebian(
 
 /** The bundle's item for the Debian package `name`: the mirror's versions of what installing it adds to `base`. */
 export async function resolveDebItem(debian: Debian, base: Versions, name: string): Promise<BundleItem> {
-    const { packages } = await debian.lists();
+    const lists = await debian.lists();
+    refuseOlderLists(base, lists);
+    const { packages } = lists;
     const added = Object.keys(new Resolver(packages).resolve([...Object.keys(base), name]))
         .filter(needed => !(needed in base) || needed === name)
         .map(needed => {

@@ -4,6 +4,7 @@ import satisfies from "semver/functions/satisfies";
 import { DrydockError } from "../../../shared/errors";
 import { upstreamVersion } from "../stages/container-images";
 import { openDebian } from "./archive/open";
+import { refuseOlderPins } from "./downgrades";
 import { resolveGoModules } from "./go-modules";
 import { resolveJars } from "./jars";
 import { DEBIAN_WHEELS, differences, lockPath, readLock, readWishes, saveLock, today, type ImageLock } from "./lock";
@@ -30,6 +31,7 @@ export async function writeLock(
     const kept = keep ? before : undefined;
     context.progress("resolving Debian packages");
     const debian = await resolveDebian(openDebian(context), wishes);
+    if (before) refuseOlderPins(before.debian, debian);
     context.progress("resolving wheels");
     const wheels = kept?.wheels ?? (await resolveWheels(wishes.wheels, context));
     const fromDebian = Object.entries(FROM_DEBIAN).map(

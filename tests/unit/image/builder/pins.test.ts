@@ -9,6 +9,7 @@ import { parsePackages } from "../../../../src/image/builder/pins/archive/stanza
 import { KERNEL_SUITE, type Debian, type SuiteLists } from "../../../../src/image/builder/pins/debian";
 import { readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
 import { readPins, renewPins } from "../../../../src/image/builder/pins/pins";
+import { resolveDebItem } from "../../../../src/image/builder/pins/resolve-debian";
 import { DrydockError } from "../../../../src/shared/errors";
 
 /** Stands in for vm-images/bundle.lock.json. */
@@ -32,12 +33,12 @@ afterEach(() => {
 
 const HASH = "9".repeat(64);
 
-/** A mirror after the next point release: each package has one version, "99", and no dependencies. */
-async function laterMirror(sourceVersion = "99"): Promise<Debian> {
+/** A mirror after the next point release: each package has one version, "99:1", and no dependencies. */
+async function laterMirror(sourceVersion = "99:1"): Promise<Debian> {
     const { guest, base, archive, tools, kernel, kernelSource, archiveNeeds, images } = await readWishes();
     const wanted = [guest, base, archive, tools, kernelSource, Object.entries(archiveNeeds), Object.values(images)];
     const stanza = (name: string, more = "") =>
-        `Package: ${name}\nVersion: 99\nFilename: pool/${name}.deb\nSize: 1\nSHA256: ${HASH}\n${more}`;
+        `Package: ${name}\nVersion: 99:1\nFilename: pool/${name}.deb\nSize: 1\nSHA256: ${HASH}\n${more}`;
     const listsOf = (stanzas: string[]): SuiteLists => ({
         packages: parsePackages(stanzas.join("\n")),
         sources: async name => [
@@ -54,7 +55,7 @@ async function laterMirror(sourceVersion = "99"): Promise<Debian> {
         lists: async suite =>
             listsOf(
                 suite === KERNEL_SUITE
-                    ? [stanza(kernel, "Depends: linux-image-9-686 (= 99)\n"), stanza("linux-image-9-686")]
+                    ? [stanza(kernel, "Depends: linux-image-9-686 (= 99:1)\n"), stanza("linux-image-9-686")]
                     : [
                           ...[...wanted.flat(3), "apt", "added-before"].map(name => stanza(name)),
                           stanza("bash", "Essential: yes\n"),
@@ -71,15 +72,45 @@ test("without pins of its own a machine builds what the lock says", async () => 
 test("the mirror's current versions replace the lock on this machine, and the changes are reported", async () => {
     const changes = await renewPins(await laterMirror());
     const { lock, wishes } = await readPins();
-    expect(lock.debian.guest).toEqual(Object.fromEntries(["bash", "apt", ...wishes.guest].map(name => [name, "99"])));
-    expect(lock.debian.base).toEqual({ bash: "99", apt: "99" });
-    expect(lock.debian.images.nginx).toEqual(Object.fromEntries(wishes.images.nginx!.map(name => [name, "99"])));
+    expect(lock.debian.guest).toEqual(Object.fromEntries(["bash", "apt", ...wishes.guest].map(name => [name, "99:1"])));
+    expect(lock.debian.base).toEqual({ bash: "99:1", apt: "99:1" });
+    expect(lock.debian.images.nginx).toEqual(Object.fromEntries(wishes.images.nginx!.map(name => [name, "99:1"])));
     for (const name of ["curl", "cowsay", "perl-modules-5.40"])
-        expect(lock.debian.archive).toHaveProperty([name], "99");
+        expect(lock.debian.archive).toHaveProperty([name], "99:1");
     expect(lock.date).toBe(today());
     const { wheels, npm } = await readLock();
     expect(lock).toMatchObject({ wheels, npm });
-    expect(changes.some(line => /^guest: docker\.io \S+ -> 99$/.test(line))).toBe(true);
+    expect(changes.some(line => /^guest: docker\.io \S+ -> 99:1$/.test(line))).toBe(true);
+});
+
+/** `laterMirror`, but for one package. */
+async function mirrorWith(name: string, version: string): Promise<Debian> {
+    const mirror = await laterMirror();
+    async function lists(suite?: string): Promise<SuiteLists> {
+        const current = await mirror.lists(suite);
+        const packages = new Map(current.packages);
+        if (packages.has(name)) packages.set(name, { ...packages.get(name)!, version });
+        return { ...current, packages };
+    }
+    return { ...mirror, lists };
+}
+
+const outdated = { code: "image.mirror-outdated" };
+
+test.each(["bash", "docker.io", "linux-image-9-686"])("a mirror with an older %s changes no pin", async name => {
+    await expect(renewPins(await mirrorWith(name, "1"))).rejects.toMatchObject(outdated);
+    expect((await readPins()).lock).toEqual(await readLock());
+});
+
+test("a mirror cannot undo this machine's own newer pins", async () => {
+    await renewPins(await laterMirror());
+    await expect(renewPins(await mirrorWith("bash", "98:1"))).rejects.toMatchObject(outdated);
+    expect((await readPins()).lock.debian.base.bash).toBe("99:1");
+});
+
+test("a package is not added to the bundle from lists that are older than the base", async () => {
+    const { base } = (await readLock()).debian;
+    await expect(resolveDebItem(await mirrorWith("bash", "1"), base, "cowsay")).rejects.toMatchObject(outdated);
 });
 
 test("a damaged file of pins counts as none", async () => {
@@ -92,10 +123,10 @@ test("a damaged file of pins counts as none", async () => {
 test("new pins have the files of the packages, of BusyBox's source and of the metapackage's kernel", async () => {
     await renewPins(await laterMirror());
     const { debian } = (await readPins()).lock;
-    expect(debian).toMatchObject({ busybox: { busybox: "99" }, kernel: { "linux-image-9-686": "99" } });
-    expect(debian.files["bash=99"]).toBe(`${HASH} 1 pool/bash.deb`);
-    expect(debian.files["linux-image-9-686=99"]).toBe(`${HASH} 1 pool/linux-image-9-686.deb`);
-    expect(debian.sourceFiles).toEqual({ "busybox=99": [`${HASH} 2 pool/busybox.dsc`] });
+    expect(debian).toMatchObject({ busybox: { busybox: "99:1" }, kernel: { "linux-image-9-686": "99:1" } });
+    expect(debian.files["bash=99:1"]).toBe(`${HASH} 1 pool/bash.deb`);
+    expect(debian.files["linux-image-9-686=99:1"]).toBe(`${HASH} 1 pool/linux-image-9-686.deb`);
+    expect(debian.sourceFiles).toEqual({ "busybox=99:1": [`${HASH} 2 pool/busybox.dsc`] });
 });
 
 test("a mirror that has dropped the kernel's suite leaves the kernel's pin as it is", async () => {
@@ -104,7 +135,7 @@ test("a mirror that has dropped the kernel's suite leaves the kernel's pin as it
     await renewPins({ ...mirror, lists: suite => (suite === KERNEL_SUITE ? Promise.reject(dropped) : mirror.lists()) });
     const [before, after] = [(await readLock()).debian, (await readPins()).lock.debian];
     const pin = Object.entries(before.kernel)[0]!.join("=");
-    expect(after).toMatchObject({ base: { bash: "99" }, kernel: before.kernel, files: { [pin]: before.files[pin] } });
+    expect(after).toMatchObject({ base: { bash: "99:1" }, kernel: before.kernel, files: { [pin]: before.files[pin] } });
 });
 
 test("a lock of an earlier release, which pins no files, is still read", async () => {
@@ -143,18 +174,18 @@ test("local pins stay in force when the bundle changes", async () => {
         packages: { [name]: { version, bytes: 1 } },
     });
     bundle.items = [deb("added-before", "1")];
-    expect(await renewPins(await laterMirror())).toContain("archive: added-before 1 -> 99");
+    expect(await renewPins(await laterMirror())).toContain("archive: added-before 1 -> 99:1");
     const { date, debian } = (await readPins()).lock;
-    expect(debian.archive).toHaveProperty("added-before", "99");
-    expect(debian.files["added-before=99"]).toBe(`${HASH} 1 pool/added-before.deb`);
+    expect(debian.archive).toHaveProperty("added-before", "99:1");
+    expect(debian.files["added-before=99:1"]).toBe(`${HASH} 1 pool/added-before.deb`);
 
     const lodash = { name: "lodash", version: "0.1.0", integrity: "sha512-x", bytes: 1 };
     bundle.items.push({ kind: "npm", name: "lodash", packages: [lodash] });
     expect((await readPins()).lock).toMatchObject({ date, debian });
 
-    bundle.items = [deb("added-after", "99")];
+    bundle.items = [deb("added-after", "99:1")];
     const { lock } = await readPins();
     expect(lock.debian.guest).toEqual(debian.guest);
-    expect(lock.debian.archive).toHaveProperty("added-after", "99");
+    expect(lock.debian.archive).toHaveProperty("added-after", "99:1");
     expect(lock.debian.archive).not.toHaveProperty("added-before");
 });
