@@ -1,8 +1,8 @@
-/** Asks the host's own clients where they get their packages. Nothing here reads a token or contacts a host. */
+/** Asks the host's own clients where they get their packages. Nothing here reads a token. */
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
-import { homedir } from "node:os";
+import { devNull, homedir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { strFromU8, unzipSync } from "fflate";
@@ -71,7 +71,7 @@ export const hostClients: HostClients = {
     },
 
     async debian() {
-        const addresses = await findMirrors({ log: "/dev/null" });
+        const addresses = await findMirrors({ log: devNull, signal: AbortSignal.timeout(PATIENCE) });
         // a vendor's repository usually has more in its path
         return { url: addresses.find(address => /^https?:\/\/[^/]+\/debian$/.test(address)) ?? addresses[0]! };
     },

@@ -3,7 +3,7 @@
  * publish it as a wheel, which the host's pip can fetch.
  */
 import { createWriteStream, existsSync } from "node:fs";
-import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
@@ -12,8 +12,8 @@ import yauzl, { type Entry, type Options, type ZipFile } from "yauzl";
 import { DrydockError } from "../../../shared/errors";
 import { hostName } from "../../../shared/node/build-host.mjs";
 import { downloadedTool } from "../stage-runner/downloaded-tool";
-import { requirePip } from "../stage-runner/host-packages";
-import { run, type RunOptions } from "../stage-runner/program";
+import { downloadPinnedWheel } from "../stage-runner/pinned-wheel";
+import type { RunOptions } from "../stage-runner/program";
 
 export const ZIG_VERSION = "0.15.2";
 
@@ -59,12 +59,8 @@ export async function ensureZig(context: Context): Promise<Zig> {
 }
 
 async function downloadWheel(platform: string, sha256: string, folder: string, context: Context): Promise<string> {
-    const python = requirePip();
-    await writeFile(join(folder, "requirements.txt"), `ziglang==${ZIG_VERSION} --hash=sha256:${sha256}\n`);
-    const pip = ["-m", "pip", "download", "--no-input", "--progress-bar=off", "--no-cache-dir", "--no-deps"];
-    const wanted = ["--only-binary=:all:", `--platform=${platform}`, "--require-hashes", "-r", "requirements.txt"];
     try {
-        await run(python, [...pip, ...wanted, "--dest", "."], { ...context, cwd: folder });
+        return await downloadPinnedWheel({ release: `ziglang==${ZIG_VERSION}`, platform, sha256 }, folder, context);
     } catch (thrown) {
         context.signal?.throwIfAborted();
         throw new DrydockError(
@@ -74,10 +70,6 @@ async function downloadWheel(platform: string, sha256: string, folder: string, c
             { cause: thrown },
         );
     }
-    return join(
-        folder,
-        (await readdir(folder)).find(name => name.endsWith(".whl"))!,
-    );
 }
 
 async function unpackWheel(wheel: string, folder: string): Promise<void> {

@@ -324,3 +324,15 @@ test("the host's mirrors are found in sources that apt has never fetched, and ar
     expect(await findMirrors({ log: join(host, "log") })).toEqual([`${origin}/gone`, `${origin}/debian`]);
     expect(textsOf(await openWith(throughApt).files(PACKAGES))).toEqual(CONTENTS);
 });
+
+test("a host whose apt names no mirror gets Debian's default from pip, once", async () => {
+    vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", undefined);
+    const find = () => findMirrors({ log: join(host, "log") });
+    vi.stubEnv("PIP_NO_INDEX", "1");
+    await expect(find()).rejects.toMatchObject({ code: "image.no-mirror" });
+    vi.stubEnv("PIP_NO_INDEX", undefined);
+    const mirrors = await find();
+    expect(mirrors).toEqual([expect.stringMatching(/^https?:\/\/[a-z.]+\/debian$/)]);
+    vi.stubEnv("PIP_NO_INDEX", "1");
+    expect(await find()).toEqual(mirrors);
+});

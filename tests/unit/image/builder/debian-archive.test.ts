@@ -115,16 +115,12 @@ describe("the mirror", () => {
     afterEach(() => void vi.unstubAllEnvs());
 
     const at = (name: string): string => `http://${name}.invalid/debian`;
-    const host = {
-        aptSources: `${at("vendor")}/ stable\n${at("apt")}/ trixie\n${at("apt")}/ trixie-updates\n`,
-        pythonApt: `ChangelogURI: http://logs.invalid/%s\nBaseURI: ${at("template")}/\nBaseURI: ${at("later")}\n`,
-        mmdebstrap: `    my $mirror    = '${at("mmdebstrap")}';\n`,
-        packageJson: JSON.stringify({ config: { debianMirror: at("project") } }),
+    const host: MirrorSettings = {
+        aptSources: async () => `${at("vendor")}/ stable\n${at("apt")}/ trixie\n${at("apt")}/ trixie-updates\n`,
+        defaultMirror: async () => at("default"),
     };
-    function find(changes: Partial<typeof host>, days?: string[]): Promise<string[]> {
-        const texts = Object.entries({ ...host, ...changes }).map(([name, text]) => [name, async () => text]);
-        return findMirrors({ log: "" }, days, Object.fromEntries(texts) as MirrorSettings);
-    }
+    const find = (changes: Partial<MirrorSettings>, days?: string[]): Promise<string[]> =>
+        findMirrors({ log: "" }, days, { ...host, ...changes });
 
     test("is DRYDOCK_DEBIAN_MIRROR alone, with each day for {date}", async () => {
         vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${at("snapshot")}/{date}/`);
@@ -138,21 +134,22 @@ describe("the mirror", () => {
         expect(await find({})).toEqual([at("apt"), at("vendor")]);
     });
 
-    test("is on Ubuntu the first default that there is, even with a vendor's repository that ends in /debian", async () => {
-        const aptSources = "http://ubuntu.invalid/ubuntu/ noble-updates\n";
-        expect(await find({ aptSources: `${aptSources}${at("vendor")}/ stable\n` })).toEqual([
-            at("vendor"),
-            at("template"),
-        ]);
-        expect(await find({ aptSources, pythonApt: "" })).toEqual([at("mmdebstrap")]);
-        expect(await find({ aptSources, pythonApt: "", mmdebstrap: "" })).toEqual([at("project")]);
+    const withoutApt = async () => "";
+    const ubuntu = async () => `http://ubuntu.invalid/ubuntu/ noble-updates\n${at("vendor")}/ stable\n`;
+    const offline = new Error("pip is offline");
+
+    test("is Debian's default without apt, and on Ubuntu even with a vendor's repository that ends in /debian", async () => {
+        expect(await find({ aptSources: withoutApt })).toEqual([at("default")]);
+        expect(await find({ aptSources: ubuntu })).toEqual([at("vendor"), at("default")]);
     });
 
-    test("has to be set if nothing names one", async () => {
-        const packageJson = JSON.stringify({ config: { debianMirror: "" } });
-        await expect(find({ aptSources: "", pythonApt: "", mmdebstrap: "", packageJson })).rejects.toMatchObject({
+    test("has to be set only if the default cannot be fetched and apt names none", async () => {
+        const defaultMirror = () => Promise.reject(offline);
+        expect(await find({ aptSources: ubuntu, defaultMirror })).toEqual([at("vendor")]);
+        await expect(find({ aptSources: withoutApt, defaultMirror })).rejects.toMatchObject({
             code: "image.no-mirror",
-            advice: expect.stringMatching(/DRYDOCK_DEBIAN_MIRROR.*snapshot archive/) as string,
+            advice: expect.stringContaining("\n  export DRYDOCK_DEBIAN_MIRROR=") as string,
+            cause: offline,
         });
     });
 });
