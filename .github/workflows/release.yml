@@ -16,10 +16,6 @@ defaults:
   run:
     shell: bash
 
-env:
-  # Optional here: without it, the build uses the mirror of the container's apt.
-  DRYDOCK_DEBIAN_MIRROR: ${{ vars.DRYDOCK_DEBIAN_MIRROR }}
-
 jobs:
   test:
     uses: ./.github/workflows/test.yml

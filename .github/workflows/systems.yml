@@ -15,8 +15,6 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 env:
-  # macOS and Windows have no apt that could name a mirror.
-  DRYDOCK_DEBIAN_MIRROR: ${{ vars.DRYDOCK_DEBIAN_MIRROR }}
   # as in the first start, with Debian's kernel and BusyBox
   DRYDOCK_COMPILE: none
 
@@ -39,12 +37,6 @@ jobs:
         with:
           path: a checkout
           persist-credentials: false
-
-      - name: Check that a Debian mirror is set
-        if: env.DRYDOCK_DEBIAN_MIRROR == ''
-        run: |
-          echo "::error::Set the repository variable DRYDOCK_DEBIAN_MIRROR to a Debian mirror's address, which ends in /debian."
-          exit 1
 
       - uses: actions/setup-node@v6
         with:

@@ -18,10 +18,6 @@ defaults:
   run:
     shell: bash
 
-env:
-  # Optional here: without it, the build uses the mirror of the container's apt.
-  DRYDOCK_DEBIAN_MIRROR: ${{ vars.DRYDOCK_DEBIAN_MIRROR }}
-
 jobs:
   test:
     runs-on: ubuntu-24.04

@@ -18,8 +18,6 @@ defaults:
     shell: bash
 
 env:
-  # Optional here: without it, the build uses the mirror of the container's apt.
-  DRYDOCK_DEBIAN_MIRROR: ${{ vars.DRYDOCK_DEBIAN_MIRROR }}
   # Each commit builds from nothing. That tests the first build, and keeps earlier bases out of the cache's 10 GB.
   CACHE_PREFIX: image-all-${{ github.sha }}-
 

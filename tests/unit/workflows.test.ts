@@ -8,14 +8,18 @@ import { root } from "../../src/shared/node/project";
 import { projectFiles } from "../suites/projects";
 import { suiteNames } from "../suites/suites";
 
+interface Step {
+    run?: string;
+    uses?: string;
+}
+
 interface Workflow {
-    env?: Record<string, string>;
     jobs: Record<
         string,
         {
             needs?: string | string[];
             uses?: string;
-            steps?: { run?: string }[];
+            steps?: Step[];
             strategy?: { matrix: { include: { arguments: string }[]; runner: string[] } };
         }
     >;
@@ -103,6 +107,28 @@ test("the core is built and booted on macOS and Windows", () => {
     expect(steps!.map(step => step.run).join("\n")).toMatch(/image build core[^]*exec -- docker run/);
 });
 
-test.each(readdirSync(join(root, ".github/workflows")))("%s takes Debian's mirror from a variable", name => {
-    expect(readWorkflow(name).env?.DRYDOCK_DEBIAN_MIRROR).toBe("${{ vars.DRYDOCK_DEBIAN_MIRROR }}");
-});
+/** The shell scripts of these steps in their order, with those of our own actions in their places. */
+function scriptsOf(steps: readonly Step[] = []): string[] {
+    return steps.flatMap(({ run, uses }) => {
+        if (!uses?.startsWith("./")) return run ?? [];
+        const action = parse(readFileSync(join(root, uses, "action.yml"), "utf8")) as { runs: { steps: Step[] } };
+        return scriptsOf(action.runs.steps);
+    });
+}
+
+test.each(["test.yml", "weekly.yml", "release.yml"])(
+    "%s unloads AppArmor's profiles after Docker has needed them, and before anything runs in the container",
+    name => {
+        const scripts = Object.values(readWorkflow(name).jobs).map(job => scriptsOf(job.steps).join("\n"));
+        const orders = scripts
+            .filter(script => script.includes("in-debian"))
+            .map(script => script.match(/docker (build|run)|aa-teardown|in-debian/g)!.join());
+        expect(orders).not.toEqual([]);
+        for (const order of orders) expect(order).toMatch(/^docker build,docker run,aa-teardown(,in-debian)+$/);
+    },
+);
+
+test.each(filesBelow(".github").filter(path => path.endsWith(".yml")))(
+    "%s needs no variable or secret, which a pull request from a fork does not get",
+    path => expect(readFileSync(join(root, path), "utf8")).not.toMatch(/\b(vars|secrets)\.\w/),
+);

@@ -1,4 +1,4 @@
-# Not a job's `container:`, because the runner itself must be prepared first.
+# Not a job's `container:`, because the runner itself must be prepared too.
 name: Start Debian
 description: >-
   Starts a privileged Debian container for the command `in-debian`, with the checkout at /drydock and $RUNNER_TEMP at
@@ -25,6 +25,22 @@ runs:
         sudo rm -rf /usr/local/lib/android /usr/local/.ghcup /usr/share/dotnet /usr/share/swift /opt/hostedtoolcache/CodeQL
         df --human-readable /
 
+    # --cgroupns: tests/sandboxes/isolated.sh creates a cgroup beside its own.
+    # /dev: the native guest needs loop devices that appear after the start.
+    # Volumes: the build and the tests mount overlays there, whose upper layer cannot be on Docker's overlay.
+    - name: Start the container
+      shell: bash
+      run: |
+        docker build --tag drydock "$GITHUB_ACTION_PATH"
+        docker run --detach --name drydock --init --privileged --cgroupns host \
+            --env CI \
+            --volume /dev:/dev \
+            --volume /tmp --volume /var/tmp --volume /root/.cache/drydock \
+            --volume "$GITHUB_WORKSPACE:/drydock" --volume "$RUNNER_TEMP:$RUNNER_TEMP" \
+            drydock sleep infinity
+        echo "$GITHUB_ACTION_PATH/bin" >> "$GITHUB_PATH"
+
+    # Only now: `docker build` needs Docker's AppArmor profile, and BuildKit does not load it again once it is gone.
     - name: Prepare the kernel for nested container engines
       shell: bash
       run: |
@@ -34,21 +50,6 @@ runs:
         sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
         # its profiles attach by path, so they would also confine the native guest's programs, such as tcpdump
         sudo aa-teardown || echo "::warning::Some AppArmor profiles are still loaded."
-
-    # --cgroupns: tests/sandboxes/isolated.sh creates a cgroup beside its own.
-    # /dev: the native guest needs loop devices that appear after the start.
-    # Volumes: the build and the tests mount overlays there, whose upper layer cannot be on Docker's overlay.
-    - name: Start the container
-      shell: bash
-      run: |
-        docker build --tag drydock "$GITHUB_ACTION_PATH"
-        docker run --detach --name drydock --init --privileged --cgroupns host \
-            --env CI --env DRYDOCK_DEBIAN_MIRROR \
-            --volume /dev:/dev \
-            --volume /tmp --volume /var/tmp --volume /root/.cache/drydock \
-            --volume "$GITHUB_WORKSPACE:/drydock" --volume "$RUNNER_TEMP:$RUNNER_TEMP" \
-            drydock sleep infinity
-        echo "$GITHUB_ACTION_PATH/bin" >> "$GITHUB_PATH"
 
     # A build does not install compilers, and without them a release would have Debian's kernel and BusyBox, not ours.
     - name: Install the build's tools
