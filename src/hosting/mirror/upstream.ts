@@ -25,7 +25,7 @@ export interface Upstream {
     url: string;
     /** Further origins, to which its redirects and its lists may lead. */
     origins?: readonly string[];
-    /** Matches the origins that a public registry is known to use for tokens and storage. */
+    /** Matches the URLs that a public registry is known to use for tokens and storage. */
     ownHosts?: RegExp | undefined;
     /** Docker Hub only. */
     login?: Login | undefined;
@@ -88,7 +88,8 @@ export class UpstreamClient {
     }
 
     allows(url: URL): boolean {
-        const isKnown = this.#origins.has(url.origin) || (this.upstream.ownHosts?.test(url.origin) ?? false);
+        const isKnown =
+            this.#origins.has(url.origin) || (this.upstream.ownHosts?.test(url.origin + url.pathname) ?? false);
         return /^https?:$/.test(url.protocol) && isKnown && !url.username && !url.password;
     }
 
