@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { strFromU8, unzipSync } from "fflate";
 import { DomUtils, parseDocument } from "htmlparser2";
 import { findMirrors } from "../../image/builder/pins/mirrors";
-import { findHostProgram } from "../../image/builder/stage-runner/host-packages";
+import { findHostProgram, requirePip } from "../../image/builder/stage-runner/host-packages";
 import type { OtherRegistry } from "../../sandbox/internet/mirror/mirror";
 import type { Kind, Upstream } from "./upstream";
 
@@ -43,7 +43,7 @@ export const hostClients: HostClients = {
         };
     },
 
-    pypi: async () => JSON.parse(await ask(process.platform === "win32" ? "py" : "python3", "-c", PIP)) as Upstream,
+    pypi: async () => JSON.parse(await ask(requirePip(), "-c", PIP)) as Upstream,
 
     async go() {
         const names = ["GOPROXY", "GOSUMDB", "GOPRIVATE", "GONOPROXY", "GONOSUMDB"];

@@ -1,7 +1,8 @@
 /** The upstreams that the host's real npm and Go report. */
-import { writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { hostClients, type HostClients } from "../../../../src/hosting/mirror/host-clients";
 import { KINDS, type Upstream } from "../../../../src/hosting/mirror/upstream";
 import { chooseUpstreams } from "../../../../src/hosting/mirror/upstreams";
@@ -35,4 +36,15 @@ test("Go's first proxy, its checksum database and its private modules are the ho
         checksums: { name: "sums.example", url: "https://one.example/sums/" },
         private: ["GOPRIVATE", "GONOPROXY", "GONOSUMDB"].flatMap(name => [`${name}.example`, "b.example"]),
     });
+});
+
+test("pip's index is found on a Windows whose Python has no py launcher", { timeout: 60_000 }, async () => {
+    const folder = scratch();
+    const python = execFileSync("python3", ["-c", "import sys; print(sys.executable)"], { encoding: "utf8" }).trim();
+    symlinkSync(python, join(folder, "python"));
+    vi.stubEnv("PATH", folder);
+    vi.stubEnv("PIP_INDEX_URL", "https://index.example/simple");
+    vi.stubGlobal("process", { ...process, platform: "win32" });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    expect(await hostClients.pypi()).toEqual({ url: "https://index.example/simple", origins: [] });
 });
