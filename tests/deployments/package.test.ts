@@ -54,7 +54,8 @@ const installs: Install[] = [
         async install(folder) {
             const commit = (await run(["git", "rev-parse", "HEAD"], { cwd: root })).trim();
             await run(["npm", "init", "--yes"], { cwd: folder });
-            return run(["npm", "install", ...QUIET, `git+${pathToFileURL(root).href}#${commit}`], { cwd: folder });
+            const url = `git+${pathToFileURL(root).href}#${commit}`;
+            return run(["npm", "install", ...QUIET, "--allow-git=all", url], { cwd: folder });
         },
     },
 ];

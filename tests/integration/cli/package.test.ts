@@ -121,6 +121,13 @@ test("npx is named only where it finds this package", () => {
     expect(typedCommand(inProject)).toBe("npm run drydock --");
 });
 
+test("on Windows, commands are named by their batch files, which pass `--` on in PowerShell too", () => {
+    const inProject = { npm_config_local_prefix: "/course" };
+    expect(typedCommand(inProject, undefined, "win32")).toBe("npm.cmd run drydock --");
+    expect(typedCommand(inProject, "/course/node_modules/drydock", "win32")).toBe("npx.cmd drydock");
+    expect(typedCommand(inProject, "/usr/lib/node_modules/drydock", "win32")).toBe("drydock.cmd");
+});
+
 test("a guest's bytes are printed unchanged", () => {
     const stream = new PassThrough();
     printCommandAs("drydock", [stream]);
