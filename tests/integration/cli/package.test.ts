@@ -46,7 +46,10 @@ beforeAll(() => {
     mkdirSync(join(source, "dist"));
     for (const name of ["index.html", ".built-from"]) writeFileSync(join(source, "dist", name), "");
     const listed = execFileSync("npm", ["pack", "--dry-run", "--json", "--silent"], { cwd: source, encoding: "utf8" });
-    packed = (JSON.parse(listed) as [{ files: { path: string }[] }])[0].files.map(({ path }) => path);
+    // a list, or from npm 12 on an object by name
+    packed = Object.values(JSON.parse(listed) as Record<string, { files: { path: string }[] }>)[0]!.files.map(
+        ({ path }) => path,
+    );
     for (const path of packed) cpSync(join(source, path), join(installed, path));
     for (const name of Object.keys(dependencies)) {
         mkdirSync(dirname(join(top, "node_modules", name)), { recursive: true });
