@@ -120,7 +120,11 @@ async function tableOf(packages: AsyncIterable<Buffer>): Promise<string> {
         rest = stanzas.pop()!;
         bytes += chunk.length;
         if (bytes > MAX_LIST_BYTES || rest.length > MAX_STANZA_BYTES)
-            throw notMirrored("The upstream's list of Debian's packages is too large to be genuine.");
+            throw new DrydockError(
+                "mirror.unreadable",
+                "The upstream's list of Debian's packages is too large to be genuine.",
+                "Whoever runs the server must check its Debian mirror.",
+            );
         add(stanzas);
     }
     add([rest]);

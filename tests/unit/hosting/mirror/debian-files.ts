@@ -6,9 +6,12 @@ import type { Served } from "./upstream";
 
 export const DEB = "pool/main/t/tool/tool_1+b1_i386.deb";
 
-export function debianFiles({ origin = "Debian", packing = "gz", port = "i386" } = {}): Record<string, Served> {
+export function debianFiles({ origin = "Debian", packing = "gz", port = "i386", padding = "" } = {}): Record<
+    string,
+    Served
+> {
     const deb = DEB.replace("i386", port);
-    const text = `Package: other\nFilename: pool/main/o.deb\nSHA256: ${sha256("o")}\n\nPackage: tool\nFilename: ${deb}\nSHA256: ${sha256("deb")}\n`;
+    const text = `Package: other\nFilename: pool/main/o.deb\nSHA256: ${sha256("o")}\n\nPackage: tool\nFilename: ${deb}\nSHA256: ${sha256("deb")}\n${padding}`;
     const list = packing === "gz" ? gzipSync(text) : execFileSync("xz", { input: text });
     const name = `main/binary-${port}/Packages.${packing}`;
     return {

@@ -231,6 +231,12 @@ describe("Debian", () => {
         }
     });
 
+    test("a small list that expands without end is refused", async () => {
+        const upstream = await startUpstream(debianFiles({ padding: "x".repeat(5 << 20) }));
+        const { read } = await startMirror({ debian: { url: `${upstream.url}debian/` } });
+        await expect(read(`debian/debian/${DEB}`)).rejects.toThrow("too large");
+    });
+
     test.each(["i386", "amd64"])("a sandbox gets packages for %s", async port => {
         const upstream = await startUpstream(debianFiles({ port }));
         const { mirror } = await startMirror({ debian: { url: `${upstream.url}debian/` } });
