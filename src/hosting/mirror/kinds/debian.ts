@@ -102,7 +102,7 @@ const unlessMissing = <T>(work: Promise<T>): Promise<T | undefined> =>
 
 /** Of a decompressed list, and of one of its stanzas. The mirror does not check their signature, so they may be anything. */
 const MAX_LIST_BYTES = 256 << 20;
-const MAX_STANZA_BYTES = 4 << 20;
+const MAX_STANZA_BYTES = 1 << 20;
 
 /** The list has over 50 MB, so it is read in pieces. */
 async function tableOf(packages: AsyncIterable<Buffer>): Promise<string> {

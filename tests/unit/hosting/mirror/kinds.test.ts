@@ -232,7 +232,7 @@ describe("Debian", () => {
     });
 
     test("a small list that expands without end is refused", async () => {
-        const upstream = await startUpstream(debianFiles({ padding: "x".repeat(5 << 20) }));
+        const upstream = await startUpstream(debianFiles({ padding: "x".repeat(2 << 20) }));
         const { read } = await startMirror({ debian: { url: `${upstream.url}debian/` } });
         await expect(read(`debian/debian/${DEB}`)).rejects.toThrow("too large");
     });

@@ -241,7 +241,10 @@ describe("npm", { timeout: 60_000 }, () => {
 
     /** A PATH on which `npm` is that version. */
     function pathWithNpm(version: string): string {
-        execFileSync("npm", ["install", "--no-audit", "--loglevel=error", `npm@${version}`], { cwd: project });
+        // npm 12 does not support Node.js 20, but these commands work on it
+        execFileSync("npm", ["install", "--no-audit", "--no-engine-strict", "--loglevel=error", `npm@${version}`], {
+            cwd: project,
+        });
         return [join(project, "node_modules/.bin"), process.env.PATH].join(delimiter);
     }
 
