@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, test, vi } from "vitest";
-import { codeOf, FileMarkup } from "../../../../src/web/embed/markup";
-import { shellBlocks, warnAboutUnmarkedBlocks } from "../../../../src/web/embed/shell-blocks";
+import { codeOf, FileMarkup } from "../../../../../src/web/embed/markup";
+import { shellBlocks, warnAboutUnmarkedBlocks } from "../../../../../src/web/embed/shell-blocks";
 
 function markup(html: string): HTMLElement {
     const holder = document.createElement("div");
