@@ -14,7 +14,7 @@ import type { GradedLesson } from "../grades/marks";
 import type { CoursePlace } from "../../image/headless/frozen/folder";
 import { underRules } from "../../course/format/course-rules";
 import type { Lesson } from "../../course/format/lesson";
-import { courseOf, examCourseId, inCourse } from "../../course/format/lesson-address";
+import { courseOf, examCourseId, inCourse, withoutCopyNumber } from "../../course/format/lesson-address";
 import { parseCourse } from "../../course/format/parse/parse";
 import { parseLesson } from "../../course/format/parse/parse-lesson";
 import { readPackage } from "../../course/format/packaging/course-package";
@@ -48,7 +48,8 @@ export async function readCatalog(folders: readonly string[]): Promise<SourceCat
     // parsing Drydock's own course takes a second, which most instructors with a course of their own can save
     const withOwn = () =>
         (all ??= [...first, ...(named.some(one => one.about.id === own.about.id) ? [] : lessonsIn(own, true))]);
-    const lookUp = (id: string): SourceLesson | undefined => {
+    const lookUp = (handedAs: string): SourceLesson | undefined => {
+        const id = withoutCopyNumber(handedAs);
         const course = courseOf(id);
         // without a course in front, it is of whichever course the site had as its own
         const fits = (one: SourceLesson) =>

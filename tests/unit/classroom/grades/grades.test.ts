@@ -8,7 +8,7 @@ import { gradeClass, totalOf } from "../../../../src/classroom/grades/grades";
 import { readRoster } from "../../../../src/classroom/grades/roster/roster";
 import { readSubmissions } from "../../../../src/classroom/grades/submissions/submissions";
 import { readCatalog } from "../../../../src/classroom/verify/catalog";
-import { fileOf, folderWith, tinyCourse, type Work } from "./tiny-course";
+import { fileOf, folderWith, LESSON, tinyCourse, type Work } from "./tiny-course";
 import { reuseOwnCourse } from "../../authoring/cached-course";
 
 reuseOwnCourse();
@@ -45,6 +45,11 @@ test("half points reach the total", async () => {
     const work = { ...zoe, passed: ["tidy", "greet"], progress: { points: { tidy: 0.5, greet: 3 } } };
     const { students } = gradeClass(await read({ "zoe.drydock-hand-in": await fileOf(work) }), lessons, {});
     expect(students.map(totalOf)).toEqual([3.5]);
+});
+
+test("work counts if the student's browser holds the course beside another with the same id", async () => {
+    const { students } = await graded({ a: zoe, b: { ...alex, id: LESSON.replace("/", "--2/") } });
+    expect(students.map(totalOf)).toEqual([2, 2]);
 });
 
 describe("finding hand-ins", () => {
