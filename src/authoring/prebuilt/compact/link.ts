@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { share, shareFolder } from "../../../image/builder/formats/chunks";
 import type { BuiltImage } from "../../../image/store/current-image";
 import { basePath } from "../../../machine/image/base";
 import { clusterBase, DISK_INDEX, partsFolder } from "../../../machine/image/cluster-base";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { COMPACTED } from "./compact";
 
 /**
@@ -16,7 +17,7 @@ export async function linkCompacted(output: string, { folder, manifest }: BuiltI
         const part = join(folder, `.${randomUUID()}.part`);
         await writeFile(part, content);
         await mkdir(dirname(join(folder, to)), { recursive: true });
-        await rename(part, join(folder, to));
+        await renameWithRetry(part, join(folder, to));
     };
     const parts = join(folder, partsFolder(path));
     for (const name of ["disk", "files"]) await shareFolder(join(output, name), join(folder, name));
