@@ -24,6 +24,7 @@ test.each(["localhost", CLASSROOM])("a lesson in two tabs at %s", async host => 
         await visit.student.open(visit.url);
         await visit.student.type("echo made-in-the-first > mine.txt");
         await tree(first, "mine.txt").waitFor();
+        await visit.student.type("docker volume create mine");
         expect(first.workers().length).toBeGreaterThan(0);
         await second.goto(`${visit.url}#/images/flask`);
         await says(second, ELSEWHERE);
@@ -44,6 +45,7 @@ test.each(["localhost", CLASSROOM])("a lesson in two tabs at %s", async host => 
             await expect.poll(() => first.workers().length).toBe(0);
             const student = new Student(second);
             await student.ready();
+            expect((await student.type("docker volume inspect mine")).code).toBe(0);
             await student.type("cat mine.txt app.py");
             await expect
                 .poll(() => student.terminalText())

@@ -49,12 +49,13 @@ const asked = parseAddress(location.hash);
 const isStudio = isStudioAddress(location.hash);
 const isLink = isLinkAddress(location.hash);
 
-// A link, the studio and each of its drafts take a page load. This listener is the first, so no lesson sees their addresses.
-addEventListener("hashchange", event => {
+// A link, the studio and each of its drafts take a page load. This listener is the first, so nothing else sees their addresses.
+function reloadForOwnPage(event: Event): void {
     if (!isStudio && !isLink && !isStudioAddress(location.hash) && !isLinkAddress(location.hash)) return;
     event.stopImmediatePropagation();
     location.reload();
-});
+}
+addEventListener("hashchange", reloadForOwnPage);
 
 /** undefined: the student chooses on the start page, or there is none. */
 async function lessonToOpen(): Promise<string | undefined> {
@@ -103,5 +104,6 @@ void lessonToOpen().then(async lesson => {
         step: asked?.step,
         config,
         fetchFile,
+        stopReloading: () => removeEventListener("hashchange", reloadForOwnPage),
     });
 });

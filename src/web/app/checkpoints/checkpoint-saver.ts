@@ -1,30 +1,33 @@
 /**
- * Keeps the machine with everything that the page needs to go on from there: after each passed step, when the student
- * pauses or goes away, and when they ask. Going back to a point loads the page anew: there is one way into a kept
- * machine, the same as after a reload.
+ * Saves checkpoints of the VM, with everything that the page needs to resume: after each passed step, when the student
+ * pauses, changes lesson or leaves, and when they ask. Lessons may share a VM, but each has checkpoints of its own.
  */
 import { deferred } from "../../../shared/async/deferred";
 import { asDrydockError, DrydockError, isAbort } from "../../../shared/errors";
 import { Lifetime, type Stop } from "../../../shared/async/lifetime";
 import { secureContext } from "../../../shared/browser/secure-context";
 import { Store } from "../../../shared/state/store";
-import { onlyLooks } from "../../../course/runner/lost-work";
-import type { Difference, KeepState, KeptMachine, KeptMachines, StorageSpace } from "../../ui/checkpoints/checkpoints";
+import type { KeepState } from "../../ui/checkpoints/checkpoints";
+import { reached } from "../../ui/common/reached";
 import type { SandboxState } from "../../ui/sandbox";
 import type { TerminalMemory } from "../../ui/terminal/terminal-tab.svelte";
-import type { KeptPoint, KeptPoints, PointLabel, SetAsidePoint } from "../../../machine/checkpoints";
+import type { KeptPoint, KeptPoints, PointLabel } from "../../../machine/checkpoints";
 import { KeepTimes } from "./save-times";
-import { OF_DRAFT, readNote, writeNote } from "./last-checkpoint";
+import { readNote } from "./last-checkpoint";
 import type { LessonInHand } from "../lesson/open-lesson";
-import { currentMemory, readPageMemory, writePageMemory, type PageMemory } from "./page-memory";
+import { currentMemory, writePageMemory, type PageMemory } from "./page-memory";
 import type { Session } from "../session/session";
+import { saveNote } from "./save-note";
 import { reportSetAside, setAside } from "./set-aside";
-import type { GoneBases } from "./site-image";
+import { mayChangeVm, UnsavedCommands } from "./unsaved-commands";
 
-type KeptLesson = Pick<LessonInHand, "engine" | "workspace">;
+export type KeptLesson = Pick<LessonInHand, "engine" | "workspace">;
 
 export interface MachineKeeperOptions {
-    session: Pick<Session, "state" | "subscribe" | "keep" | "busy" | "inputHold" | "worked" | "typed" | "renewed">;
+    session: Pick<
+        Session,
+        "state" | "subscribe" | "stall" | "keep" | "busy" | "inputHold" | "worked" | "changed" | "typed" | "renewed"
+    >;
     points: () => Promise<KeptPoints>;
     /** The lesson that the machine is in. */
     present(): KeptLesson;
@@ -33,26 +36,48 @@ export interface MachineKeeperOptions {
     from: KeptPoint | undefined;
     /** Adds to what the page saves with each checkpoint. */
     amend?: (memory: PageMemory) => PageMemory;
-    goneBases: GoneBases;
-    /** Saves what is in the editor, then loads the page anew, at this step. */
-    load(lesson: string, step?: string): Promise<void>;
-    /** A machine could not be kept. Told once, until one is kept again. Or: a checkpoint is unreadable. */
+    /** A machine could not be kept. Told once, until one is kept again. Or: a checkpoint is unreadable, or lacks work. */
     onProblem: (error: DrydockError) => void;
 }
 
-export class MachineKeeper implements KeptMachines {
-    readonly state: Store<KeepState>;
+type Label = Pick<PointLabel, "reason" | "name"> & { step?: string };
+
+/** How the running VM relates to the checkpoints. A fresh VM gets a new one. */
+class VmRecord {
+    /** Ids of the checkpoint that it started from and of those saved from it. */
+    readonly own = new Set<string>();
+    /** The newest of those, by lesson. */
+    readonly latest = new Map<string, KeptPoint>();
+    /** Lessons for which it is noted that they resume in this VM. */
+    readonly noted = new Set<string>();
+    /** Lessons that have had something in this VM which their checkpoints lack. */
+    readonly behind = new Set<string>();
+    /** False while it has nothing that a fresh VM would not. */
+    isUsed = false;
+    /** The open lesson came to it while it was in use, and needs a checkpoint once it is ready. */
+    isInherited = false;
+    saving = 0;
+    /** Of those saves, the ones with work that no checkpoint has yet. */
+    unwritten = 0;
+    /** Of the last save. */
+    error: DrydockError | undefined;
+}
+
+/** Work may arrive while a save runs, but a student who keeps typing must not be held for ever. */
+const SAVE_ROUNDS = 3;
+
+export class MachineKeeper {
+    readonly state = new Store<KeepState>({ kind: "resting", at: undefined });
     readonly #options: MachineKeeperOptions;
     readonly #times = new KeepTimes(
         () => this.#keepLatest(),
         () => this.#options.session.busy(),
     );
+    readonly #commands = new UnsavedCommands();
     readonly #lifetime = new Lifetime();
+    #vm = new VmRecord();
+    /** The checkpoint that is being restored. */
     #from: KeptPoint | undefined;
-    /** Lessons for which it is noted that they go on in this machine. */
-    readonly #noted = new Set<string>();
-    /** Lessons with a cluster. Each has a VM of its own, so another lesson's fresh VM does not replace it. */
-    readonly #clusters = new Set<string>();
     /** The machine may be kept again. */
     #turn: Promise<unknown> = Promise.resolve();
     /** All that has been begun is written, or has failed. */
@@ -61,71 +86,97 @@ export class MachineKeeper implements KeptMachines {
     #setAside: Promise<string[]> = Promise.resolve([]);
     #told: string | undefined;
     #leaving = false;
-    /** Saves under way that hold work which no checkpoint has yet. */
-    #unwritten = 0;
-    /** How many machines there have been. */
-    #machines = 1;
-    /** The lesson under which this machine was last saved. */
-    #savedIn: string | undefined;
+    #lessonChanges = 0;
 
     constructor(options: MachineKeeperOptions) {
         this.#options = options;
-        this.#from = options.from;
-        this.#savedIn = options.from?.lesson;
-        this.state = new Store<KeepState>({ kind: "resting", at: options.from?.at });
-        const { session } = options;
+        const { session, from } = options;
+        this.#from = from;
+        if (from) {
+            this.#saved(this.#presentId, from);
+            this.#vm.isInherited = from.lesson !== this.#presentId; // by the note of an earlier release
+        }
+        this.#publish();
         this.#lifetime.add(
             session.worked.listen(({ command, running }) => {
-                if (!onlyLooks(command)) this.#times.worked(running);
-                else if (running) this.#times.looked();
+                if (mayChangeVm(command)) {
+                    if (running) this.#commands.add(this.#presentId, command);
+                    this.#times.worked(running);
+                } else if (running) this.#times.looked();
+                this.#publish();
             }),
         );
-        this.#lifetime.add(session.typed.listen(({ running }) => this.#times.typed(running)));
+        this.#lifetime.add(session.changed.listen(() => this.#worked()));
+        this.#lifetime.add(session.typed.listen(({ running }) => (this.#times.typed(running), this.#publish())));
         this.#lifetime.add(session.renewed.listen(() => this.#renew()));
     }
 
     /** Asks before the page is left with work that no point has. To be called once; the returned stop ends everything. */
     start(): Stop {
-        const onLeave = (event: BeforeUnloadEvent) => {
-            const lost = this.#options.session.state.kind === "failed"; // staying does not bring it back
-            if ((this.#times.unkept || this.#unwritten > 0) && !this.#leaving && !lost) event.preventDefault();
+        const onLeave = (event: BeforeUnloadEvent): void => {
+            if (this.unsaved.length > 0 && !this.#leaving) event.preventDefault();
         };
-        const onHide = () => void (document.hidden && this.#times.now());
+        const onHide = (): void => void (document.hidden && this.#times.now());
         addEventListener("beforeunload", onLeave);
         document.addEventListener("visibilitychange", onHide);
         this.#lifetime.add(() => removeEventListener("beforeunload", onLeave));
         this.#lifetime.add(() => document.removeEventListener("visibilitychange", onHide));
         this.#lifetime.add(() => this.#times.reset());
-        const { session, present, points, onProblem } = this.#options;
-        this.#lifetime.add(session.subscribe(state => this.#protectUnrestored(state)));
-        this.#setAside = reportSetAside(present().engine.state.lesson.id, points, onProblem);
+        const { session, points, onProblem } = this.#options;
+        this.#lifetime.add(session.subscribe(state => (this.#protectUnrestored(state), this.#saveInherited())));
+        this.#setAside = reportSetAside(this.#presentId, points, onProblem);
+        this.#commands.reportLost(this.#presentId, onProblem);
+        this.#saveInherited();
         return this.#lifetime.end;
     }
 
-    /** A fresh VM has started in place of the checkpoint, which its saves must not replace. */
-    #protectUnrestored(state: SandboxState): void {
-        const from = this.#from;
-        if (!from || state.kind !== "ready" || !state.fallback?.code.startsWith("point.")) return;
-        this.#from = undefined;
-        this.state.set({ kind: "resting", at: undefined });
-        this.#turn = this.#turn.then(() => setAside(from, "Could not be restored", this.#options.points));
+    /** Ids of the lessons that would lose containers or images if this VM ended now. */
+    get unsaved(): string[] {
+        if (this.#options.session.state.kind === "failed") return []; // staying does not bring them back
+        return [...new Set([...this.#vm.behind, ...(this.#hasWork ? [this.#presentId] : [])])];
     }
 
-    /** Keeps the machine after each step that passes. */
-    follow({ engine }: KeptLesson): Stop {
-        if (engine.state.lesson.cluster) this.#clusters.add(engine.state.lesson.id);
+    /** Whether this VM continues that checkpoint, so that restoring it would gain nothing. */
+    continues({ id }: Pick<KeptPoint, "id">): boolean {
+        return this.#vm.own.has(id);
+    }
+
+    /** Keeps the machine after each step that passes, and when the student adds a file that only the VM can hold. */
+    follow({ engine, workspace }: KeptLesson): void {
         const count = () => Object.values(engine.state.steps).filter(({ kind }) => kind === "passed").length;
         let before = count();
-        const stop = engine.subscribe(({ lesson, finished, current }) => {
-            const now = count();
-            const more = now > before;
-            before = now;
-            if (!more || this.#options.present().engine !== engine) return;
-            if (finished) return void (lesson.drill || this.#keepLatest());
-            void this.#keepQuietly({ reason: "step", step: current }, this.#options.session.inputHold.hold());
-        });
-        this.#lifetime.add(stop);
-        return stop;
+        this.#lifetime.add(
+            engine.subscribe(({ lesson, finished, current }) => {
+                const now = count();
+                const more = now > before;
+                before = now;
+                if (!more || this.#options.present().engine !== engine) return;
+                if (finished) return void (lesson.drill || this.#keepLatest());
+                void this.#keepQuietly({ reason: "step", step: current }, this.#options.session.inputHold.hold());
+            }),
+        );
+        this.#lifetime.add(
+            workspace.changes(({ kind, path, by }) => {
+                if (kind === "changed" && by !== "guest" && !workspace.contents().has(path)) this.#worked();
+            }),
+        );
+    }
+
+    /**
+     * `change` makes another lesson the open one at once, and resolves when its files are in the guest. Nothing is saved
+     * meanwhile, since the guest then has parts of two workspaces.
+     */
+    async changeLesson(change: () => Promise<void>): Promise<void> {
+        if (this.#hasWork) this.#vm.behind.add(this.#presentId);
+        this.#vm.isUsed ||= this.#hasWork;
+        this.#lessonChanges++;
+        const changed = change();
+        this.#turn = Promise.allSettled([this.#turn, changed]);
+        this.#commands.reportLost(this.#presentId, this.#options.onProblem);
+        this.#vm.isInherited = this.#vm.isUsed;
+        this.#saveInherited();
+        this.#publish();
+        await changed;
     }
 
     /** The page is about to be loaded anew, and the student knows. */
@@ -133,145 +184,124 @@ export class MachineKeeper implements KeptMachines {
         this.#leaving = true;
     }
 
-    /** Keeps what no point has yet. Never rejects. */
+    /** Keeps what no point has yet. Never rejects; `unsaved` says whether it worked. */
     async idle(): Promise<void> {
-        if (this.#times.unkept) await this.#keepLatest();
+        await Promise.all([this.#turn, this.#ended]);
+        for (let round = 0; round < SAVE_ROUNDS; round++) {
+            if (!this.#times.unkept && !this.#vm.behind.has(this.#presentId)) break;
+            if (!(await this.#keepLatest())) break;
+        }
         await Promise.all([this.#turn, this.#ended]);
     }
 
-    /** As `idle`, and the open lesson resumes in this VM even if all work was another lesson's. False if work is unsaved. */
-    async saveForReturn(): Promise<boolean> {
-        const isOthers =
-            this.#savedIn !== undefined && this.#savedIn !== this.#options.present().engine.state.lesson.id;
-        if (isOthers) await this.#keepLatest();
-        await this.idle();
-        return this.state.state.kind !== "failed";
+    /** As `idle`, but does not wait for a VM that waits for its server, which may never answer. */
+    async flush(): Promise<void> {
+        const done = new AbortController();
+        await Promise.race([this.idle(), reached(this.#options.session.stall, Boolean, done.signal)]);
+        done.abort();
     }
 
     /** Saves no more by itself. Resolves when the saves under way have ended. */
     async stop(): Promise<void> {
         this.#lifetime.end();
         await Promise.all([this.#turn, this.#ended]);
-        this.#times.reset(); // a save that failed has planned another
-        this.state.set({ kind: "resting", at: undefined });
+        this.#forgetVm(); // also cancels the retry of a save that failed
     }
 
     /** The browser has removed all points. */
     keepAgain(): void {
         this.#from = undefined;
-        this.#noted.clear();
-        this.state.set({ kind: "resting", at: undefined });
+        this.#vm.noted.clear();
+        this.#vm.latest.clear();
+        this.#vm.error = undefined;
         this.#times.reset();
-        this.#times.worked();
+        this.#worked();
+    }
+
+    /** The student has removed a checkpoint. That plans no save, since they may need the space. */
+    removed(id: string): void {
+        for (const [lesson, point] of this.#vm.latest) {
+            if (point.id !== id) continue;
+            this.#vm.latest.delete(lesson);
+            if (lesson === this.#presentId) this.#vm.behind.add(lesson);
+        }
+        this.#publish();
     }
 
     async keep(name: string): Promise<void> {
         await this.#keep({ reason: "named", name });
     }
 
-    async list(): Promise<readonly KeptMachine[]> {
-        const points = (await this.#points()).filter(({ lesson }) => !lesson.startsWith(OF_DRAFT));
-        const gone = await this.#options.goneBases(points.map(({ image }) => image));
-        return points.map(point => kept(point, gone));
+    /** Of all checkpoints in the store. */
+    async ids(): Promise<string[]> {
+        const points = await (await this.#options.points()).list();
+        return [...points.map(({ id }) => id), ...(await this.#setAside)];
     }
 
-    async setAside(): Promise<readonly SetAsidePoint[]> {
-        return (await this.#options.points()).setAside();
+    get #presentId(): string {
+        return this.#options.present().engine.state.lesson.id;
     }
 
-    async difference(id: string): Promise<Difference | undefined> {
-        const { lesson } = await this.#find(id);
-        const { engine, workspace } = this.#options.present();
-        const { state } = engine;
-        if (lesson !== state.lesson.id) return undefined;
-        const memory = readPageMemory(await (await this.#options.points()).page(id));
-        if (!memory) return { steps: [], files: [] };
-        const { passed } = memory.engine.progress;
-        const steps = state.lesson.steps.filter(step => state.steps[step.id]?.kind === "passed" && !passed[step.id]);
-        const { files } = memory;
-        const contents = workspace.contents();
-        const changed = files && [...contents].filter(([path, bytes]) => !same(files.get(path), bytes));
-        const deleted = [...(files?.keys() ?? [])].filter(path => !contents.has(path));
-        return {
-            steps: steps.map(({ title }) => title),
-            files: [...(changed?.map(([path]) => path) ?? []), ...deleted],
-        };
+    get #hasWork(): boolean {
+        return this.#times.unkept || this.#vm.unwritten > 0;
     }
 
-    async goBack(id: string): Promise<void> {
-        const { lesson, step } = await this.#find(id);
-        const before = await this.#ids();
-        const note = readNote(lesson);
-        this.#write(lesson, { from: id, before, back: true });
-        try {
-            await this.#load(lesson, step || undefined);
-        } catch (thrown) {
-            this.#write(lesson, note); // or the next reload would go back
-            throw thrown;
-        }
+    /** The only place that sets `state`. "resting" with a time promises that a reload loses nothing of the open lesson. */
+    #publish(): void {
+        const { latest, behind, saving, error } = this.#vm;
+        const at = latest.get(this.#presentId)?.at;
+        if (error && saving === 0) return this.state.set({ kind: "failed", at, error });
+        const isUnsaved = this.#times.changed || behind.has(this.#presentId);
+        const kind = saving > 0 ? "keeping" : isUnsaved ? "unsaved" : "resting";
+        if (kind !== this.state.state.kind || at !== this.state.state.at) this.state.set({ kind, at });
     }
 
-    async goOn(): Promise<void> {
-        await this.#load(this.#options.present().engine.state.lesson.id);
+    /** Something other than a terminal has changed the VM. */
+    #worked(): void {
+        this.#times.worked();
+        this.#publish();
     }
 
-    /** Saves this VM, and loads the page anew in another lesson, which resumes from its checkpoint. */
-    async goTo(lesson: string, step?: string): Promise<void> {
-        await this.idle();
-        await this.#load(lesson, step);
+    #saved(lesson: string, point: KeptPoint, vm: VmRecord = this.#vm): void {
+        vm.own.add(point.id);
+        vm.latest.set(lesson, point);
+        vm.isUsed = true;
     }
 
-    async name(id: string, name: string): Promise<void> {
-        await (await this.#options.points()).name(id, name);
+    /** Without a checkpoint of its own, the lesson would return from a reload without what the VM has now. */
+    #saveInherited(): void {
+        if (!this.#vm.isInherited || this.#options.session.state.kind !== "ready") return;
+        this.#vm.isInherited = false;
+        this.#vm.behind.add(this.#presentId);
+        void this.#keepLatest();
+        this.#publish();
     }
 
-    async remove(id: string): Promise<void> {
-        await (await this.#options.points()).remove(id);
+    /** A fresh VM has started in place of the checkpoint, which its saves must not replace. */
+    #protectUnrestored(state: SandboxState): void {
+        const from = this.#from;
+        if (!from || state.kind !== "ready" || !state.fallback?.code.startsWith("point.")) return;
+        this.#forgetVm();
+        this.#vm.own.add(from.id); // a return to its lesson would only fail in the same way
+        this.#turn = this.#turn.then(() => setAside(from, "Could not be restored", this.#options.points));
     }
 
-    async export(id: string): Promise<Blob> {
-        return (await this.#options.points()).export(id);
-    }
-
-    async import(file: Blob): Promise<KeptMachine> {
-        const point = await (await this.#options.points()).import(file);
-        const note = readNote(point.lesson);
-        // the lesson goes on where it was, until the student goes to the machine that they have brought
-        if (note) this.#write(point.lesson, { ...note, before: [...note.before, point.id] });
-        return kept(point, await this.#options.goneBases([point.image]));
-    }
-
-    async space(): Promise<StorageSpace> {
-        const machines = await (await this.#options.points()).bytes();
-        const { usage, quota } = (await secureContext.storageEstimate?.()) ?? {};
-        const known = usage !== undefined && quota !== undefined;
-        return { machines, site: known ? { used: usage, free: quota - usage } : undefined };
-    }
-
-    async #load(lesson: string, step?: string): Promise<void> {
-        this.leave();
-        try {
-            await this.#options.load(lesson, step);
-        } catch (thrown) {
-            this.#leaving = false;
-            throw thrown;
-        }
-    }
-
-    /** A fresh machine has taken the place of the last one; the lesson goes on in it, also after a reload. */
+    /** A fresh VM has replaced the last one. The open lesson resumes in it; the others keep their checkpoints. */
     #renew(): void {
-        const sharing = [...this.#noted].filter(lesson => !this.#clusters.has(lesson));
-        const lessons = [...sharing, this.#options.present().engine.state.lesson.id];
-        this.#machines++;
-        this.#savedIn = undefined;
+        const lesson = this.#presentId;
+        this.#forgetVm();
+        const vm = this.#vm;
+        this.#turn = this.#turn
+            .then(() => readNote(lesson) && this.#note(lesson, vm))
+            .catch((thrown: unknown) => console.warn("Could not record the fresh machine.", thrown));
+    }
+
+    #forgetVm(): void {
+        this.#vm = new VmRecord();
         this.#from = undefined;
-        this.#noted.clear();
         this.#times.reset();
-        this.state.set({ kind: "resting", at: undefined });
-        this.#turn = this.#turn.then(async () => {
-            for (const lesson of lessons) if (readNote(lesson)) await this.#note(lesson);
-        });
-        this.#turn = this.#turn.catch((thrown: unknown) => console.warn("Could not record the fresh machine.", thrown));
+        this.#commands.clear();
+        this.#publish();
     }
 
     async #keepLatest(): Promise<boolean> {
@@ -279,10 +309,7 @@ export class MachineKeeper implements KeptMachines {
     }
 
     /** Never rejects. */
-    async #keepQuietly(
-        label: Pick<PointLabel, "reason"> & { step?: string },
-        releaseInput = () => true,
-    ): Promise<boolean> {
+    async #keepQuietly(label: Label, releaseInput = () => true): Promise<boolean> {
         try {
             if (this.#options.session.state.kind !== "ready") return false;
             await this.#keep(label, releaseInput);
@@ -298,92 +325,71 @@ export class MachineKeeper implements KeptMachines {
         }
     }
 
-    #keep(label: Pick<PointLabel, "reason" | "name"> & { step?: string }, releaseInput = () => true): Promise<void> {
+    #keep(label: Label, releaseInput = () => true): Promise<void> {
         const taken = deferred<void>();
         const onTaken = () => (taken.resolve(), releaseInput());
-        const kept = this.#turn.then(() => this.#keepNow(label, onTaken));
+        const [vm, changes] = [this.#vm, this.#lessonChanges];
+        const isCurrent = (): boolean => vm === this.#vm && changes === this.#lessonChanges;
+        const kept = this.#turn.then(() => this.#keepNow(label, onTaken, isCurrent));
         const ended = kept.catch(() => undefined); // the caller gets the error
         this.#turn = Promise.race([taken.promise, ended]); // the next does not wait until this one is written
         this.#ended = Promise.all([this.#ended, ended]);
         return kept;
     }
 
-    /** `onTaken` is called when the guest stands still; false: input has reached it since the step began. */
-    async #keepNow(
-        label: Pick<PointLabel, "reason" | "name"> & { step?: string },
-        onTaken: () => boolean,
-    ): Promise<void> {
+    /**
+     * `onTaken` is called when the guest stands still; false: input has reached it since the step began. `isCurrent`:
+     * whether the VM and the lesson are still those for which the save was requested.
+     */
+    async #keepNow(label: Label, onTaken: () => boolean, isCurrent: () => boolean): Promise<void> {
+        const requireCurrent = (): void => {
+            if (!isCurrent()) throw new DOMException("The lesson has left this machine.", "AbortError");
+        };
+        requireCurrent();
         const { session, present, terminals, amend = memory => memory } = this.#options;
         const { engine, workspace } = present();
         const { lesson, current } = engine.state;
-        const hasWork = this.#times.unkept;
-        if (hasWork) this.#unwritten++;
+        const vm = this.#vm;
+        const work = this.#times.unkept ? 1 : 0;
         const ended = this.#times.begin();
-        const machine = this.#machines;
-        // what a machine that is gone had not kept is not the next one's work
-        const done = (kept: boolean) => void (machine === this.#machines && ended(kept));
-        const tell = (state: KeepState) => void (machine === this.#machines && this.state.set(state));
-        const last = () => this.state.state.at;
-        tell({ kind: "keeping", at: last() });
+        const onCommandsSaved = this.#commands.beginSave(lesson.id);
+        let point: KeptPoint | undefined;
+        vm.isUsed = true;
+        vm.saving++;
+        vm.unwritten += work;
+        this.#publish();
         try {
-            await this.#note(lesson.id);
-            // the next VM may be another lesson's, and must not be saved as this one's
-            if (machine !== this.#machines && present().engine !== engine)
-                throw new DOMException("The lesson has left this machine.", "AbortError");
-            const { at } = await session.keep({ step: current, ...label, lesson: lesson.id }, life => {
+            await this.#note(lesson.id, vm);
+            requireCurrent();
+            point = await session.keep({ step: current, ...label, lesson: lesson.id }, life => {
+                requireCurrent();
                 if (!onTaken()) throw new DOMException("The student has skipped this checkpoint.", "AbortError");
                 return writePageMemory(amend(currentMemory(life, { engine, workspace }, terminals())));
             });
-            done(true);
-            if (machine === this.#machines) this.#savedIn = lesson.id;
-            this.#told = undefined;
-            tell({ kind: "resting", at });
+            this.#saved(lesson.id, point, vm);
+            if (isCurrent()) vm.behind.delete(lesson.id);
+            onCommandsSaved();
+            vm.error = this.#told = undefined;
             void askToPersist();
         } catch (thrown) {
-            done(false);
-            const error = problem(thrown);
-            tell(isPassing(thrown) ? { kind: "resting", at: last() } : { kind: "failed", at: last(), error });
-            throw isAbort(thrown) ? thrown : error;
+            vm.error = isPassing(thrown) ? undefined : problem(thrown);
+            throw isAbort(thrown) ? thrown : problem(thrown);
         } finally {
-            if (hasWork) this.#unwritten--;
+            vm.saving--;
+            vm.unwritten -= work;
+            // what a machine that is gone had not kept is not the next one's work
+            if (vm === this.#vm) ended(point !== undefined);
+            this.#publish();
         }
     }
 
-    /** Before the first point of a machine: what is kept from now on is where the lesson goes on. */
-    async #note(lesson: string): Promise<void> {
-        if (this.#noted.has(lesson)) return;
-        const from = this.#from?.lesson === lesson ? this.#from.id : undefined;
-        this.#write(lesson, { from, before: await this.#ids() });
-        this.#noted.add(lesson);
-    }
-
-    #write(lesson: string, note: Parameters<typeof writeNote>[1]): void {
-        try {
-            writeNote(lesson, note);
-        } catch (thrown) {
-            throw notNoted(thrown);
-        }
-    }
-
-    async #points(): Promise<KeptPoint[]> {
-        return (await this.#options.points()).list();
-    }
-
-    async #ids(): Promise<string[]> {
-        return [...(await this.#points()).map(({ id }) => id), ...(await this.#setAside)];
-    }
-
-    async #find(id: string): Promise<KeptPoint> {
-        const point = (await this.#points()).find(one => one.id === id);
-        if (!point) throw missing();
-        return point;
+    /** Before the lesson's first point of a machine: what is kept from now on is where the lesson goes on. */
+    async #note(lesson: string, vm: VmRecord): Promise<void> {
+        if (vm.noted.has(lesson)) return;
+        saveNote(lesson, { from: vm.latest.get(lesson)?.id, before: await this.ids() });
+        vm.noted.add(lesson);
     }
 }
-
-const kept = (point: KeptPoint, gone: ReadonlySet<string>): KeptMachine => ({
-    ...point,
-    older: gone.has(point.image),
-});
 
 let asked = false;
 
@@ -398,9 +404,6 @@ async function askToPersist(): Promise<void> {
     }
 }
 
-const same = (one: Uint8Array | undefined, other: Uint8Array): boolean =>
-    one?.byteLength === other.byteLength && one.every((byte, at) => byte === other[at]);
-
 /** Nothing that the student should know: the machine is being saved already, is gone, or waits for its disk. */
 const isPassing = (thrown: unknown): boolean =>
     isAbort(thrown) ||
@@ -412,14 +415,4 @@ const problem = (thrown: unknown): DrydockError =>
         "point.failed",
         "Could not save a checkpoint.",
         "Continue working: files and progress are saved, and Drydock tries again automatically.",
-    );
-
-const missing = () => new DrydockError("point.missing", "This checkpoint no longer exists.", "Choose another one.");
-
-const notNoted = (cause: unknown) =>
-    new DrydockError(
-        "point.no-storage",
-        "Checkpoints cannot be saved, because the browser does not let this page store anything.",
-        "Allow this site to store data, then reload the page. Until then, containers and images last as long as the page.",
-        { cause },
     );

@@ -68,6 +68,15 @@ export async function lastPoint(lesson: string, open: () => Promise<KeptPoints>)
 export const resumesIn = ({ id, cluster }: Pick<Lesson, "id" | "cluster">, point: Pick<KeptPoint, "lesson">): boolean =>
     !cluster || point.lesson === id;
 
+/** As `lastPoint`, if the lesson can resume from it. */
+export async function resumePoint(
+    lesson: Pick<Lesson, "id" | "cluster">,
+    open: () => Promise<KeptPoints>,
+): Promise<KeptPoint | undefined> {
+    const point = await lastPoint(lesson.id, open);
+    return point && resumesIn(lesson, point) ? point : undefined;
+}
+
 /** `points`: newest first. */
 export function choosePoint(
     lesson: string,

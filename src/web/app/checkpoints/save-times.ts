@@ -38,6 +38,11 @@ export class KeepTimes {
         return this.#waiting !== undefined;
     }
 
+    /** As `unkept`, but not for a line that has only been typed at a prompt. */
+    get changed(): boolean {
+        return this.unkept && !this.#onlyTyped;
+    }
+
     worked(running = false): void {
         const now = performance.now();
         this.#waiting ??= now;

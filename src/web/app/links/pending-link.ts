@@ -4,8 +4,8 @@ import { briefDatabase } from "../../../shared/browser/brief-database";
 import { linkProfile } from "../../../shared/browser/profile";
 import type { LinkContent } from "../../../course/links/read-source";
 
-/** `command`: only if the visitor has agreed to it. */
-export type PendingLink = LinkContent & { command?: string | undefined };
+/** `command`: only if the visitor has agreed to it. `written`: the workspace has the files that the browser stores. */
+export type PendingLink = LinkContent & { command?: string | undefined; written?: boolean };
 
 /** Bytes instead of a Blob, which Safari's private windows cannot store. */
 type Stored = Exclude<PendingLink, { course: Blob }> | { course: ArrayBuffer };

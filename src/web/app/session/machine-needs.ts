@@ -20,18 +20,19 @@ export const suffices = (has: MachineNeeds, needs: MachineNeeds): boolean =>
 export const canTakeOver = (has: MachineNeeds, needs: MachineNeeds): boolean =>
     !has.cluster && !needs.cluster && suffices(has, needs);
 
-/** `has`: what the running VM was made for. */
-export const freshQuestion = (lesson: Lesson, has: MachineNeeds, onServer = false): Asked => ({
+/** `has`: what the running VM was made for. `isSaved`: it has checkpoints, from which its lessons resume. */
+export const freshQuestion = (
+    lesson: Lesson,
+    has: MachineNeeds,
+    { onServer = false, isSaved = false } = {},
+): Asked => ({
     title: "Start a fresh machine?",
-    text: `${whyFresh(lesson, has, onServer)} The fresh machine starts without the containers and images that you made; files and progress are kept.`,
+    text: `${whyFresh(lesson, has, onServer)} ${
+        isSaved
+            ? "The lesson that you leave is saved for your return, with its containers and images."
+            : "The containers and images that you made are lost; files and progress are kept."
+    }`,
     yes: "Start a fresh machine",
-    no: "Stay here",
-});
-
-export const resumeQuestion = ({ title }: Lesson): Asked => ({
-    title: "Resume your cluster?",
-    text: `The page reloads, and the cluster of "${title}" resumes from your last checkpoint, in place of this machine. Files and progress are kept.`,
-    yes: "Resume the cluster",
     no: "Stay here",
 });
 

@@ -63,6 +63,9 @@ const PROMPT_MILLISECONDS = 5_000;
  */
 const LULL_MILLISECONDS = 1_200;
 
+/** HTTP methods that should change nothing. A page that polls with one must not cause checkpoints. */
+const SAFE_METHODS = ["GET", "HEAD", "OPTIONS"];
+
 export class Session implements Sandbox {
     readonly preview: PreviewBridge;
     readonly network: Network;
@@ -94,6 +97,8 @@ export class Session implements Sandbox {
     #life = newLife();
     /** A command of the student's has begun, or ended. */
     readonly worked = new Signal<{ command: string; running: boolean }>();
+    /** The student has changed the machine without a terminal: through the preview or the Cluster panel. */
+    readonly changed = new Signal<void>();
     /** A terminal has received input: for a running command, or else at the shell's prompt. */
     readonly typed = new Signal<{ running: boolean }>();
     readonly inputHold = new InputHold();
@@ -110,11 +115,16 @@ export class Session implements Sandbox {
         this.network = options.network;
         this.native = options.native ?? false;
         this.#begin();
+        this.cluster.ran.listen(() => this.changed.emit());
         const agent = async (signal: AbortSignal) => (await abortable(this.#guest.promise, signal)).agent;
         const address = (port: number) =>
             previewAddress(port, this.#clusterShape().hosts, this.cluster.previewOn.state);
         this.preview = options.openPreview({
-            http: async (port, request) => (await agent(request.signal)).http(address(port), request),
+            http: async (port, request) => {
+                const response = await (await agent(request.signal)).http(address(port), request);
+                if (!SAFE_METHODS.includes(request.method)) this.changed.emit();
+                return response;
+            },
             dial: async (port, signal) => (await agent(signal)).dial(address(port), signal),
             publisher: () => {
                 const { hosts, kubernetes } = this.#clusterShape();

@@ -28,4 +28,6 @@ export interface Opening {
     step: string | undefined;
     /** The server's config.json, already requested. */
     config: Promise<Response>;
+    /** The entry chunk reloads at once for a link's or the studio's address. Call this when there is work to save first. */
+    stopReloading(): void;
 }

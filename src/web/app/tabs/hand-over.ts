@@ -3,6 +3,7 @@ import { DrydockError } from "../../../shared/errors";
 import type { Engine } from "../../../course/runner/runner";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { Editor } from "../../ui/editor/editor.svelte";
+import type { MachineKeeper } from "../checkpoints/checkpoint-saver";
 
 export interface LessonToGive {
     workspace: Pick<Workspace, "idle" | "saved">;
@@ -33,5 +34,23 @@ export async function handOver(
             `The other tab could not save its files: ${state.error.message}`,
             state.error.advice,
             { cause: state.error },
+        );
+}
+
+/**
+ * Saves the VM, from whose checkpoint the other tab resumes. `isShown`: the lesson is the one on show, so this page and its
+ * VM end with the hand-over. Rejects with "lesson.unsaved" if containers or images would be lost.
+ */
+export async function handOverVm(
+    lesson: string,
+    isShown: boolean,
+    keeper: Pick<MachineKeeper, "flush" | "unsaved">,
+): Promise<void> {
+    if (isShown) await keeper.flush();
+    if (keeper.unsaved.some(id => isShown || id === lesson))
+        throw new DrydockError(
+            "lesson.unsaved",
+            "The other tab could not save its containers and images.",
+            "Go to that tab and save a checkpoint there.",
         );
 }

@@ -37,7 +37,7 @@
     }
 
     const fileName = (machine: KeptMachine) =>
-        titleOf(machine, here)
+        titleOf(machine, here, workbench.course)
             .replace(/[^\p{L}\p{N}]+/gu, "-")
             .replace(/^-|-$/g, "") || "machine";
 
@@ -80,7 +80,7 @@
             {/if}
             <ul>
                 {#each view.list ?? [] as machine (machine.id)}
-                    {@const title = titleOf(machine, here)}
+                    {@const title = titleOf(machine, here, workbench.course)}
                     {@const lesson = lessonOf(machine, here, workbench.course)}
                     <li>
                         {#if renamed === machine.id}

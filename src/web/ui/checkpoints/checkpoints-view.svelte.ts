@@ -7,10 +7,14 @@ import type { Notices } from "../common/notices.svelte";
 import type { Question } from "../common/question.svelte";
 import { saveBlob } from "../common/save-file";
 import { Watched } from "../common/watched.svelte";
-import type { Difference, KeepState, KeptMachine, KeptMachines, StorageSpace } from "./checkpoints";
-
-/** The name of a machine that the student has gone back from. */
-const BEFORE = "Before going back";
+import {
+    BEFORE_GOING_BACK,
+    type Difference,
+    type KeepState,
+    type KeptMachine,
+    type KeptMachines,
+    type StorageSpace,
+} from "./checkpoints";
 
 /** The dialog of kept machines. */
 export class KeptView {
@@ -85,7 +89,7 @@ export class KeptView {
         this.#shown = false;
         const sure = await this.question.ask({
             title,
-            text: `${plural(list.length, "checkpoint")} will be removed. The machine keeps running, and your files and progress stay.`,
+            text: `${plural(list.length, "checkpoint")} will be removed. The machine keeps running, and your files and progress stay. A lesson that you have left needs its latest checkpoint to return with its containers.`,
             yes: `Remove ${them}`,
             no: `Keep ${them}`,
             danger: true,
@@ -134,7 +138,7 @@ export class KeptView {
 
     async #keepBefore(): Promise<boolean> {
         try {
-            await this.kept.keep(BEFORE);
+            await this.kept.keep(BEFORE_GOING_BACK);
             return true;
         } catch (thrown) {
             if (isAbort(thrown)) return false;

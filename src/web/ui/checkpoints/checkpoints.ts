@@ -1,12 +1,18 @@
-/** Kept machines as the interface sees them: the one that runs, and earlier ones. `web/app/checkpoints/checkpoint-saver.ts` is the real part. */
+/** Kept machines as the interface sees them: the one that runs, and earlier ones. `web/app/checkpoints/checkpoint-list.ts` is the real part. */
 import type { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
 import type { KeptPoint, SetAsidePoint } from "../../../machine/checkpoints";
 
-/** `at`: when the machine that runs was kept last, in milliseconds since 1970; undefined: not yet. */
+/**
+ * `at`: when the machine that runs was kept last for the open lesson, in milliseconds since 1970; undefined: not yet.
+ * "unsaved": it has changed since.
+ */
 export type KeepState =
-    | { kind: "resting" | "keeping"; at: number | undefined }
+    | { kind: "resting" | "unsaved" | "keeping"; at: number | undefined }
     | { kind: "failed"; at: number | undefined; error: DrydockError };
+
+/** The name of a checkpoint that the student has gone back from. */
+export const BEFORE_GOING_BACK = "Before going back";
 
 export interface KeptMachine extends KeptPoint {
     /** The site no longer has its base: only files and progress of this one can be used. */

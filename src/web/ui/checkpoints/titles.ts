@@ -4,12 +4,17 @@ import { isPlayground } from "../../../course/format/lesson-address";
 import { playgroundOf } from "../../../course/format/playground/playground";
 import type { KeptMachine } from "./checkpoints";
 
+type IndexedLesson = CourseIndex["parts"][number]["lessons"][number];
+
 /** What a kept machine is called: as the student named it, else after its step. */
-export function titleOf({ name, reason, lesson, step }: KeptMachine, here: Lesson): string {
+export function titleOf({ name, reason, lesson, step }: KeptMachine, here: Lesson, course?: CourseIndex): string {
     if (name) return name;
     if (isPlayground(lesson)) return "Latest";
-    const number = lesson === here.id ? here.steps.findIndex(({ id }) => id === step) : -1;
-    const place = number < 0 ? `step "${step}"` : `step ${number + 1}: ${here.steps[number]!.title}`;
+    const steps = (lesson === here.id ? here : inCourse(lesson, course))?.steps ?? [];
+    const number = steps.findIndex(({ id }) => id === step);
+    // of another course, or no longer in the lesson
+    if (number < 0) return reason === "step" ? "Start of a step" : "Latest";
+    const place = `step ${number + 1}: ${steps[number]!.title}`;
     return reason === "step" ? `Start of ${place}` : `Latest, in ${place}`;
 }
 
@@ -22,9 +27,11 @@ export function lessonOf(
     if (lesson === here.id) return undefined;
     const playground = playgroundOf(lesson);
     if (playground) return playground.title;
-    const all = course && [...course.parts.flatMap(part => part.lessons), ...(course.drills ?? [])];
-    return all?.find(({ id }) => id === lesson)?.title ?? lesson;
+    return inCourse(lesson, course)?.title ?? lesson;
 }
+
+const inCourse = (lesson: string, course: CourseIndex | undefined): IndexedLesson | undefined =>
+    course && [...course.parts.flatMap(part => part.lessons), ...(course.drills ?? [])].find(({ id }) => id === lesson);
 
 const time = new Intl.DateTimeFormat(undefined, { timeStyle: "short" });
 const dayAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short" });

@@ -29,7 +29,7 @@
     <p class="lesson">{lesson}</p>
     <p>
         {#if moved}
-            Your files and progress were saved and moved there. {#if !onServer}The machine in this tab is shut down.{/if}
+            Your work was saved and moved there. {#if !onServer}The machine in this tab is shut down.{/if}
         {:else}
             A lesson works in one tab at a time, so that two tabs cannot overwrite each other's files.
         {/if}
@@ -37,8 +37,8 @@
     <p>
         {moved ? "You can take the lesson back" : "You can use it here instead"}: the other tab saves your files and
         progress{#if onServer}. Your sandbox on the server keeps its containers and images, but commands running in the
-            other tab may stop.{:else}, then shuts down its machine. Containers and images you made there are lost, and
-            commands running there stop.{/if}
+            other tab may stop.{:else}
+            and a checkpoint, then shuts down its machine. Your containers, images and terminals resume here.{/if}
     </p>
     {#if refusal}<p class="refusal" role="alert">
             {refusal} Go there and save them, or use the lesson here without them.

@@ -101,10 +101,12 @@
             class:unsaved={kept.kind === "failed"}
             title={kept.kind === "failed"
                 ? `${kept.error.message} ${kept.error.advice}`
-                : "After a reload you resume with the same containers, images and terminals. Opens the list of checkpoints."}
+                : kept.kind !== "resting"
+                  ? "A reload now would lose your latest changes to containers and images. Opens the list of checkpoints."
+                  : "After a reload you resume with the same containers, images and terminals. Opens the list of checkpoints."}
             onclick={() => void workbench.kept?.open()}
-            >{#if kept.kind === "failed"}Containers not saved{:else if kept.kind === "keeping"}Saving containers{:else if kept.at !== undefined}Containers
-                saved {ago(now - kept.at)}{/if}</button
+            >{#if kept.kind === "failed"}Containers not saved{:else if kept.kind === "keeping"}Saving containers{:else if kept.kind === "unsaved"}Containers
+                have unsaved changes{:else if kept.at !== undefined}Containers saved {ago(now - kept.at)}{/if}</button
         >
     {/if}
     {#if saved.kind === "failed"}<div class="unsaved" title="{saved.error.message} {saved.error.advice}">

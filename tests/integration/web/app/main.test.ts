@@ -1,4 +1,3 @@
-// @module-tag slow
 // @vitest-environment happy-dom
 /** The page as a whole, on a machine whose thread the test plays, with data that a browser may have kept for it. */
 import { IDBFactory } from "fake-indexeddb";
@@ -54,6 +53,7 @@ const ofLessons = {
     lesson: FIRST_LESSON,
     content: undefined,
     step: undefined,
+    stopReloading: () => undefined,
 };
 
 async function openPage(more: object = {}): Promise<ReturnType<typeof remoteMachine>> {

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { lastPoint, readNote, writeNote } from "../../../../../src/web/app/checkpoints/last-checkpoint";
 import { InputHold } from "../../../../../src/web/app/checkpoints/input-hold";
+import { CheckpointList } from "../../../../../src/web/app/checkpoints/checkpoint-list";
 import { MachineKeeper } from "../../../../../src/web/app/checkpoints/checkpoint-saver";
 import { newLife } from "../../../../../src/web/app/session/machine-life";
 import { recalled, recallLesson } from "../../../../../src/web/app/checkpoints/restore-lesson";
@@ -12,7 +13,7 @@ import { Signal, Store } from "../../../../../src/shared/state/store";
 import { createEngine } from "../../../../../src/course/runner/lesson-runner";
 import type { Lesson } from "../../../../../src/course/format/lesson";
 import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
-import type { SandboxState } from "../../../../../src/web/ui/sandbox";
+import type { SandboxState, Stall } from "../../../../../src/web/ui/sandbox";
 import type { KeptPoint, PointLabel } from "../../../../../src/machine/checkpoints";
 import type { Machine } from "../../../../../src/machine/machine";
 import { createWorkspace } from "../../../../../src/course/workspace/create-workspace";
@@ -32,6 +33,8 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
         state: { kind: "ready", docker: true, fallback: undefined } as SandboxState,
         subscribe: (listener: (state: SandboxState) => void) => states.subscribe(listener),
         worked: new Signal<{ command: string; running: boolean }>(),
+        changed: new Signal<void>(),
+        stall: new Store<Stall | undefined>(undefined),
         typed: new Signal<{ running: boolean }>(),
         renewed: new Signal<void>(),
         inputHold: new InputHold(),
@@ -43,7 +46,7 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
         },
     };
     const loaded: (string | undefined)[][] = [];
-    const load = vi.fn(async (...place: (string | undefined)[]) => void loaded.push(place));
+    const saveFiles = vi.fn(async () => undefined);
     const problems: string[] = [];
     let present = { engine, workspace };
     const keeper = new MachineKeeper({
@@ -52,9 +55,15 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
         present: () => present,
         terminals: () => [{ number: 1, active: true, screen: "$ " }],
         from,
+        onProblem: ({ code, message }) => void problems.push(code === "point.behind" ? message : code),
+    });
+    const list = new CheckpointList({
+        keeper,
+        points: async () => points,
+        present: () => present,
         goneBases: async () => new Set(["older"]),
-        load,
-        onProblem: ({ code }) => void problems.push(code),
+        saveFiles,
+        reload: (...place) => void loaded.push(place),
     });
     keeper.follow({ engine, workspace });
     const stop = keeper.start();
@@ -62,12 +71,29 @@ async function make(points = new FakePoints(), from?: KeptPoint) {
     /** Changes to another lesson, in a fresh machine. */
     async function enter(more: Partial<Lesson>) {
         const next = await createEngine({ lesson: { ...lesson, ...more }, progress: storage.progress, check: passes });
-        present = { engine: next, workspace };
-        keeper.follow(present);
-        session.renewed.emit();
+        keeper.follow({ engine: next, workspace });
+        await keeper.changeLesson(async () => {
+            present = { engine: next, workspace };
+            session.renewed.emit();
+        });
         await keeper.idle();
     }
-    return { keeper, engine, workspace, points, session, states, load, loaded, problems, labels, life, stop, enter };
+    return {
+        keeper,
+        list,
+        engine,
+        workspace,
+        points,
+        session,
+        states,
+        saveFiles,
+        loaded,
+        problems,
+        labels,
+        life,
+        stop,
+        enter,
+    };
 }
 
 let stops: (() => void)[] = [];
@@ -89,15 +115,70 @@ const leaves = () => {
 };
 
 describe("the keeper of machines", () => {
-    test("before a drill, saves a machine that the lesson took over, and says if it cannot", async () => {
+    test("saves a machine that an earlier release let the lesson take over, and says if it cannot", async () => {
         const points = new FakePoints();
         const from = points.add({ lesson: "images/other", step: "last", reason: "latest" });
         const { keeper, session, labels } = await opened(points, from);
         session.refuses = full;
-        expect(await keeper.saveForReturn()).toBe(false);
+        await keeper.flush();
+        expect(keeper.unsaved).toEqual([lesson.id]);
+        expect(await lastPoint(lesson.id, async () => points)).toEqual(from);
         session.refuses = undefined;
-        expect(await keeper.saveForReturn()).toBe(true);
+        await keeper.flush();
+        expect(keeper.unsaved).toEqual([]);
         expect(await labels()).toEqual(["latest write", "latest last"]);
+    });
+
+    test.each<[string, (made: Awaited<ReturnType<typeof make>>) => unknown]>([
+        ["a command", ({ session }) => session.worked.emit({ command: "docker run -d web", running: true })],
+        ["a redirection", ({ session }) => session.worked.emit({ command: "echo a >/etc/motd", running: true })],
+        ["a request", ({ session }) => session.worked.emit({ command: "curl -d a=1 localhost", running: true })],
+        ["typing in a container", ({ session }) => session.typed.emit({ running: true })],
+        ["a form in the preview", ({ session }) => session.changed.emit()],
+        ["the checkpoint's removal", async ({ list }) => list.remove((await list.list())[0]!.id)],
+    ])("does not say saved after %s", async (_name, act) => {
+        const made = await opened();
+        const { keeper, session } = made;
+        await keeper.keep("mine");
+        session.typed.emit({ running: false });
+        expect(keeper.state.state.kind).toBe("resting");
+        session.worked.emit({ command: "docker ps", running: true });
+        await act(made);
+        expect([keeper.state.state.kind, leaves()]).toEqual(["unsaved", false]);
+        await keeper.idle();
+        expect([keeper.state.state.kind, leaves()]).toEqual(["resting", true]);
+    });
+
+    test("the next page names the commands that no checkpoint has, once", async () => {
+        const { keeper, session, points, stop } = await opened();
+        const run = (command: string) => session.worked.emit({ command, running: true });
+        run("docker build -t web .");
+        await keeper.idle();
+        for (const command of ["docker run -d web", "docker ps", "docker volume create data"]) run(command);
+        stop();
+        expect((await opened(points)).problems).toEqual([
+            expect.stringMatching(/saved: `docker run -d web`, `docker volume create data`\.$/),
+        ]);
+        expect((await opened(points)).problems).toEqual([]);
+    });
+
+    test("does not wait for a machine whose server is away", async () => {
+        const { keeper, session } = await opened();
+        vi.spyOn(session, "keep").mockReturnValue(deferred<never>().promise);
+        session.worked.emit({ command: "docker run -d web", running: false });
+        const flushed = keeper.flush();
+        session.stall.set({ error: full, since: 0 });
+        await flushed;
+        expect(keeper.unsaved).toEqual([lesson.id]);
+    });
+
+    test("going back in another lesson keeps that lesson's latest checkpoint", async () => {
+        const { list, points, labels } = await opened();
+        writeNote("a/b", { before: [] });
+        const early = points.add({ lesson: "a/b", step: "one", reason: "step" });
+        points.add({ lesson: "a/b", step: "two", reason: "latest" });
+        await list.goBack(early.id);
+        expect(await labels()).toEqual(["Before going back", "step one"]);
     });
 
     test("once it is stopped, saves nothing and lets the page go", async () => {
@@ -251,19 +332,19 @@ describe("the keeper of machines", () => {
     });
 
     test("a page that could not be loaded anew stays as it was", async () => {
-        const { keeper, session, points, load } = await opened();
-        load.mockRejectedValue(full);
+        const { keeper, list, session, points, saveFiles } = await opened();
+        saveFiles.mockRejectedValue(full);
         session.worked.emit({ command: "docker run -d web", running: false });
         const other = points.add({ lesson: "a/b", step: "x", reason: "latest" });
-        await expect(keeper.goBack(other.id)).rejects.toBe(full);
+        await expect(list.goBack(other.id)).rejects.toBe(full);
         expect(readNote("a/b")).toBeUndefined();
         expect(leaves()).toBe(false);
         await keeper.keep("mine");
         const note = readNote(lesson.id);
-        await expect(keeper.goBack((await points.list())[0]!.id)).rejects.toBe(full);
+        await expect(list.goBack((await points.list())[0]!.id)).rejects.toBe(full);
         expect(readNote(lesson.id)).toEqual(note);
         session.worked.emit({ command: "docker run -d web", running: false });
-        await expect(keeper.goOn()).rejects.toBe(full);
+        await expect(list.goOn()).rejects.toBe(full);
         expect(leaves()).toBe(false);
     });
 
@@ -275,24 +356,24 @@ describe("the keeper of machines", () => {
     });
 
     test("says what has changed since", async () => {
-        const { keeper, engine, workspace, points } = await opened();
+        const { keeper, list, engine, workspace, points } = await opened();
         await keeper.keep("mine");
         const { id } = (await points.list())[0]!;
         await engine.check("write");
         await workspace.write("app.py", "second");
-        expect(await keeper.difference(id)).toEqual({ steps: ["Title of write"], files: ["app.py"] });
+        expect(await list.difference(id)).toEqual({ steps: ["Title of write"], files: ["app.py"] });
         await workspace.remove("app.py");
-        expect(await keeper.difference(id)).toMatchObject({ files: ["app.py"] });
+        expect(await list.difference(id)).toMatchObject({ files: ["app.py"] });
         const other = points.add({ lesson: "a/b", step: "x", reason: "latest" });
-        expect(await keeper.difference(other.id)).toBeUndefined();
+        expect(await list.difference(other.id)).toBeUndefined();
     });
 
     test("going back loads the page anew, without a question; a fresh machine is not forgotten either", async () => {
-        const { keeper, session, points, loaded } = await opened();
+        const { keeper, list, session, points, loaded } = await opened();
         await keeper.keep("mine");
         const { id } = (await points.list())[0]!;
         session.worked.emit({ command: "docker run -d web", running: false });
-        await keeper.goBack(id);
+        await list.goBack(id);
         expect(loaded).toEqual([[lesson.id, "write"]]);
         expect(leaves()).toBe(true);
         expect(readNote(lesson.id)).toEqual({ from: id, before: [id], back: true });
@@ -302,12 +383,12 @@ describe("the keeper of machines", () => {
         expect(keeper.state.state).toEqual({ kind: "resting", at: undefined });
     });
 
-    test("another lesson's fresh machine leaves a cluster's checkpoint in use; the cluster's own restart does not", async () => {
+    test("another lesson's fresh machine leaves a lesson's checkpoint in use; its own restart does not", async () => {
         const { keeper, session, points, enter } = await opened();
         const resumes = async (id: string) => (await lastPoint(id, async () => points))?.name;
         await keeper.keep("plain");
         await enter({ id: "a/swarm", cluster: { hosts: 3 } });
-        expect(await resumes(lesson.id)).toBeUndefined();
+        expect(await resumes(lesson.id)).toBe("plain");
         await keeper.keep("first");
         session.renewed.emit();
         await keeper.idle();
@@ -317,20 +398,13 @@ describe("the keeper of machines", () => {
         expect(await resumes("a/swarm")).toBe("second");
     });
 
-    test("going to another lesson's checkpoint saves this machine first", async () => {
-        const { keeper, session, loaded, labels } = await opened();
-        session.worked.emit({ command: "docker run -d web", running: false });
-        await keeper.goTo("a/swarm", "scale");
-        expect([await labels(), loaded]).toEqual([["latest write"], [["a/swarm", "scale"]]]);
-    });
-
     test("keeps the machine again when the browser has removed all points", async () => {
         const { keeper, points, labels } = await opened();
         await keeper.keep("mine");
         await points.remove((await points.list())[0]!.id);
         localStorage.clear();
         keeper.keepAgain();
-        expect(keeper.state.state).toEqual({ kind: "resting", at: undefined });
+        expect(keeper.state.state).toEqual({ kind: "unsaved", at: undefined });
         expect(leaves()).toBe(false);
         await keeper.idle();
         expect(await labels()).toEqual(["latest write"]);
@@ -364,10 +438,10 @@ describe("the keeper of machines", () => {
     });
 
     test("a machine whose base is gone is marked", async () => {
-        const { keeper, points } = await opened();
+        const { list, points } = await opened();
         points.add({ lesson: lesson.id, step: "write", reason: "named" }, "", { image: "older" });
         points.add({ lesson: lesson.id, step: "write", reason: "latest" });
-        expect((await keeper.list()).map(({ older }) => older)).toEqual([false, true]);
+        expect((await list.list()).map(({ older }) => older)).toEqual([false, true]);
     });
 });
 

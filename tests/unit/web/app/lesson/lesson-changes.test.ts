@@ -1,17 +1,20 @@
 // @vitest-environment happy-dom
-import { describe, expect, test } from "vitest";
-import { LessonChanges } from "../../../../../src/web/app/lesson/lesson-changes";
+import { beforeEach, describe, expect, test } from "vitest";
+import { writeNote } from "../../../../../src/web/app/checkpoints/last-checkpoint";
+import { LessonChanges, type LessonChangesOptions } from "../../../../../src/web/app/lesson/lesson-changes";
 import { newLife } from "../../../../../src/web/app/session/machine-life";
 import { LessonInGuest, type LessonGuest } from "../../../../../src/web/app/lesson/lesson-in-guest";
 import { addressOf, parseAddress } from "../../../../../src/web/ui/routes/address";
 import { openLesson, type LessonInHand } from "../../../../../src/web/app/lesson/open-lesson";
 import { DrydockError } from "../../../../../src/shared/errors";
 import { deferred } from "../../../../../src/shared/async/deferred";
-import { Feed } from "../../../../../src/shared/state/store";
+import { Feed, Store } from "../../../../../src/shared/state/store";
 import type { DockerEvent } from "../../../../../src/machine/docker/docker";
 import type { Lesson } from "../../../../../src/course/format/lesson";
 import type { MachineNeeds } from "../../../../../src/course/format/lesson-address";
 import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
+import type { Outcome } from "../../../../../src/course/practice/history";
+import { FakePoints } from "../../../machine/v86/fake-checkpoints";
 import { makeLesson, makeStep } from "../../ui/fakes";
 import { FakeGuestFiles } from "../../../course/workspace/fake-guest-files";
 
@@ -30,8 +33,19 @@ const made = (id: string, memory = 512, more: Partial<Lesson> = {}): Promise<Les
     );
 };
 
-/** `attempt`: the page shows a drill. */
-async function course(agrees = true, attempt?: { hasEnded: boolean }) {
+beforeEach(() => localStorage.clear());
+
+const onServer = (happened: string[]): Partial<LessonChangesOptions> => ({
+    keeper: undefined,
+    remote: { forget: () => void happened.push("guest forgotten") },
+});
+
+/** `attempt`: the outcome of the drill that the page shows. */
+async function course(
+    agrees = true,
+    attempt?: Store<Outcome | undefined>,
+    more?: (happened: string[]) => Partial<LessonChangesOptions>,
+) {
     const present = await made("images/a", 512, attempt && { drill: true });
     const lessons = {
         "images/b": await made("images/b"),
@@ -49,8 +63,13 @@ async function course(agrees = true, attempt?: { hasEnded: boolean }) {
     let shown = "images/a";
     let overlay = false;
     let running: MachineNeeds = {};
-    /** Lessons that have a checkpoint. */
-    const saved = new Set<string>();
+    const points = new FakePoints();
+    const save = (lesson: string) => {
+        writeNote(lesson, { before: [] });
+        points.add({ lesson, step: "one", reason: "latest" });
+    };
+    /** Of the VM. It saves nothing while `isFull`. */
+    const vm = { unsaved: [] as string[], isFull: false };
     const changes = new LessonChanges({
         lessons: {
             load: async id => {
@@ -74,9 +93,10 @@ async function course(agrees = true, attempt?: { hasEnded: boolean }) {
             showStartPage: shown => void (overlay = shown),
             change: ({ engine }, step) => void happened.push(`shows ${engine.state.lesson.id} ${step ?? ""}`.trim()),
             openStep: step => void happened.push(`step ${step}`),
-            editor: { saveAll: async () => void happened.push("saved") } as never,
+            saveOrStay: async () => undefined,
+            editor: { saveAll: async () => void (happened.at(-1) === "saved" || happened.push("saved")) },
             notices: {
-                say: () => void happened.push("told"),
+                say: (text: string) => void happened.push(text.startsWith("Saving") ? "saving" : "told"),
                 problem: (text: string) => void happened.push(text),
             } as never,
             question: {
@@ -94,30 +114,42 @@ async function course(agrees = true, attempt?: { hasEnded: boolean }) {
                 happened.push(`machine of ${needs.cluster ? "hosts" : (needs.memory ?? 512)}`);
             },
         },
-        checkpoints: {
-            has: async ({ id }) => saved.has(id),
-            save: async () => void (saved.add(shown), happened.push(`checkpoint of ${shown}`)),
-            resume: async (id, step) => void happened.push(`reload in ${id} ${step}`),
+        keeper: {
+            get unsaved() {
+                return vm.unsaved;
+            },
+            continues: () => false,
+            flush: async () => {
+                if (vm.isFull) return;
+                for (const id of vm.unsaved.splice(0)) {
+                    save(id);
+                    happened.push(`checkpoint of ${id}`);
+                }
+            },
+            changeLesson: change => change(),
+            leave: () => undefined,
         },
-        drills: {
-            hasEnded: () => attempt?.hasEnded ?? false,
-            reloadInto: async ({ id }) => (happened.push(`new page for ${id}`), agrees),
-        },
+        openPoints: async () => points,
+        drill: attempt && { outcome: attempt, idle: async () => void happened.push("recorded") },
         address: {
             get hash() {
                 return hash;
             },
             replace: now => void ((hash = now), happened.push(`address ${now}`)),
+            reload: () => void happened.push("reload"),
         },
         present,
         first: "images/a",
-        isStart: to => to === "#/",
+        ...more?.(happened),
     });
     const goTo = (to: string) => ((hash = to), changes.follow());
     return {
         changes,
         elsewhere,
-        saved,
+        save,
+        vm,
+        present,
+        hash: () => hash,
         opened,
         shown: () => shown,
         startPage: () => overlay,
@@ -128,27 +160,74 @@ async function course(agrees = true, attempt?: { hasEnded: boolean }) {
 }
 
 describe("a drill", () => {
-    test("never takes over a lesson's machine", async () => {
-        const { goTo, happened, opened } = await course(false);
+    const TO_DRILL = ["address #/images/drill", "reload"];
+    const unfinished = () => new Store<Outcome | undefined>(undefined);
+
+    test("never takes over a lesson's machine, which is saved without a question", async () => {
+        const { goTo, happened, opened, vm } = await course();
+        vm.unsaved = ["images/a"];
         await goTo("#/images/drill");
-        expect([happened, opened]).toEqual([["new page for images/drill", "address #/images/a"], []]);
+        expect([happened, opened]).toEqual([["saving", "checkpoint of images/a", ...TO_DRILL], []]);
     });
 
-    test("never leaves its machine to a lesson", async () => {
-        const { goTo, happened } = await course(true, { hasEnded: false });
-        await goTo("#/images/b");
-        expect(happened).toEqual(["new page for images/b"]);
+    test("replaces a guest on the server once the student agrees", async () => {
+        const QUESTION = "Start the drill on a fresh machine?";
+        const [agreed, refused] = [await course(true, undefined, onServer), await course(false, undefined, onServer)];
+        for (const { goTo } of [agreed, refused]) await goTo("#/images/drill");
+        expect(agreed.happened).toEqual([QUESTION, "guest forgotten", ...TO_DRILL]);
+        expect(refused.happened).toEqual([QUESTION, "address #/images/a"]);
+    });
+
+    test("that runs in the tab leaves the lesson's sandbox running", async () => {
+        const moveQuestion = () => ({ title: "In the tab?", text: "", yes: "", no: "" });
+        const placement = { onServer: true, moveQuestion, move: async () => undefined, lessonChanged: () => undefined };
+        const { goTo, happened } = await course(true, undefined, happened => ({ ...onServer(happened), placement }));
+        await goTo("#/images/drill");
+        expect(happened).toEqual(["In the tab?", ...TO_DRILL]);
+    });
+
+    test.each([
+        ["#/images/b", ["recorded", "saving", "checkpoint of images/a", "address #/images/b", "reload"]],
+        ["#/images/drill", ["recorded", ...TO_DRILL]],
+    ])("never leaves its machine to %s, and saves it only for a return from a lesson", async (hash, expected) => {
+        const { goTo, happened, vm } = await course(true, unfinished());
+        vm.unsaved = ["images/a"];
+        await goTo(hash);
+        expect(happened).toEqual(expected);
     });
 
     test("is attempted anew through its link only once it has ended", async () => {
-        const attempt = { hasEnded: false };
+        const attempt = unfinished();
         const { goTo, happened } = await course(true, attempt);
         for (const hash of ["#/", "#/images/a"]) await goTo(hash);
-        attempt.hasEnded = true;
+        attempt.set("passed");
         await goTo("#/images/a/two");
         expect(happened).toEqual(["step two"]);
         for (const hash of ["#/", "#/images/a"]) await goTo(hash);
-        expect(happened).toEqual(["step two", "new page for images/a"]);
+        expect(happened).toEqual(["step two", "recorded", "address #/images/a", "reload"]);
+    });
+});
+
+describe("before a page load", () => {
+    const WARNED = ["Leave without saving?", "address #/images/a"];
+
+    test.each(["#/open?files=a", "#/studio"])("for %s, the VM is saved", async hash => {
+        const { goTo, happened, vm } = await course();
+        vm.unsaved = ["images/a"];
+        await goTo(hash);
+        expect(happened).toEqual(["saving", "checkpoint of images/a", "reload"]);
+    });
+
+    test.each(["#/images/drill", "#/images/b", "#/studio"])("for %s, the student is warned of a loss", async hash => {
+        const full = await course(false);
+        full.save("images/b");
+        Object.assign(full.vm, { unsaved: ["images/a"], isFull: true });
+        await full.goTo(hash);
+        expect(full.happened).toEqual(["saving", ...WARNED]);
+        const withoutStorage = await course(false, undefined, () => ({ tabs: undefined }));
+        withoutStorage.save("images/b");
+        await withoutStorage.goTo(hash);
+        expect(withoutStorage.happened).toEqual(WARNED);
     });
 });
 
@@ -157,7 +236,7 @@ describe("following the address", () => {
         const { goTo, happened } = await course();
         await goTo("#/images/b/two");
         expect(happened).toEqual(["saved", "shows images/b two", "told", "guest images/b"]);
-        await goTo("");
+        await goTo("#/images");
         expect(happened.slice(4)).toEqual(["saved", "shows images/a", "told", "guest images/a"]);
     });
 
@@ -210,24 +289,28 @@ describe("following the address", () => {
     });
 
     test("a cluster is saved when the student leaves it, and resumes when they come back", async () => {
-        const { goTo, happened } = await course();
+        const { goTo, happened, vm } = await course();
         await goTo("#/images/hosts");
+        vm.unsaved = ["images/hosts"];
         happened.length = 0;
         await goTo("#/images/a");
-        expect(happened.splice(0).slice(2, 5)).toEqual([
+        expect(happened.splice(0).slice(3, 7)).toEqual([
             "checkpoint of images/hosts",
+            "saved",
             "shows images/a",
             "machine of 512",
         ]);
         await goTo("#/images/hosts/two");
-        expect(happened).toEqual(["Resume your cluster?", "reload in images/hosts two"]);
+        expect(happened).toEqual(["address #/images/hosts/two", "reload"]);
     });
 
-    test("a cluster does not resume when the student would rather stay", async () => {
-        const { goTo, happened, saved } = await course(false);
-        saved.add("images/hosts");
-        await goTo("#/images/hosts");
-        expect(happened).toEqual(["Resume your cluster?", "address #/images/a"]);
+    test("a step in the address moves along with the student", async () => {
+        const { goTo, present, hash } = await course();
+        present.engine.choose("two");
+        expect(hash()).toBe("#/images/a");
+        await goTo("#/images/a/two");
+        present.engine.choose("one");
+        expect(hash()).toBe("#/images/a/one");
     });
 
     test("a lesson that another tab holds is not opened, and the page says so", async () => {

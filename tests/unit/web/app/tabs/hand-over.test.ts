@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { expect, test, vi } from "vitest";
-import { handOver } from "../../../../../src/web/app/tabs/hand-over";
+import { handOver, handOverVm } from "../../../../../src/web/app/tabs/hand-over";
 import { DrydockError } from "../../../../../src/shared/errors";
 import { createEngine } from "../../../../../src/course/runner/lesson-runner";
 import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
@@ -57,4 +57,13 @@ test("so is a storage that accepts nothing", async () => {
         message: expect.stringContaining("storage is full"),
         cause: full,
     });
+});
+
+test("a lesson whose containers could not be saved is not handed over", async () => {
+    const keeper = { flush: vi.fn(async () => undefined), unsaved: ["a/left"] };
+    await handOverVm("a/other", false, keeper);
+    await expect(handOverVm("a/left", false, keeper)).rejects.toMatchObject({ code: "lesson.unsaved" });
+    await expect(handOverVm("a/shown", true, keeper)).rejects.toMatchObject({ code: "lesson.unsaved" });
+    keeper.flush.mockImplementation(async () => void (keeper.unsaved = []));
+    await handOverVm("a/shown", true, keeper);
 });

@@ -5,6 +5,9 @@ import { DrydockError } from "../../../../../src/shared/errors";
 import FailurePanel from "../../../../../src/web/ui/status/FailurePanel.svelte";
 import KeptDialog from "../../../../../src/web/ui/checkpoints/CheckpointsDialog.svelte";
 import { backWords } from "../../../../../src/web/ui/checkpoints/checkpoints-view.svelte";
+import { titleOf } from "../../../../../src/web/ui/checkpoints/titles";
+import StatusLine from "../../../../../src/web/ui/status/StatusLine.svelte";
+import type { CourseIndex } from "../../../../../src/course/format/packaging/packed-course";
 import QuestionDialog from "../../../../../src/web/ui/common/QuestionDialog.svelte";
 import { expectAccessible } from "../accessible";
 import Bench from "../Bench.svelte";
@@ -31,6 +34,24 @@ describe("kept machines", () => {
             "Checkpoints take 25.0 MB of the 310.0 MB that this site stores. 4.0 GB are free.",
         );
         await expectAccessible(screen.getByRole("dialog"));
+    });
+
+    test("of another lesson are named by the step's title, never by its id", () => {
+        const here = makeLesson([makeStep("write")]);
+        const other = { id: "a/other", steps: [{ id: "first-run", title: "Run it" }] };
+        const course = { parts: [{ lessons: [other] }] } as CourseIndex;
+        const machine = { ...new FakeKept().machines[0]!, lesson: other.id, step: "first-run" };
+        expect(titleOf(machine, here, course)).toBe("Start of step 1: Run it");
+        expect(titleOf(machine, here)).toBe("Start of a step");
+    });
+
+    test("the status line does not say saved while newer work is not", async () => {
+        const kept = new FakeKept();
+        const { workbench } = await makeWorkbench(makeLesson([makeStep("write")]), { kept });
+        render(Bench, { workbench, show: StatusLine });
+        await screen.findByRole("button", { name: /^Containers\s+saved/ });
+        kept.state.set({ kind: "unsaved", at: 1 });
+        await screen.findByRole("button", { name: "Containers have unsaved changes" });
     });
 
     test("can be made under a name, and removed", async () => {

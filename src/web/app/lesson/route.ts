@@ -1,0 +1,118 @@
+/**
+ * The rule by which no work is lost between lessons. Each lesson resumes from its own checkpoint. It takes over the running
+ * VM only if it has none, or if that VM continues it. The VM is saved before any route, and what could not be saved is
+ * named in a question first.
+ */
+import { spoken } from "../../../course/checks/outcome";
+import type { Lesson } from "../../../course/format/lesson";
+import type { MachineNeeds } from "../../../course/format/lesson-address";
+import type { Asked } from "../../ui/common/question.svelte";
+import { canTakeOver, freshQuestion, needsOf } from "../session/machine-needs";
+
+export interface Destination {
+    lesson: Lesson;
+    step: string | undefined;
+}
+
+export type Route =
+    /** On this page, in the running machine. */
+    | (Destination & { kind: "share" })
+    /** On this page, in a new machine, since the lesson does not fit the running one. */
+    | (Destination & { kind: "fresh" })
+    /** A page load, which restores the lesson's checkpoint. */
+    | (Destination & { kind: "resume" })
+    /** A page load into or out of a drill, which shares its page with nothing. `move`: as below. */
+    | (Destination & { kind: "drill"; move: Asked | undefined })
+    /** A page load, from the VM to a sandbox on the server or back. */
+    | (Destination & { kind: "move"; move: Asked })
+    /** A page load into a link or the studio. */
+    | { kind: "exit" };
+
+/** The page that the student is leaving. */
+export interface Origin {
+    lesson: Lesson;
+    /** What its machine was made for. */
+    needs: MachineNeeds;
+    /** Only the VM has checkpoints. */
+    machine: "vm" | "sandbox" | "native";
+}
+
+/** What is known of the lesson that the student wants. */
+export interface Arrival {
+    /** "continued": the running VM started from it, or saved it. */
+    checkpoint: "none" | "continued" | "other";
+    /** The question to ask if it cannot run where this page's machine does. */
+    move: Asked | undefined;
+}
+
+export function planRoute(from: Origin, to: Destination, { checkpoint, move }: Arrival): Route {
+    if (from.lesson.drill || to.lesson.drill) return { kind: "drill", ...to, move };
+    if (move) return { kind: "move", ...to, move };
+    const fits = canTakeOver(capacityOf(from), needsOf(to.lesson));
+    if (fits && checkpoint !== "other") return { kind: "share", ...to };
+    return { kind: checkpoint === "none" ? "fresh" : "resume", ...to };
+}
+
+/** All sandboxes have the same memory, and a lesson that needs more has moved to the tab. */
+const capacityOf = ({ needs, machine }: Origin): MachineNeeds =>
+    machine === "sandbox" ? { ...needs, memory: Infinity } : needs;
+
+/** What the student must agree to before anything is saved. undefined: nothing. */
+export function confirmationOf(route: Route, from: Origin): Asked | undefined {
+    switch (route.kind) {
+        case "share":
+        case "resume":
+        case "exit":
+            return undefined;
+        case "move":
+            return route.move;
+        case "fresh":
+            return freshQuestion(route.lesson, capacityOf(from), {
+                onServer: from.machine === "sandbox",
+                isSaved: from.machine === "vm",
+            });
+        case "drill":
+            if (from.lesson.drill || from.machine === "vm") return undefined;
+            return route.move ?? drillOnServer(route.lesson);
+    }
+}
+
+/** What is still unsaved after the page has tried to save everything. */
+export interface Unsaved {
+    /** The browser does not have all files and progress. */
+    files: boolean;
+    /** Titles of the lessons whose checkpoints lack work. */
+    lessons: readonly string[];
+}
+
+/** Names what the route would lose. undefined: nothing. */
+export function warningOf(route: Route, { files, lessons }: Unsaved): Asked | undefined {
+    if (route.kind === "share") return undefined;
+    const losses: string[] = [];
+    if (files && route.kind !== "fresh")
+        losses.push("This browser has not saved your files and progress, so your changes in this tab will be lost.");
+    if (lessons.length > 0)
+        losses.push(
+            `The machine could not be saved, so your latest changes to the containers and images of ${spoken(lessons.map(title => `"${title}"`))} will be lost.`,
+        );
+    if (losses.length === 0) return undefined;
+    return {
+        title: "Leave without saving?",
+        text: losses.join(" "),
+        yes: "Leave anyway",
+        no: "Stay here",
+        danger: true,
+    };
+}
+
+/** From one drill to another: the next page removes the checkpoints of this one. */
+export const endsAttempt = (route: Route, from: Origin): boolean =>
+    route.kind === "drill" && Boolean(from.lesson.drill && route.lesson.drill);
+
+const drillOnServer = ({ title }: Lesson): Asked => ({
+    title: "Start the drill on a fresh machine?",
+    text: `"${title}" gets a machine of its own. It replaces this one, so the containers and images that you made are lost. Files and progress are kept.`,
+    yes: "Start the drill",
+    no: "Stay here",
+    danger: true,
+});

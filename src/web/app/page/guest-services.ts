@@ -1,0 +1,50 @@
+/** What serves the page's guest, wherever it runs: its internet, the packs, and the server that may host it. */
+import { createHttpBundle } from "../../../sandbox/internet/http-bundle";
+import { HeldFiles } from "../prefetch/held-files";
+import type { ServerGuest } from "../server-guest/server-guest";
+import { createNetwork } from "../session/network";
+import { PagePacks } from "../session/packs";
+import { createPageInternet } from "../session/page-internet";
+import type { Claim } from "./claim-lesson";
+import type { Page, Site } from "./page";
+import type { Visit } from "./visit";
+
+export interface GuestServices {
+    held: HeldFiles;
+    packs: PagePacks;
+    /** undefined: the guest runs in the VM. */
+    remote: ServerGuest | undefined;
+    network: ServerGuest["network"] | ReturnType<typeof createNetwork>;
+}
+
+export async function openGuestServices(
+    { opening: { base, nativeSecret }, tell }: Page,
+    { config }: Site,
+    { sandbox, standIns, presentLesson }: Claim,
+    { drill }: Visit,
+): Promise<GuestServices> {
+    const presentId = (): string => presentLesson().id;
+    const held = new HeldFiles();
+    const bundle = held.backing(createHttpBundle(base), "vm/");
+    const packs = new PagePacks(bundle, (path, init) => fetch(new URL(`../${path}`, base), init), config.imagePending);
+    const remote =
+        nativeSecret === undefined
+            ? sandbox
+            : new (await import("../server-guest/native-guest")).NativeGuest(nativeSecret, standIns, presentId);
+    if (remote) {
+        remote.attempt = drill?.seed;
+        return { held, packs, remote, network: remote.network };
+    }
+    const internet = createPageInternet({
+        base,
+        bundle,
+        held,
+        config,
+        buildPack: packs.build,
+        standIns: standIns.on,
+        presentId,
+        tell,
+        openHub: drill?.openHub,
+    });
+    return { held, packs, remote, network: createNetwork(internet, standIns) };
+}
