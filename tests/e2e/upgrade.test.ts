@@ -1,5 +1,4 @@
 /** One browser profile with a running container, while its site gets new images. */
-// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { currentImage } from "../../src/image/store/current-image";

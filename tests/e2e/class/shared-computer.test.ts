@@ -1,5 +1,4 @@
 /** Signing in and out in one browser profile, without a VM. */
-// @module-tag slow
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { violations } from "../../browser/axe";

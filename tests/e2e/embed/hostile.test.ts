@@ -2,7 +2,6 @@
  * A host page that wants what the site keeps. It is on another port of the same host, where a browser does not partition
  * storage, so only Drydock keeps the frame from the student's data.
  */
-// @module-tag slow
 import { mkdtempSync, rmSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { tmpdir } from "node:os";
