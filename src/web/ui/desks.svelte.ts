@@ -3,6 +3,7 @@ import { DrydockError } from "../../shared/errors";
 import { isOwnText } from "../../course/format/own-texts";
 import type { SaveState } from "../../course/workspace/workspace";
 import type { Notices } from "./common/notices.svelte";
+import type { Question } from "./common/question.svelte";
 import { Watched } from "./common/watched.svelte";
 import { Editor } from "./editor/editor.svelte";
 import { LessonView } from "./lesson/lesson-view.svelte";
@@ -25,6 +26,7 @@ export interface Desk {
 interface DesksParts {
     sandbox: Sandbox;
     notices: Notices;
+    question: Question;
     /** A file is shown in an editor. */
     onShown(): void;
 }
@@ -71,9 +73,9 @@ export class Desks {
     }
 
     #make(opened: OpenLesson): Desk {
-        const { sandbox, notices, onShown } = this.parts;
+        const { sandbox, notices, question, onShown } = this.parts;
         const isLessons = (text: string) => isOwnText(opened.engine.state.lesson, text);
-        const editor = new Editor(opened.workspace, notices, isLessons, onShown);
+        const editor = new Editor(opened.workspace, notices, isLessons, onShown, question);
         const lesson = new LessonView(opened.engine, opened.scenes, sandbox, notices, () => editor.saveAll());
         const desk = { opened, lesson, editor, saved: new Watched(opened.workspace.saved), begun: false };
         this.#desks.set(opened, desk);

@@ -102,7 +102,7 @@ export class Workbench {
         this.machine = new MachineWatch(sandbox, options.placement);
         this.lab = new LabView(sandbox.lab);
         const onShown = () => this.panes.show("editor");
-        this.#desks = new Desks({ sandbox, notices: this.notices, onShown }, lesson);
+        this.#desks = new Desks({ sandbox, notices: this.notices, question: this.question, onShown }, lesson);
         this.panes = new Panes(this.lab, () => this.playground);
         this.#openPanes();
         this.code = new Code(() => this.editor, this.notices);
@@ -414,25 +414,17 @@ export class Workbench {
         }
     }
 
-    /** Resets the files to the lesson's start, and offers to undo it. */
-    async resetFiles(): Promise<void> {
-        const { workspace } = this.#desk.opened;
-        try {
-            await this.editor.saveAll();
-            await workspace.reset();
-            const undo = () => void workspace.undo().catch((thrown: unknown) => explain(this.notices, thrown));
-            const done = this.playground
-                ? "All files have been removed."
-                : "The lesson's starter files have been restored.";
-            this.notices.say(done, { label: "Undo", run: undo });
-        } catch (thrown) {
-            explain(this.notices, thrown);
-        }
+    /** As `TrashView.reset`. */
+    async resetFiles(starterOnly = false): Promise<boolean> {
+        const done = this.playground
+            ? "All files have been removed."
+            : "The lesson's starter files have been restored.";
+        return (await this.editor.trash?.reset(done, starterOnly)) ?? false;
     }
 
     async startOver(): Promise<void> {
+        if (!(await this.resetFiles(true))) return;
         if (!this.playground) await this.lesson.reset({ quietly: true });
-        await this.resetFiles();
         await this.restartMachine();
     }
 

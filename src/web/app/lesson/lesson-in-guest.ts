@@ -79,7 +79,7 @@ export class LessonInGuest {
         this.#joined = joined;
         if (!guest) return;
         lesson.engine.inMachine(this.#life.since, this.#life.gaps);
-        joined.add(await lesson.workspace.attach(guest.agent.files));
+        joined.add(await lesson.workspace.attach(guest.agent.files, guest.agent));
         if (this.#guest !== guest) return joined.end();
         if (this.#engineUp) this.#check(guest, joined);
     }

@@ -31,6 +31,7 @@ export function attemptStorage(storage: Storage, drill: string, seed: string): S
             setAside: () => progress.setAside(own),
         },
         workspace: {
+            unsaved: key => workspace.unsaved?.(keyOf(key)),
             load: key => workspace.load(keyOf(key)),
             put: (key, path, bytes) => workspace.put(keyOf(key), path, bytes),
             remove: (key, path) => workspace.remove(keyOf(key), path),

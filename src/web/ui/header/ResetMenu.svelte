@@ -2,13 +2,16 @@
     import { DropdownMenu } from "bits-ui";
     import FileX from "@lucide/svelte/icons/file-x";
     import Archive from "@lucide/svelte/icons/archive";
+    import Undo from "@lucide/svelte/icons/undo-2";
     import History from "@lucide/svelte/icons/history";
     import ListRestart from "@lucide/svelte/icons/list-restart";
     import Power from "@lucide/svelte/icons/power";
     import Trash from "@lucide/svelte/icons/trash-2";
     import { getWorkbench } from "../context";
+    import TrashDialog from "../editor/TrashDialog.svelte";
 
     const workbench = getWorkbench();
+    const trash = $derived(workbench.editor.trash);
 
     const restart = {
         icon: Power,
@@ -27,29 +30,35 @@
             {
                 icon: FileX,
                 title: "Reset files",
-                detail: "Restore the lesson's starter files. You can undo this.",
-                act: () => workbench.resetFiles(),
+                detail: "Restore the lesson's starter files. Yours go to the trash.",
+                act: resetFiles,
             },
             restart,
         ],
+        files: {
+            action: "Reset files",
+            text: "The workspace gets the lesson's starter files, and those that its setup wrote.",
+        },
         all: "Start the lesson over",
         allDetail: "Reset progress, files and machine.",
         consequence:
-            "This clears your progress in this lesson, resets its files, and starts a fresh machine. Hints, solutions and wrong guesses stay on your record. Other lessons are not affected.",
+            "This clears your progress in this lesson, moves your files to the trash, and starts a fresh machine. Hints, solutions and wrong guesses stay on your record. Other lessons are not affected.",
     };
     const inPlayground = {
         entries: [
             {
                 icon: FileX,
                 title: "Remove all files",
-                detail: "Empty the workspace. You can undo this.",
-                act: () => workbench.resetFiles(),
+                detail: "Empty the workspace. Your files go to the trash.",
+                act: resetFiles,
             },
             restart,
         ],
+        files: { action: "Remove all files", text: "This empties the workspace." },
         all: "Start over",
         allDetail: "Remove all files and get a fresh machine.",
-        consequence: "This removes the playground's files and starts a fresh machine. Lessons are not affected.",
+        consequence:
+            "This moves the playground's files to the trash and starts a fresh machine. Lessons are not affected.",
     };
     const words = $derived(workbench.playground ? inPlayground : inLesson);
 
@@ -63,6 +72,18 @@
             danger: true,
         });
         if (sure) await lesson.reset();
+    }
+
+    async function resetFiles(): Promise<void> {
+        const { action, text } = words.files;
+        const sure = await workbench.question.ask({
+            title: `${action}?`,
+            text: `${text} Your files go to the trash, which you can open from the Reset menu.`,
+            yes: action,
+            no: "Cancel",
+            danger: true,
+        });
+        if (sure) await workbench.resetFiles();
     }
 
     async function restartMachine(): Promise<void> {
@@ -102,8 +123,13 @@
                         ></span
                     >
                 </DropdownMenu.Item>
-                <div class="menu-line" role="separator"></div>
             {/if}
+            <DropdownMenu.Item class="menu-item" onSelect={() => trash && (trash.shown = true)}>
+                <Undo size={15} /><span
+                    >Open the trash<small>Restore files that you deleted, reset or replaced.</small></span
+                >
+            </DropdownMenu.Item>
+            <div class="menu-line" role="separator"></div>
             {#each words.entries as { icon: Icon, title, detail, act } (title)}
                 <DropdownMenu.Item class="menu-item" onSelect={act}
                     ><Icon size={15} /><span>{title}<small>{detail}</small></span></DropdownMenu.Item
@@ -116,3 +142,4 @@
         </DropdownMenu.Content>
     </DropdownMenu.Portal>
 </DropdownMenu.Root>
+{#if trash?.shown}<TrashDialog {trash} />{/if}
