@@ -29,7 +29,8 @@
 </script>
 
 <form class="form" onsubmit={submission.submit(() => save({ ...draft }))}>
-    <fieldset>
+    <!-- points that were typed for the other outcome would outweigh this one -->
+    <fieldset onchange={() => (draft.points = null)}>
         <legend>Count this step as</legend>
         <label class="form-choice"><input type="radio" {name} value={true} bind:group={draft.passed} />Passed</label>
         <label class="form-choice"
