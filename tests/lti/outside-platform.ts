@@ -26,6 +26,7 @@ export interface OutsidePlatform {
 export interface ReceivedScore {
     userId: string;
     scoreGiven: number;
+    comment?: string;
     scoreMaximum: number;
     timestamp: string;
 }

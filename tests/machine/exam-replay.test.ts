@@ -1,4 +1,4 @@
-/** `class --verify` for an exam, with a replay's own process and the emulated VM. */
+/** What `class` does by default with an exam, with a replay's own process and the emulated VM. */
 // @module-tag slow
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +13,7 @@ import { courseFolder } from "../unit/classroom/server/exams/exam-class";
 
 test("an exam is replayed with the checks that the server read at its start", async () => {
     const folder = courseFolder(midtermFiles);
-    const verifier = verifierFor({ verify: true }, undefined)!(await separateExams([folder]));
+    const verifier = verifierFor({ course: [folder] }, undefined)!(await separateExams([folder]))!;
     const checks = "01-tasks/01-first/checks.yaml";
     writeFileSync(join(folder, checks), midtermFiles[checks]!.replaceAll("grep -qx {{fish}} fish.txt", "exit 1"));
 

@@ -18,6 +18,10 @@ const markChangeSchema = v.variant("kind", [
     }),
     v.object({ kind: v.literal("verdict"), step: shortId, verdict: verdictSchema }),
     v.object({ kind: v.literal("verify-again") }),
+    /** Of an exam's unverified passes. */
+    v.object({ kind: v.literal("acceptance"), accepted: v.boolean() }),
+    /** null: it was removed. */
+    v.object({ kind: v.literal("extension"), due: v.nullable(time) }),
 ]);
 export type MarkChange = v.InferOutput<typeof markChangeSchema>;
 

@@ -134,8 +134,8 @@ export const failureSchema = v.object({
 export type Failure = v.InferOutput<typeof failureSchema>;
 
 /**
- * "reported-on-time": the pass arrived after the due date, but the student's clock puts it before. That is what work
- * looks like that was done while the server was away; a student can also forge it.
+ * "reported-on-time": the pass arrived after the due date, just after an outage of the server that began before
+ * it, and the student's clock puts it before too.
  */
 export const latenessSchema = v.picklist(["on-time", "reported-on-time", "late"]);
 export type Lateness = v.InferOutput<typeof latenessSchema>;
@@ -167,6 +167,8 @@ export const stepResultSchema = v.object({
     override: v.exactOptional(overrideSchema),
     /** From the server's replay of a challenge. A pass that "failed" earns nothing. */
     verdict: v.exactOptional(verdictSchema),
+    /** Of a challenge's pass that no replay has confirmed. An exam's is "held", and earns nothing, until it is "accepted". */
+    unverified: v.exactOptional(v.picklist(["held", "accepted", "counted"])),
     /** Of a flagged pass. Only "accepted" earns points, unless the step is overridden. */
     copy: v.exactOptional(v.picklist(["held", "accepted", "refused", "other-variant"])),
 });
@@ -186,7 +188,7 @@ export const resultSchema = v.object({
     predictions: v.record(v.string(), v.string()),
     /** Signs of copying; left out if there are none. Classmates are numbers, since an assistant may not see them all. */
     flags: v.exactOptional(v.array(flagSchema(studentId))),
-    /** The mark is in no gradebook until an instructor decides on the flags. `earned` leaves the held steps out. */
+    /** The mark is in no gradebook while a step's `copy` or `unverified` is held. `earned` leaves those steps out. */
     held: v.exactOptional(v.literal(true)),
 });
 export type Result = v.InferOutput<typeof resultSchema>;
@@ -227,6 +229,8 @@ export const staffSchema = v.object({
 export type StaffMember = v.InferOutput<typeof staffSchema>;
 
 export const verifyingSchema = v.object({
+    /** The server was started without `--verify`. */
+    examsOnly: v.exactOptional(v.literal(true)),
     /** This class's part of the server's queue, first to last. */
     queue: v.array(v.object({ student: studentId, lesson: lessonId, running: v.boolean() })),
     /** Estimated, until the last of these is done; null before the server's first replay. */
@@ -251,7 +255,7 @@ export const settingsSchema = v.object({
     sandboxes: v.exactOptional(boardSandboxesSchema),
     /** Only for a course of an LMS, which signs its students in. */
     lms: v.exactOptional(v.object({ failedGrades: count })),
-    /** Only with `--verify`. */
+    /** Only if the server replays challenges. */
     verifying: v.exactOptional(verifyingSchema),
     sectionDues: v.exactOptional(v.array(v.object({ section: v.string(), lesson: lessonId, due: time }))),
     /** Lessons and parts in use that the course has changed, and that are still marked as before; left out if none. */

@@ -4,7 +4,7 @@ import { decodeText, encodeText, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
 import { decisionSchema, flagSchema } from "../hand-in/copy-flags";
 import { outlineSchema } from "../outline/outline";
-import { arrivalsSchema, LATE_POLICIES } from "./marking/lateness";
+import { arrivalsSchema, LATE_POLICIES, outageSchema } from "./marking/lateness";
 import { verdictsSchema } from "./marking/verdicts";
 
 export const ADJUSTMENTS_FILE = "drydock-adjustments.json";
@@ -29,6 +29,7 @@ const evidenceSchema = v.object({
     overrides: v.record(v.string(), v.object({ passed: v.boolean(), points: v.nullable(points), note: v.string() })),
     flags: v.array(flagSchema(v.string())),
     decisions: v.record(v.string(), decisionSchema),
+    accepted: v.optional(v.array(v.string())),
     arrivals: arrivalsSchema,
 });
 export type BoardEvidence = v.InferOutput<typeof evidenceSchema>;
@@ -42,6 +43,8 @@ const fileSchema = v.object({
     handIns: v.record(v.string(), v.record(v.string(), adjustmentSchema)),
     /** By the same keys. */
     evidence: v.optional(v.record(v.string(), evidenceSchema)),
+    /** Of the server. Releases up to 1.1.0 wrote none, and went by the student's clock throughout. */
+    outages: v.optional(v.array(outageSchema)),
     /** What the class marks these lessons by. */
     outlines: v.optional(v.array(outlineSchema)),
 });

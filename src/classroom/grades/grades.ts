@@ -4,6 +4,7 @@ import { flagSentences, stepsToDecide, type Decision } from "../hand-in/copy-fla
 import type { Outline } from "../outline/outline";
 import { CopyFinder } from "./copies";
 import type { LatePolicy } from "./marking/lateness";
+import { passKey } from "./marking/mark";
 import { pointsOf, readMark, type GradedLesson, type Mark } from "./marks";
 import { LMS_NAMES, type Lms } from "./roster/layouts/layout";
 import { tidy } from "./roster/names";
@@ -112,6 +113,14 @@ export function decideCopies({ marks }: GradedStudent, decision: Decision): bool
         evidence.decisions = { ...evidence.decisions, ...Object.fromEntries(decided) };
     }
     return all.length > 0;
+}
+
+/** Counts the student's exam passes as reported, unless a replay fails them. */
+export function acceptUnverified({ marks }: GradedStudent): void {
+    for (const { evidence } of marks.values())
+        evidence.accepted = evidence.versions.flatMap(({ version, passed }) =>
+            Object.keys(passed).map(step => passKey(version, step)),
+        );
 }
 
 function layoutsOf(

@@ -1,10 +1,21 @@
 /** A hand-in's evidence for one lesson, and its mark in the words of the report. */
+import { isExamLesson } from "../../course/format/lesson-address";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { HelpUsed } from "../../course/runner/scoring/help";
 import type { Outline } from "../outline/outline";
 import type { Adjustment, Adjustments } from "./adjustments";
 import { isDropped, type Arrivals, type LatePolicy } from "./marking/lateness";
-import { copyLabel, countedIn, isHeld, markLesson, type CopyState, type Evidence, type StepMark } from "./marking/mark";
+import {
+    countedIn,
+    isHeld,
+    markLesson,
+    reviewLabel,
+    type CopyState,
+    type Evidence,
+    type ReviewLabel,
+    type StepMark,
+    type UnverifiedState,
+} from "./marking/mark";
 import { shownVerdict } from "./marking/verdicts";
 import { tidy } from "./roster/names";
 import type { Submission } from "./submissions/submissions";
@@ -24,11 +35,7 @@ export interface Mark {
 }
 
 export type Label =
-    | "self-reported"
-    | "verified"
-    | "failed verification"
-    | "self-reported, could not be verified"
-    | NonNullable<ReturnType<typeof copyLabel>>;
+    "self-reported" | "verified" | "failed verification" | "self-reported, could not be verified" | ReviewLabel;
 
 export interface StepPoints extends Adjustment {
     id: string;
@@ -40,6 +47,7 @@ export interface StepPoints extends Adjustment {
     points: number;
     help: HelpUsed;
     verdict: ReturnType<typeof shownVerdict> | undefined;
+    unverified: UnverifiedState | undefined;
     copy: CopyState | undefined;
 }
 
@@ -50,7 +58,7 @@ export interface MarkPoints {
     reported: number;
     possible: number;
     label: Label;
-    /** It is in no total and no gradebook until the instructor decides on its flags. */
+    /** It is in no total and no gradebook until the instructor decides on its flags, or on an exam's unverified steps. */
     held: boolean;
     help: HelpUsed;
     steps: StepPoints[];
@@ -62,11 +70,13 @@ type Handed = Submission["lessons"][number];
 function evidenceIn(
     lesson: GradedLesson,
     submission: Submission,
-    { versions }: Handed,
+    { id: handedAs, versions }: Handed,
     board?: Adjustments,
 ): Evidence<string> {
     const exported = board?.evidence?.[submission.digest];
-    if (exported) return { ...exported, versions };
+    const isExam = isExamLesson(handedAs);
+    const outages = board?.outages ?? [{ since: -Infinity, until: Infinity }];
+    if (exported) return { ...exported, versions, isExam, outages, accepted: exported.accepted ?? [] };
     // Canvas tells only that a whole upload was late
     const stated: [string, Adjustment][] = submission.submitter.late
         ? lesson.steps.map(({ id }) => [id, { lateness: "late" }])
@@ -78,11 +88,14 @@ function evidenceIn(
         versions,
         verdicts: {},
         received: {},
+        outages,
         due: null,
         lateness: Object.fromEntries(stated.map(([id, { lateness }]) => [id, lateness])),
         overrides: Object.fromEntries(overrides),
         flags: [],
         decisions: {},
+        isExam,
+        accepted: [],
     };
 }
 
@@ -125,7 +138,7 @@ export function pointsOf({ lesson, evidence, late }: Mark): MarkPoints {
         points,
         reported,
         possible,
-        label: copyLabel(steps) ?? labelOf(steps, Object.keys(evidence.verdicts).length > 0),
+        label: reviewLabel(steps) ?? labelOf(steps, Object.keys(evidence.verdicts).length > 0),
         held: held !== null,
         help,
         steps: steps.map(({ timing: _, verdict, lateness, override, ...step }) => ({
@@ -155,6 +168,7 @@ export function adjustmentsOf(mark: Mark): string[] {
             override ? `${lesson.id}, ${id}: overridden to ${points} of ${possible} (${tidy(override.note)}).` : [],
         ),
         ...where(({ copy }) => copy === "accepted", "accepted as the student's own work."),
+        ...where(({ unverified }) => unverified === "accepted", "accepted without verification."),
         ...where(({ copy }) => copy === "refused", "refused as a copy, no points."),
         ...where(({ lateness }) => isDropped(lateness, late), "received late, no points."),
         ...where(({ lateness }) => lateness !== undefined && !isDropped(lateness, late), "received late, counted."),
@@ -174,6 +188,11 @@ export function reasonsOf({ lesson, evidence, late, arrivals }: Mark): string[] 
     const advice = arrivals ? "Decide on the board, and export again." : "Decide with --accept or --refuse.";
     return [
         ...sentenceOn(lesson, steps.filter(isHeld), `the mark is held, because this may be a copy. ${advice}`),
+        ...sentenceOn(
+            lesson,
+            steps.filter(({ unverified }) => unverified === "held"),
+            "the mark is held, because this exam work is not verified. Use --verify, decide on the board and export again, or count it with --accept-unverified.",
+        ),
         ...[...byReason].flatMap(([reason, found]) => sentenceOn(lesson, found, reason)),
     ];
 }

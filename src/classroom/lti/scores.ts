@@ -11,6 +11,8 @@ export interface Score {
     earned: number;
     possible: number;
     isComplete: boolean;
+    /** The teacher and the student see it beside the grade. */
+    comment?: string | undefined;
     /** Milliseconds since 1970. The platform keeps the score with the latest. */
     at: number;
     /** When the work was done; null if the mark has only overrides. */
@@ -46,6 +48,7 @@ export async function sendScore(client: PlatformClient, lineItem: string, score:
             userId: score.user,
             scoreGiven: score.earned,
             scoreMaximum: score.possible,
+            comment: score.comment,
             activityProgress: score.isComplete ? "Completed" : "InProgress",
             // also for unfinished work: with any other value, a gradebook may ignore the points
             gradingProgress: "FullyGraded",

@@ -35,6 +35,7 @@ import type { Log, LogFields } from "./operations/log";
 import type { ClassRoster } from "./roster";
 import type { ClassSandboxes } from "./sandboxes";
 import { FLUSH_SECONDS, StepTimes } from "./statistics/step-times";
+import { watchUptime } from "./uptime";
 
 /** What a class knows of its server; see classes.ts. */
 export interface ClassServer {
@@ -46,6 +47,7 @@ export interface ClassServer {
 }
 
 interface Verification {
+    covers(lesson: string): boolean;
     consider(room: Classroom, key: WorkKey): void;
     repeat(room: Classroom, key: WorkKey): void;
     onBoard(room: Classroom): Verifying;
@@ -101,8 +103,9 @@ export class Classroom {
         return this === this.classes.main;
     }
 
-    get canVerify(): boolean {
-        return this.classes.verification !== undefined;
+    /** Whether the server replays this lesson, if it is a challenge. */
+    verifies(lesson: string): boolean {
+        return this.classes.verification?.covers(lesson) ?? false;
     }
 
     log(event: string, fields?: LogFields): void {
@@ -140,7 +143,9 @@ export class Classroom {
             this.parts.tell(problem ? `${problem.message} ${problem.advice}` : "The class server can save again.");
             this.publishSettings();
         });
+        const stopUptime = watchUptime(this);
         return () => {
+            stopUptime();
             clearInterval(timer);
             clearInterval(flushing);
             void this.stepTimes.flush();

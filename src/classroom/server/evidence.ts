@@ -4,11 +4,14 @@ import { versionsOf } from "../../course/runner/progress/merge-progress";
 import type { Override } from "../api/model";
 import { findCopies } from "../grades/marking/copies";
 import { countedIn, passKey, type Evidence } from "../grades/marking/mark";
+import type { Outage } from "../grades/marking/lateness";
 import type { CopyFlag } from "../hand-in/copy-flags";
 import type { CatalogLesson } from "./catalog";
+import { acceptedPasses } from "./data/accepted-passes";
 import { decisionsOf } from "./data/copy-decisions";
 import type { ClassDatabase } from "./data/database";
 import { dueOf } from "./data/due-dates";
+import { outagesOf } from "./data/outages";
 import { overridesOf } from "./data/overrides";
 import { classmatesOf, foreignSources, loadSources, seedsOf, usersOf } from "./data/pass-sources";
 import { lessonsOf, loadRecord, type WorkKey } from "./data/progress";
@@ -39,6 +42,13 @@ function flagsOf(db: ClassDatabase, student: Student, lesson: CatalogLesson, pas
     return findCopies(work, classmatesOf(db, student, lesson.id));
 }
 
+function outagesFor(db: ClassDatabase, { received, verdicts }: Passes): Outage[] {
+    const times = Object.values(received);
+    if (times.length === 0) return [];
+    // a replay may have verified work that arrived after its pass
+    return outagesOf(db, Math.min(...times), Object.keys(verdicts).length > 0 ? undefined : Math.max(...times));
+}
+
 /** Classmates appear by their numbers. */
 export function evidenceOf(
     db: ClassDatabase,
@@ -55,12 +65,16 @@ export function evidenceOf(
     const student = graded && studentById(db, id);
     const flags = student ? flagsOf(db, student, lesson, passes) : [];
     const overrides = overridesOf(db, id).filter(one => one.lesson === lesson.id);
+    const isExam = isExamLesson(lesson.id);
     return {
         ...passes,
+        outages: outagesFor(db, passes),
         due: dueOf(db, key),
         overrides: Object.fromEntries(overrides.map(({ step, lesson: _, ...override }) => [step, override])),
         flags,
         decisions: graded ? decisionsOf(db, key, lesson.version) : {},
+        isExam,
+        accepted: isExam ? acceptedPasses(db, key) : [],
     };
 }
 

@@ -1,23 +1,34 @@
 /** A student's mark in one lesson or several, for an LMS and for an exam's results. */
 import { hadHelp } from "../../course/runner/scoring/help";
 import { sumPoints } from "../../course/runner/scoring/score";
-import { markLesson, type LessonMark, type MarkRules } from "../grades/marking/mark";
+import { countsAsPassed, markLesson, type LessonMark, type MarkRules, type StepMark } from "../grades/marking/mark";
 import type { Classroom } from "./classroom";
 import { failuresOf } from "./data/transcripts";
 import { evidenceOf } from "./evidence";
+
+/** Whether replays have decided the passes in a mark's challenges. "none": there are none, or all are overridden. */
+export type Basis = "unverified" | "verified" | "none";
 
 export interface ClassMark {
     earned: number;
     possible: number;
     isBegun: boolean;
+    /** A step that a replay has failed, or that is refused as a copy, is not complete. */
     isComplete: boolean;
+    basis: Basis;
     /**
      * Why the mark must not be passed on yet; `earned` leaves the steps in question out. "copy": some of the work may be
-     * a classmate's, and the instructor has not decided. "not-verified": `verifiedOnly` has left out a pass that may yet count.
+     * a classmate's, and the instructor has not decided. "not-verified": a pass in an exam, or with
+     * `verifiedOnly`, may yet count.
      */
     held: LessonMark["held"];
     /** When the last of the counted work was done, in milliseconds since 1970; null if no pass counts. */
     workedAt: number | null;
+}
+
+function basisOf(steps: readonly StepMark[]): Basis {
+    if (steps.some(({ unverified }) => unverified)) return "unverified";
+    return steps.some(({ verdict, override }) => verdict && !override) ? "verified" : "none";
 }
 
 /** Lessons that the class does not have are left out. */
@@ -34,15 +45,13 @@ export function markOf(
         const failures = failuresOf(db, { student, lesson: id });
         return steps.some(step => failures.has(step.id));
     });
-    // the earlier of the two clocks is on the same side of the due date as the step's lateness
-    const times = steps.flatMap(({ timing, points }) =>
-        timing && points > 0 ? Math.min(timing.counted.at, timing.counted.receivedAt) : [],
-    );
+    const times = steps.flatMap(({ timing, points }) => (timing && points > 0 ? timing.doneAt : []));
     return {
         earned: sumPoints(marks.map(({ points }) => points)),
         possible: sumPoints(marks.map(({ possible }) => possible)),
         isBegun: hasFailedCheck || steps.some(({ timing, override, help }) => timing ?? override ?? hadHelp(help)),
-        isComplete: steps.every(({ passedAt, override }) => override?.passed ?? passedAt !== undefined),
+        isComplete: steps.every(countsAsPassed),
+        basis: basisOf(steps),
         held: (["copy", "not-verified"] as const).find(why => marks.some(({ held }) => held === why)) ?? null,
         workedAt: times.length > 0 ? Math.max(...times) : null,
     };

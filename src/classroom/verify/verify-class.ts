@@ -91,11 +91,10 @@ export async function verifyClass(students: readonly GradedStudent[], options: C
                 earlier.set(keys.failures, failures);
                 earlier.set(keys.handIn, verdicts);
                 addVerdicts(replay, mergeVerdicts(failures, verdicts));
-                const { points, possible, label } = pointsOf(mark);
+                const { points, possible, label, held } = pointsOf(mark);
+                const result = held ? label : `${points} of ${possible}, ${label}`;
                 const seconds = Math.round((performance.now() - began) / 1000);
-                say(
-                    `[${++done}/${due.length}] ${student.name}, ${lesson.id}: ${points} of ${possible}, ${label} (${seconds} s)`,
-                );
+                say(`[${++done}/${due.length}] ${student.name}, ${lesson.id}: ${result} (${seconds} s)`);
             }),
         ),
     );

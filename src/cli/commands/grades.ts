@@ -9,7 +9,13 @@ import { suggestion } from "../../shared/text/closest";
 import { asDrydockError, DrydockError } from "../../shared/errors";
 import { onlyColumn } from "../../classroom/grades/grade-columns";
 import { writeGradebooks } from "../gradebook-files";
-import { decideCopies, gradeClass, type GradedStudent, type Grades } from "../../classroom/grades/grades";
+import {
+    acceptUnverified,
+    decideCopies,
+    gradeClass,
+    type GradedStudent,
+    type Grades,
+} from "../../classroom/grades/grades";
 import { LATE_POLICIES } from "../../classroom/grades/marking/lateness";
 import { pointsOf } from "../../classroom/grades/marks";
 import { reportHtml } from "../../classroom/grades/report/html";
@@ -36,13 +42,13 @@ export const grades: Command = {
     name: "grades",
     summary: "turn students' hand-ins into marks, a report and a filled-in gradebook",
     help: `npm run drydock -- grades FOLDER|ZIP [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
-                          [--late POLICY] [--accept NAME]… [--refuse NAME]… [--output FOLDER] [--work] [--json]
+                          [--late POLICY] [--accept NAME]… [--refuse NAME]… [--accept-unverified] [--output FOLDER] [--work] [--json]
                           [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons; a zip from the board gets the board's marks. If a student handed in a lesson twice, the latest
 counts. A damaged file is named, and the others still count. A possible copy is flagged, and its mark is held until you decide. A mark
-that is not verified is self-reported: a student can edit their file.
+that is not verified is self-reported: a student can edit their file. An exam's is held until it is verified or accepted.
 
 Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a step failed --verify or could not be verified.
 
@@ -55,15 +61,17 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
   --column TITLE        put the total into this existing column instead, scaled to its points if the roster gives them
   --out-of N            scale each filled column to this maximum, whatever the roster says
   --late POLICY         for a zip from the board or Canvas. "count": late steps earn their points. "drop-late": they earn none,
-                        unless on time by the student's clock (board only). "drop-received-late": they earn none. Default: as
-                        chosen for the board's export, or else "count"
+                        unless done on time while the server was down (board only). "drop-received-late": they earn none.
+                        Default: as chosen for the board's export, or else "count"
   --accept NAME         count this student's flagged work as their own, by name or ID; may be repeated
   --refuse NAME         give no points for this student's flagged steps; may be repeated
+  --accept-unverified   count exam steps that no replay has confirmed as reported, instead of holding their marks
   --output FOLDER       where the results go (default: grades)
   --work                also write each student's workspace and transcript into work/ there
   --json                print the marks as JSON in place of the summary
   --verify              replay each challenge in a fresh emulated VM without internet, and run your checks, including those in
-                        hidden.yaml. A step that fails gets no points. One that cannot be verified keeps its points, and says why.
+                        hidden.yaml. A step that fails gets no points. One that cannot be verified says why, and keeps its
+                        points unless it is an exam's.
                         Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is new, changed or not verified
   --student NAME        replay only this student, by name or ID, even if they were verified before; may be repeated
   --jobs N              how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as there is room for
@@ -92,6 +100,7 @@ ${sandboxHelp}`,
             );
         }
         applyDecisions(graded, options);
+        if (options["accept-unverified"]) graded.students.forEach(acceptUnverified);
         const column = options.column ?? (roster && onlyColumn(roster));
         if (column !== undefined && !only && graded.lessons.length > 1)
             throw usage(
@@ -144,6 +153,7 @@ function gradesOptions(argv: string[]) {
             late: { type: "string" },
             accept: { type: "string", multiple: true, default: [] },
             refuse: { type: "string", multiple: true, default: [] },
+            "accept-unverified": { type: "boolean", default: false },
             output: { type: "string", default: "grades" },
             work: { type: "boolean", default: false },
             json: { type: "boolean", default: false },

@@ -29,7 +29,10 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
     const [page, board] = [context.pages()[0]!, await context.newPage()];
     const ada = new LessonPage(page, hosted ? nativeAddress(room.url, hosted.gateway.secret) : room.url);
     const follow = (name: string | RegExp): Promise<void> => page.getByRole("link", { name }).last().click();
-    const earned = async (): Promise<number[]> => (await room.snapshot()).results.map(result => result.earned);
+    const held = async (): Promise<string[]> =>
+        (await room.snapshot()).results.flatMap(({ steps }) =>
+            Object.keys(steps).filter(id => steps[id]!.unverified === "held"),
+        );
     async function giveExtra(minutes: number): Promise<void> {
         await board.getByLabel("Extra time for").selectOption({ label: "Ada" });
         await board.getByLabel("Extra minutes").fill(String(minutes));
@@ -89,7 +92,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         )!;
         await ada.succeeds(`echo ${fish} > fish.txt`);
         await ada.passes(`Feed the ${SECRET}`);
-        await expect.poll(earned, PATIENCE).toEqual([2]);
+        await expect.poll(held, PATIENCE).toEqual(["write"]);
         expect(await page.getByText("2 of 5 points").count()).toBe(0);
         expect(await violations(page, "all")).toEqual([]);
     });
@@ -111,7 +114,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         onTestFinished(() => void hosted?.cut()); // a server does not close while a WebSocket is open
         await shows(page, "That includes 45:00 for a server outage.");
         await shows(page, /^29:\d\d left/);
-        await expect.poll(earned, PATIENCE).toEqual([5]);
+        await expect.poll(held, PATIENCE).toEqual(["write", "copy"]);
         expect(await violations(page, "all")).toEqual([]);
     });
 
@@ -126,7 +129,7 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         expect(await violations(page, "all")).toEqual([]);
     });
 
-    await step("with more time she finishes, and sees her result once it is released", async () => {
+    await step("with more time she finishes, and sees her result once it is released and accepted", async () => {
         await giveExtra(20);
         await press(page, "Finish the exam");
         await press(page, "Finish now");
@@ -134,7 +137,14 @@ test("a student takes an exam through a reload and an outage, and is cut off", {
         await shows(board, "0 working · 1 done");
         expect(await violations(board, "all")).toEqual([]);
         await press(board, "Release results");
+        await shows(board.getByRole("alert"), "1 student has a mark that is not verified");
         await press(board, "Release");
+        await shows(page, "Your result is not final");
+        await press(board, "Accept unverified marks");
+        await press(board, "Accept all");
+        await shows(board, "1 student has a mark that counts without verification");
+        await page.reload();
+        await shows(page, "5 of 5 points, accepted without verification");
         await shows(page, "Your result: 5 of 10 points");
         expect(await violations(page, "all")).toEqual([]);
         await page.close();

@@ -8,7 +8,7 @@ import { WHOLE_LESSON } from "../../browser/step";
 import { midtermFiles, scheduleExam, SECRET } from "../../class/exam-course";
 import { clientOf } from "../../class/students";
 import { reloadsBy } from "../../sandboxes/two-students";
-import { courseFolder } from "../../unit/classroom/server/exams/exam-class";
+import { acceptAll, courseFolder } from "../../unit/classroom/server/exams/exam-class";
 import { press, shows } from "../class/class-room";
 import { newBrowser, sandboxServers, temporaryFolder, test } from "./sandbox-server";
 
@@ -44,6 +44,7 @@ test("an exam on a sandbox continues after the server is killed", { timeout: WHO
     await press(page, "Finish the exam");
     await press(page, "Finish now");
     await shows(page, "You have finished");
+    await acceptAll(instructor);
     await instructor.call("board/release-exam", { exam, released: true });
     await shows(page, "Your result: 2 of 10 points");
 });

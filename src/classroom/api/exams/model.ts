@@ -68,8 +68,10 @@ export const examResultSchema = v.object({
     title: v.string(),
     earned: v.number(),
     possible: v.number(),
-    /** It awaits verification. */
+    /** It awaits verification or the instructor's decision, and `earned` leaves the steps in question out. */
     isPending: v.boolean(),
+    /** No replay has confirmed some of its passes. */
+    isUnverified: v.boolean(),
     /** Of the instructor's overrides. `step` is a title. */
     notes: v.array(v.object({ step: v.string(), note: v.string() })),
 });

@@ -45,6 +45,16 @@ export const examRoutes = {
 
     "board/release-exam": route("instructor", v.object({ exam: examId, released: v.boolean() }), nothing),
 
+    /**
+     * Counts the unverified passes of one student, or of all, as reported, or withdraws that. They are then not replayed.
+     * A later pass needs a decision of its own.
+     */
+    "board/accept-unverified": route(
+        "instructor",
+        v.object({ lesson: lessonId, student: v.optional(studentId), accepted: v.boolean() }),
+        nothing,
+    ),
+
     /** Of the whole server. `granted` and `scheduled` are ids of `courses`; one that is not served has 0 challenges. */
     "board/exam-grants": route(
         "operator",

@@ -1,7 +1,7 @@
 /** When the work that counts was done, and whether that was too late. Times are milliseconds since 1970. */
 import * as v from "valibot";
 
-/** Which passes earn nothing: none, the late ones, or also those that are on time only by the student's clock. */
+/** Which passes earn nothing: none, the late ones, or also those that only an outage of the server made late. */
 export const LATE_POLICIES = ["count", "drop-late", "drop-received-late"] as const;
 export type LatePolicy = (typeof LATE_POLICIES)[number];
 
@@ -37,9 +37,25 @@ export function countedTiming(first: Timing, work: { at: number; receivedAt?: nu
     return { at: Math.min(Math.max(first.at, work.at), LAST_DATE), receivedAt: Math.min(receivedAt, LAST_DATE) };
 }
 
-export function latenessOf({ at, receivedAt }: Timing, due: number | null): Late | undefined {
-    if (due === null || receivedAt <= due) return undefined;
-    return at <= due ? "reported-on-time" : "late";
+/** A time in which the class server could not take work. `until` includes the time that pages get to send theirs. */
+export const outageSchema = v.object({ since: v.number(), until: v.number() });
+export type Outage = v.InferOutput<typeof outageSchema>;
+
+/**
+ * When the work was done: at its arrival, since a student can set their clock. That clock counts only for work that
+ * arrives after an outage, and only back to the outage's start.
+ */
+export function doneAt({ at, receivedAt }: Timing, outages: readonly Outage[]): number {
+    const earliest = outages.reduce(
+        (time, { since, until }) => (receivedAt <= until ? Math.min(time, since) : time),
+        receivedAt,
+    );
+    return Math.min(Math.max(at, earliest), receivedAt);
+}
+
+export function latenessOf(timing: { receivedAt: number; doneAt: number }, due: number | null): Late | undefined {
+    if (due === null || timing.receivedAt <= due) return undefined;
+    return timing.doneAt <= due ? "reported-on-time" : "late";
 }
 
 export const isDropped = (lateness: Late | undefined, policy: LatePolicy): boolean =>

@@ -6,9 +6,18 @@ import type { HelpUsed } from "../../../course/runner/scoring/help";
 import { scoreOf, sumPoints } from "../../../course/runner/scoring/score";
 import type { VersionProgress } from "../../../shared/storage/stores";
 import { holdsMark, type CopyFlag, type Decision } from "../../hand-in/copy-flags";
-import { countedWork, type CountedWork } from "../../outline/counted-work";
+import { countedWork, type CountedWork, type StepKey } from "../../outline/counted-work";
 import type { Outline } from "../../outline/outline";
-import { countedTiming, isDropped, latenessOf, type Late, type LatePolicy, type Timing } from "./lateness";
+import {
+    countedTiming,
+    doneAt,
+    isDropped,
+    latenessOf,
+    type Late,
+    type LatePolicy,
+    type Outage,
+    type Timing,
+} from "./lateness";
 import type { Verdict, Verdicts } from "./verdicts";
 
 /** The key of a step in one version of a lesson. */
@@ -28,12 +37,17 @@ export interface Evidence<Who> {
     verdicts: Readonly<Record<number, Verdicts>>;
     /** When a class server first got each pass, by `passKey`. */
     received: Readonly<Record<string, number>>;
+    outages: readonly Outage[];
     due: number | null;
     /** For passes without a time in `received`, as an LMS or an older export states it. */
     lateness?: Readonly<Record<string, Late | undefined>>;
     overrides: Readonly<Record<string, StepOverride>>;
     flags: readonly CopyFlag<Who>[];
     decisions: Readonly<Record<string, Decision>>;
+    /** An exam's mark is held until each pass is verified, overridden or accepted. */
+    isExam: boolean;
+    /** The passes that an instructor has accepted without verification, by `passKey`. */
+    accepted: readonly string[];
 }
 
 export interface MarkRules {
@@ -45,19 +59,23 @@ export interface MarkRules {
 /** "held": it waits for the instructor's decision. "other-variant": an exam's step, which no decision can make count. */
 export type CopyState = "held" | Decision | "other-variant";
 
+/** Of a challenge's pass that no replay has confirmed. "counted": it is not an exam's, so it needs no decision. */
+export type UnverifiedState = "held" | "accepted" | "counted";
+
 export interface StepMark {
     id: string;
     title: string;
     possible: number;
     /** Of the first pass, by the student's clock; undefined if they do not report it as passed. */
     passedAt: number | undefined;
-    /** Of the first pass, and of the work that counts; only with a class server's times. */
-    timing: { first: Timing; counted: Timing } | undefined;
+    /** Of the first pass, and of the work that counts; only with a class server's times. Lateness goes by `doneAt`. */
+    timing: { first: Timing; counted: Timing; doneAt: number } | undefined;
     lateness: Late | undefined;
     help: HelpUsed;
     /** After the cost of help, and before everything below. */
     reported: number;
     verdict: Verdict | undefined;
+    unverified: UnverifiedState | undefined;
     copy: CopyState | undefined;
     override: StepOverride | undefined;
     points: number;
@@ -86,8 +104,7 @@ export const countedIn = (
 
 export const possibleIn = ({ steps }: Pick<Outline, "steps">): number => sumPoints(steps.map(({ points }) => points));
 
-interface Flagged {
-    copy: CopyState | undefined;
+interface Flagged extends Pick<StepMark, "copy" | "unverified"> {
     override: object | undefined;
 }
 
@@ -113,6 +130,11 @@ function copyStateOf({ flags, decisions }: Evidence<unknown>, step: string): Cop
     return decision !== "refused" && kinds.includes("variant") ? "other-variant" : decision;
 }
 
+function unverifiedStateOf({ isExam, accepted }: Evidence<unknown>, { version, step }: StepKey): UnverifiedState {
+    if (!isExam) return "counted";
+    return accepted.includes(passKey(version, step)) ? "accepted" : "held";
+}
+
 function timingOf(evidence: Evidence<unknown>, counted: CountedWork<Verdict>, id: string): StepMark["timing"] {
     const source = own(counted.sources, id);
     const receivedAt = source && evidence.received[passKey(source.version, source.step)];
@@ -121,15 +143,19 @@ function timingOf(evidence: Evidence<unknown>, counted: CountedWork<Verdict>, id
     // they differ if several steps of a revised lesson earn this one
     const verdicts = [own(counted.verdicts, id), own(evidence.verdicts[source.version], source.step)];
     const works = verdicts.flatMap(verdict => (verdict?.status === "verified" && verdict.work) || []);
-    return { first, counted: works.reduce<Timing>(countedTiming, first) };
+    const last = works.reduce<Timing>(countedTiming, first);
+    return { first, counted: last, doneAt: doneAt(last, evidence.outages) };
 }
 
+const awaitsVerification = (step: StepMark, { verifiedOnly }: MarkRules): boolean =>
+    step.unverified === "held" || (verifiedOnly === true && isSelfReported(step));
+
 /** An override stands whatever else is known of the step. */
-function pointsFor(step: StepMark, worth: number, { late, verifiedOnly }: MarkRules): number {
+function pointsFor(step: StepMark, worth: number, rules: MarkRules): number {
     const { override, verdict, copy } = step;
     if (override) return Math.min(step.possible, override.points ?? (override.passed ? worth : 0));
     if (copy === "held" || isRejected(copy) || verdict?.status === "failed") return 0;
-    return isDropped(step.lateness, late) || (verifiedOnly && isSelfReported(step)) ? 0 : step.reported;
+    return isDropped(step.lateness, rules.late) || awaitsVerification(step, rules) ? 0 : step.reported;
 }
 
 export function markLesson(lesson: Outline, evidence: Evidence<unknown>, rules: MarkRules): LessonMark {
@@ -146,17 +172,20 @@ export function markLesson(lesson: Outline, evidence: Evidence<unknown>, rules: 
             possible,
             passedAt,
             timing,
-            lateness: timing ? latenessOf(timing.counted, evidence.due) : stated,
+            lateness: timing ? latenessOf({ ...timing.counted, doneAt: timing.doneAt }, evidence.due) : stated,
             help,
             reported,
             verdict: own(counted.verdicts, id),
+            unverified: undefined,
             copy: copyStateOf(evidence, id),
             override: own(evidence.overrides, id),
             points: 0,
         };
+        if (lesson.challenge && isSelfReported(step))
+            step.unverified = unverifiedStateOf(evidence, counted.sources[id]!);
         return { ...step, points: pointsFor(step, worth, rules) };
     });
-    const isPending = rules.verifiedOnly === true && steps.some(isSelfReported);
+    const isPending = steps.some(step => awaitsVerification(step, rules));
     return {
         points: sumPoints(steps.map(({ points }) => points)),
         reported: score.earned,
@@ -168,8 +197,11 @@ export function markLesson(lesson: Outline, evidence: Evidence<unknown>, rules: 
     };
 }
 
+export type ReviewLabel = "held: possible copy" | "held: not verified" | "refused: not own work";
+
 /** What a gradebook says instead of a verdict, since "verified" would make a copy look like the student's own work. */
-export function copyLabel(steps: readonly Flagged[]): "held: possible copy" | "refused: not own work" | undefined {
+export function reviewLabel(steps: readonly Flagged[]): ReviewLabel | undefined {
     if (steps.some(isHeld)) return "held: possible copy";
+    if (steps.some(({ unverified }) => unverified === "held")) return "held: not verified";
     return steps.some(({ copy, override }) => isRejected(copy) && !override) ? "refused: not own work" : undefined;
 }

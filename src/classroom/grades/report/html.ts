@@ -1,7 +1,7 @@
 /** The report: one HTML file without scripts that loads nothing. */
 import type { HelpUsed } from "../../../course/runner/scoring/help";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
-import { copyLabel, possibleIn } from "../marking/mark";
+import { possibleIn, reviewLabel } from "../marking/mark";
 import { pointsOf, type Label, type Mark, type StepPoints } from "../marks";
 import { describe } from "../roster/match";
 import { markup, type Markup } from "./markup";
@@ -32,6 +32,7 @@ const TONES: Record<Label, string> = {
     "failed verification": "bad",
     "self-reported, could not be verified": "open",
     "held: possible copy": "open",
+    "held: not verified": "open",
     "refused: not own work": "bad",
 };
 
@@ -127,13 +128,14 @@ ${list([...student.flags, ...notesOf(student)])}
 ${lessons.map(lesson => student.marks.has(lesson) && table(student.marks.get(lesson)!))}</section>`;
 }
 
-function stepRow({ title, points, possible, passedAt, verdict, copy, override, help }: StepPoints): Markup {
+function stepRow({ title, points, possible, passedAt, verdict, unverified, copy, override, help }: StepPoints): Markup {
     const results = {
         verified: "verified",
         failed: "failed verification",
         "not-verified": "self-reported, could not be verified",
     } as const;
-    const label = copyLabel([{ copy, override }]) ?? (verdict ? results[verdict.status] : "self-reported");
+    const label =
+        reviewLabel([{ unverified, copy, override }]) ?? (verdict ? results[verdict.status] : "self-reported");
     const result =
         passedAt === undefined
             ? "not passed"

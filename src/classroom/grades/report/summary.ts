@@ -14,7 +14,8 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
     const total = (student: GradedStudent) => {
         const labels = new Set([...student.marks.values()].map(mark => pointsOf(mark).label));
         const points = totalOf(student);
-        if (labels.has("held: possible copy")) return "held: possible copy";
+        const held = (["held: possible copy", "held: not verified"] as const).find(label => labels.has(label));
+        if (held) return held;
         return points === undefined ? "no mark" : `${points} of ${possibleTotal(grades)}, ${[...labels].join("; ")}`;
     };
     return [

@@ -22,7 +22,8 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
     const failures = failuresOf(db, key);
 
     const steps: Record<string, StepResult> = {};
-    for (const { id, points: earned, help, timing, lateness = "on-time", verdict, copy, override } of mark.steps) {
+    for (const step of mark.steps) {
+        const { id, points: earned, help, timing, lateness = "on-time", verdict, unverified, copy, override } = step;
         const failure = failures.get(id);
         if (!timing && !failure && !override && !hadHelp(help)) continue;
         const first = timing?.counted !== timing?.first && timing?.first;
@@ -33,6 +34,7 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
             ...(failure && { lastFailure: failure.last }),
             ...(timing && { pass: { ...timing.counted, lateness, ...(first && { first }) } }),
             ...(verdict && { verdict: shownVerdict(verdict) }),
+            ...(unverified && { unverified }),
             ...(copy && { copy }),
             ...(override && { override: evidence.overrides[id]! }),
         };

@@ -1,7 +1,9 @@
 import type { ResponseOf } from "../../api/routes";
 import type { termRoutes } from "../../api/term-routes";
+import { setAccepted } from "../data/accepted-passes";
 import type { ClassDatabase } from "../data/database";
-import { dueOf, setExtension, setSectionDue } from "../data/due-dates";
+import { dueOf, extensionsOf, setExtension, setSectionDue } from "../data/due-dates";
+import { addMarkEvent } from "../data/mark-events";
 import { lessonsOf } from "../data/progress";
 import { assignments } from "../data/settings";
 import {
@@ -60,8 +62,11 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
         return {};
     },
 
-    async "board/extension"({ due, ...key }, { room }) {
+    async "board/extension"({ due, ...key }, { room, staff }) {
         await changeStudent(room, key.student, () => {
+            const before = extensionsOf(room.db, key.student).find(({ lesson }) => lesson === key.lesson)?.due ?? null;
+            if (due !== before)
+                addMarkEvent(room.db, key, { at: room.now(), by: staff.name, change: { kind: "extension", due } });
             setExtension(room.db, key, null);
             if (due === null) return;
             const usual = dueOf(room.db, key);
@@ -125,15 +130,18 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
 
     async "board/verify-again"({ lesson, student }, { room, staff }) {
         const { verification } = room.classes;
-        if (!verification)
-            throw refusal("class.bad-request", "This server does not verify work.", "Start it with --verify.");
+        if (!verification?.covers(lesson))
+            throw refusal("class.bad-request", "This server does not verify this lesson.", "Start it with --verify.");
         if (!lessonOf(room, lesson).challenge)
             throw refusal("class.bad-request", "Only a challenge can be verified.", "Choose another lesson.");
         const students = student === undefined ? allStudents(room.db) : [requireStudent(room, student)];
         const keys = students.map(({ id }) => ({ student: id, lesson }));
-        await room.db.write(() =>
-            keys.forEach(key => outdateVerdicts(room.db, key, { by: staff.name, at: room.now() })),
-        );
+        const asked = { by: staff.name, at: room.now() };
+        const withdrawn = await room.db.write(() => {
+            for (const key of keys) outdateVerdicts(room.db, key, asked);
+            return keys.filter(key => setAccepted(room.db, key, false, asked));
+        });
+        for (const key of withdrawn) room.publishResult(key);
         for (const key of keys) verification.repeat(room, key);
         room.publishSettings();
         return {};

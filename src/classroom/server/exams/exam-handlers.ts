@@ -1,10 +1,14 @@
+import { isExamLesson } from "../../../course/format/lesson-address";
 import { phaseOf, type ExamResult } from "../../api/exams/model";
 import type { examRoutes } from "../../api/exams/routes";
-import { begunLessons } from "../board/results";
-import { requireStudent } from "../board/targets";
+import { studentsIn } from "../assignments/pins";
+import { begunLessons, resultOf } from "../board/results";
+import { lessonOf, requireStudent } from "../board/targets";
 import { isVisible } from "../board/viewer";
 import type { Classroom } from "../classroom";
+import { setAccepted } from "../data/accepted-passes";
 import { overridesOf } from "../data/overrides";
+import type { WorkKey } from "../data/progress";
 import { allStudents } from "../data/students";
 import type { HandlersOf } from "../handlers";
 import { markOf } from "../marks";
@@ -33,13 +37,12 @@ const changeExam = (room: Classroom, change: () => void): Promise<void> =>
 
 function resultIn(room: Classroom, student: number, id: string): ExamResult {
     const { title, steps } = room.catalog.lesson(id)!;
-    const { earned, possible } = markOf(room, student, [id], { late: "count" });
-    const isPending = markOf(room, student, [id], { late: "count", verifiedOnly: room.canVerify }).held !== null;
+    const { earned, possible, held, basis } = markOf(room, student, [id], { late: "count" });
     const overrides = overridesOf(room.db, student).filter(({ lesson }) => lesson === id);
     const notes = steps.flatMap(step =>
         overrides.filter(one => one.step === step.id).map(({ note }) => ({ step: step.title, note })),
     );
-    return { title, earned, possible, isPending, notes };
+    return { title, earned, possible, isPending: held !== null, isUnverified: basis === "unverified", notes };
 }
 
 export const examHandlers: HandlersOf<typeof examRoutes> = {
@@ -148,6 +151,24 @@ export const examHandlers: HandlersOf<typeof examRoutes> = {
         for (const { id: student } of allStudents(room.db))
             for (const { id: lesson } of begunLessons(room.db, room.catalog, student))
                 if (lessons.includes(lesson)) room.publishResult({ student, lesson });
+        return {};
+    },
+
+    async "board/accept-unverified"({ lesson: id, student, accepted }, { room, staff }) {
+        const { db } = room;
+        const lesson = lessonOf(room, id);
+        if (!isExamLesson(id))
+            throw refusal("class.bad-request", "Only an exam's marks wait for verification.", "Choose another lesson.");
+        const isHeld = (key: WorkKey): boolean =>
+            Object.values(resultOf(db, key.student, lesson).steps).some(({ unverified }) => unverified === "held");
+        const changed = await db.write(() =>
+            (student === undefined ? studentsIn(db, id) : [requireStudent(room, student).id])
+                .map(one => ({ student: one, lesson: id }))
+                .filter(key => !accepted || isHeld(key))
+                .filter(key => setAccepted(db, key, accepted, { by: staff.name, at: room.now() })),
+        );
+        for (const key of changed) room.publishResult(key);
+        room.publishSettings();
         return {};
     },
 

@@ -7,7 +7,14 @@ import { NOTES_HEADER, type ParsedRequest, type ResponseOf } from "../../api/rou
 import { sumPoints } from "../../../course/runner/scoring/score";
 import { headingOf, mayTakePoints, onlyColumn, statedMaximum } from "../../grades/grade-columns";
 import { exportMarks, writeCsv } from "../../grades/gradebook";
-import { copyLabel, isSelfReported, markLesson, possibleIn, type LessonMark } from "../../grades/marking/mark";
+import {
+    isSelfReported,
+    markLesson,
+    possibleIn,
+    reviewLabel,
+    type LessonMark,
+    type UnverifiedState,
+} from "../../grades/marking/mark";
 import { describe } from "../../grades/roster/match";
 import { describeRoster, type RosterStudent } from "../../grades/roster/roster";
 import { flagSentences } from "../../hand-in/copy-flags";
@@ -38,17 +45,32 @@ const NOTES_LIMIT = 2_500;
 
 function basisOf(marks: readonly LessonMark[]): string {
     const steps = marks.flatMap(mark => mark.steps);
-    const label = copyLabel(steps);
+    const label = reviewLabel(steps);
     if (label) return label;
     if (steps.some(step => step.verdict?.status === "failed" && !step.override)) return "failed verification";
     if (!steps.some(step => step.verdict?.status === "verified")) return "self-reported";
     return steps.some(isSelfReported) ? "partly verified" : "verified";
 }
 
-const unverifiedNotes = (student: Student, lesson: CatalogLesson, { steps }: LessonMark): string[] =>
-    lesson.challenge && steps.some(isSelfReported)
-        ? [`${student.name} has steps in ${lesson.title} that are not verified. They count as reported.`]
-        : [];
+/** One for each student. If the server does not replay the lesson, that would be the whole class, so they are counted. */
+function unverifiedNotes(room: Classroom, { id, title }: CatalogLesson, rows: readonly Row[], at: number): string[] {
+    const namesWith = (...states: UnverifiedState[]): string[] =>
+        rows.flatMap(({ student, marks }) =>
+            marks[at]!.steps.some(({ unverified }) => unverified && states.includes(unverified)) ? student.name : [],
+        );
+    const notesOn = (names: string[], outcome: string): string[] =>
+        (room.verifies(id) || names.length < 2
+            ? names.map(name => `${name} has`)
+            : [`${names.length} students have`]
+        ).map(subject => `${subject} steps in ${title} that are not verified. ${outcome}`);
+    return [
+        ...notesOn(
+            namesWith("held"),
+            "The mark is held until a replay confirms them, or you decide under Verification.",
+        ),
+        ...notesOn(namesWith("counted", "accepted"), "They count as reported."),
+    ];
+}
 
 function defaultLessons({ db, catalog }: Classroom, students: readonly Student[]): CatalogLesson[] {
     const assigned = assignments(db).flatMap(({ lesson }) => catalog.lesson(lesson) ?? []);
@@ -176,15 +198,14 @@ export async function gradebookFile(
             lessons.map(({ title }, at) => ({ name: title, flags: namedFlags(db, evidence[at]!.flags) })),
         );
         rows.push({ student, marks, flags });
-        if (marks.some(({ held }) => held))
+        if (marks.some(({ held }) => held === "copy"))
             notes.push(`The mark of ${student.name} is held until you decide under Possible copies.`);
         // our own file has a column for them
         if (roster) notes.push(...flags.map(flag => `${student.name}: ${flag}`));
         notes.push(...lessons.flatMap((lesson, at) => versionNotes(room, student, lesson, marks[at]!)));
-        if (room.canVerify)
-            notes.push(...lessons.flatMap((lesson, at) => unverifiedNotes(student, lesson, marks[at]!)));
         await nextTurn();
     }
+    notes.push(...lessons.flatMap((lesson, at) => unverifiedNotes(room, lesson, rows, at)));
     if (!roster) return { name: "gradebook.csv", bytes: ownCsv(lessons, rows, room.roster), notes };
     const filled = filledRoster(lessons, rows, roster, options);
     const name = roster.file.name.replace(

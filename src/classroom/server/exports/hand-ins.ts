@@ -18,6 +18,7 @@ import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import type { ClassDatabase } from "../data/database";
 import { listFiles, readFile } from "../data/files";
+import { outagesOf } from "../data/outages";
 import { loadRecord } from "../data/progress";
 import { loadArrivals, loadRecordings } from "../data/recordings";
 import { allStudents } from "../data/students";
@@ -96,6 +97,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             const evidence = evidenceOf(db, id, lesson);
             const { steps } = markLesson(lesson, evidence, { late: "count" });
             const { verdicts, received, due, overrides, decisions } = evidence;
+            const accepted = [...evidence.accepted];
             const flags = namedFlags(db, evidence.flags);
             const arrivals = loadArrivals(db, { student: id, lesson: lesson.id });
             // Not the time of the export: unchanged work keeps its digest, so `--verify` does not replay it again.
@@ -106,7 +108,17 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             for (const [ending, bytes] of files) add(`${fileName(name)}-${id}-${fileName(lesson.id)}${ending}`, bytes);
             const digest = createHash("sha256").update(files[0]![1]).digest("hex");
             handIns[digest] = adjustmentsOf(steps);
-            exported[digest] = { student: id, verdicts, received, due, overrides, flags, decisions, arrivals };
+            exported[digest] = {
+                student: id,
+                verdicts,
+                received,
+                due,
+                overrides,
+                flags,
+                decisions,
+                accepted,
+                arrivals,
+            };
             outlines.set(lesson.id, v.parse(outlineSchema, lesson));
             yield* ready.splice(0);
         }
@@ -119,15 +131,16 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             );
     }
     const hasEvidence = Object.values(exported).some(
-        ({ due, verdicts, overrides, flags, decisions }) =>
-            due !== null || [verdicts, overrides, flags, decisions].some(found => Object.keys(found).length > 0),
+        ({ due, verdicts, overrides, flags, decisions, accepted = [] }) =>
+            due !== null ||
+            [verdicts, overrides, flags, decisions, accepted].some(found => Object.keys(found).length > 0),
     );
     const isCurrent = (outline: Outline): boolean => {
         const current = catalog.current(outline.id);
         return current !== undefined && isDeepStrictEqual(outline, v.parse(outlineSchema, current));
     };
     if (selection.late || hasEvidence || ![...outlines.values()].every(isCurrent)) {
-        const head = { at: room.now(), late: selection.late ?? "count" };
+        const head = { at: room.now(), late: selection.late ?? "count", outages: outagesOf(db) };
         add(
             ADJUSTMENTS_FILE,
             writeAdjustments({ ...head, handIns, evidence: exported, outlines: [...outlines.values()] }),

@@ -36,14 +36,15 @@ export const ltiHandlers = ({ platforms, courses, site }: LtiService): HandlersO
     },
 
     "board/lms/course"({ student = null }, { room }) {
-        const { db, canVerify } = room;
+        const { db } = room;
+        const { verifying } = room.settings();
         const course = courseOf(db);
         if (!course) throw notFound("course in an LMS");
         const { policy, links } = planOf(room);
         const roster = { readAt: course.rosterReadAt, problem: course.rosterProblem, dropped: droppedStudents(db) };
         return {
             policy,
-            canVerify,
+            canVerify: verifying !== undefined && !verifying.examsOnly,
             links: links.map(({ id, title, grading, problem }) => ({ id, title, grading, problem })),
             counts: countGrades(db),
             grades: listGrades(db, student),

@@ -1,5 +1,5 @@
 /** Replays challenges as their results arrive, in one queue for all classes. */
-import { courseOf } from "../../../course/format/lesson-address";
+import { courseOf, isExamLesson } from "../../../course/format/lesson-address";
 import type { Stop } from "../../../shared/async/lifetime";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { messageOf } from "../../../shared/errors";
@@ -21,6 +21,8 @@ import { unverified, type Unverified } from "./unverified";
 export interface Verifier {
     /** Replays at a time. */
     jobs: number;
+    /** Other challenges are not replayed. */
+    examsOnly?: boolean;
     /** If the replay could not run, it rejects or gives verdicts with a `fault`. */
     verify(
         work: { handed: HandedLesson; progress: StoredProgress; seed: string; arrivals: Arrivals },
@@ -72,6 +74,10 @@ export class VerificationQueue {
         return [...this.#entries.values()].find(({ failure }) => failure)?.failure?.why ?? null;
     }
 
+    covers(lesson: string): boolean {
+        return !this.verifier.examsOnly || isExamLesson(lesson);
+    }
+
     follow(room: Classroom): Stop {
         this.#timer ??= setInterval(() => this.#advance(), TICK).unref();
         for (const { lesson, milliseconds } of replayTimes(room.db)) this.#times.set(lesson, milliseconds);
@@ -82,6 +88,7 @@ export class VerificationQueue {
 
     /** Queues the work if it needs a replay. */
     consider(room: Classroom, key: WorkKey, wait?: number): void {
+        if (!this.covers(key.lesson)) return;
         const due = unverified(room, key);
         const queued = this.#entries.get(nameOf(room, key));
         if (!due && !queued?.running) this.#entries.delete(nameOf(room, key));
@@ -117,7 +124,8 @@ export class VerificationQueue {
             problem ??= entry.failure?.why ?? null;
             last = Math.max(last, freeAt[0]);
         }
-        return { queue, minutes: times.length === 0 ? null : Math.ceil((last - now) / 60_000), problem };
+        const minutes = times.length === 0 ? null : Math.ceil((last - now) / 60_000);
+        return { queue, minutes, problem, ...(this.verifier.examsOnly && { examsOnly: true }) };
     }
 
     async close(): Promise<void> {

@@ -1,9 +1,11 @@
 /** Which of a student's passes need a replay. It follows from the database alone, so a restart loses no queue. */
 import { versionsOf } from "../../../course/runner/progress/merge-progress";
 import type { StoredProgress } from "../../../shared/storage/stores";
+import { passKey } from "../../grades/marking/mark";
 import { withStatus, type Verdicts } from "../../grades/marking/verdicts";
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
+import { acceptedPasses } from "../data/accepted-passes";
 import { loadRecord, type WorkKey } from "../data/progress";
 import { recordingHashes } from "../data/recordings";
 import { studentById } from "../data/students";
@@ -32,7 +34,10 @@ export function unverified({ db, catalog }: Classroom, key: WorkKey): Unverified
     const work = revisionOf(JSON.stringify([lesson.version, steps, recordingHashes(db, key)]));
     const earlier = loadVerdicts(db, key, lesson.version);
     const kept = earlier?.work ? withStatus(earlier.verdicts, "verified") : {};
-    if (earlier?.work === work || steps.every(step => Object.hasOwn(kept, step))) return undefined;
+    const accepted = acceptedPasses(db, key);
+    const isSettled = (step: string): boolean =>
+        Object.hasOwn(kept, step) || accepted.includes(passKey(lesson.version, step));
+    if (earlier?.work === work || steps.every(isSettled)) return undefined;
     return {
         lesson,
         progress: { ...progress, format: 1, lesson: lesson.id, passed: Object.fromEntries(passes) },

@@ -1,4 +1,4 @@
-/** `class --verify`. Each replay has a process of its own, so that an emulator can neither stall nor crash the server. */
+/** The replays of `class`. Each replay has a process of its own, so that an emulator can neither stall nor crash the server. */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -18,18 +18,24 @@ const MOST_JOBS = 32;
 
 export const verifyFlags = {
     verify: { type: "boolean" },
+    "no-verify": { type: "boolean" },
     jobs: { type: "string" },
     "time-limit": { type: "string" },
 } as const;
 
-export const verifyHelp = `  --verify          replay students' challenges as their results arrive, as \`grades --verify\` does; with --sandboxes, on those
+export const verifyHelp = `  --verify          replay all challenges as their results arrive, as \`grades --verify\` does; with --sandboxes, on those.
+                    By default, only those of exams are replayed
+  --no-verify       replay nothing. An exam's marks are then held until you accept them on the board
   --jobs N          replays at a time (default 1, at most ${MOST_JOBS}). Without sandboxes, each needs a CPU core and about 1 GB
   --time-limit MINUTES  for one replay (default 30)`;
 
 type ExamSource = Pick<CourseFolder, "about" | "files">;
 
 /** `published`: folders. `examSources`: as they were read at the start, so that editing a folder changes no exam's marks. */
-export type OpenVerifier = (courses: { published: readonly string[]; examSources: readonly ExamSource[] }) => Verifier;
+export type OpenVerifier = (courses: {
+    published: readonly string[];
+    examSources: readonly ExamSource[];
+}) => Verifier | undefined;
 
 export interface ReplayRequest {
     work: Parameters<Verifier["verify"]>[0];
@@ -66,20 +72,29 @@ async function replay(request: ReplayRequest, signal: AbortSignal): Promise<Verd
 
 /** Throws "cli.usage". */
 export function verifierFor(
-    values: ReturnType<typeof parseArgs<{ options: typeof verifyFlags }>>["values"],
+    values: ReturnType<typeof parseArgs<{ options: typeof verifyFlags }>>["values"] & { course?: string[] | undefined },
     sandboxes: SandboxSettings | undefined,
 ): OpenVerifier | undefined {
     const stray = (["jobs", "time-limit"] as const).find(name => values[name] !== undefined);
-    if (stray && !values.verify) throw usage("class", `--${stray} needs --verify`);
-    if (!values.verify) return undefined;
+    if (values.verify && values["no-verify"]) throw usage("class", "give either --verify or --no-verify");
+    const examsOnly = !values.verify;
+    // only a --course can be an exam's
+    if (values["no-verify"] || (examsOnly && !values.course)) {
+        if (stray) throw usage("class", `--${stray} needs --verify`);
+        return undefined;
+    }
     const jobs = jobsOf("class", values.jobs ?? 1, MOST_JOBS);
     const milliseconds = timeLimitOf("class", values["time-limit"]) * 60_000;
-    return ({ published, examSources }) => ({
-        jobs,
-        verify(work, signal, uploaded) {
-            const exam = examSources.find(({ about }) => examCourseId(about.id) === courseOf(work.handed.id));
-            const courses = published.map(folder => callerPath(folder));
-            return replay({ work, courses, inMemory: exam ?? uploaded, sandboxes, milliseconds }, signal);
-        },
-    });
+    return ({ published, examSources }) => {
+        if (examsOnly && examSources.length === 0) return undefined;
+        return {
+            jobs,
+            examsOnly,
+            verify(work, signal, uploaded) {
+                const exam = examSources.find(({ about }) => examCourseId(about.id) === courseOf(work.handed.id));
+                const courses = published.map(folder => callerPath(folder));
+                return replay({ work, courses, inMemory: exam ?? uploaded, sandboxes, milliseconds }, signal);
+            },
+        };
+    };
 }

@@ -8,7 +8,7 @@
     Steps passed after the due date
     <select class="form-input" bind:value={late}>
         <option value="count">Count them</option>
-        <option value="drop-late">No points, unless on time by the student's clock</option>
-        <option value="drop-received-late">No points, by the server's clock alone</option>
+        <option value="drop-late">No points, unless the server was down</option>
+        <option value="drop-received-late">No points, even if the server was down</option>
     </select>
 </label>

@@ -9,6 +9,7 @@ import { FIRST, midterm, scheduleExam } from "../../../class/exam-course";
 import { PORTS, REPAIR } from "../../../class/small-site";
 import { clientOf } from "../../../class/students";
 import { launch, pass, submit, type Entered } from "../../../lti/browser";
+import { acceptAll } from "../server/exams/exam-class";
 import { START } from "../server/test-class";
 import { courseOf, FakeLms, listed, saying, type Reply } from "./fake-lms";
 
@@ -126,6 +127,7 @@ test("an exam's marks are held until their release, and its link finds the exam 
     await ada.client.call("exam/start", { exam });
     await pass(ada, FIRST, "write");
     await ada.client.call("exam/finish", { exam });
+    await acceptAll(teacher.client);
     await listed(teacher, { state: "held", earned: 2 });
     expect(lms.scores()).toEqual([]);
     lms.server.clock.now += 3 * 3_600_000;

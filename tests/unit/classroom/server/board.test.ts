@@ -70,12 +70,12 @@ describe("the board", () => {
         expect(stepStatus(await step(), true)).toBe("passed");
     });
 
-    test("tells late passes from those that only arrived late", async () => {
-        const room = await openClass();
+    test("tells late passes from those that an outage made late", async () => {
+        let room = await openClass();
         const due = START + 1_000;
         await room.instructor.call("board/assign", { lesson, due });
         await pass(await join(room, "Early"), { port: due + 999_999 }); // a clock that is fast
-        room.clock.now = due + 5_000;
+        room = await room.downUntil(due + 5_000);
         await pass(await join(room, "Offline"), { port: due - 1 });
         await pass(await join(room, "Late"), { port: due - 1, stop: due + 1 });
         const lateness = async () => (await room.snapshot()).results.map(one => one.lateness);

@@ -39,7 +39,7 @@ describe("the gradebook of a class", () => {
     });
 
     test("has the assigned lessons, and drops late passes on request unless they are overridden", async () => {
-        const room = await openClass();
+        const room = await (await openClass({}, { now: START - 30 })).downUntil(START);
         await room.instructor.call("board/assign", { lesson: PORTS, due: START - 10 });
         const ada = await join(room, "Ada");
         await pass(ada, PORTS, { port: START - 20, stop: START });

@@ -15,9 +15,9 @@ import { openClass, post, START, temporaryFolder, type TestClass } from "./test-
 
 const fileOf = (text: string) => ({ name: "export.csv", content: encodeText(text) });
 
-/** The roster's first student has passed both steps: "port" (2 points) on time by their own clock, "stop" (1) late. */
+/** The roster's first student has passed both steps: "port" (2 points) on time during an outage, "stop" (1) late. */
 async function classWith(roster: string): Promise<TestClass> {
-    const room = await openClass({ roster: fileOf(roster) });
+    const room = await (await openClass({ roster: fileOf(roster) }, { now: START - 30 })).downUntil(START);
     await room.instructor.call("board/assign", { lesson: PORTS, due: START - 10 });
     const { client } = await join(room, { entry: (await room.snapshot()).settings.roster[0]!.entry });
     await client.call("save", {

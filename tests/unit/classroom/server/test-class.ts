@@ -22,6 +22,8 @@ export interface TestClass extends RunningClass {
     told: string[];
     snapshot(): Promise<Board>;
     restart(options?: Options): Promise<TestClass>;
+    /** Stops the server, and starts it again at this time. */
+    downUntil(time: number): Promise<TestClass>;
 }
 
 type Options = Partial<Omit<ClassOptions, "server">> & { server?: Partial<ClassOptions["server"]> };
@@ -55,6 +57,11 @@ export async function openClass(options: Options = {}, clock = { now: START }): 
             const watched = await watchBoard(running);
             watched.stop();
             return watched.board;
+        },
+        async downUntil(time) {
+            await running.close();
+            clock.now = time;
+            return openClass({ ...options, data, server: { ...options.server, dist: site } }, clock);
         },
         async restart(next = {}) {
             await running.close();

@@ -1,6 +1,7 @@
 /** The latest mark of each student for each link, and how far it has come. Changes run inside `ClassDatabase.write`. */
 import { LISTED_GRADES, type GradeState, type ListedGrade } from "../../../api/lti";
 import type { ClassDatabase } from "../../data/database";
+import type { Basis } from "../../marks";
 
 export interface GradeKey {
     student: number;
@@ -12,6 +13,8 @@ export interface Grade extends GradeKey {
     possible: number;
     complete: number;
     workedAt: number | null;
+    /** null for a grade of an earlier release that has not been queued since. */
+    basis: Basis | null;
 }
 
 export interface DueGrade extends Grade {
@@ -29,22 +32,29 @@ const ONE = "student = ? AND link = ?";
 export const hasGrade = (db: ClassDatabase, { student, link }: GradeKey): boolean =>
     !!db.get(`SELECT 1 FROM lti_grades WHERE ${ONE}`, student, link);
 
+/** Whether an earlier release sent these points as complete. An upgrade does not take that back. */
+export const staysComplete = (db: ClassDatabase, { student, link }: GradeKey, earned: number): boolean =>
+    !!db.get(`SELECT 1 FROM lti_grades WHERE stays_complete AND earned = ? AND ${ONE}`, earned, student, link);
+
 /** Queues a mark, or holds it for the reason given. An unchanged one stays as it is, unless it was completed later. */
 export function putGrade(db: ClassDatabase, grade: Grade, held: string | null): void {
-    const { student, link, earned, possible, complete, workedAt } = grade;
+    const { student, link, earned, possible, complete, workedAt, basis } = grade;
     db.run(
         `INSERT INTO lti_grades (student, link, earned, possible, complete, state, reason)
             VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7) ON CONFLICT DO UPDATE
-            SET earned = ?3, possible = ?4, complete = ?5, state = ?6, reason = ?7, failures = 0, retry_at = 0
+            SET earned = ?3, possible = ?4, complete = ?5, state = ?6, reason = ?7, failures = 0, retry_at = 0,
+                stays_complete = stays_complete AND earned = ?3
             WHERE (earned, possible, complete, iif(state = 'held', reason, NULL)) IS NOT (?3, ?4, ?5, ?7)
-                OR ?5 AND ?8 > worked_at`,
+                OR ?5 AND ?8 > worked_at OR ?9 != basis`,
         ...[student, link, earned, possible, complete],
         held === null ? "waiting" : "held",
         held,
         workedAt,
+        basis,
     );
-    // apart, because a grade that was stored without this time must not be sent again for gaining it
-    db.run(`UPDATE lti_grades SET worked_at = ?1 WHERE worked_at IS NOT ?1 AND ${ONE}`, workedAt, student, link);
+    // apart, because a grade that was stored without these must not be sent again for gaining them
+    const sql = `UPDATE lti_grades SET worked_at = ?1, basis = ?2 WHERE (worked_at, basis) IS NOT (?1, ?2) AND ${ONE}`;
+    db.run(sql, workedAt, basis, student, link);
 }
 
 export function holdUnsent(db: ClassDatabase, { student, link }: GradeKey, reason: string): void {
@@ -55,7 +65,7 @@ export function holdUnsent(db: ClassDatabase, { student, link }: GradeKey, reaso
 export const nextDue = (db: ClassDatabase, now: number): DueGrade | undefined =>
     db.get<DueGrade>(
         `SELECT student, link, earned, possible, complete, user, tried_at AS triedAt, failures,
-                worked_at AS workedAt, submitted_at AS submittedAt, overwrites
+                worked_at AS workedAt, submitted_at AS submittedAt, overwrites, basis
             FROM lti_grades JOIN lti_students USING (student)
             WHERE state = 'waiting' AND retry_at <= ? ORDER BY failures, tried_at LIMIT 1`,
         now,

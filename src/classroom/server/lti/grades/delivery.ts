@@ -3,11 +3,19 @@ import type { PlatformClient } from "../../../lti/platform-client";
 import { productOf } from "../../../lti/products";
 import { StatusError } from "../../../lti/request";
 import { readResults, sendScore, type Result, type Score } from "../../../lti/scores";
+import type { Basis } from "../../marks";
 import type { DueGrade } from "../data/grades";
 import type { Attempt } from "../data/scores";
 
 /** Of the maximum: platforms round when they scale a score. */
 const ROUNDING = 1e-5;
+
+/** A score alone would look the same either way. Canvas keeps earlier comments, so verification has one too. */
+const COMMENTS: Record<Basis, string | undefined> = {
+    unverified: "Not verified: this score includes challenge steps that only the student's browser reports as passed.",
+    verified: "The challenge steps in this score were checked by a replay.",
+    none: undefined,
+};
 
 /** Whether the LMS's grade is none that it can have from here: the last that it accepted, or one sent since. */
 function isForeign({ share }: Result, attempts: readonly Attempt[]): boolean {
@@ -38,7 +46,7 @@ export async function isChangedInLms(
 export async function deliver(
     client: PlatformClient,
     lineItem: string,
-    { user, earned, possible, complete, workedAt, submittedAt }: DueGrade,
+    { user, earned, possible, complete, workedAt, submittedAt, basis }: DueGrade,
     { at, now }: { at: number; now: number },
 ): Promise<void> {
     const score: Score = {
@@ -47,6 +55,7 @@ export async function deliver(
         possible,
         at,
         isComplete: complete === 1,
+        comment: COMMENTS[basis ?? "none"],
         // Canvas refuses a time in the future
         workedAt: workedAt === null ? null : Math.min(workedAt, now),
         isNewSubmission: complete === 1 && workedAt !== null && workedAt > (submittedAt ?? -Infinity),

@@ -5,7 +5,7 @@ import type { Classroom } from "../../classroom";
 import { examWith } from "../../exams/exam-list";
 import { markOf } from "../../marks";
 import { linksOf, policyOf, type Link } from "../data/course";
-import { hasGrade, holdUnsent, putGrade } from "../data/grades";
+import { hasGrade, holdUnsent, putGrade, staysComplete } from "../data/grades";
 import { isLmsStudent } from "../data/people";
 import { pointsOf, targetsOf } from "../targets";
 
@@ -97,12 +97,14 @@ export function queueMarks(room: Classroom, student: number, { policy, links }: 
         // an attempt without a pass is worth 0, while a student who missed the exam has no mark
         const attempt = isExam ? attemptAt(room, student, lessons) : undefined;
         if (!mark.isBegun && (!attempt || attempt.staysBlank) && !hasGrade(db, key)) continue;
+        const isComplete = mark.isComplete || staysComplete(db, key, mark.earned);
         const grade = {
             ...key,
-            earned: grading === "completion" && !mark.isComplete ? 0 : mark.earned,
+            earned: grading === "completion" && !isComplete ? 0 : mark.earned,
             possible: mark.possible,
-            complete: Number(mark.isComplete || isExam),
+            complete: Number(isComplete || isExam),
             workedAt: mark.workedAt ?? attempt?.startedAt ?? null,
+            basis: mark.basis,
         };
         putGrade(db, grade, isWithheld ? "The exam's results are not released." : mark.held && HELD[mark.held]);
     }

@@ -11,6 +11,7 @@
     import { getBoardView } from "../board-view.svelte";
     import LateSelect from "../LateSelect.svelte";
     import { activeLessons } from "../model/grid";
+    import { isReplayed } from "../model/unverified";
     import BackUp from "./BackUp.svelte";
     import RosterColumn from "./RosterColumn.svelte";
 
@@ -97,12 +98,12 @@
                 {/if}
             </div>
             <p class="form-note">
-                {#if board.settings.verifying}Steps that failed verification earn no points in the gradebook. All others
-                    count as students' browsers report them.{:else}
+                {#if lessons.some(id => isReplayed(board, id))}Steps that failed verification earn no points. Outside
+                    exams, all others count as students' browsers report them.{:else}
                     Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges
                     in the hand-ins, and keeps your overrides and your choice for late steps.{/if}
                 {#if board.results.some(({ held, lesson }) => held && lessons.includes(lesson))}
-                    Marks that are held as possible copies are left out until you decide on them.
+                    Possible copies and unverified exam marks are held, and left out until you decide on them.
                 {/if}
                 {#if board.settings.roster.length === 0}
                     To get your LMS's gradebook export back filled in, start the class with <code>--roster</code>.

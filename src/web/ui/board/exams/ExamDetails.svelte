@@ -7,6 +7,7 @@
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
     import ConfirmButton from "../ConfirmButton.svelte";
+    import { hasUnverified, releaseNotes } from "../model/unverified";
 
     let { board, exam, onchange }: { board: Board; exam: BoardExam; onchange: () => Promise<void> } = $props();
     const view = getBoardView();
@@ -23,6 +24,15 @@
     const started = $derived(rows.filter(({ attempt }) => attempt).length);
     const running = $derived(rows.filter(({ attempt }) => isRunning(attempt)).length);
     const isMissing = $derived(exam.lessons.some(id => !board.lessons.some(lesson => lesson.id === id)));
+    const notes = $derived(releaseNotes(board, exam.lessons));
+    const results = $derived(board.results.filter(({ lesson }) => exam.lessons.includes(lesson)));
+    const releaseWarning = $derived(
+        [
+            "Students see their points and your notes, a linked LMS gets the marks, and nobody else can start.",
+            ...notes,
+            ...(results.some(({ held }) => held) ? ["Held marks follow once they are settled."] : []),
+        ].join(" "),
+    );
     let student = $state<number>();
     let minutes = $state(15);
 
@@ -38,6 +48,10 @@
         view.client.call("board/reopen-exam", { exam: exam.id, student }).then(onchange);
     const toggleRelease = (): Promise<void> =>
         view.client.call("board/release-exam", { exam: exam.id, released: !exam.released }).then(onchange);
+    async function acceptAll(): Promise<void> {
+        for (const lesson of exam.lessons)
+            await view.client.call("board/accept-unverified", { lesson, accepted: true });
+    }
     const remove = (): Promise<void> => view.client.call("board/delete-exam", { exam: exam.id }).then(onchange);
 </script>
 
@@ -50,16 +64,25 @@
         text="The server lacks a challenge of this exam, so nobody can take it. Restart it with the exam's course."
     />
 {/if}
+{#if notes.length > 0}<p class="form-note">{notes.join(" ")}</p>{/if}
 {#if view.isInstructor}
     <div class="form-row actions">
         <ConfirmButton
             label={exam.released ? "Withhold results" : "Release results"}
             warning={exam.released
                 ? "Students no longer see their results. Marks that an LMS has received stay there."
-                : "Students see their points and your notes, a linked LMS gets the marks, and nobody else can start."}
+                : releaseWarning}
             confirm={exam.released ? "Withhold" : "Release"}
             onconfirm={() => submission.run(toggleRelease)}
         />
+        {#if results.some(result => hasUnverified(result, "held"))}
+            <ConfirmButton
+                label="Accept unverified marks"
+                warning="These steps then count as students' browsers report them, which a student can forge. They are no longer replayed."
+                confirm="Accept all"
+                onconfirm={() => submission.run(acceptAll)}
+            />
+        {/if}
         {#if started === 0}
             <ConfirmButton
                 label="Delete the exam"

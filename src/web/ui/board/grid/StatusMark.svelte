@@ -2,7 +2,8 @@
 <script lang="ts" module>
     import type { CellStatus } from "../model/grid";
 
-    const paths: Record<CellStatus, string> = {
+    const paths: Record<CellStatus | "unverified", string> = {
+        unverified: "M7 1a6 6 0 1 0 0 12a6 6 0 1 0 0-12M5.2 5.4a1.8 1.8 0 1 1 1.8 2M7 9.9v.1",
         passed: "M2.5 7.5l3 3 6-7",
         working: "M4 2.5v9l7.5-4.5z",
         stuck: "M7 1.5l6 11h-12zM7 6v2.5M7 10.4v.1",
@@ -13,10 +14,11 @@
 </script>
 
 <script lang="ts">
-    let { status }: { status: CellStatus } = $props();
+    let { status, isUnverified = false }: { status: CellStatus; isUnverified?: boolean } = $props();
+    const shape = $derived(isUnverified ? "unverified" : status);
 </script>
 
-<svg class={status} viewBox="0 0 14 14" aria-hidden="true"><path d={paths[status]} /></svg>
+<svg class={shape} viewBox="0 0 14 14" aria-hidden="true"><path d={paths[shape]} /></svg>
 
 <style>
     svg {
@@ -34,6 +36,10 @@
     .passed {
         color: var(--pass);
         stroke-width: 2;
+    }
+    .unverified {
+        color: var(--ink-2);
+        stroke-width: 1.2;
     }
     .working {
         color: var(--accent);

@@ -21,9 +21,9 @@
             {#if row.absence}<small>{row.absence}</small>{/if}
         </div>
     </th>
-    {#each row.cells as { status, text, help, words }, index (index)}
-        <td class="part {status}" tabindex={tabindex(index + 1)} title={words}>
-            <StatusMark {status} />
+    {#each row.cells as { status, isUnverified, text, help, words }, index (index)}
+        <td class="part {isUnverified ? '' : status}" tabindex={tabindex(index + 1)} title={words}>
+            <StatusMark {status} {isUnverified} />
             <span aria-hidden="true"
                 >{text}
                 {#if help > 0}<small>?{help}</small>{/if}</span

@@ -17,6 +17,9 @@ export const flaggedSteps = ({ flags = [], steps }: Result): string[] => [
     ...new Set([...flags.flatMap(flag => flag.steps), ...Object.keys(steps).filter(id => steps[id]!.copy)]),
 ];
 
+export const isHeldAsCopy = ({ steps }: Result): boolean =>
+    Object.values(steps).some(({ copy, override }) => copy === "held" && !override);
+
 const doubts = ({ flags = [] }: Result): NonNullable<Result["flags"]> => flags.filter(isDoubt);
 
 export const isUndecided = (result: Result): boolean =>
@@ -45,7 +48,7 @@ export function flaggedStudents({ results, lessons }: Board, students: Students)
     const titles = new Map(lessons.map(({ id, title }) => [id, title]));
     return [...byStudent]
         .map(([student, own]): FlaggedStudent => {
-            const held = own.find(result => result.held);
+            const held = own.find(isHeldAsCopy);
             const open = held ?? own.find(isUndecided);
             return {
                 student,

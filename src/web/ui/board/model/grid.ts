@@ -11,7 +11,8 @@ import { sumPoints } from "../../../../course/runner/scoring/score";
 import { overrideWords } from "../../class/words";
 import { plural } from "../../common/format";
 import { helpWords } from "../../common/score-words";
-import { copyWords, latenessWords, minutes, verdictWords } from "./words";
+import { hasUnverified } from "./unverified";
+import { copyWords, latenessWords, minutes, unverifiedWords, verdictWords } from "./words";
 
 /** Both passed in the student's browser. "failed": verification or an instructor refused it. "held": it may be a copy. */
 export type CellStatus = ReturnType<typeof stepStatus> | "failed" | "held";
@@ -26,6 +27,8 @@ export interface Column {
 
 export interface Cell {
     status: CellStatus;
+    /** It has passed in a challenge, and no replay has confirmed that. */
+    isUnverified: boolean;
     /** Beside the status's symbol. */
     text: string;
     /** Hints, solutions and wrong guesses together. */
@@ -41,7 +44,7 @@ export interface Row {
     cells: Cell[];
     earned: number;
     possible: number;
-    /** One of its marks waits for a decision on a possible copy. */
+    /** One of its marks waits for verification or for a decision. */
     isHeld: boolean;
     /** "offline", "in a drill", "elsewhere" or "". */
     absence: string;
@@ -84,7 +87,9 @@ export function stepCell(
     const spent = isOpen && time !== undefined && minutes(time);
     const lateness = step?.pass && latenessWords[step.pass.lateness];
     const help = step && helpWords(step.help);
-    const verdict = step?.verdict && verdictWords[step.verdict.status];
+    const verdict = step?.unverified
+        ? verdictWords["not-verified"]
+        : step?.verdict && verdictWords[step.verdict.status];
     const text = [
         step?.override ? "override" : copy && copy !== "accepted" ? copyWords[copy].short : verdict,
         !step?.override && lateness && "late",
@@ -95,7 +100,7 @@ export function stepCell(
         copy && copyWords[copy].long,
         step?.override && `overridden as ${overrideWords(step.override)}`,
         lateness,
-        verdict,
+        step?.unverified ? unverifiedWords[step.unverified] : verdict,
         spent && `${spent} on this step`,
         failed && plural(failed, "failed check"),
         help && `help used: ${help}`,
@@ -103,6 +108,7 @@ export function stepCell(
     ];
     return {
         status,
+        isUnverified: status === "passed" && step?.unverified !== undefined,
         text: text.filter(Boolean).join(" · "),
         help: step ? step.help.hints + step.help.solutionsShown + step.help.wrongGuesses : 0,
         words: words.filter(Boolean).join("; "),
@@ -122,19 +128,20 @@ function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result |
         ({ copy, override }) => !override && (copy === "refused" || copy === "other-variant"),
     )?.copy;
     const refusal = refused ? copyWords[refused].long : verdictWords.failed;
+    const unverified = hasUnverified(result) && verdictWords["not-verified"];
+    const remarks = status === "held" ? ["held"] : [unverified, lateness && "late"];
     const help = cells.reduce((sum, cell) => sum + cell.help, 0);
     const words = [
         status === "held" ? copyWords.held.long : status === "failed" ? refusal : status !== "open" && status,
         `${passed} of ${plural(cells.length, "step")}`,
+        unverified,
         lateness,
         help && `help used ${plural(help, "time")}`,
     ];
     return {
         status,
-        text:
-            result || pressing
-                ? `${passed}/${cells.length}${status === "held" ? " · held" : lateness ? " · late" : ""}`
-                : "",
+        isUnverified: status === "passed" && hasUnverified(result),
+        text: result || pressing ? [`${passed}/${cells.length}`, ...remarks].filter(Boolean).join(" · ") : "",
         help,
         words: words.filter(Boolean).join("; "),
         rank: RANKS[status] + passed / (cells.length + 1),

@@ -3,20 +3,21 @@ import type { SentScore } from "../../../../classroom/api/lti";
 import type { MarkChange, MarkHistory } from "../../../../classroom/api/marks";
 import type { BoardLesson, Result, StepResult } from "../../../../classroom/api/model";
 import { sumPoints } from "../../../../course/runner/scoring/score";
-import { overrideWords } from "../../class/words";
+import { dateWords, overrideWords } from "../../class/words";
 import { plural } from "../../common/format";
 import { helpWords, pointsWords } from "../../common/score-words";
-import { copyWords, latenessWords, verdictWords } from "./words";
+import { copyWords, latenessWords, unverifiedWords, verdictWords } from "./words";
 
 /** What leads from a step's points to those earned. `reported`: its points after the cost of help. */
 export function stepReasons(possible: number, reported: number, step: StepResult | undefined): string {
     const help = step && helpWords(step.help);
     const cost = step?.pass ? sumPoints([possible, -reported]) : 0;
+    const verdict = step?.verdict ? verdictWords[step.verdict.status] : "self-reported";
     return [
         step?.pass ? "Passed" : "Not passed",
         help && (cost > 0 ? `${help} cost ${plural(cost, "point")}` : help),
         step?.pass && latenessWords[step.pass.lateness],
-        step?.pass && (step.verdict ? verdictWords[step.verdict.status] : "self-reported"),
+        step?.pass && (step.unverified ? unverifiedWords[step.unverified] : verdict),
         step?.copy && copyWords[step.copy].long,
         step?.override && `overridden as ${overrideWords(step.override)}`,
     ]
@@ -54,6 +55,15 @@ function describe(change: MarkChange, by: string, titleOf: (step: string) => str
         }
         case "verify-again":
             return { text: `${by} asked for a new replay.`, detail: "" };
+        case "acceptance": {
+            const done = change.accepted ? "accepted" : "withdrew the acceptance of";
+            return { text: `${by} ${done} the unverified steps.`, detail: "" };
+        }
+        case "extension": {
+            const done =
+                change.due === null ? "removed the extension" : `gave an extension until ${dateWords(change.due)}`;
+            return { text: `${by} ${done}.`, detail: "" };
+        }
     }
 }
 

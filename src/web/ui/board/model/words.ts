@@ -27,6 +27,12 @@ export function placeWords({ lessons, drills }: Board, lessonId: string | null, 
 
 export const verdictWords = { verified: "verified", failed: "failed verification", "not-verified": "not verified" };
 
+export const unverifiedWords: Record<NonNullable<StepResult["unverified"]>, string> = {
+    held: "not verified, so the mark is held",
+    accepted: "not verified, accepted as reported",
+    counted: "not verified",
+};
+
 export const copyWords: Record<NonNullable<StepResult["copy"]>, { short: string; long: string }> = {
     held: { short: "held", long: "held as a possible copy" },
     accepted: { short: "accepted", long: "accepted as own work" },

@@ -2,6 +2,7 @@
     import type { Board } from "../../../../classroom/api/feed";
     import { getBoardView } from "../board-view.svelte";
     import UnreadMessages from "../help/UnreadMessages.svelte";
+    import { hasUnverified } from "../model/unverified";
     import CommonFailures from "./CommonFailures.svelte";
     import Copies from "./Copies.svelte";
     import HandQueue from "./HandQueue.svelte";
@@ -22,7 +23,7 @@
     <Reports {board} />
     <CommonFailures {board} />
     {#if lesson}{#key lesson}<Predictions {board} {lesson} />{/key}{/if}
-    {#if board.settings.verifying}<Verification {board} verifying={board.settings.verifying} />{/if}
+    {#if board.settings.verifying || board.results.some(one => hasUnverified(one, "held"))}<Verification {board} />{/if}
     {#if board.settings.sandboxes}<Sandboxes sandboxes={board.settings.sandboxes} />{/if}
 </div>
 

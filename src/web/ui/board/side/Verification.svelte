@@ -1,23 +1,29 @@
 <script lang="ts">
     import type { Board } from "../../../../classroom/api/feed";
-    import type { Verifying } from "../../../../classroom/api/model";
     import { plural } from "../../common/format";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
     import ConfirmButton from "../ConfirmButton.svelte";
-    import { placeWords, verdictWords } from "../model/words";
+    import { hasUnverified, isQueued, isReplayed } from "../model/unverified";
+    import { placeWords, unverifiedWords, verdictWords } from "../model/words";
     import SideSection from "./SideSection.svelte";
     import StudentLink from "./StudentLink.svelte";
 
-    let { board, verifying }: { board: Board; verifying: Verifying } = $props();
+    let { board }: { board: Board } = $props();
     const view = getBoardView();
     const submission = new Submission();
-    const { queue, minutes, problem } = $derived(verifying);
+    const { queue, minutes, problem } = $derived(
+        board.settings.verifying ?? { queue: [], minutes: null, problem: null },
+    );
     const toReview = $derived(
-        board.results.flatMap(({ student, lesson, steps }) => {
+        board.results.flatMap(result => {
+            const { student, lesson, steps } = result;
+            if (hasUnverified(result, "held") && !isQueued(board, result))
+                return { student, lesson, words: unverifiedWords.held };
             const step = Object.values(steps).find(
-                one => one.verdict && one.verdict.status !== "verified" && !one.override,
+                one =>
+                    one.verdict && one.verdict.status !== "verified" && !one.override && one.unverified !== "accepted",
             );
             return step?.verdict ? { student, lesson, words: verdictWords[step.verdict.status] } : [];
         }),
@@ -41,7 +47,7 @@
         {@const { student, lesson, words } = one}
         <p><StudentLink {student} {lesson} step={null} /></p>
         <p class="form-note">{placeWords(board, lesson, null)} · {words}</p>
-        {#if view.isInstructor && !("running" in one)}
+        {#if view.isInstructor && !("running" in one) && isReplayed(board, lesson)}
             <div><button class="button" onclick={() => again(lesson, student)}>Verify again</button></div>
         {/if}
     {/snippet}
@@ -52,7 +58,7 @@
                 : `about ${plural(minutes, "minute")}`}
         </p>
     {/if}
-    {#if view.isInstructor && view.lesson?.challenge}
+    {#if view.isInstructor && view.lesson?.challenge && isReplayed(board, view.lesson.id)}
         {@const { id } = view.lesson}
         <ConfirmButton
             label="Verify everyone again"

@@ -8,7 +8,7 @@
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
-    import { flaggedSteps, isUndecided, withNames } from "../model/copies";
+    import { flaggedSteps, isHeldAsCopy, isUndecided, withNames } from "../model/copies";
 
     let { board, lesson, result }: { board: Board; lesson: BoardLesson; result: Result } = $props();
     const view = getBoardView();
@@ -21,10 +21,11 @@
         board.results.filter(one => one.student === result.student && one.lesson !== lesson.id && isUndecided(one)),
     );
     const outcome = $derived.by(() => {
-        if (result.held) return "This mark is held: it is not exported or sent to the LMS until an instructor decides.";
+        if (isHeldAsCopy(result))
+            return "This mark is held: it is not exported or sent to the LMS until an instructor decides.";
         if (states.includes("refused")) return "Refused: these steps earn no points, unless they are overridden.";
         if (states.includes("other-variant")) return "Only an override gives points for another variant.";
-        return states.includes("accepted") ? "Accepted as the student's own work." : "The mark is not held.";
+        return states.includes("accepted") ? "Accepted as the student's own work." : "This does not hold the mark.";
     });
     const titlesOf = (steps: readonly string[]): string =>
         lesson.steps.flatMap(({ id, title }) => (steps.includes(id) ? `"${title}"` : [])).join(", ");
@@ -40,7 +41,7 @@
         });
 </script>
 
-<section class="form" class:held={result.held} aria-label="Possible copy">
+<section class="form" class:held={isHeldAsCopy(result)} aria-label="Possible copy">
     {#each flags as { kind, others: names, steps }, index (index)}
         <p>{flagSentence(kind, names, titlesOf(steps))}</p>
     {/each}

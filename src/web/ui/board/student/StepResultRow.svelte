@@ -33,7 +33,7 @@
 
 <li class:first={isFirst}>
     <div class="form-row">
-        <StatusMark status={cell.status} />
+        <StatusMark status={cell.status} isUnverified={cell.isUnverified} />
         <h3>{step.title}</h3>
         {#if step.points > 0}<span>{pointsWords(own?.earned ?? 0, step.points)}</span>{/if}
         {#if view.isInstructor}

@@ -10,12 +10,14 @@
     import { flaggedSteps } from "../model/copies";
     import { activeLessons } from "../model/grid";
     import { placeWords } from "../model/words";
+    import { hasUnverified } from "../model/unverified";
     import Account from "./Account.svelte";
     import CopyReview from "./CopyReview.svelte";
     import Extension from "./Extension.svelte";
     import MarkHistory from "./MarkHistory.svelte";
     import SavedWork from "./SavedWork.svelte";
     import StepResultRow from "./StepResultRow.svelte";
+    import UnverifiedReview from "./UnverifiedReview.svelte";
 
     interface Props {
         board: Board;
@@ -51,7 +53,9 @@
         <div class="form-row">
             <LessonSelect lessons={board.lessons} value={lesson.id} onchange={id => (lessonId = id)} />
             {#if result?.held}<b>Mark held</b>
-            {:else if result && result.possible > 0}<b>{pointsWords(result.earned, result.possible)}</b>{/if}
+            {:else if result && result.possible > 0}<b
+                    >{pointsWords(result.earned, result.possible)}{hasUnverified(result) ? ", not verified" : ""}</b
+                >{/if}
             <span class="form-note"
                 >{online
                     ? `Online · ${placeWords(board, place?.lesson ?? null, place?.step ?? null)}`
@@ -65,6 +69,7 @@
         {#if result && flaggedSteps(result).length > 0}
             {#key lesson.id}<CopyReview {board} {lesson} {result} />{/key}
         {/if}
+        {#if result}{#key lesson.id}<UnverifiedReview {board} {result} />{/key}{/if}
         <div class="parts">
             <Tabs
                 label="About the student"

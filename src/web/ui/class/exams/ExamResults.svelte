@@ -10,18 +10,24 @@
     const loading = new Submission();
     let results = $state.raw<ExamResult[]>([]);
     const total = (field: "earned" | "possible"): number => sumPoints(results.map(result => result[field]));
+    const outcome = ({ earned, possible, isPending, isUnverified }: ExamResult): string =>
+        isPending
+            ? "not verified yet"
+            : pointsWords(earned, possible) + (isUnverified ? ", accepted without verification" : "");
+    const isPending = $derived(results.some(result => result.isPending));
     onMount(() => void loading.run(async () => (results = await load())));
 </script>
 
 <Problem text={loading.problem} />
 {#if results.length > 0}
-    <h2>Your result: {pointsWords(total("earned"), total("possible"))}</h2>
+    {#if isPending}
+        <h2>Your result is not final</h2>
+        <p>Some of your work still awaits verification or your instructor's review. Check this page again later.</p>
+    {:else}<h2>Your result: {pointsWords(total("earned"), total("possible"))}</h2>{/if}
     <ul>
         {#each results as result (result)}
             <li>
-                {result.title}: {pointsWords(result.earned, result.possible)}{result.isPending
-                    ? ", not verified yet"
-                    : ""}
+                {result.title}: {outcome(result)}
                 {#each result.notes as one (one)}<p class="typed form-note">{one.step}: {one.note}</p>{/each}
             </li>
         {/each}

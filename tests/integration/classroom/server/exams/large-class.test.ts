@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { midterm, MINUTE, scheduleExam } from "../../../../class/exam-course";
 import { clientOf, join } from "../../../../class/students";
 import { openClass, START } from "../../../../unit/classroom/server/test-class";
-import { pass, refused } from "../../../../unit/classroom/server/exams/exam-class";
+import { acceptAll, pass, refused } from "../../../../unit/classroom/server/exams/exam-class";
 
 test(
     "200 students start within a minute, and each is cut off at their own deadline",
@@ -43,6 +43,7 @@ test(
             room.clock.now = student.deadline;
             await refused(pass(student, "copy"));
         }
+        await acceptAll(room.instructor);
         expect((await room.snapshot()).results.map(({ earned }) => earned)).toEqual(Array(200).fill(2));
     },
 );

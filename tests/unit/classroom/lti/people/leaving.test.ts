@@ -6,7 +6,7 @@ import { FIRST, midterm, MINUTE, scheduleExam } from "../../../../class/exam-cou
 import { PORTS } from "../../../../class/small-site";
 import { clientOf } from "../../../../class/students";
 import { launch, pass, submit } from "../../../../lti/browser";
-import { refused, viewOf } from "../../server/exams/exam-class";
+import { acceptAll, refused, viewOf } from "../../server/exams/exam-class";
 import { START } from "../../server/test-class";
 import { courseOf, LEARNER, listed, roles } from "../fake-lms";
 import { Course } from "./course";
@@ -36,6 +36,7 @@ test("a student who has left loses exams but no work, and gets them back with th
     await refused(pass(ada, FIRST, "write", "copy"));
     expect((await viewOf(ada)).exams!.map(one => phaseOf(one, START))).toEqual(["ended"]);
     await pass(ada, PORTS, "port");
+    await acceptAll(course.teacher.client);
     expect((await course.board()).results).toMatchObject([{ earned: 2 }, { earned: 2 }]);
 
     course.roster.set("Ada", LEARNER);
@@ -44,6 +45,7 @@ test("a student who has left loses exams but no work, and gets them back with th
     await course.enter("Ben", LEARNER);
     await ben.client.call("exam/start", { exam });
     server.clock.now += 60 * MINUTE;
+    await acceptAll(course.teacher.client);
     await course.teacher.client.call("board/release-exam", { exam, released: true });
     expect((await ada.client.call("exam/results", { exam })).results[0]).toMatchObject({ earned: 5 });
     await leave(course, "Ada");

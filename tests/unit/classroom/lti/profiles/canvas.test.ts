@@ -2,6 +2,8 @@ import { expect, test } from "vitest";
 import { FIRST, midterm, MINUTE, scheduleExam } from "../../../../class/exam-course";
 import { PORTS } from "../../../../class/small-site";
 import { clientOf } from "../../../../class/students";
+import { downgrade } from "../../server/downgrade";
+import { acceptAll } from "../../server/exams/exam-class";
 import { START } from "../../server/test-class";
 import { courseOf, listed, saying } from "../fake-lms";
 import { Canvas } from "./canvas";
@@ -68,6 +70,7 @@ test("a released exam is submitted at the time of the work, and an attempt witho
     lms.server.clock.now += 10 * MINUTE;
     await lms.pass(ada, FIRST, "write");
     lms.server.clock.now += 600 * MINUTE;
+    await acceptAll(teacher.client);
     await teacher.client.call("board/release-exam", { exam, released: true });
     await expect.poll(() => ["Ada", "Ben", "Cem"].map(name => lms.gradeOf(name, activity))).toEqual([2, 0, undefined]);
     expect(["Ada", "Ben"].map(name => lms.submissionsOf(name))).toEqual([[START + 10 * MINUTE], [START]]);
@@ -113,6 +116,26 @@ test.each([
     await listed(teacher, { state: "kept" }, { state: "sent" });
     expect(["Ada", "Ben"].map(name => lms.gradeOf(name, activity))).toEqual([3, 1]);
 });
+
+test.each([5, 7])(
+    "an upgrade from version %i does not let an unsent score replace a teacher's grade",
+    async version => {
+        const { lms, activity, teacher, ada } = await openCourse();
+        lms.assignment.isPublished = false;
+        await lms.pass(ada, PORTS, "port");
+        await listed(teacher, { state: "waiting", reason: saying("unpublished") });
+        const { db } = lms.server.classes.byId(teacher.classId)!;
+        // as version 6 left it
+        await db.write(() => db.run("UPDATE lti_grades SET overwrites = 1"));
+        await lms.server.close();
+        downgrade(db.folder, version);
+        lms.assignment.isPublished = true;
+        lms.typeGrade("Ada", activity, 2.5);
+        lms.server = await lms.server.restart();
+        await listed(await lms.open("Teacher", activity), { state: "kept" });
+        expect(lms.gradeOf("Ada", activity)).toBe(2.5);
+    },
+);
 
 test("a score whose response was lost is not taken for a teacher's grade", async () => {
     const { lms, activity, ada } = await openCourse();

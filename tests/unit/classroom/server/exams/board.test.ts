@@ -4,7 +4,7 @@ import { examCourse, FIRST, midtermFiles, MINUTE, scheduleExam, SECOND, SPARE } 
 import { REPAIR } from "../../../../class/small-site";
 import { clientOf, join } from "../../../../class/students";
 import { openClass, START } from "../test-class";
-import { examClass, pass, refused, viewOf } from "./exam-class";
+import { acceptAll, examClass, pass, refused, viewOf } from "./exam-class";
 
 test("points and overrides are withheld until the release, which waits for the last deadline", async () => {
     const { room, exam, ada } = await examClass();
@@ -23,6 +23,7 @@ test("points and overrides are withheld until the release, which waits for the l
     room.clock.now += 60 * MINUTE;
     expect((await viewOf(ada)).overrides).toEqual([]);
     await refused(ada.client.call("exam/results", { exam }));
+    await acceptAll(room.instructor);
     const { content } = await room.instructor.download("board/gradebook", { lessons: [FIRST, SECOND] });
     expect(await content.text()).toMatch(/Ada,.*3\.5/);
 

@@ -1,5 +1,6 @@
 import { rmSync } from "node:fs";
 import { expect, onTestFinished } from "vitest";
+import type { ClassClient } from "../../../../../src/classroom/api/client";
 import type { StudentExam } from "../../../../../src/classroom/api/exams/model";
 import type { StudentView } from "../../../../../src/classroom/api/model";
 import { FIRST, midterm, scheduleExam } from "../../../../class/exam-course";
@@ -29,6 +30,10 @@ export const examOf = async (student: Caller): Promise<StudentExam> => (await vi
 /** Whenever it is sent, the student's clock puts the pass inside the exam. */
 export const pass = ({ client }: Caller, step: string, lesson: string = FIRST): Promise<unknown> =>
     client.call("save", { lesson, progress: { progress: progressIn(lesson, { [step]: START + 1 }), base: null } });
+
+/** Counts everybody's passes in FIRST without verification. */
+export const acceptAll = (instructor: ClassClient): Promise<unknown> =>
+    instructor.call("board/accept-unverified", { lesson: FIRST, accepted: true });
 
 export const refused = (request: Promise<unknown>, code: string = "class.exam-closed"): Promise<void> =>
     expect(request).rejects.toMatchObject({ code });

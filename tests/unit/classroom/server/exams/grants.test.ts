@@ -3,7 +3,7 @@ import { FIRST, midterm, MINUTE, scheduleExam, SECOND, SECRET, SPARE } from "../
 import { clientOf, join, watchBoard, type ClassAccess } from "../../../../class/students";
 import { addClass, openClass, START, temporaryFolder, type TestClass } from "../test-class";
 import { writeVersion5 } from "../version-5";
-import { pass, refused } from "./exam-class";
+import { acceptAll, pass, refused } from "./exam-class";
 
 const course = midterm.id;
 
@@ -87,6 +87,7 @@ test("revoking a grant leaves a running exam and its work alone, and stops furth
     expect((await client.call("board/exams", {})).challenges).toMatchObject([{ id: FIRST }, { id: SECOND }]);
     await refused(scheduleExam(client, START, { id: "f".repeat(16), lessons: [SPARE] }), "class.bad-request");
     room.clock.now += 70 * MINUTE;
+    await acceptAll(client);
     await client.call("board/release-exam", { exam, released: true });
     expect((await ada.client.call("exam/results", { exam })).results).toMatchObject([{ earned: 5 }, { earned: 0 }]);
 });
@@ -114,5 +115,6 @@ test("an exam that was scheduled with release 1.0.0 keeps working, and grants no
     await refused(scheduleExam(client, START, { lessons: [FIRST, SPARE] }), "class.bad-request");
     await ada.client.call("exam/start", { exam });
     await pass(ada, "write");
+    await acceptAll(client);
     expect((await room.snapshot()).results).toMatchObject([{ lesson: FIRST, earned: 2 }]);
 });

@@ -18,7 +18,7 @@ import {
 import { clientOf, join, watchBoard } from "../../../../class/students";
 import { tinyCourse } from "../../grades/tiny-course";
 import { addClass, openClass, START, temporaryFolder } from "../test-class";
-import { courseFolder, examClass, pass, refused, viewOf } from "./exam-class";
+import { acceptAll, courseFolder, examClass, pass, refused, viewOf } from "./exam-class";
 
 test("an exam's course has no URL, from the server's start until after the release", async () => {
     const { published, exams } = await separateExams([courseFolder(tinyCourse), courseFolder(midtermFiles)]);
@@ -76,6 +76,7 @@ test("passes from when the course was public do not count in the exam", async ()
     await ada.client.call("exam/start", { exam });
     await pass(ada, "write", "@midterm/tasks/first");
     await pass(ada, "copy");
+    await acceptAll(room.instructor);
     expect((await room.snapshot()).results).toMatchObject([{ lesson: FIRST, earned: 3 }]);
 });
 

@@ -8,7 +8,7 @@ import { FIRST, midterm, MINUTE } from "../../../../class/exam-course";
 import { base64, join, progressIn, resume, typed, type Joined } from "../../../../class/students";
 import { Computer } from "../../api/computer";
 import { openClass, START, temporaryFolder } from "../test-class";
-import { examClass, examOf, pass, refused } from "./exam-class";
+import { acceptAll, examClass, examOf, pass, refused } from "./exam-class";
 
 const files = [{ path: "fish.txt", content: base64("7"), base: null }];
 
@@ -37,6 +37,7 @@ test("no route takes or returns exam work before the start, after finishing or a
     room.clock.now += 60 * MINUTE;
     await ada.client.call("exam/start", { exam });
     await everyRouteRefuses(ada);
+    await acceptAll(room.instructor);
     expect(await room.snapshot()).toMatchObject({ results: [{ earned: 2 }], reports: [] });
     expect(await room.instructor.call("board/load", { student, lesson: FIRST })).toMatchObject({
         files: [],
@@ -91,6 +92,7 @@ test("work that missed the deadline stays in the browser, and is sent with extra
     expect((await room.snapshot()).results).toEqual([]);
     await room.instructor.call("board/extra-time", { exam, student: ada.view.student, minutes: 2 });
     await lab.settle();
+    await acceptAll(room.instructor);
     expect((await room.snapshot()).results).toMatchObject([{ earned: 2 }]);
 });
 

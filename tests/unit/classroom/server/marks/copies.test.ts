@@ -9,6 +9,7 @@ import { FIRST, midterm, scheduleExam } from "../../../../class/exam-course";
 import { REPAIR } from "../../../../class/small-site";
 import { clientOf, join, watchBoard, type Joined } from "../../../../class/students";
 import { LESSON as lesson, seedOf } from "../../grades/tiny-course";
+import { acceptAll } from "../exams/exam-class";
 import { openClass, START, type TestClass } from "../test-class";
 import { DAY, exportHandIns, gradebookIn, resultIn, send, server, solved } from "./marked-class";
 
@@ -289,6 +290,7 @@ test("an exam gives no points for another variant, even if the instructor accept
     await send(ada, inExam(ADA, "write", 10), inExam(ADA, "copy", 20));
     await send(ben, inExam(ADA, "write", 10), inExam(ADA, "copy", 20), inExam(BEN, "copy", 30));
     await send(cy, inExam(ELSEWHERE, "write", 40), inExam(CY, "copy", 50));
+    await acceptAll(room.instructor);
     expect(await marksIn(room)).toEqual(["5, source 2", "held, copied 1, variant", "3, variant"]);
     await room.instructor.call("board/decide-copy", { student: 2, lesson: FIRST, decision: "accepted" });
     expect((await resultIn(room, 2, FIRST)).steps).toMatchObject({

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { CLAIM } from "../../../../../src/classroom/lti/names";
-import { progressIn } from "../../../../class/students";
+import { join, progressIn } from "../../../../class/students";
 import { LESSON as lesson, seedOf } from "../../grades/tiny-course";
 import { FakeLms, listed } from "../../lti/fake-lms";
-import { START } from "../test-class";
+import { openClass, START } from "../test-class";
 import { send, server, solved } from "./marked-class";
 
 const link = { [CLAIM.custom]: { drydock: `lesson:${lesson}` } };
@@ -33,6 +33,18 @@ test("a mark's history has every override, the cost of help, the due date and wh
         ],
         sent: [1.8, 4.8, 1.8].map(earned => ({ earned, possible: 5, state: "sent" })),
     });
+});
+
+test("a mark's history has each extension that was given or removed, and none that was refused", async () => {
+    const room = await openClass({ server });
+    const work = { student: (await join(room, "Ada")).view.student, lesson };
+    const extend = (due: number | null): Promise<unknown> => room.instructor.call("board/extension", { ...work, due });
+    await room.instructor.call("board/assign", { lesson, due: START + 5 });
+    await expect(extend(START)).rejects.toMatchObject({ code: "class.bad-request" });
+    for (const due of [null, START + 9, START + 9, null]) await extend(due);
+    expect((await room.instructor.call("board/mark-history", work)).events).toEqual(
+        [START + 9, null].map(due => ({ at: START, by: "Operator", change: { kind: "extension", due } })),
+    );
 });
 
 test("the LMS gets a copy's mark only after the decision", async () => {

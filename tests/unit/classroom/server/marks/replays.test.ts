@@ -119,7 +119,7 @@ describe("lateness", () => {
 
     test.each([
         ["in a new VM", () => solved(ADA, "greet", START + 7 * DAY).recording, "late"],
-        ["with the clock set back", () => solved(ADA, "greet", START).recording, "reported-on-time"],
+        ["with the clock set back", () => solved(ADA, "greet", START).recording, "late"],
         [
             "in the same VM",
             () => {

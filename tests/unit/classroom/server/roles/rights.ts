@@ -106,6 +106,7 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". ... xx. Y. Y", "board/save-exam", { id: exam, title: "Midterm", lessons: [FIRST, SECOND], ...times }],
         [". ... xx. Y. Y", "board/extra-time", { exam, student, minutes: 5 }],
         [". ... xx. Y. Y", "board/reopen-exam", { exam, student }],
+        [". ... xx. Y. Y", "board/accept-unverified", { lesson: FIRST, student, accepted: true }],
         [". ... xx. Y. Y", "board/release-exam", { exam, released: false }],
         [". ... xx. Y. Y", "board/delete-exam", { exam: "f".repeat(16) }, 404],
 

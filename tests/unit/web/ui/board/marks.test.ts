@@ -4,6 +4,7 @@ import { anonymous } from "../../../../../src/web/ui/board/model/anonymous";
 import { flaggedStudents } from "../../../../../src/web/ui/board/model/copies";
 import { gridOf } from "../../../../../src/web/ui/board/model/grid";
 import { stepReasons, timelineOf } from "../../../../../src/web/ui/board/model/mark-history";
+import { releaseNotes } from "../../../../../src/web/ui/board/model/unverified";
 import { boardOf, lesson, NOW, passed, result, student } from "./boards";
 
 const flagged = (
@@ -58,6 +59,28 @@ test("a projector's grid does not say whose work is held or refused", () => {
         );
 });
 
+test("a challenge's unverified pass never looks like a confirmed one, and releasing mentions each kind", () => {
+    const states = ["held", "held", "accepted", "counted", undefined] as const;
+    const exam = boardOf(
+        states.map((_, at) => student(at + 1, "Name")),
+        states.map((unverified, at) => {
+            const step = passed(unverified ? { unverified } : { verdict: { status: "verified" } });
+            return result(at + 1, { port: step, stop: step });
+        }),
+    );
+    const cellsOf = (shown: typeof lesson | undefined) =>
+        gridOf(exam, shown, NOW).rows.map(({ cells }) => [cells[0]!.isUnverified, cells[0]!.text]);
+    expect(cellsOf(lesson)).toEqual([...Array(4).fill([true, "not verified"]), [false, "verified"]]);
+    expect(cellsOf(undefined)).toEqual([...Array(4).fill([true, "2/2 · not verified"]), [false, "2/2"]]);
+    exam.settings.verifying = { queue: [{ student: 1, lesson: lesson.id, running: true }], minutes: 1, problem: null };
+    expect(releaseNotes(exam, [lesson.id])).toEqual([
+        "1 student has a mark held until its replay is done.",
+        "1 student has a mark that is not verified, and is held until you decide.",
+        "1 student has a mark that counts without verification.",
+    ]);
+    expect(releaseNotes(board, [lesson.id])).toEqual(["1 student has a mark held as a possible copy."]);
+});
+
 test("a mark's history puts passes, overrides and the LMS's answers in order", () => {
     const help = { hints: 2, solutionsShown: 0, solutionsApplied: 0, wrongGuesses: 0 };
     const pass = { at: 30, receivedAt: 30, lateness: "late", first: { at: 10, receivedAt: 10 } } as const;
@@ -66,7 +89,10 @@ test("a mark's history puts passes, overrides and the LMS's answers in order", (
     const override = { passed: true, points: 1, note: "Seen" };
     const timeline = timelineOf(lesson, result(1, { port: step }), {
         ...{ due: 15, reported: {} },
-        events: [{ at: 40, by: "Dr Okafor", change: { kind: "override", step: "stop", override } }],
+        events: [
+            { at: 40, by: "Dr Okafor", change: { kind: "override", step: "stop", override } },
+            { at: 50, by: "Dr Okafor", change: { kind: "extension", due: NOW } },
+        ],
         sent: [{ at: 20, link: "Lab 1", earned: 1.6, possible: 3, state: "refused", reason: "Not enrolled." }],
     });
     expect(timeline.map(({ text, detail }) => `${text} ${detail}`.trim())).toEqual([
@@ -74,5 +100,6 @@ test("a mark's history puts passes, overrides and the LMS's answers in order", (
         'The LMS refused 1.6 of 3 points for "Lab 1". Not enrolled.',
         'The verified work on "Find the port" arrived. Lateness is judged by this time.',
         'Dr Okafor overrode "Stop the server" as passed, with 1 point. Seen',
+        expect.stringMatching(/^Dr Okafor gave an extension until .*Jan/),
     ]);
 });

@@ -1,0 +1,160 @@
+/** A pass that no replay has confirmed: held in an exam, and labelled in any other challenge. */
+import { readFileSync } from "node:fs";
+import { join as joinPath } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import type { Verdicts } from "../../../../../src/classroom/grades/marking/verdicts";
+import { CLAIM } from "../../../../../src/classroom/lti/names";
+import { WAIT, type Verifier } from "../../../../../src/classroom/server/verification/queue";
+import { separateExams } from "../../../../../src/cli/commands/class/exam-folders";
+import { verifierFor } from "../../../../../src/cli/commands/class/verifier";
+import { grades } from "../../../../../src/cli/commands/grades";
+import { deferred } from "../../../../../src/shared/async/deferred";
+import { FIRST, midterm, midtermFiles, MINUTE, scheduleExam } from "../../../../class/exam-course";
+import { REPAIR } from "../../../../class/small-site";
+import { clientOf, join } from "../../../../class/students";
+import { tinyCourse } from "../../grades/tiny-course";
+import { FakeLms, listed, saying } from "../../lti/fake-lms";
+import { downgrade } from "../downgrade";
+import { acceptAll, courseFolder, examClass, pass, refused } from "../exams/exam-class";
+import { openClass, START, temporaryFolder, type TestClass } from "../test-class";
+import { exportHandIns, gradebookIn, resultIn } from "./marked-class";
+
+const finding = (verdicts: Verdicts, examsOnly = true): Verifier => ({
+    jobs: 1,
+    examsOnly,
+    verify: async () => verdicts,
+});
+
+/** The total and its basis in the board's gradebook, then in what `grades` makes of the board's zip. */
+async function exported(room: TestClass, ...flags: string[]): Promise<string[]> {
+    const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
+    onTestFinished(() => log.mockRestore());
+    const [row] = (await gradebookIn(room.instructor, { lessons: [FIRST] })).rows;
+    const output = temporaryFolder();
+    const zip = await exportHandIns(room.instructor, { lessons: [FIRST] });
+    await grades.run([zip, "--course", courseFolder(midtermFiles), "--output", output, ...flags]);
+    const cells = readFileSync(joinPath(output, "grades.csv"), "utf8").split("\n")[1]!.split(",");
+    return [`${row!["Total (5)"]} ${row!.Basis}`, `${cells[2]} ${cells[5]}`];
+}
+
+test("an exam's reported pass is held everywhere until the instructor accepts it", async () => {
+    const { room, exam, ada } = await examClass();
+    const results = async () => (await ada.client.call("exam/results", { exam })).results[0];
+    await ada.client.call("exam/start", { exam });
+    await pass(ada, "write");
+    await ada.client.call("exam/finish", { exam });
+    await room.instructor.call("board/release-exam", { exam, released: true });
+    expect(await resultIn(room, 1, FIRST)).toMatchObject({ held: true, steps: { write: { unverified: "held" } } });
+    expect(await results()).toMatchObject({ earned: 0, isPending: true });
+    expect(await exported(room)).toEqual([" held: not verified", " held: not verified"]);
+    expect((await exported(room, "--accept-unverified"))[1]).toBe("2 self-reported");
+    expect((await gradebookIn(room.instructor)).notes).toEqual([expect.stringMatching(/^Ada .* not verified.* held/)]);
+
+    await acceptAll(room.instructor);
+    expect(await results()).toMatchObject({ earned: 2, isPending: false, isUnverified: true });
+    expect(await exported(room)).toEqual(["2 self-reported", "2 self-reported"]);
+    const work = { student: 1, lesson: FIRST };
+    await room.instructor.call("board/accept-unverified", { ...work, accepted: false });
+    expect(await results()).toMatchObject({ earned: 0, isPending: true });
+    expect((await room.instructor.call("board/mark-history", work)).events.map(({ change }) => change)).toEqual(
+        [true, false].map(accepted => ({ kind: "acceptance", accepted })),
+    );
+});
+
+test("accepting covers neither a later pass nor a classmate, and only an exam has it", async () => {
+    const { room, exam, ada } = await examClass();
+    for (const student of [ada, await join(room, "Ben")]) {
+        await student.client.call("exam/start", { exam });
+        await pass(student, "write");
+    }
+    await room.instructor.call("board/accept-unverified", { lesson: FIRST, student: 1, accepted: true });
+    await pass(ada, "copy");
+    expect((await room.snapshot()).results).toMatchObject([
+        { held: true, steps: { write: { unverified: "accepted" }, copy: { unverified: "held" } } },
+        { held: true },
+    ]);
+    const other = room.instructor.call("board/accept-unverified", { lesson: REPAIR, accepted: true });
+    await refused(other, "class.bad-request");
+});
+
+test.each([
+    [{ status: "verified" }, "2 verified"],
+    [{ status: "failed", why: "No fish." }, "0 failed verification"],
+    [{ status: "not-verified", why: "It differed." }, " held: not verified"],
+] as const)("without --verify, only an exam is replayed, and %o gives '%s'", async (verdict, mark) => {
+    const room = await openClass({ exams: [midterm], verifier: finding({ write: verdict }) });
+    const ada = await join(room, "Ada");
+    await ada.client.call("exam/start", { exam: await scheduleExam(room.instructor, START) });
+    await pass(ada, "shop", REPAIR);
+    await pass(ada, "write");
+    expect((await room.snapshot()).settings.verifying!.queue).toMatchObject([{ lesson: FIRST }]);
+    room.clock.now += WAIT.unfinished;
+    await expect.poll(async () => (await resultIn(room, 1, FIRST)).steps.write!.verdict).toEqual(verdict);
+    expect(await exported(room)).toEqual([mark, mark]);
+    expect(await resultIn(room, 1, REPAIR)).toMatchObject({ earned: 1, steps: { shop: { unverified: "counted" } } });
+    await refused(room.instructor.call("board/verify-again", { lesson: REPAIR }), "class.bad-request");
+});
+
+test("`class` verifies exams unless it is told otherwise", async () => {
+    const [exam, other] = [courseFolder(midtermFiles), courseFolder(tinyCourse)];
+    const opened = async (values: Parameters<typeof verifierFor>[0]) =>
+        verifierFor(values, undefined)?.(await separateExams(values.course ?? []));
+    expect(await opened({ course: [exam], jobs: "2" })).toMatchObject({ examsOnly: true, jobs: 2 });
+    expect(await opened({ course: [exam], verify: true })).toMatchObject({ examsOnly: false });
+    for (const values of [{}, { course: [other] }, { course: [exam], "no-verify": true }])
+        expect(await opened(values)).toBeUndefined();
+    for (const values of [{ jobs: "2" }, { verify: true, "no-verify": true }])
+        await expect(opened(values)).rejects.toMatchObject({ code: "cli.usage" });
+});
+
+test.each([
+    { released: true, mark: "2 self-reported", queued: 0 },
+    { released: false, mark: " held: not verified", queued: 1 },
+])("an upgrade gives an exam with released: $released the mark '$mark'", async ({ released, mark, queued }) => {
+    const { room: before, exam, ada } = await examClass();
+    await ada.client.call("exam/start", { exam });
+    await pass(ada, "write");
+    await ada.client.call("exam/finish", { exam });
+    await before.instructor.call("board/release-exam", { exam, released });
+    await before.close();
+    downgrade(before.data, 7);
+    const { promise: found, resolve } = deferred<Verdicts>();
+    const room = await before.restart({ exams: [midterm], verifier: { ...finding({}), verify: () => found } });
+    expect((await room.snapshot()).settings.verifying!.queue).toHaveLength(queued);
+    expect(await exported(room)).toEqual([mark, mark]);
+
+    await room.instructor.call("board/verify-again", { lesson: FIRST });
+    resolve({ write: { status: "failed", why: "No fish." } });
+    await expect.poll(async () => (await resultIn(room, 1, FIRST)).steps.write!.verdict?.status).toBe("failed");
+});
+
+test("the LMS gets a released exam's unverified mark only after the decision, and with a comment", async () => {
+    const lms = await FakeLms.open({ exams: [midterm] });
+    const teacher = await lms.enter("Teacher", { [CLAIM.resourceLink]: { id: "other" } });
+    const exam = await scheduleExam(clientOf({ ...lms.server, id: teacher.classId }, lms.server.secret), START);
+    const ada = await lms.enter("Ada", { [CLAIM.custom]: { drydock: `exam:${exam}` } });
+    await ada.client.call("exam/start", { exam });
+    await pass(ada, "write");
+    lms.server.clock.now += 60 * MINUTE;
+    await teacher.client.call("board/release-exam", { exam, released: true });
+    await listed(teacher, { state: "held", reason: "Not verified." });
+    expect(lms.scores()).toEqual([]);
+    await acceptAll(teacher.client);
+    await expect.poll(() => lms.scores()).toMatchObject([{ scoreGiven: 2, comment: saying("Not verified") }]);
+});
+
+test("a challenge's score tells the LMS that it is not verified, and later that it is", async () => {
+    const lms = await FakeLms.open({ verifier: finding({ shop: { status: "verified" } }, false) });
+    await pass(await lms.enter("Ada", { [CLAIM.custom]: { drydock: `lesson:${REPAIR}` } }), "shop", REPAIR);
+    await expect.poll(() => lms.scores()).toMatchObject([{ scoreGiven: 1, comment: saying("Not verified") }]);
+    lms.server.clock.now += WAIT.finished;
+    await expect.poll(() => lms.scores()[1]).toMatchObject({ scoreGiven: 1, comment: saying("checked by a replay") });
+});
+
+test("an export names a challenge's unverified marks on a server that replays nothing", async () => {
+    const room = await openClass();
+    for (const name of ["Ada", "Ben"]) await pass(await join(room, name), "shop", REPAIR);
+    expect((await gradebookIn(room.instructor)).notes).toEqual([
+        "2 students have steps in Repair the shop that are not verified. They count as reported.",
+    ]);
+});
