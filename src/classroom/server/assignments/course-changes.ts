@@ -1,11 +1,14 @@
 /** Tells an instructor how the course differs from what the class marks by, and what accepting that would do. */
 import type { CourseChange } from "../../api/course-routes";
-import { resultOf } from "../board/results";
+import { markLesson } from "../../grades/marking/mark";
 import type { Classroom } from "../classroom";
+import { overridesOf } from "../data/overrides";
 import { assignments } from "../data/settings";
+import { evidenceOf } from "../evidence";
 import { examWith } from "../exams/exam-list";
 import { linksOf } from "../lti/data/course";
 import { revisionOf } from "../secrets";
+import { carriedDecisions } from "./carried-decisions";
 import {
     costOfHelp,
     lessonTarget,
@@ -52,14 +55,24 @@ function lessonDifferences(pinned: CatalogLesson, current: CatalogLesson): strin
 }
 
 function pointEffects({ db }: Classroom, pinned: CatalogLesson, current: CatalogLesson | undefined): string[] {
-    const changes = studentsIn(db, pinned.id).map(
-        student => (current ? resultOf(db, student, current).earned : 0) - resultOf(db, student, pinned).earned,
-    );
+    const pointsIn = (lesson: CatalogLesson, student: number): number => {
+        const evidence = evidenceOf(db, student, lesson);
+        const decisions = { ...evidence.decisions, ...carriedDecisions(db, student, pinned, lesson) };
+        // as if a held exam were accepted, since a held mark has no points to compare
+        return markLesson(lesson, { ...evidence, decisions, isExam: false }, { late: "count" }).points;
+    };
+    const students = studentsIn(db, pinned.id);
+    const changes = students.map(student => (current ? pointsIn(current, student) : 0) - pointsIn(pinned, student));
+    const removed = pinned.steps.filter(({ id }) => current?.steps.every(step => step.id !== id));
+    const overridden = students
+        .flatMap(student => overridesOf(db, student))
+        .filter(({ lesson, step }) => lesson === pinned.id && removed.some(({ id }) => id === step)).length;
     const [lower, higher] = [changes.filter(by => by < 0).length, changes.filter(by => by > 0).length];
     return [
         lower > 0 && `${plural(lower, "student")} will have fewer points.`,
         higher > 0 && `${plural(higher, "student")} will have more points.`,
         lower + higher === 0 && "No student's points change.",
+        overridden > 0 && `${plural(overridden, "override")} of removed steps will no longer apply.`,
     ].filter(sentence => sentence !== false);
 }
 

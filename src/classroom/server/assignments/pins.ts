@@ -3,10 +3,12 @@
  * pinned when it comes into use: at each change of a course, what is in use by then keeps its stored outline.
  */
 import type { Classroom } from "../classroom";
+import { setDecision } from "../data/copy-decisions";
 import type { ClassDatabase } from "../data/database";
 import { assignments } from "../data/settings";
 import { examsOf } from "../exams/exam-list";
-import { lessonTarget, nextOutline, outlineOf, type CourseOutline } from "./course-outline";
+import { carriedDecisions } from "./carried-decisions";
+import { lessonTarget, markingOf, nextOutline, outlineOf, type CourseOutline } from "./course-outline";
 import { migrateOutline } from "./migrated-outline";
 import { linkedTargets } from "./picked-targets";
 
@@ -58,6 +60,16 @@ export async function followCourses(room: Classroom): Promise<void> {
     await db.write(() => store(db, catalog.outline));
 }
 
+function carryDecisions(db: ClassDatabase, before: CourseOutline, after: CourseOutline): void {
+    for (const next of after.lessons) {
+        const pinned = before.lessons.find(({ id }) => id === next.id);
+        if (!pinned || markingOf(pinned) === markingOf(next)) continue;
+        for (const student of studentsIn(db, next.id))
+            for (const [step, decision] of Object.entries(carriedDecisions(db, student, pinned, next)))
+                setDecision(db, { student, lesson: next.id }, { version: next.version, step }, decision);
+    }
+}
+
 /**
  * From now on, the accepted targets are marked by the current course, and the boards and the LMS get the new marks.
  * `alongside` runs in the same transaction.
@@ -70,7 +82,7 @@ export async function acceptChanges(
     const { db, catalog } = room;
     await db.write(() => {
         alongside();
-        store(db, follow(room, catalog.outline, isAccepted));
+        carryDecisions(db, catalog.outline, store(db, follow(room, catalog.outline, isAccepted)));
     });
     // computed again, since a course may have changed during the write
     catalog.markBy(follow(room, catalog.outline, isAccepted));
