@@ -5,6 +5,7 @@
     import type { RequestOf } from "../../../../classroom/api/routes";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
+    import { warnIfUnsent } from "../../forms/warn-if-unsent";
     import { getBoardView } from "../board-view.svelte";
 
     interface Props {
@@ -46,7 +47,13 @@
     {/if}
     <label class="form-field">
         Note for the student
-        <textarea class="form-input" rows="2" required maxlength={LIMITS.note} bind:value={draft.note}></textarea>
+        <textarea
+            class="form-input"
+            rows="2"
+            required
+            maxlength={LIMITS.note}
+            bind:value={draft.note}
+            {@attach warnIfUnsent}></textarea>
     </label>
     <Problem text={submission.problem} />
     <div class="form-row">
