@@ -1,13 +1,11 @@
 /** A student's mark in one lesson or several, for an LMS and for an exam's results. */
 import { hadHelp } from "../../course/runner/scoring/help";
 import { sumPoints } from "../../course/runner/scoring/score";
-import { countsAsPassed, markLesson, type LessonMark, type MarkRules, type StepMark } from "../grades/marking/mark";
+import { basisOf, type Basis } from "../grades/marking/basis";
+import { countsAsPassed, markLesson, type LessonMark, type MarkRules } from "../grades/marking/mark";
 import type { Classroom } from "./classroom";
 import { failuresOf } from "./data/transcripts";
 import { evidenceOf } from "./evidence";
-
-/** Whether replays have decided the passes in a mark's challenges. "none": there are none, or all are overridden. */
-export type Basis = "unverified" | "verified" | "none";
 
 export interface ClassMark {
     earned: number;
@@ -24,11 +22,6 @@ export interface ClassMark {
     held: LessonMark["held"];
     /** When the last of the counted work was done, in milliseconds since 1970; null if no pass counts. */
     workedAt: number | null;
-}
-
-function basisOf(steps: readonly StepMark[]): Basis {
-    if (steps.some(({ unverified }) => unverified)) return "unverified";
-    return steps.some(({ verdict, override }) => verdict && !override) ? "verified" : "none";
 }
 
 /** Lessons that the class does not have are left out. */

@@ -1,7 +1,7 @@
 /** The latest mark of each student for each link, and how far it has come. Changes run inside `ClassDatabase.write`. */
 import { LISTED_GRADES, type GradeState, type ListedGrade } from "../../../api/lti";
 import type { ClassDatabase } from "../../data/database";
-import type { Basis } from "../../marks";
+import type { Basis } from "../../../grades/marking/basis";
 
 export interface GradeKey {
     student: number;

@@ -3,7 +3,7 @@ import type { PlatformClient } from "../../../lti/platform-client";
 import { productOf } from "../../../lti/products";
 import { StatusError } from "../../../lti/request";
 import { readResults, sendScore, type Result, type Score } from "../../../lti/scores";
-import type { Basis } from "../../marks";
+import type { Basis } from "../../../grades/marking/basis";
 import type { DueGrade } from "../data/grades";
 import type { Attempt } from "../data/scores";
 

@@ -1,5 +1,7 @@
 /** Lateness goes by the server's clock, except for its outages. */
 import { expect, onTestFinished, test, vi } from "vitest";
+import { gradeClass, totalOf } from "../../../../../src/classroom/grades/grades";
+import { readSubmissions } from "../../../../../src/classroom/grades/submissions/submissions";
 import { GRACE } from "../../../../../src/classroom/server/data/outages";
 import { HEARTBEAT } from "../../../../../src/classroom/server/uptime";
 import { MINUTE } from "../../../../class/exam-course";
@@ -10,7 +12,7 @@ import { Canvas } from "../../lti/profiles/canvas";
 import { connected } from "../../lti/profiles/profile";
 import { downgrade } from "../downgrade";
 import { openClass, START, type TestClass } from "../test-class";
-import { DAY, gradebookIn } from "./marked-class";
+import { DAY, exportHandIns, gradebookIn } from "./marked-class";
 
 const DUE = START + DAY;
 
@@ -107,6 +109,17 @@ test("an upgrade keeps the student's clock for the work that had arrived, and on
     const room = await before.downUntil(DUE + 8 * DAY);
     await arrive(room, "Ben", DUE - 1);
     expect(await marksIn(room)).toEqual([EXCUSED, LATE]);
+});
+
+test("`grades` goes by the server's clock too, except in an export of 1.1.0, which lists no outages", async () => {
+    const room = await assigned();
+    room.clock.now = DUE + 7 * DAY;
+    await arrive(room, "Ada", DUE - 1);
+    const submissions = await readSubmissions(await exportHandIns(room.instructor, { late: "drop-late" }));
+    const totals = () => gradeClass(submissions, { find: () => undefined, lessons: [] }).students.map(totalOf);
+    expect(totals()).toEqual([0]);
+    delete submissions.adjustments!.outages;
+    expect(totals()).toEqual([3]);
 });
 
 test("Canvas gets the time of arrival, and no points for it if late steps are dropped", async () => {
