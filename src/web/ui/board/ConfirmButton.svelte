@@ -2,11 +2,13 @@
 <script lang="ts">
     interface Props {
         label: string;
+        /** What it acts on, for screen readers, where several have the same label. */
+        subject?: string;
         warning: string;
         confirm: string;
         onconfirm: () => unknown;
     }
-    let { label, warning, confirm, onconfirm }: Props = $props();
+    let { label, subject, warning, confirm, onconfirm }: Props = $props();
     let isAsking = $state(false);
     let button: HTMLElement;
 
@@ -18,8 +20,12 @@
 </script>
 
 <div>
-    <button class="button" aria-expanded={isAsking} bind:this={button} onclick={() => (isAsking = !isAsking)}
-        >{label}</button
+    <button
+        class="button"
+        aria-label={subject && `${label}: ${subject}`}
+        aria-expanded={isAsking}
+        bind:this={button}
+        onclick={() => (isAsking = !isAsking)}>{label}</button
     >
     {#if isAsking}
         <div class="form-row asking">

@@ -6,6 +6,7 @@
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
+    import ConfirmButton from "../ConfirmButton.svelte";
     import CourseChanges from "../courses/CourseChanges.svelte";
     import DueField from "../DueField.svelte";
     import LessonSelect from "../LessonSelect.svelte";
@@ -33,7 +34,7 @@
         const found = [...sectionDues.filter(one => one.section === section), ...assignments].find(
             one => one.lesson === id,
         );
-        if (found) due = found.due;
+        due = found?.due ?? null;
     }
     untrack(() => choose(view.lesson?.id ?? board.lessons[0]!.id));
 
@@ -70,11 +71,15 @@
                                 field.focus();
                             }}>Edit</button
                         >
-                        <button
-                            class="button"
-                            aria-label="Remove: {title}"
-                            onclick={() => submission.run(() => unassign(one.lesson, one.section))}>Remove</button
-                        >
+                        <ConfirmButton
+                            label="Remove"
+                            subject={title}
+                            warning={one.section
+                                ? "The class's due date then applies to this section, which may change what is late."
+                                : "The lesson then has no due date, so no work in it is late. Students' work stays."}
+                            confirm={one.section ? "Remove the due date" : "Remove the assignment"}
+                            onconfirm={() => submission.run(() => unassign(one.lesson, one.section))}
+                        />
                     </li>
                 {/each}
             </ul>
@@ -112,6 +117,13 @@
     li {
         padding: 6px 0;
         border-bottom: 1px solid var(--line);
+    }
+    /* the question gets a line of its own, and its button stays in place */
+    li > :global(div) {
+        display: contents;
+    }
+    li :global(.asking) {
+        flex-basis: 100%;
     }
     li span {
         flex: 1 1 14em;
