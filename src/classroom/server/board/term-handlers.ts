@@ -45,6 +45,7 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
         room.feeds.dropRestricted();
         for (const student of students) {
             room.publishStudent(student);
+            room.live.notify(student);
             for (const lesson of lessonsOf(room.db, student)) room.publishResult({ student, lesson });
         }
         return {};

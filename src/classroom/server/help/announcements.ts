@@ -30,11 +30,13 @@ export const removeAnnouncement = (db: ClassDatabase, id: number): void =>
 const FOR_STUDENT = `FROM announcements AS a JOIN students AS s ON a.section IS NULL OR a.section = s.section
     WHERE s.id = ?1 AND NOT EXISTS (SELECT 1 FROM lti_students WHERE student = ?1 AND NOT enrolled)`;
 
+const IS_READ = "EXISTS (SELECT 1 FROM read_announcements WHERE student = ?1 AND announcement = a.id)";
+
 /** Oldest first. */
 export const announcementsFor = (db: ClassDatabase, student: number): (Announcement & { isRead: boolean })[] =>
     db
         .all<Announcement & { isRead: number }>(
-            `SELECT a.id, a.at, a.staff, a.section, a.text, a.id <= s.read_announcement AS isRead ${FOR_STUDENT} ORDER BY a.id`,
+            `SELECT a.id, a.at, a.staff, a.section, a.text, ${IS_READ} AS isRead ${FOR_STUDENT} ORDER BY a.id`,
             student,
         )
         .map(row => ({ ...row, isRead: row.isRead === 1 }));
@@ -45,15 +47,14 @@ export const announcementCounts = (
     student: number,
 ): { latest: number; count: number; unread: number } =>
     db.get(
-        `SELECT ifnull(max(a.id), 0) AS latest, count(*) AS count, total(a.id > s.read_announcement) AS unread ${FOR_STUDENT}`,
+        `SELECT ifnull(max(a.id), 0) AS latest, count(*) AS count, total(NOT ${IS_READ}) AS unread ${FOR_STUDENT}`,
         student,
     )!;
 
-/** Never beyond the latest, so that a page cannot mark future ones as read. */
+/** Only those that the student can see now, so another section's are unread after a move. */
 export const markAnnouncementsRead = (db: ClassDatabase, student: number, upTo: number): void =>
     void db.run(
-        `UPDATE students SET read_announcement = max(read_announcement, (SELECT ifnull(max(id), 0) FROM announcements WHERE id <= ?))
-         WHERE id = ?`,
-        upTo,
+        `INSERT OR IGNORE INTO read_announcements SELECT s.id, a.id ${FOR_STUDENT} AND a.id <= ?2`,
         student,
+        upTo,
     );

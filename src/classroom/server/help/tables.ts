@@ -8,4 +8,5 @@ export const announcementTables = `
     ) WITHOUT ROWID;
     INSERT INTO read_announcements SELECT s.id, a.id FROM students AS s JOIN announcements AS a
         ON a.id <= s.read_announcement AND (a.section IS NULL OR a.section = s.section);
+    ALTER TABLE students DROP COLUMN read_announcement;
 `;
