@@ -29,14 +29,15 @@ export const studentHandlers: Handlers<"student"> = {
     },
 
     presence(request, { room, student, token }) {
-        if (room.presences.report(student.id, hashOf(token), request, room.now())) room.publishStudent(student.id);
+        const device = hashOf(token);
+        if (room.presences.report(student.id, device, request, room.now())) room.publishStudent(student.id);
         const { place } = request;
         // only the class's own steps, so that a page cannot fill the table
         const isCounted =
             place &&
             room.catalog.lesson(place.lesson)?.steps.some(({ id }) => id === place.step) &&
             mayWorkOn(room, { student: student.id, lesson: place.lesson });
-        room.stepTimes.report(student.id, { ...request, place: isCounted ? place : null }, room.now());
+        room.stepTimes.report(student.id, device, { ...request, place: isCounted ? place : null }, room.now());
         return { view: room.view(student) };
     },
 

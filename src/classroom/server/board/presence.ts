@@ -11,7 +11,12 @@ interface Seen extends Presence {
     /** The browser whose place this is, and when it last said that it was visible. */
     device: string;
     visibleAt: number;
+    priority: number;
 }
+
+/** A page that is in use says more about a student than an idle lesson, and that more than the start page. */
+const priorityOf = ({ place, visible, active }: ParsedRequest<"presence">): number =>
+    !visible || !place ? 0 : active ? 2 : 1;
 
 export class Presences {
     readonly #seen = new Map<number, Seen>();
@@ -22,11 +27,13 @@ export class Presences {
     }
 
     /** Returns whether the board has to hear of it. */
-    report(student: number, device: string, { place, visible }: ParsedRequest<"presence">, now: number): boolean {
+    report(student: number, device: string, report: ParsedRequest<"presence">, now: number): boolean {
+        const { place, visible } = report;
+        const priority = priorityOf(report);
         const before = this.#seen.get(student);
-        // Of two visible pages on different computers, the first keeps the place, or the board would flicker.
+        // Of two computers with equal priority, the first keeps the place, or the board would flicker.
         const isHeld = before?.online && now - before.visibleAt < 2.5 * PRESENCE_SECONDS * 1_000;
-        if (before && isHeld && (!visible || before.device !== device)) {
+        if (before && isHeld && (!visible || (before.device !== device && priority <= before.priority))) {
             before.heardAt = now;
             return false;
         }
@@ -47,6 +54,7 @@ export class Presences {
             heardAt: now,
             device,
             visibleAt,
+            priority,
         });
         return !isSame || !before?.online;
     }

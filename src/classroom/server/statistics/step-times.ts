@@ -18,21 +18,21 @@ interface StepKey extends WorkKey {
 
 export class StepTimes {
     /** By student, so that two open pages do not count double. */
-    readonly #working = new Map<number, StepKey & { at: number }>();
+    readonly #working = new Map<number, StepKey & { at: number; device: string }>();
     readonly #unsaved = new Map<string, StepKey & { milliseconds: number }>();
 
     constructor(private readonly db: ClassDatabase) {}
 
     /** `place` must be a step that the class has, or null. */
-    report(student: number, { place, visible, active }: ParsedRequest<"presence">, now: number): void {
+    report(student: number, device: string, { place, visible, active }: ParsedRequest<"presence">, now: number): void {
         const before = this.#working.get(student);
         const shown = place && visible ? { student, lesson: place.lesson, step: place.step } : undefined;
         if (shown) this.#add(shown, 0);
         // a page that is hidden or idle elsewhere, as on a second screen, says nothing about the one in use
-        if (!(shown && active) && place?.lesson !== before?.lesson) return;
+        if (!(shown && active) && (place?.lesson !== before?.lesson || device !== before?.device)) return;
         const gap = before ? now - before.at : 0;
         if (before && gap > 0 && gap <= LONGEST_GAP) this.#add(before, gap);
-        if (shown && active) this.#working.set(student, { ...shown, at: now });
+        if (shown && active) this.#working.set(student, { ...shown, at: now, device });
         else this.#working.delete(student);
     }
 

@@ -182,6 +182,19 @@ describe("presence", () => {
         expect(presences.of(1)).toEqual({ online: false, place: { lesson, step: "stop", since: START + 11_000 } });
     });
 
+    test.each([
+        ["the start page", { place: null, visible: true }],
+        ["an idle lesson", at("port", 0)],
+    ])("goes to the computer in use, although the first shows %s", (_, first) => {
+        const presences = new Presences();
+        presences.report(1, "lab", first, START);
+        expect(presences.report(1, "home", { ...at("stop", 0), active: true }, START + 1_000)).toBe(true);
+        expect(presences.report(1, "lab", first, START + 10_000)).toBe(false);
+        expect(presences.of(1).place?.step).toBe("stop");
+        presences.report(1, "home", { place: null, visible: true }, START + 11_000);
+        expect(presences.of(1).place).toBeNull();
+    });
+
     test("stays with the visible page", () => {
         const presences = new Presences();
         presences.report(1, "lab", at("port", 0), START);
