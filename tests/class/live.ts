@@ -40,6 +40,7 @@ export function textOf(terminal: RemoteTerminal | undefined): string {
 /** A terminal that echoes what is typed, in place of a guest. */
 export class EchoDesk implements SharedDesk {
     isGraded = false;
+    isTerminalVisible = true;
     file: FileMessage["file"] = null;
     readonly typed: { text: string; staff: string }[] = [];
     #text = "";
@@ -60,6 +61,10 @@ export class EchoDesk implements SharedDesk {
     open(lesson: string): void {
         this.lesson = lesson;
         this.#listener?.onLesson?.(lesson);
+    }
+
+    showTerminal(): void {
+        this.isTerminalVisible = true;
     }
 
     snapshot(): Omit<ScreenMessage, "kind"> {

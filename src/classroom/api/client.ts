@@ -1,7 +1,7 @@
 /** Calls a class server. It does not retry: the caller knows what is still worth sending. */
 import * as v from "valibot";
 import { DrydockError } from "../../shared/errors";
-import { feedMessageSchema, type FeedMessage } from "./feed";
+import { feedMessageSchema, type FeedMessage, type Revisions } from "./feed";
 import { ALIVE_SECONDS, LIMITS } from "./limits";
 import { aboutSchema, PROTOCOL, type About } from "./model";
 import { refusalSchema } from "./refusals";
@@ -129,9 +129,13 @@ export class ClassClient {
     }
 
     /** Passes on the feed's messages, as many at once as have arrived. Rejects when the feed closes or falls silent. */
-    follow(onMessages: (messages: FeedMessage[]) => void, signal?: AbortSignal): Promise<never> {
+    follow(
+        onMessages: (messages: FeedMessage[]) => void,
+        signal?: AbortSignal,
+        revisions: Revisions = [],
+    ): Promise<never> {
         return guarded(3 * ALIVE_SECONDS * 1_000, signal, async (signal, restartTimeout) => {
-            const reader = (await this.#post("board/feed", {}, signal)).body!.getReader();
+            const reader = (await this.#post("board/feed", { revisions }, signal)).body!.getReader();
             const decoder = new TextDecoder();
             let unfinished = "";
             for (;;) {

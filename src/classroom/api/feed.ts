@@ -1,6 +1,7 @@
 /** The board's live feed: one JSON message per line, a snapshot first and then changes. */
 import * as v from "valibot";
-import { lessonId, studentId, time } from "./fields";
+import { lessonId, revision, studentId, time } from "./fields";
+import { LIMITS } from "./limits";
 import { boardLessonSchema, boardStudentSchema, reportSchema, resultSchema, settingsSchema } from "./model";
 
 export const boardSchema = v.object({
@@ -14,10 +15,23 @@ export const boardSchema = v.object({
 });
 export type Board = v.InferOutput<typeof boardSchema>;
 
+/** For each student, the revision of all their results. */
+export const revisionsSchema = v.pipe(v.array(v.tuple([studentId, revision])), v.maxLength(LIMITS.students));
+export type Revisions = v.InferOutput<typeof revisionsSchema>;
+
 /** Each change carries the whole new value, so applying it twice does no harm. */
 export const feedMessageSchema = v.variant("kind", [
-    /** Replaces everything. It opens every connection, and may come again. `now` is the server's clock. */
-    v.object({ kind: v.literal("snapshot"), board: boardSchema, now: time }),
+    /**
+     * Opens every connection, and replaces everything but the results of the `unchanged` students: those whose
+     * revision was in the request. `now` is the server's clock.
+     */
+    v.object({
+        kind: v.literal("snapshot"),
+        board: boardSchema,
+        revisions: v.optional(revisionsSchema),
+        unchanged: v.optional(v.array(studentId)),
+        now: time,
+    }),
     v.object({ kind: v.literal("settings"), settings: settingsSchema }),
     v.object({ kind: v.literal("student"), student: boardStudentSchema }),
     v.object({ kind: v.literal("result"), result: resultSchema }),
@@ -36,8 +50,12 @@ function upsert<T>(list: readonly T[], value: T, isSame: (one: T) => boolean): T
 /** Returns a new board that shares the unchanged parts. */
 export function applyMessage(board: Board, message: FeedMessage): Board {
     switch (message.kind) {
-        case "snapshot":
-            return message.board;
+        case "snapshot": {
+            if (!message.unchanged?.length) return message.board;
+            const unchanged = new Set(message.unchanged);
+            const known = board.results.filter(({ student }) => unchanged.has(student));
+            return { ...message.board, results: [...known, ...message.board.results] };
+        }
         case "settings":
             return { ...board, settings: message.settings };
         case "student":

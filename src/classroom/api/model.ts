@@ -49,6 +49,8 @@ export const studentViewSchema = v.object({
     exams: v.exactOptional(v.array(studentExamSchema)),
     /** Place in the queue of raised hands, from 1; null if the hand is down. */
     hand: v.nullable(count),
+    /** The message of the raised hand; left out if it is empty. */
+    question: v.exactOptional(v.string()),
     /** Who has claimed the raised hand. */
     helper: v.exactOptional(v.string()),
     /** Left out without messages and announcements. `revision` changes when there is a reason to load them again. */
@@ -77,8 +79,8 @@ export const boardLessonSchema = v.object({
 });
 export type BoardLesson = v.InferOutput<typeof boardLessonSchema>;
 
-/** A question that is asked before the command that settles it. Without choices, the student types the answer. */
-export const predictionSchema = v.object({
+/** Without choices, the student types the answer. */
+export const questionSchema = v.object({
     step: shortId,
     id: shortId,
     ask: v.string(),
@@ -86,7 +88,10 @@ export const predictionSchema = v.object({
     named: v.optional(v.array(v.object({ id: v.string(), text: v.string(), formerly: v.array(v.string()) }))),
     several: v.optional(v.boolean()),
 });
-export type Prediction = v.InferOutput<typeof predictionSchema>;
+export type BoardQuestion = v.InferOutput<typeof questionSchema>;
+
+/** A question that is asked before the command that settles it. */
+export type Prediction = BoardQuestion;
 
 export const presenceSchema = v.object({
     /** A page of the student was heard from within `OFFLINE_SECONDS`. */

@@ -21,6 +21,7 @@ export const REFUSALS = {
     /** Another class now runs at this address. Nothing was read or saved. */
     "class.other-class": 409,
     "class.entry-taken": 409,
+    "class.name-taken": 409,
     /** A colleague is answering this raised hand. */
     "class.claimed": 409,
     /** A limit on students, lessons, reports or the size of progress. */

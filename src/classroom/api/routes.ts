@@ -27,12 +27,13 @@ import {
     token,
 } from "./fields";
 import { courseRoutes } from "./course-routes";
+import { revisionsSchema } from "./feed";
 import { LIMITS } from "./limits";
 import { liveRoutes } from "./live/routes";
 import { ltiRoutes } from "./lti";
 import { markRoutes } from "./marks";
 import { messageRoutes } from "./messages";
-import { predictionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
+import { questionSchema, rosterChoiceSchema, studentViewSchema } from "./model";
 import { practiceRoutes } from "./practice";
 import { route } from "./route";
 import { statisticsRoutes } from "./statistics";
@@ -84,6 +85,8 @@ export const coreRoutes = {
             token,
             seed: v.optional(v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/))),
             as: v.union([v.object({ entry: shortId }), v.object({ name: personName })]),
+            /** Refuses a typed name that a student has already, who is probably the same person. */
+            uniqueName: v.optional(v.boolean()),
         }),
         v.object({ view: studentViewSchema, ...personalCode.entries }),
     ),
@@ -176,16 +179,31 @@ export const coreRoutes = {
     /** For a further gateway: whose sandbox this token opens. */
     sandboxOwner: route("student", nothing, v.object({ owner: v.string() })),
 
-    /** Lines of `FeedMessage`, until either side closes. The effects of the routes below arrive here. */
-    "board/feed": route("staff", nothing, "stream"),
+    /**
+     * Lines of `FeedMessage`, until either side closes. The effects of the routes below arrive here. `revisions`: of the
+     * results that the board still has from an earlier connection.
+     */
+    "board/feed": route("staff", v.object({ revisions: v.optional(revisionsSchema, []) }), "stream"),
 
     "board/predictions": route(
         "staff",
         v.object({ lesson: lessonId }),
-        v.object({ predictions: v.array(predictionSchema) }),
+        v.object({
+            predictions: v.array(questionSchema),
+            /** Those of the lesson, for removing names from answers; left out for an exam. */
+            words: v.exactOptional(v.array(v.string())),
+        }),
     ),
 
-    "board/load": route("staff", v.object({ student: studentId, lesson: lessonId }), lessonWorkSchema),
+    "board/load": route(
+        "staff",
+        v.object({ student: studentId, lesson: lessonId }),
+        v.object({
+            ...lessonWorkSchema.entries,
+            /** Those that the transcript has answers to, worded with this student's values; left out if there are none. */
+            questions: v.exactOptional(v.array(questionSchema)),
+        }),
+    ),
 
     "board/files": route(
         "staff",

@@ -34,8 +34,10 @@ const stepSchema = v.object({
     /** Hints that were opened, in all. */
     hints: count,
     sawSolution: count,
-    /** The commonest first. `presses`: of Check, in all. */
-    failures: v.array(v.object({ describes: v.string(), code: v.string(), students: count, presses: count })),
+    /** The commonest first. `reason`: what `code` means. `presses`: of Check, in all. */
+    failures: v.array(
+        v.object({ describes: v.string(), code: v.string(), reason: v.string(), students: count, presses: count }),
+    ),
     wrongAnswers: v.array(v.object({ question: v.string(), answer: v.string(), students: count })),
 });
 export type StepStatistics = v.InferOutput<typeof stepSchema>;

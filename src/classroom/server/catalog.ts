@@ -3,7 +3,6 @@ import { DrydockError, messageOf } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
 import { Signal } from "../../shared/state/store";
 import { checkKinds } from "../../course/checks/registry";
-import type { Prediction } from "../api/model";
 import type { FileContent } from "../../course/format/file-tree";
 import type { Lesson } from "../../course/format/lesson";
 import { courseOf, inCourse, indexPath, isExamLesson, lessonPath } from "../../course/format/lesson-address";
@@ -165,28 +164,12 @@ export class Catalog {
     }
 
     /** The current lesson in full, with one student's values. undefined if the course no longer has it. */
-    async example(id: string): Promise<Lesson | undefined> {
+    async example(id: string, seed: string = EXAMPLE_SEED): Promise<Lesson | undefined> {
         const [path, course = ""] = [lessonPath(id), courseOf(id)];
         const own = isExamLesson(id)
             ? this.examFiles([id])[path]
             : this.#own.get(course)?.files.get(path.slice(`courses/${course}/`.length));
         const text = typeof own === "string" ? own : await this.published.read(path);
-        return text === undefined ? undefined : unpackLesson(readPacked(JSON.parse(text)), checkKinds, EXAMPLE_SEED);
-    }
-
-    async predictions(id: string): Promise<Prediction[]> {
-        // assistants must not read an exam's questions before it begins
-        const lesson = isExamLesson(id) ? undefined : await this.example(id);
-        return (lesson?.steps ?? []).flatMap(step =>
-            step.questions
-                .filter(one => one.prediction)
-                .map(({ id, ask, choices, named, several }) => ({
-                    step: step.id,
-                    id,
-                    ask,
-                    choices,
-                    ...(named && { named, several }),
-                })),
-        );
+        return text === undefined ? undefined : unpackLesson(readPacked(JSON.parse(text)), checkKinds, seed);
     }
 }

@@ -3,6 +3,7 @@ import { isExamLesson } from "../../course/format/lesson-address";
 import type { Stop } from "../../shared/async/lifetime";
 import { Signal } from "../../shared/state/store";
 import { formatCode } from "../api/codes";
+import type { Revisions } from "../api/feed";
 import { ALIVE_SECONDS } from "../api/limits";
 import { PROTOCOL, type About, type BoardStudent, type Settings, type StudentView, type Verifying } from "../api/model";
 import type { LessonWork } from "../api/work";
@@ -34,6 +35,7 @@ import { isOnBoard, studentExams } from "./exams/access";
 import type { Log, LogFields } from "./operations/log";
 import type { ClassRoster } from "./roster";
 import type { ClassSandboxes } from "./sandboxes";
+import { revisionOf } from "./secrets";
 import { FLUSH_SECONDS, StepTimes } from "./statistics/step-times";
 import { watchUptime } from "./uptime";
 
@@ -169,7 +171,7 @@ export class Classroom {
 
     view({ id, name, seed }: Student): StudentView {
         const exams = studentExams(this, id);
-        const helper = handOf(this.db, id)?.claim?.name;
+        const hand = handOf(this.db, id);
         return {
             about: this.about(),
             student: id,
@@ -181,7 +183,8 @@ export class Classroom {
             overrides: overridesOf(this.db, id).filter(({ lesson }) => !isExamLesson(lesson)),
             ...(exams.length > 0 && { exams }),
             hand: placeInQueue(this.db, id),
-            ...(helper !== undefined && { helper }),
+            ...(hand?.message && { question: hand.message }),
+            ...(hand?.claim && { helper: hand.claim.name }),
             ...inboxInView(this.db, id),
             now: this.now(),
         };
@@ -212,8 +215,8 @@ export class Classroom {
         };
     }
 
-    /** The feed's first message as JSON, a student at a time: a large class's has megabytes. */
-    *snapshot(viewer: Viewer): Generator<string> {
+    /** The feed's first message as JSON, a student at a time: a large class's has megabytes. `known`: the board's revisions. */
+    *snapshot(viewer: Viewer, known: ReadonlyMap<number, string>): Generator<string> {
         this.#published = "";
         const students = allStudents(this.db).filter(({ id }) => viewer.sees(id));
         const drills = this.catalog.drills.map(({ id, title }) => ({ id, title }));
@@ -224,12 +227,17 @@ export class Classroom {
             students: students.map(student => this.#onBoard(student)),
         };
         yield `{"kind":"snapshot","board":${JSON.stringify(head).slice(0, -1)},"results":`;
-        yield* jsonArray(students, ({ id }) =>
-            begunLessons(this.db, this.catalog, id).map(lesson => resultOf(this.db, id, lesson)),
-        );
+        const revisions: Revisions = [];
+        yield* jsonArray(students, ({ id }) => {
+            const results = begunLessons(this.db, this.catalog, id).map(lesson => resultOf(this.db, id, lesson));
+            const revision = revisionOf(JSON.stringify(results));
+            revisions.push([id, revision]);
+            return known.get(id) === revision ? [] : results;
+        });
         yield ',"reports":';
         yield* jsonArray(students, ({ id }) => reportsOf(this.db, id));
-        yield `},"now":${this.now()}}`;
+        const unchanged = revisions.filter(([id, revision]) => known.get(id) === revision).map(([id]) => id);
+        yield `},${JSON.stringify({ revisions, unchanged, now: this.now() }).slice(1)}`;
     }
 
     publishSettings(): void {
@@ -285,9 +293,9 @@ function* jsonArray<T>(groups: readonly T[], itemsOf: (group: T) => unknown[]): 
     yield "[";
     for (const group of groups) {
         const items = itemsOf(group);
-        if (items.length === 0) continue;
-        yield separator + JSON.stringify(items).slice(1, -1);
-        separator = ",";
+        // even an empty piece lets other requests in
+        yield items.length === 0 ? "" : separator + JSON.stringify(items).slice(1, -1);
+        if (items.length > 0) separator = ",";
     }
     yield "]";
 }

@@ -1,9 +1,18 @@
 /** The routes that take a code in place of a token. */
 import { formatCode, normalizeCode } from "../api/codes";
+import { nameKey } from "../api/name-key";
 import type { Classroom } from "./classroom";
 import { noteBroughtSeed } from "./data/pass-sources";
 import { classRow } from "./data/settings";
-import { addStudent, claimedEntries, setSection, signIn, studentByCode, studentByToken } from "./data/students";
+import {
+    addStudent,
+    allStudents,
+    claimedEntries,
+    setSection,
+    signIn,
+    studentByCode,
+    studentByToken,
+} from "./data/students";
 import type { Handlers } from "./handlers";
 import { refusal } from "./refusal";
 import { firstPersonalCode, hashOf } from "./secrets";
@@ -37,6 +46,15 @@ function identify(
     );
 }
 
+function refuseTakenName({ db }: Classroom, name: string): void {
+    if (allStudents(db).some(one => nameKey(one.name) === nameKey(name)))
+        throw refusal(
+            "class.name-taken",
+            `Someone has already joined as ${name}.`,
+            "If that was you, enter your personal code to get your work back. If you lost it, your instructor can reset it.",
+        );
+}
+
 export const joiningHandlers: Handlers<"anyone"> = {
     roster({ joinCode }, { room }) {
         verifyJoinCode(room, joinCode);
@@ -44,7 +62,7 @@ export const joiningHandlers: Handlers<"anyone"> = {
         return { entries: room.roster?.choices.filter(({ entry }) => !claimed.has(entry)) ?? [] };
     },
 
-    async join({ joinCode, token, seed, as }, { room }) {
+    async join({ joinCode, token, seed, as, uniqueName }, { room }) {
         const { db } = room;
         const code = firstPersonalCode(token);
         const student = await db.write(() => {
@@ -54,7 +72,9 @@ export const joiningHandlers: Handlers<"anyone"> = {
             if (repeated)
                 throw refusal("class.signed-out", "This browser has joined before.", "Enter your personal code.");
             verifyJoinCode(room, joinCode);
-            const student = addStudent(db, { ...identify(room, as), seed, code }, room.now());
+            const identity = identify(room, as);
+            if (uniqueName && identity.entry === null) refuseTakenName(room, identity.name);
+            const student = addStudent(db, { ...identity, seed, code }, room.now());
             noteBroughtSeed(db, student, seed);
             setSection(db, student.id, room.roster?.sectionOf(student.entry) ?? null);
             signIn(db, student.id, token);

@@ -98,6 +98,7 @@ describe.each([
         const desk = new EchoDesk(SHOP);
         desk.print(OUTPUT);
         desk.file = { path: "Dockerfile", text: `FROM busybox\n# ${MARKUP}\n`, isCut: false };
+        await ada.client.call("presence", { place: null, visible: true });
         const link = agreeingPage(room, ada.client, desk);
         onTestFinished(() => link.stop());
 

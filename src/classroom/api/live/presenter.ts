@@ -1,4 +1,4 @@
-/** Shows a page's terminal to the whole class, and resumes after a lost connection. */
+/** Shows a page's terminal to the class or a section, and resumes after a lost connection. */
 import { Lifetime } from "../../../shared/async/lifetime";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
@@ -16,10 +16,11 @@ export type PresenterState = { kind: "off"; why?: string } | { kind: "connecting
 export class Presenter extends Store<PresenterState> {
     #attempt = new Lifetime();
 
-    /** `ticket` resolves to one from `board/present`. */
+    /** `ticket` resolves to one from `board/present` for `section`, which is null for the whole class. */
     constructor(
         private readonly connect: Connect,
         private readonly ticket: () => Promise<string>,
+        readonly section: string | null = null,
     ) {
         super({ kind: "off" });
     }

@@ -56,8 +56,8 @@ export const fromStudentSchema = v.variant("kind", [
     /** The page that sends it becomes the one that is watched. `watch`: the id of the request. */
     v.object({ kind: v.literal("allow-watching"), watch: token, lesson: lessonId }),
     v.object({ kind: v.literal("allow-typing"), watch: token }),
-    /** Declines the request to type, or takes the permission back. */
-    v.object({ kind: v.literal("stop-typing"), watch: token }),
+    /** Declines the request to type, or takes the permission back. `isHidden`: the page did, as it does not show the terminal. */
+    v.object({ kind: v.literal("stop-typing"), watch: token, isHidden: v.optional(v.boolean()) }),
     /** Declines the request to watch, or ends the watching. */
     v.object({ kind: v.literal("stop-watching"), watch: token }),
     /** The watched page has changed to this lesson. */
@@ -75,6 +75,9 @@ export type FromWatcher = v.InferOutput<typeof fromWatcherSchema>;
 export const fromPresenterSchema = v.variant("kind", [screen, output]);
 
 export type WatchStage = "asked" | "watching" | "asked-to-type" | "typing";
+
+/** Why a watch is not further: the student has no page open, or their page does not show the terminal. */
+export type WatchBlocker = "no-page" | "hidden-terminal";
 
 export interface WatchState {
     id: string;
@@ -96,6 +99,9 @@ export type ToStudent =
     | { kind: "presenter"; name: string | null }
     | TerminalMessage;
 
-export type ToWatcher = { kind: "stage"; stage: WatchStage; mayType: boolean } | TerminalMessage | FileMessage;
+export type ToWatcher =
+    | { kind: "stage"; stage: WatchStage; mayType: boolean; blocker?: WatchBlocker | undefined }
+    | TerminalMessage
+    | FileMessage;
 
 export type ToPresenter = { kind: "presenting" };

@@ -16,6 +16,9 @@ export interface SharedDesk {
     readonly lesson: string;
     /** A challenge is open, or an exam is running. Only the student may type then. */
     readonly isGraded: boolean;
+    /** Nobody else may type into a terminal that the student cannot see. */
+    readonly isTerminalVisible: boolean;
+    showTerminal(): void;
     snapshot(): Omit<ScreenMessage, "kind">;
     follow(listener: DeskListener): Stop;
     /** Into the terminal that is shown. The transcript names `staff`. */

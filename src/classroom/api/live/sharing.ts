@@ -67,15 +67,16 @@ export class Sharing extends Store<SharingState | undefined> {
         const [state, consent] = [this.state, this.#consent];
         if (state?.stage !== "asked-to-type" || !consent) return;
         if (consent.desk.isGraded) return this.stopTyping();
+        consent.desk.showTerminal();
         consent.mayType = true;
         this.socket.send({ kind: "allow-typing", watch: state.id });
         this.set({ ...state, stage: "typing" });
     }
 
-    stopTyping(): void {
+    stopTyping({ isHidden = false } = {}): void {
         if (!this.state) return;
         if (this.#consent) this.#consent.mayType = false;
-        this.socket.send({ kind: "stop-typing", watch: this.state.id });
+        this.socket.send({ kind: "stop-typing", watch: this.state.id, isHidden });
         this.set({ ...this.state, stage: "watching" });
     }
 
@@ -91,6 +92,7 @@ export class Sharing extends Store<SharingState | undefined> {
         const [state, consent] = [this.state, this.#consent];
         if (!state || !consent?.mayType) return;
         if (consent.desk.isGraded) this.stopTyping();
+        else if (!consent.desk.isTerminalVisible) this.stopTyping({ isHidden: true });
         else consent.desk.type(text, state.staff);
     }
 

@@ -1,11 +1,19 @@
 /** A board's side of watching a student. It lasts for one consent; after its end, staff must ask again. */
 import { Store } from "../../../shared/state/store";
-import { LIVE_LIMITS, type FileMessage, type FromWatcher, type ToWatcher, type WatchStage } from "./protocol";
+import {
+    LIVE_LIMITS,
+    type FileMessage,
+    type FromWatcher,
+    type ToWatcher,
+    type WatchBlocker,
+    type WatchStage,
+} from "./protocol";
 import { RemoteTerminal } from "./remote-terminal";
 import type { Connect, LiveSocket } from "./socket";
 
 export type WatcherState =
-    { stage: WatchStage; mayType: boolean; file: FileMessage["file"] } | { stage: "ended"; why: string };
+    | { stage: WatchStage; mayType: boolean; blocker?: WatchBlocker | undefined; file: FileMessage["file"] }
+    | { stage: "ended"; why: string };
 
 export class Watcher extends Store<WatcherState> {
     readonly terminal = new RemoteTerminal();
@@ -39,7 +47,8 @@ export class Watcher extends Store<WatcherState> {
     #take(message: ToWatcher): void {
         const { state } = this;
         if (state.stage === "ended") return;
-        if (message.kind === "stage") this.set({ ...state, stage: message.stage, mayType: message.mayType });
+        if (message.kind === "stage")
+            this.set({ ...state, stage: message.stage, mayType: message.mayType, blocker: message.blocker });
         else if (message.kind === "file") this.set({ ...state, file: message.file });
         else this.terminal.push(message);
     }

@@ -18,26 +18,36 @@ import { gradebookFile, rosterColumns, sendGradebook } from "../exports/gradeboo
 import { sendHandIns } from "../exports/hand-ins";
 import type { Handlers, HandlersOf } from "../handlers";
 import { notFound, refusal } from "../refusal";
+import { lessonWords } from "../statistics/lesson-words";
 import { markHandlers } from "./mark-handlers";
+import { questionsOf } from "./questions";
 import { changeStudent, lessonOf, publishAssignment, requireStudent } from "./targets";
 import { requireVisible, Viewer } from "./viewer";
 
 export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof markRoutes> = {
     ...markHandlers,
 
-    async "board/feed"(_, { room, response, staff, secret }) {
+    async "board/feed"({ revisions }, { room, response, staff, secret }) {
         await room.refreshLessons();
         const viewer = new Viewer(room.db, staff, () => room.staffOf(secret));
-        await room.feeds.open(response, viewer, room.snapshot(viewer));
+        await room.feeds.open(response, viewer, room.snapshot(viewer, new Map(revisions)));
     },
 
-    "board/predictions": async ({ lesson }, { room }) => ({
-        predictions: await room.catalog.predictions(lessonOf(room, lesson).id),
-    }),
+    async "board/predictions"({ lesson: named }, { room }) {
+        const { id } = lessonOf(room, named);
+        // assistants must not read an exam's questions before it begins
+        if (isExamLesson(id)) return { predictions: [] };
+        const lesson = await room.catalog.example(id);
+        return { predictions: questionsOf(lesson, ({ prediction }) => !!prediction), words: lessonWords(lesson) };
+    },
 
-    "board/load"(key, { room }) {
-        requireStudent(room, key.student);
-        return room.work(key);
+    async "board/load"(key, { room }) {
+        const { seed } = requireStudent(room, key.student);
+        const work = room.work(key);
+        const answered = new Set(work.transcript.flatMap(entry => (entry.kind === "answer" ? entry.question : [])));
+        if (answered.size === 0 || !room.catalog.current(key.lesson)) return work;
+        const lesson = await room.catalog.example(key.lesson, seed);
+        return { ...work, questions: questionsOf(lesson, ({ id }) => answered.has(id)) };
     },
 
     "board/files"({ paths, ...key }, { room }) {
@@ -123,6 +133,7 @@ export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof
         for (const key of changed.others) room.publishResult(key);
         if (deleted) void room.sandboxes?.end(deleted);
         room.presences.forget(student);
+        room.live.notify(student);
         room.publishStudent(student);
         try {
             eraseDeleted(room.db);

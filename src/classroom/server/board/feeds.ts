@@ -1,5 +1,7 @@
 /** The open feeds of boards. */
 import type { ServerResponse } from "node:http";
+import type { Writable } from "node:stream";
+import { constants, createGzip } from "node:zlib";
 import type { FeedMessage } from "../../api/feed";
 import { LIMITS } from "../../api/limits";
 import { writePieces } from "../http/respond";
@@ -10,9 +12,26 @@ const BACKLOG = 4 << 20;
 
 interface Feed {
     response: ServerResponse;
+    /** The response, or what compresses into it. */
+    body: Writable;
     viewer: Viewer;
     /** Changes that wait for the snapshot's end; undefined after it. */
     held: string | undefined;
+}
+
+function beginBody(response: ServerResponse): Writable {
+    const takesGzip = /\bgzip\b/.test(response.req.headers["accept-encoding"] ?? "");
+    response.writeHead(200, {
+        "Content-Type": "application/x-ndjson",
+        "X-Accel-Buffering": "no", // or nginx would buffer the feed
+        ...(takesGzip && { "Content-Encoding": "gzip" }),
+    });
+    if (!takesGzip) return response;
+    // each line must reach the board at once
+    const gzip = createGzip({ flush: constants.Z_SYNC_FLUSH });
+    gzip.on("error", () => response.destroy()).pipe(response);
+    response.once("close", () => gzip.destroy());
+    return gzip;
 }
 
 export class Feeds {
@@ -26,13 +45,11 @@ export class Feeds {
     async open(response: ServerResponse, viewer: Viewer, snapshot: Iterable<string>): Promise<void> {
         if (response.destroyed) return;
         if (this.#feeds.size >= LIMITS.feeds) this.#drop([...this.#feeds][0]!);
-        const feed: Feed = { response, viewer, held: "" };
+        const feed: Feed = { response, body: beginBody(response), viewer, held: "" };
         this.#feeds.add(feed);
         response.once("close", () => this.#feeds.delete(feed));
-        // The second header keeps nginx from buffering the feed.
-        response.writeHead(200, { "Content-Type": "application/x-ndjson", "X-Accel-Buffering": "no" });
-        await writePieces(response, snapshot);
-        response.write(`\n${feed.held}`);
+        await writePieces(feed.body, snapshot);
+        feed.body.write(`\n${feed.held}`);
         feed.held = undefined;
     }
 
@@ -44,9 +61,8 @@ export class Feeds {
             const shown = feed.viewer.message(message);
             if (!shown) continue;
             const line = `${JSON.stringify(shown)}\n`;
-            if (!feed.viewer.isCurrent || (feed.held?.length ?? feed.response.writableLength) > BACKLOG)
-                this.#drop(feed);
-            else if (feed.held === undefined) feed.response.write(line);
+            if (!feed.viewer.isCurrent || (feed.held?.length ?? feed.body.writableLength) > BACKLOG) this.#drop(feed);
+            else if (feed.held === undefined) feed.body.write(line);
             else feed.held += line;
         }
     }

@@ -18,10 +18,11 @@ export function setClaim(db: ClassDatabase, student: number, claim: NonNullable<
     db.run(sql, claim?.staff ?? null, claim?.name ?? null, student);
 }
 
-/** From 1; null if the hand is down. */
+/** From 1; null if the hand is down. A hidden account's hand is not on the board, so it does not count. */
 export const placeInQueue = (db: ClassDatabase, student: number): number | null =>
     db.get<{ place: number }>(
-        "SELECT count(*) AS place FROM hands WHERE at <= (SELECT at FROM hands WHERE student = ?)",
+        `SELECT count(*) AS place FROM hands JOIN students ON id = student
+         WHERE NOT is_staff AND at <= (SELECT at FROM hands WHERE student = ?)`,
         student,
     )!.place || null;
 

@@ -33,6 +33,16 @@ export const studentByToken = (db: ClassDatabase, token: string): Student | unde
 export const hasLeft = (db: ClassDatabase, student: number): boolean =>
     !!db.get("SELECT 1 FROM lti_students WHERE student = ? AND NOT enrolled", student);
 
+/** The ids of those who have not left: in one section, or with null in the whole class. */
+export const enrolledIn = (db: ClassDatabase, section: string | null): number[] =>
+    db
+        .all<{ id: number }>(
+            `SELECT id FROM students WHERE NOT is_staff AND (?1 IS NULL OR section = ?1)
+             AND id NOT IN (SELECT student FROM lti_students WHERE NOT enrolled)`,
+            section,
+        )
+        .map(({ id }) => id);
+
 /** False if there is no such account. */
 export const setHidden = (db: ClassDatabase, student: number, isHidden: boolean): boolean =>
     db.run("UPDATE students SET is_staff = ? WHERE id = ?", isHidden, student) > 0;

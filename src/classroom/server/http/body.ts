@@ -64,7 +64,8 @@ export async function readBody<S extends v.GenericSchema>(
     const issue = first.issues?.find(one => one.message.startsWith("must ")) ?? first;
     const field = (v.getDotPath(issue) ?? "request").slice(0, 100);
     const problem = issue.message.slice(0, 200);
-    throw badRequest(
-        problem.startsWith("must ") ? `The ${field.split(".").at(-1)} ${problem}.` : `${field}: ${problem}`,
-    );
+    // the user typed this field, and a reload would lose it
+    if (problem.startsWith("must "))
+        throw refusal("class.bad-request", `The ${field.split(".").at(-1)} ${problem}.`, "Correct it and try again.");
+    throw badRequest(`${field}: ${problem}`);
 }

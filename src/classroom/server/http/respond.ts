@@ -1,4 +1,5 @@
 import type { ServerResponse } from "node:http";
+import type { Writable } from "node:stream";
 import { setImmediate as nextTurn } from "node:timers/promises";
 
 export function sendJson(response: ServerResponse, status: number, value: unknown): void {
@@ -14,7 +15,7 @@ export function beginDownload(response: ServerResponse, name: string, type: stri
 
 /** Makes each piece only when the client has taken the last, and lets other requests in between. */
 export async function writePieces(
-    response: ServerResponse,
+    response: Writable,
     pieces: Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>,
 ): Promise<void> {
     for await (const piece of pieces) {
@@ -25,7 +26,7 @@ export async function writePieces(
     }
 }
 
-function drained(response: ServerResponse): Promise<void> {
+function drained(response: Writable): Promise<void> {
     return new Promise(resolve => {
         const done = () => {
             response.off("drain", done).off("close", done);

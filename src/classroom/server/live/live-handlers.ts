@@ -6,10 +6,13 @@ import type { liveRoutes } from "../../api/live/routes";
 import { changeStudent } from "../board/targets";
 import { isVisible } from "../board/viewer";
 import type { Classroom } from "../classroom";
-import { hasLeft, studentById, studentByToken } from "../data/students";
+import { enrolledIn, studentById, studentByToken } from "../data/students";
 import { studentExams } from "../exams/access";
+import { runningAt } from "../exams/attempts";
+import { examsOf } from "../exams/exam-list";
 import type { Caller, HandlersOf } from "../handlers";
 import { claimHand, nameForStudents, refuseColleaguesHand } from "../help/claims";
+import { notFound } from "../refusal";
 import type { LiveEndpoint } from "./endpoint";
 import { Peer } from "./peer";
 
@@ -20,6 +23,13 @@ function mayType(room: Classroom, student: number, lesson: string): boolean {
     return !studentExams(room, student).some(exam => phaseOf(exam, room.now()) === "running");
 }
 
+/** The terminal may show an answer, so nobody sees it during their exam. */
+function audienceOf(room: Classroom, section: string | null): number[] {
+    const running = examsOf(room.db).flatMap(exam => runningAt(room.db, exam, room.now()));
+    const inExam = new Set(running.map(({ student }) => student));
+    return enrolledIn(room.db, section).filter(student => !inExam.has(student));
+}
+
 /** As for a board's feed, any change to the member ends the connection. */
 const isUnchanged = ({ room, staff, secret }: Caller<"staff">): boolean =>
     isDeepStrictEqual(room.staffOf(secret), staff);
@@ -27,10 +37,8 @@ const isUnchanged = ({ room, staff, secret }: Caller<"staff">): boolean =>
 export const liveHandlers = (endpoint: LiveEndpoint): HandlersOf<typeof liveRoutes> => ({
     live: (_, { room: { db, live }, student: { id }, token }) =>
         endpoint.issue(socket => {
-            const isEnrolled = !hasLeft(db, id);
-            const isAuthorized = () => studentByToken(db, token)?.id === id && isEnrolled !== hasLeft(db, id);
-            const page = new Peer<ToStudent>(socket, isAuthorized);
-            if (page.verify()) live.addPage(id, page, { isEnrolled });
+            const page = new Peer<ToStudent>(socket, () => studentByToken(db, token)?.id === id);
+            if (page.verify()) live.addPage(id, page);
         }),
 
     async "board/watch"({ student }, caller) {
@@ -55,9 +63,14 @@ export const liveHandlers = (endpoint: LiveEndpoint): HandlersOf<typeof liveRout
         });
     },
 
-    "board/present": (_, caller) =>
-        endpoint.issue(socket => {
-            const peer = new Peer<ToPresenter>(socket, () => isUnchanged(caller));
-            if (peer.verify()) caller.room.live.addPresenter(peer, nameForStudents(caller.staff));
-        }),
+    "board/present"({ section }, caller) {
+        const { room, staff } = caller;
+        if (section !== null && enrolledIn(room.db, section).length === 0) throw notFound("section");
+        return endpoint.issue(socket => {
+            const presenter = new Peer<ToPresenter>(socket, () => isUnchanged(caller));
+            if (!presenter.verify()) return;
+            const audience = () => audienceOf(room, section);
+            room.live.presentations.add({ presenter, name: nameForStudents(staff), section, audience });
+        });
+    },
 });

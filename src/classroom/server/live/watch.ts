@@ -6,6 +6,7 @@ import {
     type FromWatcher,
     type ToStudent,
     type ToWatcher,
+    type WatchBlocker,
     type WatchStage,
     type WatchState,
 } from "../../api/live/protocol";
@@ -20,6 +21,8 @@ export interface WatchParts {
     name: string;
     /** Whether anybody may type for this student, now and in this lesson. */
     mayType(lesson: string): boolean;
+    /** Whether the student has a page open, in which they could agree. */
+    hasPage(): boolean;
     /** Tells the student's pages. */
     onChange(): void;
 }
@@ -35,7 +38,7 @@ export class Watch {
         parts.watcher.receive(fromWatcherSchema, message => this.#fromWatcher(message));
         parts.watcher.lifetime.add(() => this.#relay.close());
         this.#relay.add(parts.watcher);
-        parts.watcher.send({ kind: "stage", stage: "asked", mayType: false });
+        this.#sendAsked();
     }
 
     get state(): WatchState {
@@ -59,7 +62,7 @@ export class Watch {
                 if (source && this.#stage === "asked-to-type") this.#enter("typing");
                 return;
             case "stop-typing":
-                if (this.#source) this.#enter("watching");
+                if (this.#source) this.#enter("watching", message.isHidden ? "hidden-terminal" : undefined);
                 return;
             case "stop-watching":
                 return this.end(this.#source ? "The student has stopped sharing." : "The student has declined.");
@@ -74,8 +77,18 @@ export class Watch {
         }
     }
 
+    pageOpened(): void {
+        if (!this.#source) this.#sendAsked();
+    }
+
     pageClosed(page: Peer<ToStudent>): void {
         if (this.#source?.page === page) this.end("The student's page was closed, or lost its connection.");
+        else if (!this.#source) this.#sendAsked();
+    }
+
+    #sendAsked(): void {
+        const blocker = this.parts.hasPage() ? undefined : "no-page";
+        this.parts.watcher.send({ kind: "stage", stage: "asked", mayType: false, blocker });
     }
 
     #fromWatcher(message: FromWatcher): void {
@@ -91,10 +104,10 @@ export class Watch {
     }
 
     /** Where nobody may type, every later stage falls back to "watching". */
-    #enter(wanted: WatchStage): void {
+    #enter(wanted: WatchStage, blocker?: WatchBlocker): void {
         const mayType = this.parts.mayType(this.#source!.lesson);
         this.#stage = mayType ? wanted : "watching";
-        this.parts.watcher.send({ kind: "stage", stage: this.#stage, mayType });
+        this.parts.watcher.send({ kind: "stage", stage: this.#stage, mayType, blocker });
         this.parts.onChange();
     }
 }

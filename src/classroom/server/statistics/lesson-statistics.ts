@@ -4,6 +4,7 @@ import type { LessonStatistics, StepStatistics, Times } from "../../api/statisti
 import type { CatalogLesson } from "../catalog";
 import type { Classroom } from "../classroom";
 import { allStudents, type Student } from "../data/students";
+import { lessonWords } from "./lesson-words";
 import { commonFailures, commonWrongAnswers } from "./mistakes";
 import { hasFinished, workOf, type StudentWork } from "./student-work";
 import { variantStatistics } from "./variants";
@@ -34,7 +35,8 @@ export async function lessonStatistics(
 ): Promise<LessonStatistics> {
     await room.stepTimes.flush();
     const written = await room.catalog.example(lesson.id);
-    const withoutNames = removerOf([...allStudents(room.db), ...(room.roster?.choices ?? [])].map(({ name }) => name));
+    const names = [...allStudents(room.db), ...(room.roster?.choices ?? [])].map(({ name }) => name);
+    const withoutNames = removerOf(names, lessonWords(written));
     const begun: StudentWork[] = [];
     for (const student of students) {
         const work = workOf(room.db, student, lesson);
@@ -56,6 +58,7 @@ export async function lessonStatistics(
             hints: sum(work.map(({ help }) => help.hints)),
             sawSolution: work.filter(({ help }) => help.solutionsShown > 0).length,
             failures: commonFailures(
+                questions,
                 work.map(({ failures }) => failures),
                 withoutNames,
             ),

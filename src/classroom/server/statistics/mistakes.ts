@@ -1,4 +1,6 @@
 /** The commonest failed checks and wrong answers in a step. Each list in the arguments is one student's. */
+import { answer } from "../../../course/checks/kinds/answer/answer";
+import { checkKinds } from "../../../course/checks/registry";
 import type { Question } from "../../../course/format/lesson";
 import { answerText, normalised } from "../../../shared/domain/choice-ids";
 import { splitChoices } from "../../../shared/domain/several-choices";
@@ -7,6 +9,9 @@ import type { StepFailure } from "../data/transcripts";
 
 /** Characters of a typed answer. */
 const ANSWER_TEXT = 200;
+
+/** By failure code. */
+const REASONS = new Map([...checkKinds.values()].flatMap(({ failures }) => Object.entries(failures)));
 
 type WithoutNames = (text: string) => string;
 
@@ -32,6 +37,7 @@ function tally<T>(byStudent: readonly (readonly T[])[], keyOf: (item: T) => stri
 
 /** A check's description has each student's own values, so checks are told apart by their place in the step. */
 export const commonFailures = (
+    questions: readonly Question[],
     failures: readonly (readonly StepFailure[])[],
     withoutNames: WithoutNames,
 ): StepStatistics["failures"] =>
@@ -39,7 +45,14 @@ export const commonFailures = (
         .slice(0, RULES.listed)
         .map(({ items, students }) => {
             const { describes, code } = tally([items], item => item.describes)[0]!.items[0]!;
-            return { describes: withoutNames(describes), code, students, presses: items.length };
+            const asked = questions.find(({ id }) => describes === answer.describe({ question: id }));
+            return {
+                describes: asked ? `the answer to “${asked.ask}”` : withoutNames(describes),
+                code,
+                reason: REASONS.get(code) ?? code,
+                students,
+                presses: items.length,
+            };
         });
 
 export function commonWrongAnswers(

@@ -3,6 +3,7 @@ import { Store } from "../../../shared/state/store";
 import { mergeProgress } from "../../../course/runner/progress/merge-progress";
 import { connectTo } from "../../../classroom/api/live/socket";
 import { StudentLink } from "../../../classroom/api/live/student-link";
+import type { StudentView } from "../../../classroom/api/model";
 import type { StoredProgress } from "../../../shared/storage/stores";
 import type { Membership, SyncStatus } from "../../ui/class/classroom";
 import { examActions, type ExamParts } from "./exam-actions";
@@ -22,6 +23,12 @@ export function statusOf({ unsent, blocked, refusal }: SyncState, { error }: Pic
     if (refusal) return { kind: "refused", error: refusal };
     return { kind: unsent ? "sending" : "saved" };
 }
+
+/** The last view is all that a deleted student's page has, and nobody will answer its hand. */
+const withoutHand = ({ question: _question, helper: _helper, ...view }: StudentView): StudentView => ({
+    ...view,
+    hand: null,
+});
 
 export class Member extends Store<Omit<Membership, "name" | "personalCode" | "codeSaved">> {
     readonly sync: Sync;
@@ -85,6 +92,7 @@ export class Member extends Store<Omit<Membership, "name" | "personalCode" | "co
         const status = statusOf(this.sync.state, this.presence.state);
         // a revoked token never works again, whereas this class may return to its address
         if (status.kind === "ended" && status.error.code === "class.signed-out") this.stop();
-        this.set({ ...this.state, view: this.presence.state.view, status });
+        const { view } = this.presence.state;
+        this.set({ ...this.state, view: view && status.kind === "ended" ? withoutHand(view) : view, status });
     }
 }

@@ -33,7 +33,7 @@ export interface ClassParts {
 
 /** The page once a lesson is open. */
 export interface LessonPage {
-    workbench: Pick<Workbench, "saveOrStay" | "terminals" | "editor" | "lesson" | "run" | "startShown">;
+    workbench: Pick<Workbench, "saveOrStay" | "terminals" | "editor" | "lesson" | "run" | "startShown" | "panes">;
     lessons: Pick<LessonChanges, "all" | "present">;
     keeper: Pick<MachineKeeper, "idle" | "leave"> | undefined;
     sandbox?: Pick<SandboxGuest, "end" | "detachIfAway"> | undefined;

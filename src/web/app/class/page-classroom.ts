@@ -45,6 +45,8 @@ function storeSeed(id: string, seed: string): boolean {
 export class PageClassroom extends Store<ClassState> implements Classroom {
     readonly #open = new Map<string, OpenWork>();
     readonly #following = new Map<string, Stop>();
+    /** By lesson. The engine's current step moves on as soon as one passes, but the student does not. */
+    readonly #unfolded = new Map<string, string>();
     /** Profiles of departed students whose work this page has begun to send. */
     readonly #sending = new Set<string>();
     #account: accounts.SignedIn | undefined;
@@ -117,13 +119,14 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
     show(lesson: string | undefined): void {
         this.#shown = lesson;
         const state = lesson === undefined ? undefined : this.#open.get(lesson)?.engine.state;
-        this.#member?.presence.at(
-            state && {
-                lesson: state.lesson.id,
-                step: state.current,
-                isPassed: state.steps[state.current]?.kind === "passed",
-            },
-        );
+        if (!state) return this.#member?.presence.at(undefined);
+        const step = this.#unfolded.get(state.lesson.id) ?? state.current;
+        this.#member?.presence.at({ lesson: state.lesson.id, step, isPassed: state.steps[step]?.kind === "passed" });
+    }
+
+    showStep(lesson: string, step: string): void {
+        this.#unfolded.set(lesson, step);
+        this.show(this.#shown);
     }
 
     async loadAbout(): Promise<About> {
@@ -141,13 +144,19 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
         return (await this.#client(id).call("roster", { joinCode })).entries;
     }
 
-    async join(joinCode: string, as: JoinAs, work: GuestWork): Promise<void> {
+    async join(joinCode: string, as: JoinAs, work: GuestWork, isNamesake: boolean): Promise<void> {
         const { id } = await this.loadAbout();
         await this.parts.save();
         const takeGuest = !this.#account && (work === "mine" || !(await this.hasGuestWork()));
         const token = accounts.joinToken(JSON.stringify([id, as]));
         const seed = takeGuest ? this.parts.seed : undefined;
-        const { view, personalCode } = await this.#client(id).call("join", { joinCode, token, seed, as });
+        const { view, personalCode } = await this.#client(id).call("join", {
+            joinCode,
+            token,
+            seed,
+            as,
+            uniqueName: !isNamesake,
+        });
         this.#signIn({
             view,
             token,

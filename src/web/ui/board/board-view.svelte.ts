@@ -2,13 +2,14 @@ import { createContext } from "svelte";
 import type { Stop } from "../../../shared/async/lifetime";
 import { randomToken } from "../../../classroom/api/codes";
 import type { Board } from "../../../classroom/api/feed";
-import type { BoardLesson, BoardStudent } from "../../../classroom/api/model";
+import type { BoardLesson, BoardStudent, Hand } from "../../../classroom/api/model";
 import type { KeptValues } from "../../../shared/storage/saved-values";
 import { serveTickets } from "../class/live/presenter-channel";
 import { anonymous } from "./model/anonymous";
 import { arrange, type Filter, type Order } from "./model/arrange";
 import { gridOf, type Grid, type Row } from "./model/grid";
 import type { BoardClient, Connection, LiveBoard, LiveState } from "./model/live-board";
+import { withDistinctNames } from "./model/namesakes";
 import { inSection, sectionsOf } from "./model/sections";
 
 export type BoardDialog =
@@ -37,6 +38,10 @@ export class BoardView {
     section = $state("");
     order = $state.raw<Order>({ by: "name", reversed: false });
     dialog = $state.raw<BoardDialog>();
+    /** Of the last lesson whose predictions were loaded. Projector mode does not take them for names. */
+    lessonWords = $state.raw<readonly string[]>([]);
+    /** Unsent replies by student, and the unsent announcement. They outlast their dialog. */
+    readonly drafts = $state<Partial<Record<number | "announcement", string>>>({});
     /** Names the channel to the tab from which the instructor presents. It outlasts a reload. */
     readonly presenterChannel: string;
     /** The lesson in the grid; "" for all of them. */
@@ -48,7 +53,7 @@ export class BoardView {
 
     /** In projector mode it has no names. */
     readonly board: Board | undefined = $derived(
-        this.#source && this.#projector ? anonymous(this.#source) : this.#source,
+        this.#source && (this.#projector ? anonymous(this.#source, this.lessonWords) : withDistinctNames(this.#source)),
     );
     readonly sections: string[] = $derived(sectionsOf(this.board?.students ?? []));
     /** With only the chosen section's students. */
@@ -90,7 +95,7 @@ export class BoardView {
         void this.live.follow(following.signal);
         const stopServing = serveTickets(
             this.presenterChannel,
-            async () => (await this.client.call("board/present", {})).ticket,
+            async section => (await this.client.call("board/present", { section })).ticket,
         );
         return () => {
             stopServing();
@@ -119,6 +124,15 @@ export class BoardView {
         return this.board?.settings.viewer === undefined;
     }
 
+    isOwn({ staff }: NonNullable<Hand["claim"]>): boolean {
+        return staff === (this.board?.settings.viewerId ?? null);
+    }
+
+    /** Without the number that tells namesakes apart. Not for projector mode. */
+    storedName(student: number): string {
+        return this.#source?.students.find(({ id }) => id === student)?.name ?? "";
+    }
+
     get projector(): boolean {
         return this.#projector;
     }
@@ -127,6 +141,7 @@ export class BoardView {
         this.#projector = !this.#projector;
         this.search = "";
         this.dialog = undefined;
+        this.drafts.announcement = ""; // it may name a student
         this.kept.write(PROJECTOR, this.#projector ? "on" : "off");
     }
 

@@ -12,6 +12,8 @@
     const view = getClassView();
     const { dialog, member, about } = $derived(view);
     const onclose = () => view.close();
+
+    $effect(() => view.desk && view.classroom.showStep(view.desk.lesson, view.desk.step));
 </script>
 
 <ExamWatch />

@@ -9,6 +9,7 @@
     const view = getClassView();
     const { member, sharing, desk, presenter, presenting, presentation } = $derived(view);
     const actions = $derived(member?.link.sharing);
+    const audience = $derived(presenter?.section ? `Section ${presenter.section}` : "The class");
     const unread = $derived(
         [...(member?.inbox.messages ?? []), ...(member?.inbox.announcements ?? [])]
             .filter(({ staff, isRead }) => staff !== null && !isRead)
@@ -35,6 +36,8 @@
                 >
                 {#if sharing.stage === "asked"}
                     {desk ? "That includes the terminal's earlier output." : "Open a lesson to allow it."}
+                {:else if sharing.stage === "asked-to-type" && sharing.isHere && !desk?.isInLesson}
+                    Return to your lesson to allow it.
                 {/if}
             </p>
             {#if sharing.stage === "asked"}
@@ -44,7 +47,9 @@
                 <button class="button" onclick={() => actions.stopWatching()}>Decline</button>
             {:else}
                 {#if sharing.stage === "asked-to-type" && sharing.isHere}
-                    <button class="button primary" onclick={() => actions.allowTyping()}>Allow typing</button>
+                    {#if desk?.isInLesson}<button class="button primary" onclick={() => actions.allowTyping()}
+                            >Allow typing</button
+                        >{/if}
                     <button class="button" onclick={() => actions.stopTyping()}>Decline</button>
                 {:else if sharing.stage === "typing"}
                     <button class="button" onclick={() => actions.stopTyping()}>Stop their typing</button>
@@ -56,13 +61,15 @@
     {#if presenter && presenting && desk}
         <div class:watch={presenting.kind !== "off"}>
             {#if presenting.kind === "off"}
-                <p><b>The class does not see this terminal.</b> {presenting.why ?? ""}</p>
-                <button class="button primary" onclick={() => presenter.start(desk)}>Show it to the class</button>
+                <p><b>{audience} does not see this terminal.</b> {presenting.why ?? ""}</p>
+                <button class="button primary" onclick={() => presenter.start(desk)}
+                    >Show it to {presenter.section ?? "the class"}</button
+                >
             {:else}
                 <p>
                     <b
                         >{presenting.kind === "on"
-                            ? "The class sees this terminal."
+                            ? `${audience} sees this terminal.`
                             : "Connecting to the class server…"}</b
                     >
                 </p>
@@ -72,7 +79,7 @@
     {/if}
     {#if presentation && view.hidesPresentation}
         <div>
-            <p><bdi>{presentation.name}</bdi> is showing a terminal to the class.</p>
+            <p><bdi>{presentation.name}</bdi> is showing a terminal.</p>
             <button class="button" onclick={() => (view.hidesPresentation = false)}>Show it</button>
         </div>
     {:else if presentation}

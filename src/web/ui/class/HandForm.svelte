@@ -2,7 +2,9 @@
     import { LIMITS } from "../../../classroom/api/limits";
     import Problem from "../forms/Problem.svelte";
     import { Submission } from "../forms/submission.svelte";
+    import { warnIfUnsent } from "../forms/warn-if-unsent";
     import { getClassView } from "./class-view.svelte";
+    import OwnQuestion from "./messages/OwnQuestion.svelte";
 
     const view = getClassView();
     const submission = new Submission();
@@ -20,7 +22,13 @@
     {#if place === null}
         <label class="form-field">
             What do you need help with? (optional)
-            <textarea class="form-input" rows="3" maxlength={LIMITS.note} data-first bind:value={message}></textarea>
+            <textarea
+                {@attach warnIfUnsent}
+                class="form-input"
+                rows="3"
+                maxlength={LIMITS.note}
+                data-first
+                bind:value={message}></textarea>
         </label>
         <p class="form-note">Your instructor sees your name, this message and the step that you are on.</p>
     {:else if helper !== undefined}
@@ -28,6 +36,7 @@
     {:else}
         <p>Your hand is raised. You are number {place} in the queue, and can keep working meanwhile.</p>
     {/if}
+    <OwnQuestion />
     <Problem text={submission.problem} />
     <div class="form-row">
         <button class="button primary" aria-disabled={submission.busy}

@@ -1,5 +1,6 @@
 <script lang="ts">
     import { onMount } from "svelte";
+    import { DrydockError } from "../../../shared/errors";
     import { formatCode, normalizeCode } from "../../../classroom/api/codes";
     import { LIMITS } from "../../../classroom/api/limits";
     import type { RosterChoice } from "../../../classroom/api/model";
@@ -21,8 +22,27 @@
     let roster = $state.raw<RosterChoice[]>();
     const needsRoster = $derived(fromRoster && !roster);
 
+    /** The last name that was refused because a student has it. */
+    let takenName = $state<string>();
+    let isNamesake = $state(false);
+
+    async function join(): Promise<void> {
+        const typed = name;
+        try {
+            await classroom.join(
+                code,
+                fromRoster ? { entry } : { name },
+                work ?? "not-mine",
+                isNamesake && name === takenName,
+            );
+        } catch (thrown) {
+            if (thrown instanceof DrydockError && thrown.code === "class.name-taken") takenName = typed;
+            throw thrown;
+        }
+    }
+
     async function next(): Promise<void> {
-        if (!needsRoster) return classroom.join(code, fromRoster ? { entry } : { name }, work ?? "not-mine");
+        if (!needsRoster) return join();
         roster = (await classroom.roster(code)).toSorted((one, other) => one.name.localeCompare(other.name));
     }
     onMount(() => void (needsRoster && code !== "" && submission.run(next)));
@@ -63,6 +83,11 @@
     {/if}
     {#if hasWork && !needsRoster}<GuestWorkChoice bind:work />{/if}
     <Problem text={submission.problem} />
+    {#if name === takenName}
+        <label class="form-choice"
+            ><input type="checkbox" bind:checked={isNamesake} />I am a different student with the same name</label
+        >
+    {/if}
     <div>
         <button class="button primary" aria-disabled={submission.busy}>{needsRoster ? "Continue" : "Join"}</button>
     </div>

@@ -20,7 +20,11 @@
 </script>
 
 <div class="form">
-    <p>Signed in as <b><bdi>{member.name}</bdi></b>. {statusWords(status).long}</p>
+    <p>
+        Signed in as <b><bdi>{member.name}</bdi></b>{member.view ? ` (#${member.view.student})` : ""}. {statusWords(
+            status,
+        ).long}
+    </p>
     {#if isRevoked}<ResumeForm hasWork={false} />{/if}
     {#if view.hasAssignments}
         <section>

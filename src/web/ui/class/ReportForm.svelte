@@ -2,6 +2,7 @@
     import { LIMITS } from "../../../classroom/api/limits";
     import Problem from "../forms/Problem.svelte";
     import { Submission } from "../forms/submission.svelte";
+    import { warnIfUnsent } from "../forms/warn-if-unsent";
     import Sentence from "../lesson/Sentence.svelte";
     import { getClassView } from "./class-view.svelte";
     import type { CheckReport } from "./classroom";
@@ -37,8 +38,14 @@
         <p class="typed">The check said: <Sentence text={check.result.result.message} /></p>
         <label class="form-field">
             What did you do, and why should it pass?
-            <textarea class="form-input" rows="4" required maxlength={LIMITS.note} data-first bind:value={message}
-            ></textarea>
+            <textarea
+                {@attach warnIfUnsent}
+                class="form-input"
+                rows="4"
+                required
+                maxlength={LIMITS.note}
+                data-first
+                bind:value={message}></textarea>
         </label>
         <p class="form-note">Your instructor gets this with what the check saw, and can count the step as passed.</p>
         <Problem text={submission.problem} />

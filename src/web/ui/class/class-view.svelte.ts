@@ -32,6 +32,8 @@ export class ClassView {
     /** undefined until a lesson is open. */
     desk = $state.raw<WorkbenchDesk>();
     hidesPresentation = $state(false);
+    /** The unsent message to the staff. It outlasts its dialog. */
+    draft = $state("");
     readonly exams = new ExamClock();
     readonly #state: Watched<ClassState>;
     readonly #courses: Watched<CourseListState>;
@@ -72,9 +74,9 @@ export class ClassView {
         return this.#presenting?.state;
     }
 
-    /** An instructor who is also signed in as a student is not shown their own terminal twice. */
+    /** An instructor who is also signed in as a student is not shown their own terminal twice. The server takes seconds to withdraw a silent one when an exam begins. */
     get presentation(): Presentation | undefined {
-        return this.presenting?.kind === "on" ? undefined : this.#presentation?.state;
+        return this.presenting?.kind === "on" || this.exams.running ? undefined : this.#presentation?.state;
     }
 
     get overrides(): StudentView["overrides"] {

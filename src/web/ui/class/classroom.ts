@@ -73,10 +73,13 @@ export interface Classroom extends Readable<ClassState> {
     hasGuestWork(): Promise<boolean>;
     /** The entries that nobody has claimed. */
     roster(joinCode: string): Promise<RosterChoice[]>;
-    join(joinCode: string, as: JoinAs, work: GuestWork): Promise<void>;
+    /** Rejects with "class.name-taken" if a student has that name, unless `isNamesake`. */
+    join(joinCode: string, as: JoinAs, work: GuestWork, isNamesake: boolean): Promise<void>;
     resume(personalCode: string, work: GuestWork): Promise<void>;
     confirmCode(): void;
     signOut(): Promise<void>;
+    /** The student has this step unfolded. Their time and their raised hand belong to it. */
+    showStep(lesson: string, step: string): void;
     /** Raises the hand with a message, or lowers it with null. */
     hand(message: string | null): Promise<void>;
     /** Resolves when the report is stored. It is sent with the rest of the work. */

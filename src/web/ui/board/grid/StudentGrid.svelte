@@ -180,6 +180,17 @@
         padding: 14px;
         color: var(--ink-2);
     }
+    /* it stays in view however many steps there are */
+    @media (min-width: 1100px) {
+        .scroller {
+            scroll-padding-right: 13em;
+        }
+        .failure {
+            z-index: 3;
+            right: 0;
+            border-left: 1px solid var(--line);
+        }
+    }
     @media (max-width: 599px) {
         .scroller {
             --name-width: 11em;

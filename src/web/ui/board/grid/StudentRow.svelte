@@ -8,13 +8,16 @@
     let { row, stop }: { row: Row; stop: number | undefined } = $props();
     const tabindex = (column: number) => (column === stop ? 0 : -1);
     const after = $derived(row.cells.length + 1);
+    /** A long name is cut off, but not the number that tells namesakes apart. */
+    const [name, number] = $derived(row.student.name.split(/ (?=\(#\d+\)$)/));
     const failure = $derived(row.failure.replaceAll("`", ""));
 </script>
 
 <tr>
     <th scope="row" tabindex={tabindex(0)} title={row.student.name}>
         <div>
-            <bdi>{row.student.name}</bdi>
+            <bdi>{name}</bdi>
+            {#if number}<span>{number}</span>{/if}
             {#if row.student.hand}<Hand size={14} color="var(--warn)" aria-hidden="true" /><span class="visually-hidden"
                     >hand raised</span
                 >{/if}
@@ -105,5 +108,13 @@
     }
     .failure {
         color: var(--ink-2);
+    }
+    @media (min-width: 1100px) {
+        .failure {
+            position: sticky;
+            right: 0;
+            border-left: 1px solid var(--line);
+            background: var(--paper);
+        }
     }
 </style>

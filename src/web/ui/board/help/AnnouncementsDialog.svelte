@@ -36,29 +36,37 @@
 
 <Modal title="Announcements" {onclose}>
     <div class="form">
-        <MessageList
-            label="Announcements"
-            messages={announcements.map(one => ({
-                ...one,
-                key: String(one.id),
-                author: one.staff,
-                note: `to ${one.section ?? "the class"}`,
-                isOwn: false,
-            }))}
-        >
-            {#snippet actions({ id, section })}
-                {#if !isRestricted || section !== null}
-                    <ConfirmButton
-                        label="Remove"
-                        warning="Students will no longer see it."
-                        confirm="Remove the announcement"
-                        onconfirm={() => remove(id)}
-                    />
-                {/if}
-            {/snippet}
-        </MessageList>
+        {#if view.projector}<p class="form-note">Earlier announcements are hidden in projector mode.</p>
+        {:else}
+            <MessageList
+                label="Announcements"
+                messages={announcements.map(one => ({
+                    ...one,
+                    key: String(one.id),
+                    author: one.staff,
+                    note: `to ${one.section ?? "the class"}`,
+                    isOwn: false,
+                }))}
+            >
+                {#snippet actions({ id, section })}
+                    {#if !isRestricted || section !== null}
+                        <ConfirmButton
+                            label="Remove"
+                            warning="Students will no longer see it."
+                            confirm="Remove the announcement"
+                            onconfirm={() => remove(id)}
+                        />
+                    {/if}
+                {/snippet}
+            </MessageList>
+        {/if}
         <Problem text={submission.problem} />
-        <MessageForm label="New announcement" button="Announce" send={announce}>
+        <MessageForm
+            label="New announcement"
+            button="Announce"
+            send={announce}
+            bind:text={() => view.drafts.announcement ?? "", text => (view.drafts.announcement = text)}
+        >
             <select
                 class="form-input"
                 aria-label="Recipients"

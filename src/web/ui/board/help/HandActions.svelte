@@ -7,8 +7,9 @@
 
     let { student, name, hand, children }: { student: number; name: string; hand: Hand; children?: Snippet } = $props();
     const view = getBoardView();
-    const submission = new Submission();
-    const isMine = $derived(hand.claim?.staff === (view.board?.settings.viewerId ?? null));
+    const isMine = $derived(hand.claim !== undefined && view.isOwn(hand.claim));
+    /** Taking over clears the refusal that advised it. */
+    const submission = $derived((void isMine, new Submission()));
     const [action, words] = $derived(
         !hand.claim
             ? (["claim", "Claim"] as const)

@@ -29,6 +29,7 @@
     const { online, place } = $derived(student.presence);
     const reported = $derived(board.reports.find(one => one.id === report));
     const latest = $derived(view.connection.kind === "live" ? (student.messages?.latest ?? 0) : undefined);
+    const isClaimed = $derived(hand?.claim !== undefined && !view.isOwn(hand.claim));
     let loading = $state.raw<Submission>();
     let messages = $state.raw<Message[]>([]);
 
@@ -79,10 +80,12 @@
             <Problem text={loading?.problem} />
             <MessageForm
                 label="Your reply"
-                send={draft => view.client.call("board/reply", { student: id, report, ...draft })}
+                context={isClaimed}
+                bind:text={() => view.drafts[id] ?? "", text => (view.drafts[id] = text)}
+                send={reply => view.client.call("board/reply", { student: id, report, ...reply })}
             />
         </div>
-        <WatchPanel student={id} {name} {settings} />
+        <WatchPanel student={id} {name} {online} {isClaimed} {settings} />
     </div>
 </Modal>
 

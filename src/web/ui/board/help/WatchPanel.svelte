@@ -11,9 +11,18 @@
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
 
-    let { student, name, settings }: { student: number; name: string; settings: Settings } = $props();
+    interface Props {
+        student: number;
+        name: string;
+        online: boolean;
+        /** A colleague has the student's hand. */
+        isClaimed: boolean;
+        settings: Settings;
+    }
+    let { student, name, online, isClaimed, settings }: Props = $props();
     const view = getBoardView();
-    const asking = new Submission();
+    /** Taking over clears the refusal that advised it. */
+    const asking = $derived((void isClaimed, new Submission()));
     const closed = new AbortController();
     const load = () => import("../../class/live/RemoteTerminalView.svelte");
     let watcher = $state.raw<Watcher>();
@@ -41,6 +50,11 @@
         toggle.focus();
     }
 
+    /** Escape in a terminal belongs to its program, and must not close the dialog. */
+    function keepOpen(event: KeyboardEvent): void {
+        if (event.key === "Escape") event.preventDefault();
+    }
+
     onDestroy(() => {
         closed.abort();
         stop();
@@ -51,8 +65,12 @@
 
 <section class="form" aria-label="Their screen">
     <p role="status">
-        {#if !seen}The student must agree before you see their terminal and their open file.
+        {#if !current && !online}The student is offline, so there is nothing to watch.
+        {:else if !seen}The student must agree before you see their terminal and their open file.
         {:else if seen.stage === "ended"}{seen.why}
+        {:else if seen.blocker === "no-page"}The student has no page open. They are asked as soon as they open one.
+        {:else if seen.blocker === "hidden-terminal"}Your last keys were not typed, because the student cannot see the
+            terminal. Ask again.
         {:else if seen.stage === "asked"}Waiting for the student to agree…
         {:else if seen.stage === "asked-to-type"}Waiting for the student to let you type…
         {:else if seen.stage === "typing"}You can type in the terminal, and F6 leaves it. Their transcript records your
@@ -61,7 +79,11 @@
         {:else}You are watching. Nobody else can type in a challenge or an exam.{/if}
     </p>
     <div class="form-row">
-        <button class="button" bind:this={toggle} onclick={() => (current ? stop() : asking.run(ask))}
+        <button
+            class="button"
+            aria-disabled={!current && !online}
+            bind:this={toggle}
+            onclick={() => (current ? stop() : online && asking.run(ask))}
             >{!current ? "Ask to watch" : current.stage === "asked" ? "Cancel" : "Stop watching"}</button
         >
         {#if current?.stage === "watching" && current.mayType}
@@ -79,7 +101,7 @@
     </div>
     <Problem text={asking.problem} />
     {#if watcher && current && current.stage !== "asked"}
-        <div class="terminal">
+        <div class="terminal" onkeydowncapture={keepOpen}>
             <Later
                 {load}
                 props={{

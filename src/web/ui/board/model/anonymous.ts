@@ -5,23 +5,33 @@ import { removerOf } from "../../../../classroom/api/name-remover";
 
 export const anonymousName = (student: number): string => `Student ${student}`;
 
-/** Returns a function that replaces each part of any student's name with "…". */
-export const nameRemover = ({ students, settings }: Board): ((text: string) => string) =>
-    removerOf([...students, ...settings.roster].map(({ name }) => name));
+/** Returns a function that replaces the students' names with "…"; see `removerOf`. */
+export const nameRemover = (
+    { students, settings }: Board,
+    lessonWords: readonly string[] = [],
+): ((text: string) => string) =>
+    removerOf(
+        [...students, ...settings.roster].map(({ name }) => name),
+        lessonWords,
+    );
 
 /**
  * Without names and without anything that a student or the instructor wrote, since any of it may hold a name. A failure
  * says which check failed, not what it found. Typed predictions stay, with names removed; see `spreadOf` for rare ones.
  */
-export function anonymous(board: Board): Board {
-    const withoutNames = nameRemover(board);
+export function anonymous(board: Board, lessonWords: readonly string[] = []): Board {
+    const withoutNames = nameRemover(board, lessonWords);
     const mapValues = <T>(record: Record<string, T>, change: (value: T) => T) =>
         Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
     const step = ({ lastFailure, override, verdict, copy: _, ...rest }: StepResult): StepResult => {
         const describes = withoutNames(lastFailure?.describes ?? "");
+        // such a check describes its question by an id
+        const message = lastFailure?.code.startsWith("answer.")
+            ? "A question is not answered correctly."
+            : `Not met: ${describes}`;
         return {
             ...rest,
-            ...(lastFailure && { lastFailure: { ...lastFailure, describes, message: `Not met: ${describes}` } }),
+            ...(lastFailure && { lastFailure: { ...lastFailure, describes, message } }),
             ...(override && { override: { ...override, note: "" } }),
             ...(verdict && { verdict: { status: verdict.status } }),
         };

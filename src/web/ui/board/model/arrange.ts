@@ -1,4 +1,5 @@
 /** Which rows the grid shows, and in which order. */
+import { nameKey } from "../../../../classroom/api/name-key";
 import type { Row } from "./grid";
 
 const has = (row: Row, status: string): boolean => row.cells.some(cell => cell.status === status);
@@ -33,12 +34,10 @@ export interface Arrangement {
 
 const names = new Intl.Collator(undefined, { numeric: true, sensitivity: "base" });
 
-const folded = (text: string): string => text.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
-
 export const hasWords = (text: string, search: string): boolean =>
-    folded(search)
+    nameKey(search)
         .split(/\s+/)
-        .every(word => folded(text).includes(word));
+        .every(word => nameKey(text).includes(word));
 
 const byName = ({ student: one }: Row, { student: other }: Row): number =>
     names.compare(one.name, other.name) || one.id - other.id;

@@ -29,6 +29,8 @@ const LAST_RETRY = 4_000;
 
 export class LiveBoard extends Store<LiveState> {
     #client: BoardClient | undefined;
+    /** Of the students whose results are as the last snapshot had them. The next one leaves those out. */
+    #revisions = new Map<number, string>();
 
     /** `connect` asks which class runs at the address. */
     constructor(private readonly connect: () => Promise<BoardClient>) {
@@ -45,7 +47,7 @@ export class LiveBoard extends Store<LiveState> {
         for (let wait = FIRST_RETRY; !signal.aborted; wait = Math.min(2 * wait, LAST_RETRY)) {
             try {
                 this.#client ??= await this.connect();
-                await this.#client.follow(messages => this.#apply(messages), signal);
+                await this.#client.follow(messages => this.#apply(messages), signal, [...this.#revisions]);
             } catch (thrown) {
                 if (signal.aborted) return;
                 if (this.state.connection.kind === "live") wait = FIRST_RETRY;
@@ -62,7 +64,10 @@ export class LiveBoard extends Store<LiveState> {
         let { board, skew } = this.state;
         for (const message of messages) {
             if ("now" in message) skew = message.now - Date.now();
-            board = message.kind === "snapshot" ? message.board : board && applyMessage(board, message);
+            if (message.kind === "snapshot") this.#revisions = new Map(message.revisions);
+            else if (message.kind === "result") this.#revisions.delete(message.result.student);
+            else if (message.kind === "deleted") this.#revisions.delete(message.student);
+            board = board ? applyMessage(board, message) : message.kind === "snapshot" ? message.board : undefined;
         }
         this.set({ connection: { kind: "live" }, board, skew });
     }

@@ -18,7 +18,9 @@
     let predictions = $state.raw<Prediction[]>();
 
     async function load(): Promise<void> {
-        ({ predictions } = await view.client.call("board/predictions", { lesson }));
+        const loaded = await view.client.call("board/predictions", { lesson });
+        predictions = loaded.predictions;
+        view.lessonWords = loaded.words ?? [];
     }
     $effect(() => void (isLive && untrack(() => loading.run(load))));
 </script>

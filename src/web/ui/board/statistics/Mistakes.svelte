@@ -12,9 +12,13 @@
 {#each steps as step (step.id)}
     <h4>{step.title}</h4>
     <ul>
-        {#each step.failures as { describes, code, students, presses }, index (index)}
+        {#each step.failures as { describes, reason, students, presses }, index (index)}
             <li>
-                <span class="typed">Not met: <Sentence text={describes} /> <code>{code}</code></span>
+                <span class="typed"
+                    >Not met: <Sentence text={describes} /><br /><span class="form-note"
+                        ><Sentence text={reason} /></span
+                    ></span
+                >
                 <span
                     >{plural(students, "student")}, {plural(presses, "time")}<Bar
                         value={students}

@@ -11,10 +11,11 @@
     import ConfirmButton from "../ConfirmButton.svelte";
 
     let { student: shown, onclose }: { student: BoardStudent; onclose: () => void } = $props();
-    const { client } = getBoardView();
+    const view = getBoardView();
+    const { client } = view;
     const student = untrack(() => shown.id);
     const submission = new Submission();
-    let name = $state(untrack(() => shown.name));
+    let name = $state(view.storedName(student));
     let code = $state<string>();
 
     async function resetCode(): Promise<void> {
@@ -55,7 +56,7 @@
     {/if}
     <ConfirmButton
         label="Delete this student"
-        warning="Their results, files, transcripts, reports and practice history are erased from the class server. This cannot be undone."
+        warning="Their results, files, transcripts, reports and practice history are erased from the class server. Earlier backups still have them. This cannot be undone."
         confirm="Delete for good"
         onconfirm={() => submission.run(remove)}
     />

@@ -2,7 +2,7 @@
 <script lang="ts">
     import { onMount } from "svelte";
     import type { BoardLesson } from "../../../../classroom/api/model";
-    import type { LessonWork } from "../../../../classroom/api/work";
+    import type { ResponseOf } from "../../../../classroom/api/routes";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
     import { getBoardView } from "../board-view.svelte";
@@ -12,7 +12,7 @@
     let { student, lesson, part }: { student: number; lesson: BoardLesson; part: "transcript" | "files" } = $props();
     const { client } = getBoardView();
     const loading = new Submission();
-    let work = $state.raw<LessonWork>();
+    let work = $state.raw<ResponseOf<"board/load">>();
 
     const load = () =>
         loading.run(async () => (work = await client.call("board/load", { student, lesson: lesson.id })));
@@ -22,7 +22,11 @@
 <div class="form">
     <div><button class="button" onclick={load}>Refresh</button></div>
     <Problem text={loading.problem} />
-    {#if work && part === "transcript"}<TranscriptList entries={work.transcript} {lesson} />
+    {#if work && part === "transcript"}<TranscriptList
+            entries={work.transcript}
+            questions={work.questions ?? []}
+            {lesson}
+        />
     {:else if work}<FileViewer {student} lesson={lesson.id} files={work.files} />
     {:else if loading.busy}<p role="status">Loading…</p>{/if}
 </div>

@@ -1,10 +1,17 @@
 <script lang="ts">
-    import type { BoardLesson } from "../../../../classroom/api/model";
+    import type { BoardLesson, BoardQuestion } from "../../../../classroom/api/model";
     import { staffTypingWords } from "../../../../course/runner/staff-typing";
     import type { TranscriptEntry } from "../../../../course/runner/transcript";
+    import { answerText } from "../../../../shared/domain/choice-ids";
+    import Sentence from "../../lesson/Sentence.svelte";
     import CheckResults from "./CheckResults.svelte";
 
-    let { entries, lesson }: { entries: readonly TranscriptEntry[]; lesson: BoardLesson } = $props();
+    interface Props {
+        entries: readonly TranscriptEntry[];
+        questions: readonly BoardQuestion[];
+        lesson: BoardLesson;
+    }
+    let { entries, questions, lesson }: Props = $props();
     const PAGE = 100;
     const time = new Intl.DateTimeFormat(undefined, { dateStyle: "short", timeStyle: "medium" });
     const titleOf = (step: string) => lesson.steps.find(({ id }) => id === step)?.title ?? step;
@@ -25,7 +32,11 @@
                             </p>{/if}
                         {#if entry.code !== 0}<p class="form-note">exit code {entry.code}</p>{/if}
                     {:else if entry.kind === "answer"}
-                        <p class="typed">Answer to {entry.question}: <b>{entry.text}</b></p>
+                        {@const question = questions.find(({ id }) => id === entry.question)}
+                        <p class="typed">
+                            Answer to “<Sentence text={question?.ask ?? entry.question} />”:
+                            <b><Sentence text={answerText(question ?? {}, entry.text)} /></b>
+                        </p>
                     {:else}
                         <p class="typed">Check of “{titleOf(entry.step)}”: {entry.passed ? "passed" : "not passed"}</p>
                         {#if !entry.passed}<CheckResults results={entry.results} />{/if}

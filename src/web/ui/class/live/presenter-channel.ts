@@ -8,21 +8,30 @@ import { asDrydockError, DrydockError } from "../../../../shared/errors";
 
 /** In the query of the page's address. */
 export const PRESENT = "present";
+export const SECTION = "section";
 
 /** Milliseconds. */
 const PATIENCE = 10_000;
 
-/** `id` pairs it with its request, which is that text alone. */
+/** `section`: null for the whole class. */
+interface TicketRequest {
+    id: string;
+    section: string | null;
+}
+
+/** `id` pairs it with its request. */
 type Answer = { id: string } & ({ ticket: string } | Pick<DrydockError, "code" | "message" | "advice">);
 
 const open = (name: string): BroadcastChannel => new BroadcastChannel(`drydock.present.${name}`);
 
 /** The board's side. */
-export function serveTickets(name: string, issue: () => Promise<string>): Stop {
+export function serveTickets(name: string, issue: (section: string | null) => Promise<string>): Stop {
     const channel = open(name);
-    channel.onmessage = async ({ data: id }: MessageEvent<unknown>) => {
-        if (typeof id !== "string") return;
-        const answer = await issue().then(
+    channel.onmessage = async ({ data }: MessageEvent<TicketRequest | Answer>) => {
+        // a duplicate of this board's tab responds on the same channel
+        if (!Object.hasOwn(data, "section")) return;
+        const { id, section } = data as TicketRequest;
+        const answer = await issue(section).then(
             ticket => ({ ticket }),
             (thrown: unknown) => {
                 const { code, message, advice } = asDrydockError(
@@ -43,12 +52,12 @@ export function serveTickets(name: string, issue: () => Promise<string>): Stop {
 }
 
 /** Rejects as the board's request does, or with "class.no-board". */
-export async function requestTicket(name: string): Promise<string> {
+export async function requestTicket(name: string, section: string | null): Promise<string> {
     const [channel, id] = [open(name), String(Math.random())];
     const answered = new Promise<Answer>(resolve => {
         channel.onmessage = ({ data }: MessageEvent<Answer>) => data.id === id && resolve(data);
     });
-    channel.postMessage(id);
+    channel.postMessage({ id, section } satisfies TicketRequest);
     const late = () =>
         new DrydockError("class.no-board", "The board does not respond.", "Keep its tab open, and use Present there.");
     const answer = await limited(() => answered, { milliseconds: PATIENCE, late }).finally(() => channel.close());

@@ -17,7 +17,7 @@ export class WorkbenchDesk implements SharedDesk {
     #shared: TerminalTab | undefined;
 
     constructor(
-        private readonly workbench: Pick<Workbench, "terminals" | "editor" | "lesson" | "run" | "startShown">,
+        private readonly workbench: Pick<Workbench, "terminals" | "editor" | "lesson" | "run" | "startShown" | "panes">,
         private readonly isInExam: () => boolean,
     ) {}
 
@@ -25,13 +25,36 @@ export class WorkbenchDesk implements SharedDesk {
         return this.workbench.lesson.lesson.id;
     }
 
+    /** The step that is unfolded; "" in the playground. */
+    get step(): string {
+        return this.workbench.lesson.current?.id ?? "";
+    }
+
     get isGraded(): boolean {
         return this.workbench.lesson.lesson.challenge === true || this.isInExam();
     }
 
+    /** False while one of the pages outside the lessons covers it. */
+    get isInLesson(): boolean {
+        return !this.workbench.startShown;
+    }
+
+    get isTerminalVisible(): boolean {
+        const { panes } = this.workbench;
+        return (
+            this.isInLesson &&
+            !document.hidden &&
+            (panes.narrow ? panes.shown === "terminal" : panes.isOpen("terminal"))
+        );
+    }
+
+    showTerminal(): void {
+        this.workbench.panes.show("terminal");
+    }
+
     /** Whether a message's command can be run: the student must see the terminal, and be allowed help. */
     get mayRun(): boolean {
-        return !this.workbench.startShown && !this.isGraded;
+        return this.isInLesson && !this.isGraded;
     }
 
     snapshot(): Omit<ScreenMessage, "kind"> {

@@ -4,6 +4,7 @@
     import type { Membership } from "../classroom";
     import MessageForm from "./MessageForm.svelte";
     import MessageList from "./MessageList.svelte";
+    import OwnQuestion from "./OwnQuestion.svelte";
 
     let { member }: { member: Membership } = $props();
     const view = getClassView();
@@ -37,7 +38,12 @@
 </script>
 
 <div class="form">
+    <OwnQuestion />
     <MessageList label="Messages" {messages} onrun={view.desk?.mayRun ? run : undefined} />
-    {#if mayWrite}<MessageForm label="Your message to the staff" send={draft => mail.send(draft)} />
+    {#if mayWrite}<MessageForm
+            label="Your message to the staff"
+            send={draft => mail.send(draft)}
+            bind:text={view.draft}
+        />
     {:else}<p class="form-note">To ask a question, raise your hand.</p>{/if}
 </div>

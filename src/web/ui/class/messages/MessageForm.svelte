@@ -1,27 +1,38 @@
 <!-- The text stays in the field until the server has it. -->
 <script lang="ts">
     import type { Snippet } from "svelte";
+    import { DrydockError } from "../../../../shared/errors";
     import { randomToken } from "../../../../classroom/api/codes";
     import { LIMITS } from "../../../../classroom/api/limits";
     import Problem from "../../forms/Problem.svelte";
     import { Submission } from "../../forms/submission.svelte";
+    import { warnIfUnsent } from "../../forms/warn-if-unsent";
 
     interface Props {
         label: string;
         button?: string;
         send: (draft: { token: string; text: string }) => Promise<unknown>;
+        /** Bind it, so that closing the dialog does not discard it. */
+        text: string;
+        /** A change of this value clears the last error. */
+        context?: unknown;
         /** Further fields, before the button. */
         children?: Snippet;
     }
-    let { label, button = "Send", send, children }: Props = $props();
-    const submission = new Submission();
+    let { label, button = "Send", send, text = $bindable(), context, children }: Props = $props();
+    const submission = $derived((void context, new Submission()));
     const hint = $props.id();
-    let text = $state("");
     /** Sending the same text again after an error cannot deliver it twice. */
     const draft = $derived({ token: randomToken(), text });
 
     async function submit(): Promise<void> {
         const sent = draft;
+        if (sent.text.length > LIMITS.message)
+            throw new DrydockError(
+                "class.too-large",
+                `A message can have at most ${LIMITS.message} characters.`,
+                "Shorten it, or send it in parts.",
+            );
         await send(sent);
         if (text === sent.text) text = "";
     }
@@ -34,8 +45,15 @@
 <form class="form" onsubmit={submission.submit(submit)}>
     <label class="form-field">
         {label}
-        <textarea class="form-input" rows="3" required aria-describedby={hint} data-first bind:value={text} {onkeydown}
-        ></textarea>
+        <textarea
+            {@attach warnIfUnsent}
+            class="form-input"
+            rows="3"
+            required
+            aria-describedby={hint}
+            data-first
+            bind:value={text}
+            {onkeydown}></textarea>
     </label>
     <Problem text={submission.problem} />
     <div class="form-row">

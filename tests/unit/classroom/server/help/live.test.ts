@@ -169,6 +169,31 @@ test("taking over a hand ends the colleague's watch, and the student must agree 
     await poll(() => page.sharing.state).toMatchObject({ staff: "Sam", stage: "asked", isHere: false });
 });
 
+test("staff cannot type into a terminal that the student does not see, and are told so", async () => {
+    const { page, watcher } = await session("typing");
+    page.desk.isTerminalVisible = false;
+    watcher.type("docker rm -f shop\r");
+    await poll(() => watcher.state).toMatchObject({ stage: "watching", blocker: "hidden-terminal" });
+    expect(page.desk.typed).toEqual([]);
+
+    watcher.askToType();
+    await poll(() => page.sharing.state?.stage).toBe("asked-to-type");
+    page.sharing.allowTyping();
+    await poll(() => watcher.state).toMatchObject({ stage: "typing", blocker: undefined });
+    watcher.type("ls");
+    await poll(() => page.desk.typed).toEqual([{ text: "ls", staff: "Tam" }]);
+});
+
+test("staff who ask to watch are told while the student has no page open", async () => {
+    const { room, ada, tam } = await staffedClass();
+    const watcher = await askToWatch(room, tam.client, ada.id);
+    await poll(() => watcher.state).toMatchObject({ stage: "asked", blocker: "no-page" });
+    const { link } = openPage(room, ada);
+    await poll(() => watcher.state).toMatchObject({ stage: "asked", blocker: undefined });
+    link.stop();
+    await poll(() => watcher.state).toMatchObject({ stage: "asked", blocker: "no-page" });
+});
+
 test("a page is told of a reply at once", async () => {
     const { ada, tam, page } = await session("asked");
     const before = page.changes;
@@ -198,6 +223,70 @@ test("an instructor's terminal reaches everybody, also who comes late, and resum
     await poll(() => [early, late].map(seenBy)).toEqual(["docker ps -a", "docker ps -a"]);
     presenter.stop();
     await poll(() => late.link.presentation.state).toBeUndefined();
+});
+
+async function present(room: TestClass, section: string | null) {
+    const desk = new EchoDesk("playground");
+    const ticket = async () => (await room.instructor.call("board/present", { section })).ticket;
+    const presenter = new Presenter(connector(room), ticket, section);
+    onTestFinished(() => presenter.stop());
+    await presenter.start(desk);
+    await poll(() => presenter.state.kind).toBe("on");
+    return { desk, presenter };
+}
+
+const presentedTo = ({ link }: ReturnType<typeof openPage>) => textOf(link.presentation.state?.terminal);
+
+test.each(["they finish it", "its time is up"])(
+    "a student in an exam gets no presented terminal until %s",
+    async end => {
+        const { room, ada, ben } = await staffedClass();
+        const exam = await scheduleExam(room.instructor, START);
+        const [early, other] = [await rawPeer(room, ada.client.call("live", {})), openPage(room, ben)];
+        const { desk } = await present(room, null);
+        desk.print("welcome ");
+        await poll(() => JSON.stringify(early.got)).toContain("welcome");
+
+        await ada.client.call("exam/start", { exam });
+        const late = await rawPeer(room, ada.client.call("live", {}));
+        desk.print("the answer");
+        await poll(() => presentedTo(other)).toBe("welcome the answer");
+        // it follows whatever these connections were sent before
+        await room.instructor.call("board/announce", { section: null, ...draft("Good luck") });
+        await poll(() => [early, late].map(({ got }) => got.some(({ kind }) => kind === "changed"))).toEqual([
+            true,
+            true,
+        ]);
+        expect(JSON.stringify([early.got, late.got])).not.toContain("the answer");
+        expect(early.got.findLast(({ kind }) => kind === "presenter")).toEqual({ kind: "presenter", name: null });
+
+        if (end === "they finish it") await ada.client.call("exam/finish", { exam });
+        else room.clock.now += 24 * 3_600_000;
+        await poll(() => JSON.stringify(late.got)).toContain("the answer");
+    },
+    60_000,
+);
+
+test("each section sees its own presenter, until one presents to the whole class", async () => {
+    const { room, ada, ben } = await staffedClass();
+    const pages = [openPage(room, ada), openPage(room, ben)];
+    const seen = () => pages.map(presentedTo);
+    const monday = await present(room, "Monday");
+    monday.desk.print("Monday");
+    await poll(seen).toEqual(["Monday", ""]);
+    const friday = await present(room, "Friday");
+    friday.desk.print("Friday");
+    await poll(seen).toEqual(["Monday", "Friday"]);
+
+    await room.instructor.call("board/section", { students: [ada.id], section: "Friday" });
+    monday.desk.print(" only");
+    await poll(seen).toEqual(["Friday", "Friday"]);
+    (await present(room, null)).desk.print("All");
+    await poll(seen).toEqual(["All", "All"]);
+    await poll(() => [monday, friday].map(({ presenter }) => presenter.state.kind)).toEqual(["off", "off"]);
+    await expect(room.instructor.call("board/present", { section: "Sunday" })).rejects.toMatchObject({
+        code: "class.not-found",
+    });
 });
 
 test("a ticket works once, and a bad message closes only its own connection", async () => {

@@ -1,11 +1,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import sqlite from "node-sqlite3-wasm";
 import { expect, test } from "vitest";
 import { randomToken } from "../../../../../src/classroom/api/codes";
 import { LIMITS } from "../../../../../src/classroom/api/limits";
+import { DATABASE_NAME } from "../../../../../src/classroom/server/data/database-file";
+import { setHidden } from "../../../../../src/classroom/server/data/students";
 import { scheduleExam } from "../../../../class/exam-course";
-import { PORTS } from "../../../../class/small-site";
 import { clientOf } from "../../../../class/students";
+import { downgrade } from "../downgrade";
+import { PORTS } from "../../../../class/small-site";
 import { refused, viewOf } from "../exams/exam-class";
 import { START } from "../test-class";
 import { draft, raise, staffedClass } from "./staffed-class";
@@ -93,6 +97,43 @@ test("an announcement reaches its section, also during an exam, until it is remo
     expect((await viewOf(ada)).inbox?.unread).toBe(1);
 });
 
+test("a student who is moved gets the new section's announcements as unread, and the class's as they were", async () => {
+    const { room, ada } = await staffedClass();
+    await room.instructor.call("board/announce", { section: "Friday", ...draft("Room 2") });
+    await room.instructor.call("board/announce", { section: null, ...draft("Welcome") });
+    await ada.client.call("read-inbox", { message: 0, announcement: 2 });
+    await room.instructor.call("board/section", { students: [ada.id], section: "Friday" });
+    expect((await ada.client.call("inbox", {})).announcements).toMatchObject([
+        { text: "Room 2", isRead: false },
+        { text: "Welcome", isRead: true },
+    ]);
+    expect((await viewOf(ada)).inbox?.unread).toBe(1);
+});
+
+test("an upgrade from schema 7 keeps which announcements were read", async () => {
+    const { room, ada } = await staffedClass();
+    for (const section of ["Friday", "Monday", null])
+        await room.instructor.call("board/announce", { section, ...draft(`To ${section}`) });
+    await room.close();
+    downgrade(room.data, 7);
+    const file = new sqlite.Database(join(room.data, DATABASE_NAME));
+    file.exec("UPDATE students SET read_announcement = 2");
+    file.close();
+
+    const upgraded = await room.restart();
+    const client = clientOf(upgraded, ada.token);
+    const read = async () => (await client.call("inbox", {})).announcements.map(({ id, isRead }) => [id, isRead]);
+    expect(await read()).toEqual([
+        [2, true],
+        [3, false],
+    ]);
+    await upgraded.instructor.call("board/section", { students: [ada.id], section: "Friday" });
+    expect(await read()).toEqual([
+        [1, false],
+        [3, false],
+    ]);
+});
+
 test("a message cannot hide characters, and is limited in size and number", async () => {
     const { room, ada } = await staffedClass();
     const send = (text: string) => ada.client.call("send-message", draft(text));
@@ -117,4 +158,21 @@ test("deleting a student erases their conversation from the file", async () => {
     await room.instructor.call("board/delete-student", { student: ada.id });
     await room.close();
     expect(readFileSync(join(room.data, "class.sqlite"), "latin1").match(/for-\w+-only/g)).toEqual(["for-ben-only"]);
+});
+
+test("a student's view has their question, and a hidden account's hand is not ahead of theirs", async () => {
+    const { room, ada, ben } = await staffedClass();
+    await raise(ben, "");
+    await raise(ada, "Why does it stop?");
+    expect(await viewOf(ada)).toMatchObject({ hand: 2, question: "Why does it stop?" });
+    const { db } = room.classes.main;
+    await db.write(() => setHidden(db, ben.id, true));
+    expect((await viewOf(ada)).hand).toBe(1);
+});
+
+test("the advice for an overlong text is not to reload, which would lose it", async () => {
+    const { ada } = await staffedClass();
+    await expect(raise(ada, "x".repeat(LIMITS.note + 1))).rejects.toMatchObject({
+        advice: "Correct it and try again.",
+    });
 });

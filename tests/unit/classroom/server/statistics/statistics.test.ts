@@ -1,10 +1,12 @@
 /** The expected figures are worked out from the scripts by hand, and never by the server's code. */
 import { parse } from "csv-parse/sync";
 import { expect, test } from "vitest";
+import { checkKinds } from "../../../../../src/course/checks/registry";
+import type { TranscriptEntry } from "../../../../../src/course/runner/transcript";
 import { chanceOfSoFew } from "../../../../../src/classroom/server/statistics/fisher";
 import { FIRST, midterm, scheduleExam } from "../../../../class/exam-course";
 import { PORTS } from "../../../../class/small-site";
-import { clientOf, failedCheck, join } from "../../../../class/students";
+import { clientOf, failedCheck, join, resume } from "../../../../class/students";
 import { pass } from "../exams/exam-class";
 import { openClass, START, type TestClass } from "../test-class";
 import { emptyClass, FAULTS, LESSON as lesson, play, report, type Script } from "./simulated-class";
@@ -49,6 +51,7 @@ test("the figures of a simulated class are its true ones, also after a restart a
     });
     const none = { usedHints: 0, hints: 0, sawSolution: 0, failures: [], wrongAnswers: [] };
     const [question, describes] = ["What is its state?", "the container runs"];
+    const reasons = checkKinds.get("container")!.failures;
     const easy = {
         variable: "fault",
         began: 20,
@@ -85,8 +88,20 @@ test("the figures of a simulated class are its true ones, also after a restart a
                 // 18 took 20 s, 18 took 60 s, and 4 took 100 s
                 time: { students: 40, lowerQuartile: 20, median: 60, upperQuartile: 60 },
                 failures: [
-                    { describes, code: "container.missing", students: 14, presses: 42 },
-                    { describes, code: "container.exited", students: 3, presses: 3 },
+                    {
+                        describes,
+                        code: "container.missing",
+                        reason: reasons["container.missing"],
+                        students: 14,
+                        presses: 42,
+                    },
+                    {
+                        describes,
+                        code: "container.exited",
+                        reason: reasons["container.exited"],
+                        students: 3,
+                        presses: 3,
+                    },
                 ],
             },
             { id: "explain", title: "Explain", reached: 40, passed: 37, time: same(37, 40), ...none },
@@ -167,6 +182,64 @@ test.each([
     }
     await report(ada, "look", false);
     expect((await statisticsOf(room)).steps[0]!.time).toMatchObject({ students: 1, median: 30 });
+});
+
+test("a second computer that is idle in the same lesson takes no time from the one in use", async () => {
+    const room = await emptyClass();
+    const ada = await play(room, { fault: "port", passes: 1 });
+    const idle = await resume(room, ada.personalCode);
+    await report(ada, "look", true);
+    room.clock.now += 2_000;
+    await report(idle, "look", false);
+    room.clock.now += 8_000;
+    await report(ada, "look", false);
+    expect((await statisticsOf(room)).steps[0]!.time).toMatchObject({ median: 10 });
+});
+
+const failing = (step: string, code: string, describes: string): TranscriptEntry => ({
+    kind: "check",
+    at: 1,
+    step,
+    passed: false,
+    results: [
+        {
+            kind: code.split(".")[0]!,
+            describes,
+            result: { status: "fail", code, message: "No.", expected: "", found: "" },
+        },
+    ],
+});
+
+test("a name does not erase the words of checks, of the lesson or of everyday English", async () => {
+    const room = await emptyClass();
+    const describes = "the file `/tmp/here` in the container shop";
+    for (const name of ["Pham The Anh", "Kim In-su", "Jo Shop"])
+        await play(room, {
+            name,
+            fault: "port",
+            passes: 2,
+            transcript: [failing("explain", "file.missing", describes)],
+            help: { explain: { wrong: { why: ["a port in the shop, says kim or pham the anh"] } } },
+        });
+    expect((await statisticsOf(room)).steps[2]).toMatchObject({
+        failures: [{ describes }],
+        wrongAnswers: [{ answer: "a port in the shop, says … or …" }],
+    });
+});
+
+test("instructors get a question's wording in place of its id, but only once it was answered", async () => {
+    const room = await emptyClass();
+    const transcript: TranscriptEntry[] = [
+        { kind: "answer", at: 0, question: "state", text: "Running" },
+        failing("look", "answer.wrong", "the question state"),
+    ];
+    const { student } = (await play(room, { fault: "port", passes: 0, transcript })).view;
+    expect((await statisticsOf(room)).steps[0]!.failures).toMatchObject([
+        { describes: "the answer to “What is its state?”", reason: "The answer is wrong." },
+    ]);
+    expect((await room.instructor.call("board/load", { student, lesson })).questions).toEqual([
+        { step: "look", id: "state", ask: "What is its state?", choices: expect.arrayContaining(["Running"]) },
+    ]);
 });
 
 test("neither a name nor a rare typed answer is shown or exported", async () => {

@@ -1,17 +1,23 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { DrydockError } from "../../../../../src/shared/errors";
-import type { FeedMessage } from "../../../../../src/classroom/api/feed";
+import type { FeedMessage, Revisions } from "../../../../../src/classroom/api/feed";
 import { LiveBoard, type BoardClient } from "../../../../../src/web/ui/board/model/live-board";
-import { boardOf, NOW, student } from "./boards";
+import { boardOf, NOW, passed, result, student } from "./boards";
 
 beforeEach(() => void vi.useFakeTimers({ now: NOW }));
 afterEach(() => void vi.useRealTimers());
 
 async function follow() {
-    const feeds: { send(messages: FeedMessage[]): void; fail(code: string): void }[] = [];
+    const feeds: {
+        send(messages: FeedMessage[]): void;
+        fail(code: string): void;
+        revisions?: Revisions | undefined;
+    }[] = [];
     const client: Pick<BoardClient, "follow"> = {
-        follow: send =>
-            new Promise((_, reject) => feeds.push({ send, fail: code => reject(new DrydockError(code, "", "")) })),
+        follow: (send, _signal, revisions) =>
+            new Promise((_, reject) =>
+                feeds.push({ send, revisions, fail: code => reject(new DrydockError(code, "", "")) }),
+            ),
     };
     const live = new LiveBoard(async () => client as BoardClient);
     void live.follow(new AbortController().signal);
@@ -34,6 +40,29 @@ test("the board keeps what it knew while the server is away, and takes the next 
     }
     feeds[10]!.send([{ kind: "snapshot", board: boardOf([student(2, "Ben")]), now: NOW }]);
     expect(seen()).toEqual(["live", ["Ben"]]);
+});
+
+test("a reconnection names only the revisions that the board still has, and keeps those results", async () => {
+    const { live, feeds } = await follow();
+    const students = [student(1, "Ada"), student(2, "Ben")];
+    const [before, after, bens] = [result(1, {}), result(1, { port: passed() }), result(2, {})];
+    feeds[0]!.send([
+        {
+            kind: "snapshot",
+            board: boardOf(students, [before, bens]),
+            revisions: [
+                [1, "a"],
+                [2, "b"],
+            ],
+            now: NOW,
+        },
+        { kind: "result", result: after },
+    ]);
+    feeds[0]!.fail("class.unreachable");
+    await vi.advanceTimersByTimeAsync(4_000);
+    expect(feeds[1]!.revisions).toEqual([[2, "b"]]);
+    feeds[1]!.send([{ kind: "snapshot", board: boardOf(students, [before]), unchanged: [2], now: NOW }]);
+    expect(live.state.board?.results).toEqual([bens, before]);
 });
 
 test("a revoked link clears the board, and is not tried again", async () => {

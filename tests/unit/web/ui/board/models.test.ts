@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { anonymous, nameRemover } from "../../../../../src/web/ui/board/model/anonymous";
+import { withDistinctNames } from "../../../../../src/web/ui/board/model/namesakes";
 import { arrange, type Arrangement } from "../../../../../src/web/ui/board/model/arrange";
 import { commonFailures } from "../../../../../src/web/ui/board/model/failures";
 import { gridOf } from "../../../../../src/web/ui/board/model/grid";
@@ -153,6 +154,11 @@ test("a prediction's spread has every choice, and on a projector nothing that on
     expect(spread(2)).toEqual([5, ["Yes 0", "No 2", "maybe 2"], 1]);
 });
 
+test("only students with the same name get their numbers", () => {
+    const { students } = withDistinctNames(boardOf([student(1, "José Li"), student(2, "Ben"), student(7, "jose li")]));
+    expect(students.map(({ name }) => name)).toEqual(["José Li (#1)", "Ben", "jose li (#7)"]);
+});
+
 describe("projector mode", () => {
     test("leaves no name in any field", () => {
         const name = "Quentin";
@@ -179,5 +185,26 @@ describe("projector mode", () => {
     test("removes names as words, and in scripts without spaces anywhere", () => {
         const remove = nameRemover(boardOf([student(1, "Al (.*) Müller"), student(2, "王伟")]));
         expect(remove("all of al's MÜLLER2 我是王伟吗")).toBe("all of …'s …2 我是…吗");
+        expect(nameRemover(boardOf([student(1, "Ян")]))("Ян: постоянно")).toBe("…: постоянно");
+    });
+
+    test("leaves a choice and a check readable whatever the students are called, and shows no question's id", () => {
+        const steps = {
+            port: failed(1, "a.missing", "", "the file in the container"),
+            stop: failed(1, "answer.wrong", "", "the question ten"),
+        };
+        const named = boardOf(
+            [student(1, "Pham The Anh"), student(2, "Max Kim In-su")],
+            [result(1, steps, { limit: "Max memory" })],
+        );
+        expect(anonymous(named, ["max", "memory"]).results).toMatchObject([
+            {
+                predictions: { limit: "Max memory" },
+                steps: {
+                    port: { lastFailure: { message: "Not met: the file in the container" } },
+                    stop: { lastFailure: { message: "A question is not answered correctly." } },
+                },
+            },
+        ]);
     });
 });

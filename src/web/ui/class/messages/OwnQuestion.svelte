@@ -1,0 +1,9 @@
+<!-- What the student asked with their raised hand. -->
+<script lang="ts">
+    import { getClassView } from "../class-view.svelte";
+
+    const view = getClassView();
+    const question = $derived(view.member?.view?.question);
+</script>
+
+{#if question}<p class="typed"><b>You asked:</b> <bdi>{question}</bdi></p>{/if}
