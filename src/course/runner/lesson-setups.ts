@@ -4,6 +4,7 @@
  * that a fresh machine does not have, so that a lesson to which the student comes back finds its scenes as they were.
  */
 import type { Agent } from "../../machine/agent/agent";
+import { encodeText } from "../../shared/bytes/bytes";
 import { isAbort } from "../../shared/errors";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { Store, type Readable } from "../../shared/state/store";
@@ -45,11 +46,18 @@ interface SceneMachine {
 
 const settled = (state: SceneState | undefined) => !state || state.kind === "set" || state.kind === "left";
 
+const workspaceFiles = ({ files }: Scene): Map<string, Uint8Array> =>
+    new Map(
+        files
+            .filter(({ path }) => !path.startsWith("/"))
+            .map(({ path, content }) => [path, typeof content === "string" ? encodeText(content) : content]),
+    );
+
 export class LessonScenes implements Scenes {
     readonly #scenes: ReadonlyMap<string, Scene>;
     readonly #store: Store<ReadonlyMap<string, SceneState>>;
     #engine: SceneEngine | undefined;
-    #workspace: Pick<Workspace, "write"> | undefined;
+    #workspace: Pick<Workspace, "write" | "setups"> | undefined;
     #machine: SceneMachine | undefined;
     #stop = new AbortController();
     /** Learning what the machine has. */
@@ -79,10 +87,15 @@ export class LessonScenes implements Scenes {
     }
 
     /** The lesson's other parts; to be called once. */
-    follow(engine: SceneEngine, workspace: Pick<Workspace, "write">): void {
+    follow(engine: SceneEngine, workspace: Pick<Workspace, "write" | "setups">): void {
         if (this.#scenes.size === 0) return;
         this.#engine = engine;
         this.#workspace = workspace;
+        workspace.setups.follow(this.lesson.version, () =>
+            [...this.#scenes]
+                .filter(([place]) => engine.state.scenesSet[place] || this.state.get(place)?.kind !== "waiting")
+                .map(([place, scene]) => ({ place, files: workspaceFiles(scene) })),
+        );
         engine.subscribe(() => this.#proceed());
     }
 
@@ -194,15 +207,18 @@ export class LessonScenes implements Scenes {
     async #set(place: string, { agent }: SceneMachine, engine: SceneEngine, signal: AbortSignal): Promise<SceneState> {
         this.#put(place, { kind: "setting", act: 0 });
         const write: Workspace["write"] = (path, content) => this.#workspace!.write(path, content);
-        const failure = await setScene(
-            this.#scenes.get(place)!,
-            { agent, write },
-            {
-                signal,
-                keepFiles: engine.state.scenesSet[place] === true,
-                onAct: act => this.#put(place, { kind: "setting", act }),
-            },
-        );
+        const scene = this.#scenes.get(place)!;
+        const run = (): Promise<SceneFailure | undefined> =>
+            setScene(
+                scene,
+                { agent, write },
+                {
+                    signal,
+                    keepFiles: engine.state.scenesSet[place] === true,
+                    onAct: act => this.#put(place, { kind: "setting", act }),
+                },
+            );
+        const failure = await (scene.run.length > 0 ? this.#workspace!.setups.record(place, run) : run());
         return failure ? { kind: "failed", failure } : { kind: "set" };
     }
 

@@ -21,6 +21,7 @@ export function takePrepared({
 }): void {
     const { lesson, scenesSet } = engine.state;
     if (sharesCheckpoint(lesson)) return; // it has no files
+    workspace.setups.expectPrebuilt(LESSON_SCENE);
     const files = filesOf(lesson.start);
     // before that, the student has not had the scene's files, and cannot have removed them
     const scene = (scenesSet[LESSON_SCENE] && lesson.prepare?.files) || [];

@@ -7,6 +7,9 @@ import type { Lesson, Step } from "../../../../src/course/format/lesson";
 import type { Scene } from "../../../../src/course/format/setup";
 import { createMemoryStorage } from "../../../../src/shared/storage/memory";
 import { FakeGuestFiles } from "../workspace/fake-guest-files";
+import type { Setups } from "../../../../src/course/workspace/workspace";
+
+const setups: Setups = { follow: () => undefined, record: (_, run) => run(), expectPrebuilt: () => undefined };
 
 const scene = (command: string, files: string[] = []): Scene => ({
     run: [command],
@@ -88,7 +91,7 @@ async function open(given: Lesson = lesson, storage = createMemoryStorage()) {
             }));
         },
     });
-    scenes.follow(engine, { write: async path => void written.push(path) });
+    scenes.follow(engine, { write: async path => void written.push(path), setups });
     const kinds = () => Object.fromEntries([...scenes.state].map(([place, { kind }]) => [place, kind]));
     /** Passes the step by a check that the student asks for. */
     const pass = async (id: string) => {
@@ -246,7 +249,7 @@ describe("checks", () => {
             mayCheck: id => scenes.allows(id),
             check: ({ id }, _, { readsOnly }) => (readsOnly ? Promise.resolve([]) : (asked.push(id), check.promise)),
         });
-        scenes.follow(engine, { write: async () => undefined });
+        scenes.follow(engine, { write: async () => undefined, setups });
         const machine = new Machine();
         scenes.attach(machine);
         await vi.waitFor(() => expect(scenes.state.get(LESSON_SCENE)?.kind).toBe("set"));
