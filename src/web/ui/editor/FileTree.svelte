@@ -12,6 +12,7 @@
     import { getWorkbench } from "../context";
     import type { Editor } from "./editor.svelte";
     import { nameProblem } from "./text";
+    import TrashButton from "./TrashButton.svelte";
     import { parentOf, treeRows, type TreeRow } from "./tree";
 
     /** What the tree's name field is used for. */
@@ -261,6 +262,7 @@
             {#if !naming}<p class="none">No files yet.</p>{/if}
         {/each}
     </div>
+    {#if editor.trash}<TrashButton trash={editor.trash} />{/if}
 </nav>
 
 <style>

@@ -7,7 +7,12 @@
     import { plural, size } from "../common/format";
     import type { TrashView } from "./trash-view.svelte";
 
-    let { trash }: { trash: TrashView } = $props();
+    let { trash, onClose }: { trash: TrashView; onClose: () => void } = $props();
+
+    function restore(id: string): void {
+        void trash.restore(id);
+        onClose();
+    }
 
     function titleOf({ reason, paths }: TrashItem): string {
         const titles = {
@@ -26,7 +31,7 @@
     }
 </script>
 
-<Dialog.Root bind:open={trash.shown}>
+<Dialog.Root open onOpenChange={open => open || onClose()}>
     <DialogFrame title="Trash" width={620}>
         <div class="dialog-body">
             <Dialog.Description>
@@ -42,7 +47,7 @@
                             <strong>{title}</strong>
                             <small>{detailsOf(item)}</small>
                         </div>
-                        <button class="button" aria-label="Restore: {title}" onclick={() => trash.restore(item.id)}
+                        <button class="button" aria-label="Restore: {title}" onclick={() => restore(item.id)}
                             >Restore</button
                         >
                         <button

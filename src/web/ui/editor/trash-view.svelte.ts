@@ -19,8 +19,6 @@ const lossText = (loss: Loss): string =>
         : `${loss.error.message} If you continue, you cannot restore the files.`;
 
 export class TrashView {
-    /** Whether its dialog is open. */
-    shown = $state(false);
     readonly #items: Watched<readonly TrashItem[]>;
 
     constructor(
@@ -44,7 +42,6 @@ export class TrashView {
     }
 
     async restore(id: string): Promise<void> {
-        this.shown = false;
         await this.#run("The files have been restored.", options => this.trash.restore(id, options));
     }
 

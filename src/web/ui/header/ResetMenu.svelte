@@ -12,6 +12,7 @@
 
     const workbench = getWorkbench();
     const trash = $derived(workbench.editor.trash);
+    let trashShown = $state(false);
 
     const restart = {
         icon: Power,
@@ -124,7 +125,7 @@
                     >
                 </DropdownMenu.Item>
             {/if}
-            <DropdownMenu.Item class="menu-item" onSelect={() => trash && (trash.shown = true)}>
+            <DropdownMenu.Item class="menu-item" onSelect={() => (trashShown = true)}>
                 <Undo size={15} /><span
                     >Open the trash<small>Restore files that you deleted, reset or replaced.</small></span
                 >
@@ -142,4 +143,4 @@
         </DropdownMenu.Content>
     </DropdownMenu.Portal>
 </DropdownMenu.Root>
-{#if trash?.shown}<TrashDialog {trash} />{/if}
+{#if trash && trashShown}<TrashDialog {trash} onClose={() => (trashShown = false)} />{/if}
