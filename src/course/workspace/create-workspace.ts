@@ -18,7 +18,7 @@ import { fileEntries } from "./trash/archive";
 import type { Plan } from "./trash/plan";
 import { SetupFiles } from "./trash/setup-files";
 import { TrashStore } from "./trash/trash-store";
-import { nothingToUndo, WorkspaceTrash } from "./trash/workspace-trash";
+import { WorkspaceTrash } from "./trash/workspace-trash";
 import type { Listing, Workspace, WorkspaceChange, WorkspaceEntry } from "./workspace";
 import { WorkspaceSaver } from "./workspace-saver";
 
@@ -50,7 +50,6 @@ type Files = ReadonlyMap<string, Uint8Array>;
 class KeptWorkspace implements Workspace {
     readonly files = new Store<readonly WorkspaceEntry[]>([]);
     readonly notices = new Store<readonly DrydockError[]>([]);
-    readonly canUndo = new Store(false);
     readonly saved;
     readonly unsaved;
     readonly trash: WorkspaceTrash;
@@ -86,7 +85,6 @@ class KeptWorkspace implements Workspace {
             original: async starterOnly => [...fileEntries(first), ...(starterOnly ? [] : await this.setups.entries())],
             apply: plan => this.#apply(plan),
         });
-        this.trash.items.subscribe(items => this.canUndo.set(items.length > 0));
     }
 
     async load(): Promise<void> {
@@ -170,10 +168,6 @@ class KeptWorkspace implements Workspace {
         await this.#inGuest(gone, sync => sync.remove(path));
     }
 
-    async reset(): Promise<void> {
-        await this.trash.reset();
-    }
-
     contents(): Files {
         return this.#snapshot();
     }
@@ -207,12 +201,6 @@ class KeptWorkspace implements Workspace {
         this.trash.items.set([]);
         for (const [path, bytes] of this.#snapshot()) this.#saver.put(path, bytes);
         this.#layout.saveAgain();
-    }
-
-    async undo(): Promise<void> {
-        const [newest] = this.trash.items.state;
-        if (!newest) throw nothingToUndo();
-        await this.trash.restore(newest.id);
     }
 
     changes(listener: (change: WorkspaceChange) => void): Stop {

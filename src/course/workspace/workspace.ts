@@ -87,8 +87,6 @@ export interface Workspace {
     readonly setups: Setups;
     /** undefined where nothing outlives the page. */
     readonly unsaved: UnsavedTexts | undefined;
-    /** Whether `undo` has something to bring back. */
-    readonly canUndo: Readable<boolean>;
     /** Rejects with "workspace.missing". */
     read(path: string): Promise<Bytes>;
     /**
@@ -103,10 +101,6 @@ export interface Workspace {
     rename(from: string, to: string): Promise<void>;
     /** Removes a folder with everything in it, without a copy in the trash. */
     remove(path: string): Promise<void>;
-    /** As `Trash.reset`. */
-    reset(): Promise<void>;
-    /** Restores the trash's newest item. */
-    undo(): Promise<void>;
     changes(listener: (change: WorkspaceChange) => void): Stop;
     /** The folders and links that the trash creates or removes; `changes` reports only files. */
     folderChanges(listener: (change: WorkspaceChange) => void): Stop;

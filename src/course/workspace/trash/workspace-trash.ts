@@ -147,5 +147,5 @@ function requireRoom(write: readonly ArchiveEntry[], { displaced }: Plan, stored
         );
 }
 
-export const nothingToUndo = (): DrydockError =>
+const nothingToUndo = (): DrydockError =>
     new DrydockError("workspace.nothing-to-undo", "These files are no longer in the trash.", "Nothing has changed.");

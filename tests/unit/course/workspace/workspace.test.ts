@@ -4,7 +4,7 @@ import { deferred } from "../../../../src/shared/async/deferred";
 import { DrydockError } from "../../../../src/shared/errors";
 import { createWorkspace } from "../../../../src/course/workspace/create-workspace";
 import { createMemoryStorage } from "../../../../src/shared/storage/memory";
-import { FILE_LIMIT, type WorkspaceChange } from "../../../../src/course/workspace/workspace";
+import { FILE_LIMIT, type Workspace, type WorkspaceChange } from "../../../../src/course/workspace/workspace";
 import { FakeGuestFiles } from "./fake-guest-files";
 
 const start = {
@@ -28,6 +28,8 @@ async function open(storage = createMemoryStorage()) {
     };
     return { workspace, storage, changes, text, stored };
 }
+
+const undo = ({ trash }: Workspace) => trash.restore(trash.items.state[0]!.id);
 
 async function joined() {
     const opened = await open();
@@ -110,7 +112,7 @@ describe("before the machine", () => {
         await expect(workspace.rename("none", "x")).rejects.toMatchObject({ code: "workspace.missing" });
         await expect(workspace.rename("app.py", "web")).rejects.toMatchObject({ code: "workspace.exists" });
         await expect(workspace.rename("web", "web/inner")).rejects.toMatchObject({ code: "workspace.exists" });
-        await expect(workspace.undo()).rejects.toMatchObject({ code: "workspace.nothing-to-undo" });
+        await expect(workspace.trash.restore("none")).rejects.toMatchObject({ code: "workspace.nothing-to-undo" });
         await expect(workspace.write("big", new Uint8Array((1 << 20) + 1))).rejects.toMatchObject({
             code: "workspace.file-too-large",
         });
@@ -307,7 +309,7 @@ describe("with a machine", () => {
         await again.workspace.giveIn();
         await again.workspace.attach(guest);
         expect(await again.text("app.py")).toBe("print('start')\n");
-        await again.workspace.undo();
+        await undo(again.workspace);
         expect(guest.workspace["app.py"]).toBe("newer");
     });
 
@@ -384,18 +386,18 @@ describe("reset", () => {
         const { workspace, storage, guest, stored } = await joined();
         await workspace.write("app.py", "mine");
         await workspace.write("extra.txt", "mine too");
-        expect(workspace.canUndo.state).toBe(false);
-        await workspace.reset();
+        expect(workspace.trash.items.state).toEqual([]);
+        await workspace.trash.reset();
         expect(guest.workspace).toEqual({ "app.py": "print('start')\n", "web/run.sh": "#!/bin/sh\n" });
         expect(await stored()).toEqual(guest.workspace);
 
         const again = await open(storage);
-        expect(again.workspace.canUndo.state).toBe(true);
+        expect(again.workspace.trash.items.state).toHaveLength(1);
         const fresh = new FakeGuestFiles();
         await again.workspace.attach(fresh);
-        await again.workspace.undo();
+        await undo(again.workspace);
         expect(fresh.workspace).toEqual({ "app.py": "mine", "extra.txt": "mine too", "web/run.sh": "#!/bin/sh\n" });
-        await again.workspace.undo();
+        await undo(again.workspace);
         expect(fresh.workspace).toEqual({ "app.py": "print('start')\n", "web/run.sh": "#!/bin/sh\n" });
     });
 });

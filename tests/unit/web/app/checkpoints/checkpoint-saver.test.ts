@@ -476,7 +476,7 @@ describe("a lesson that comes back with its machine", () => {
         const { engine, workspace, memory, passed } = await kept();
         await recallLesson({ engine, workspace }, memory, running, true);
         expect(passed()).toEqual(["write"]);
-        expect(workspace.canUndo.state).toBe(true);
+        expect(workspace.trash.items.state).toMatchObject([{ reason: "checkpoint" }]);
     });
 
     test("going back to a machine of an earlier image: files and progress", async () => {
