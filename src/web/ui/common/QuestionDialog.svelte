@@ -13,8 +13,9 @@
     }}
 >
     <AlertDialog.Portal>
-        <AlertDialog.Overlay class="dialog-backdrop" />
-        <AlertDialog.Content class="dialog" preventScroll={false}>
+        <!-- above a dialog from which the question was asked -->
+        <AlertDialog.Overlay class="dialog-backdrop" style="z-index: 72" />
+        <AlertDialog.Content class="dialog" style="z-index: 73" preventScroll={false}>
             {#if asked}
                 <div class="dialog-head">
                     <AlertDialog.Title level={2} class="dialog-title">{asked.title}</AlertDialog.Title>

@@ -36,7 +36,7 @@
         <div class="dialog-body">
             <Dialog.Description>
                 This browser keeps the files of the last {TRASH_LIMITS.items} deletions, resets and replacements here, up
-                to {TRASH_LIMITS.bytes >> 20} MB. Files that a command deletes do not go to the trash.
+                to {TRASH_LIMITS.bytes >> 20}&nbsp;MB. Files that a command deletes do not go to the trash.
             </Dialog.Description>
             {#if trash.items.length === 0}<p class="none">The trash is empty.</p>{/if}
             <ul>
