@@ -1,12 +1,13 @@
 /** A backup: a copy of the data folder's databases, and a manifest by which a restore notices a lost or damaged one. */
 import { createHash } from "node:crypto";
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
-import { mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import * as v from "valibot";
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import type { ClassDatabase } from "../data/database";
 import { DATABASE_NAME, syncFolder } from "../data/database-file";
 import { classRow } from "../data/settings";
@@ -78,7 +79,7 @@ export async function writeBackup(databases: readonly ClassDatabase[], folder: s
             flush: true,
         });
         for (const one of [join(draft, "classes"), draft]) syncFolder(one);
-        await rename(draft, folder);
+        await renameWithRetry(draft, folder);
         syncFolder(dirname(folder));
     } finally {
         if (existsSync(draft)) await rm(draft, { recursive: true });
@@ -115,7 +116,7 @@ export async function restoreBackup(backup: string, data: string): Promise<numbe
             await pipeline(createReadStream(join(backup, path)), createWriteStream(copy, { mode: 0o600, flush: true }));
             if ((await sha256(copy)) !== expected) throw new Error(`${path} has changed since the backup`);
         }
-        for (const name of await readdir(draft)) await rename(join(draft, name), join(data, name));
+        for (const name of await readdir(draft)) await renameWithRetry(join(draft, name), join(data, name));
         syncFolder(data);
         return files.length;
     } catch (cause) {

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join as joinPath } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { smallClass, spawnClass } from "../../../class/class-process";
@@ -18,4 +18,15 @@ test("a portable folder's start file runs a class, and does not serve a data fol
     expect(await content.text()).toContain("Ada,,1,2,2,");
     expect((await fetch(`${server.url}our-class/class.sqlite`)).status).toBe(404);
     expect(readFileSync(joinPath(folder, "class-windows.cmd"), "utf8")).toContain('server.mjs" class %*');
+});
+
+test("a portable folder's class backs up without an option, and takes --embed-origin", async () => {
+    const data = temporaryFolder();
+    const command = [...(await smallClass(temporaryFolder())), "--embed-origin", "https://a.example"];
+    const server = await spawnClass(command, data);
+    onTestFinished(async () => void (await server.stop()));
+    expect(await (await fetch(`${server.url}config.json`)).json()).toMatchObject({
+        embedOrigins: ["https://a.example"],
+    });
+    await expect.poll(() => readdirSync(joinPath(data, "backups"))).toEqual([expect.stringMatching(/-daily-\w+$/)]);
 });
