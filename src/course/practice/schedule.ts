@@ -33,10 +33,12 @@ function stateAfter(entries: readonly PracticeEntry[], now: number): CardState {
     let card = createEmptyCard(entries[0]!.at);
     for (const { at, outcome } of entries) card = scheduler.next(card, at, GRADES[outcome]).card;
     const latest = entries.at(-1)!;
+    const missed = latest.outcome === "failed";
     return {
-        due: new Date(card.due).setHours(0, 0, 0, 0),
+        // FSRS would wait for days after a mistake on a card that was well known
+        due: missed ? new Date(latest.at).setHours(24, 0, 0, 0) : new Date(card.due).setHours(0, 0, 0, 0),
         recall: scheduler.get_retrievability(card, Math.max(now, latest.at), false),
-        missed: latest.outcome === "failed",
+        missed,
     };
 }
 

@@ -82,3 +82,17 @@ test("an attempt from a wrong clock neither hides its question nor stops the rev
     const history = [answered("a", "passed", 8.64e15), answered("b", "passed", day(1, 13)), answered("c", "passed", 0)];
     expect(asked([["a", "b", "c"].map(id => question(id))], [], history, day(1))).toEqual(["c", "a"]);
 });
+
+test.each([1, 2, 3, 5])("a mistake after %i right answers is due the next morning too", known => {
+    const history: ReturnType<typeof answered>[] = [];
+    let now = day(1, 0);
+    for (let count = 0; count < known; count++) {
+        history.push(answered("a", "passed", now));
+        now = planReview([[question("a")]], [], history, now).next!;
+    }
+    const evening = new Date(now);
+    evening.setHours(21);
+    history.push(answered("a", "failed", evening.getTime()));
+    const midnight = new Date(evening.getFullYear(), evening.getMonth(), evening.getDate() + 1).getTime();
+    expect(planReview([[question("a")]], [], history, evening.getTime()).next).toBe(midnight);
+});
