@@ -26,6 +26,16 @@ export function onlyLooks(line: string): boolean {
         );
 }
 
+/** A block to type, or a link to the preview or the Inspector. */
+const SHOWS_MACHINE = /(?:```|~~~).* (?:run|copy)\b|\]\((?:port|inspector):/;
+
+/** The step can be done without the machine. */
+const onlyAsks = (step: Step): boolean =>
+    step.expect.every(({ kind }) => kind === "answer") &&
+    solveActions(step.solve).every(({ kind }) => kind !== "type") &&
+    step.open === undefined &&
+    !SHOWS_MACHINE.test(step.prose);
+
 interface Passed {
     step: Step;
     /** Milliseconds since 1970; undefined: not passed. */
@@ -42,6 +52,7 @@ export function lostWork(
     all: readonly Passed[],
     { since, gaps = [], commands }: { since: number; gaps?: readonly Gap[]; commands: readonly CommandRecord[] },
 ): string[] {
+    if (onlyAsks(step)) return [];
     const isLost = (at: number) => at < since || gaps.some(({ from, to }) => at > from && at < to);
     const needed = new Set<string>();
     const visit = (id: string): void => {

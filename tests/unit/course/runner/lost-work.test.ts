@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { lostWork } from "../../../../src/course/runner/lost-work";
 import type { Step } from "../../../../src/course/format/lesson";
 
-const step = (id: string, needs: string[], solve: string[]) => ({ id, needs, solve }) as unknown as Step;
+const step = (id: string, needs: string[], solve: string[]) =>
+    ({ id, needs, solve, prose: "", expect: [{ kind: "container" }] }) as unknown as Step;
 const build = step("build", [], ["#: save Dockerfile", "docker build -t web .", "docker images"]);
 const run = step("run", ["build"], ["docker run -d --name web web", "docker ps && docker logs web"]);
 const aside = step("aside", [], ["docker pull redis"]);
@@ -42,4 +43,18 @@ test("what has been run again is done, unless it failed or was run in the old ma
         ran("docker run -d --name web web", 11, 125),
     ];
     expect(lostWork(stop, all, { since: 9, commands })).toEqual(["docker run -d --name web web"]);
+});
+
+test("a step that is only a question needs nothing, unless it has the student look at the machine", () => {
+    const asks = { ...step("asks", ["run"], ["#: answer why = because"]), expect: [{ kind: "answer", spec: {} }] };
+    const lost = (more: Partial<Step>) => lostWork({ ...asks, ...more }, all, { since: 9, commands: [] });
+    expect(lost({ prose: "What is a [kernel](glossary:kernel)?" })).toEqual([]);
+    for (const more of [
+        { solve: ["docker logs web", ...asks.solve] },
+        { prose: "```bash run\ndocker logs web\n```" },
+        { prose: "Open [the page](port:80)." },
+        { prose: "Count [the layers](inspector:layers)." },
+        { open: "graph" as const },
+    ])
+        expect(lost(more)).toHaveLength(2);
 });
