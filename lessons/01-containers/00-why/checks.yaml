@@ -5,7 +5,8 @@ hello:
     - command: { prints: "Hello from Docker!", wanted: "a run of the image hello-world" }
     - event: { type: container, action: start }
   why:
-    command.never-ran: "No container has printed its greeting yet. Run `docker run hello-world` in the terminal."
+    command.never-ran: &greeting "No container has printed its greeting yet. Run `docker run hello-world` in the terminal."
+    event.never: *greeting
   wrong:
     - name: creates the container without starting it
       run: ["docker create hello-world"]

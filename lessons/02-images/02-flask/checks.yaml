@@ -51,20 +51,38 @@ dockerfile:
     - file:
         path: Dockerfile
         instruction:
-          - { name: FROM, contains: "python:3.13-slim" }
+          - { name: FROM, matches: '^python:3\.13-slim(-[a-z]+)?([@ ]|$)', wanted: "FROM python:3.13-slim" }
           - { name: WORKDIR, arguments: /app }
-          - { name: RUN, contains: [pip, install, requirements.txt], wanted: RUN pip install -r requirements.txt }
-          - { name: COPY, after: RUN requirements.txt, wanted: COPY . . }
-          - { name: COPY, contains: requirements.txt, before: RUN requirements.txt, wanted: COPY requirements.txt . }
+          - name: RUN
+            matches: '\bpip(3|3\.13)? install( \S+)* (-[qvU]*r ?|--requirement[ =])["'']?(\./|/app/)?requirements\.txt["'']?([ ;&]|$)'
+            wanted: RUN pip install -r requirements.txt
+          - name: COPY
+            matches: '(^| )(\.|\*|\*\.py|app\.py) (\S+ )*/app$|^app\.py /app/app\.py$'
+            after: RUN requirements.txt
+            wanted: COPY . .
+          - name: COPY
+            matches: '^requirements\*?\.txt /app(/requirements\.txt)?$'
+            after: WORKDIR
+            before: RUN requirements.txt
+            wanted: COPY requirements.txt .
           - { name: COPY, count: 2 }
-          - { name: ENTRYPOINT, contains: python, form: exec, wanted: 'ENTRYPOINT ["python"]' }
-          - { name: CMD, contains: app.py, form: exec, wanted: 'CMD ["app.py"]' }
+          # These two match the shell form too, so that it gets the advice about brackets.
+          - name: ENTRYPOINT
+            matches: '^(\[")?(/usr/local/bin/)?python(3\.13)?(","-[uBO]+)*("\])?$'
+            form: exec
+            wanted: 'ENTRYPOINT ["python"]'
+          - name: CMD
+            matches: '^(\["(-[uBO]+",")*)?(/app/)?app\.py("\])?$'
+            form: exec
+            wanted: 'CMD ["app.py"]'
+        lacks: /usr/bin/python
     - answer:
         question: cache
         accept: "COPY . . and what follows it"
         explain: "Docker works down the Dockerfile, reusing cached results until it reaches an instruction whose input has changed. Which instruction is the first to read app.py?"
   why:
-    file.wrong-order: "Change the order: copy requirements.txt first, then RUN pip install, then copy the rest of the code. That way, editing app.py won't reinstall Flask."
+    file.wrong-order: "Change the order: after WORKDIR, copy requirements.txt first, then RUN pip install, then copy the rest of the code. That way, editing app.py won't reinstall Flask."
+    file.holds-text: "This image has no /usr/bin/python. Write just `python`, and Docker finds it in /usr/local/bin."
   wrong:
     - name: copies everything before it installs
       run: ["#: save slow.Dockerfile as Dockerfile", "#: answer cache = COPY . . and what follows it"]
@@ -165,6 +183,7 @@ move:
     - answer:
         question: inside-port
         accept: "5000"
+        number: 5000
         explain: "Look at app.py, or at the output of docker logs. Has anything in the image changed since the last step?"
   why:
     container.too-many: "The first container is still there, running or stopped. Remove it with `docker rm -f` and its name, which `docker ps -a` shows. You should end up with just one container."

@@ -71,14 +71,23 @@ export function eventInWords({ type, action, attributes = {} }: Happening): stri
         .join(" ");
 }
 
+const SEE_INSTRUCTIONS = " The step's instructions explain how to make that happen.";
+
+/** `docker start` helps only if the container exists. */
+function startAdvice(name: string | undefined, image: string | undefined): string {
+    if (name !== undefined)
+        return ` Run \`docker start ${name}\`, or \`docker run --name ${name} ${image ?? "IMAGE"}\` if it does not exist yet.`;
+    return image === undefined ? SEE_INSTRUCTIONS : ` Run \`docker run ${image}\`.`;
+}
+
 /** How to make it happen, a sentence after a space. */
 export function eventAdvice({ type, action, attributes = {} }: Happening): string {
     const command = doings[type]?.[action]?.[1];
-    if (command === undefined || command === "run") return " The step's instructions explain how to make that happen.";
-    const service = attributes[SERVICE];
+    if (command === undefined || command === "run") return SEE_INSTRUCTIONS;
+    const { name, image, [SERVICE]: service } = attributes;
+    if (command === "start" && service === undefined) return startAdvice(name, image);
     const typed = (name: string) =>
         `\`docker ${/\b(NAME|FILE)\b/.test(command) ? command.replace(/\bNAME\b/, name) : `${command} ${name}`}\``;
-    const { name } = attributes;
     return name === undefined && service !== undefined
         ? ` \`docker compose ps\` shows the names of its containers. Run ${typed("NAME")} with one of them.`
         : ` Run ${typed(name ?? "NAME")}.`;

@@ -1,6 +1,7 @@
 /** A Dockerfile's instructions as the checks compare them. Read by the same parser that the editor's help uses. */
 import { DockerfileParser, JSONInstruction } from "dockerfile-ast";
 import { closest } from "../../../../shared/text/closest";
+import { repairedList } from "./exec-form";
 
 export interface Instruction {
     /** Capital letters: "COPY". */
@@ -66,7 +67,8 @@ export function parseDockerfile(text: string): Instruction[] {
 
 export interface Mistake {
     line: number;
-    code: "file.unknown-instruction" | "file.no-from" | "file.no-arguments" | "file.broken-list";
+    code:
+        "file.unknown-instruction" | "file.no-from" | "file.no-arguments" | "file.no-destination" | "file.broken-list";
     message: string;
     expected: string;
     found: string;
@@ -93,12 +95,23 @@ export function mistakeIn(instructions: readonly Instruction[], path: string): M
                 expected: `${name} and its arguments`,
                 found: name,
             };
+        if (
+            (name === "COPY" || name === "ADD") &&
+            (isJsonList(words) ? (JSON.parse(words) as string[]) : words.split(" ")).length < 2
+        )
+            return {
+                line,
+                code: "file.no-destination",
+                message: `${name} in line ${line} of ${path} has no destination. After the source, write where it goes in the image; a dot means the working directory.`,
+                expected: "a source and a destination",
+                found: `${name} ${words}`,
+            };
         if (form === "shell" && /^\[/.test(words) && ["CMD", "ENTRYPOINT"].includes(name) && !isJsonList(words))
             return {
                 line,
                 code: "file.broken-list",
-                message: `The list after ${name} in line ${line} of ${path} is malformed, so Docker reads it as a shell command. Put every word in double quotes, with commas between them: \`["python", "app.py"]\`.`,
-                expected: `a list such as ["python", "app.py"]`,
+                message: `The list after ${name} in line ${line} of ${path} is malformed, so Docker reads it as a shell command. Put every word in double quotes, with commas between them: \`${name} ${repairedList(words)}\`.`,
+                expected: repairedList(words),
                 found: words,
             };
     }

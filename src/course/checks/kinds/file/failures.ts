@@ -18,6 +18,7 @@ export const fileFailures = {
     "file.ignored": "The .dockerignore file excludes a file that it should keep.",
     "file.unknown-instruction": "A line of the Dockerfile begins with a word that is not an instruction.",
     "file.no-arguments": "An instruction of the Dockerfile has no arguments.",
+    "file.no-destination": "A COPY or ADD of the Dockerfile has a source but no destination.",
     "file.broken-list": "A list in the Dockerfile is malformed.",
     "file.no-from": "The Dockerfile does not begin with FROM.",
     "file.no-instruction": "The Dockerfile has no such instruction.",

@@ -1,10 +1,11 @@
 /** One instruction that a Dockerfile must contain. */
 import * as v from "valibot";
 import { knownInstructions, plainArguments, type Instruction } from "./dockerfile";
+import { execForm } from "./exec-form";
 import { fail } from "./failures";
 import { spellingsOf, usualArguments, usualCommands } from "./spellings";
 import { count, pattern, text, texts, wanted as words } from "../../fields";
-import type { Fail } from "../../outcome";
+import { times, type Fail } from "../../outcome";
 import { toPattern, type Pattern } from "../../patterns/patterns";
 
 const instructionName = v.pipe(
@@ -48,14 +49,14 @@ export async function instructionProblem(
     path: string,
 ): Promise<Fail | undefined> {
     const { name } = wanted;
-    const same = all.filter(one => one.name === name);
+    const same = all.filter(one => one.name === name && (wanted.count !== undefined || !isOverridden(one, all)));
     const expected = inWords(wanted);
     const matching = wanted.matches === undefined ? undefined : await toPattern(wanted.matches);
     const fitting = same.filter(one => fits(wanted, matching, spellingsOf(one, all)));
     if (wanted.count !== undefined) {
         if (fitting.length === wanted.count) return undefined;
         return fail("file.wrong-count", {
-            message: `${path} has \`${expected}\` ${fitting.length} times, but this step asks for ${wanted.count}. ${fitting.length > wanted.count ? "Remove the rest." : "Add what is missing."}`,
+            message: `${path} has \`${expected}\` ${times(fitting.length)}, but this step asks for ${wanted.count}. ${fitting.length > wanted.count ? "Remove the rest." : "Add what is missing."}`,
             expected: `${wanted.count}`,
             found: `${fitting.length}`,
         });
@@ -70,13 +71,18 @@ export async function instructionProblem(
     const inForm = fitting.filter(one => wanted.form === undefined || one.form === wanted.form);
     if (inForm.length === 0)
         return fail("file.wrong-form", {
-            message: `${name} in line ${fitting[0]!.line} of ${path} is written in ${fitting[0]!.form} form. ${wanted.form === "exec" ? `Write it as a list: \`${name} ["python", "app.py"]\`.` : "Write it as a plain command, without brackets and commas."}`,
+            message: `${name} in line ${fitting[0]!.line} of ${path} is written in ${fitting[0]!.form} form. ${wanted.form === "exec" ? `Write it as a list: \`${name} ${execForm(fitting[0]!.arguments)}\`.` : "Write it as a plain command, without brackets and commas."}`,
             expected: `${wanted.form} form`,
             found: `${name} ${fitting[0]!.arguments}`,
             at: { path, line: fitting[0]!.line },
         });
     return inForm.some(one => inPlace(wanted, one, all)) ? undefined : wrongOrder(wanted, inForm[0]!, all, path);
 }
+
+/** Only the last CMD and the last ENTRYPOINT of a stage take effect. */
+const isOverridden = ({ name, stage, line }: Instruction, all: readonly Instruction[]): boolean =>
+    (name === "CMD" || name === "ENTRYPOINT") &&
+    all.some(other => other.name === name && other.stage === stage && other.line > line);
 
 function fits(wanted: InstructionSpec, matching: Pattern | undefined, spellings: readonly string[]): boolean {
     // an image that has `python3` may have no `python`, and the build would not show that

@@ -363,6 +363,7 @@ const file: SentenceCase[] = [
     ["file.no-match", "file", { path: "app.py", matches: "host=" }, { files: { "app.py": "app.run()" } }],
     ["file.unknown-instruction", "file", instruction({ name: "RUN" }), dockerfile("FROM a\nRNU ls")],
     ["file.no-arguments", "file", instruction({ name: "RUN" }), dockerfile("FROM a\nRUN")],
+    ["file.no-destination", "file", instruction({ name: "COPY" }), dockerfile("FROM a\nCOPY requirements.txt")],
     ["file.broken-list", "file", instruction({ name: "CMD" }), dockerfile("FROM a\nCMD ['app.py']")],
     ["file.no-from", "file", instruction({ name: "RUN" }), dockerfile("RUN ls")],
     ["file.no-instruction", "file", instruction({ name: "WORKDIR", arguments: "/app" }), dockerfile("FROM a")],

@@ -90,7 +90,7 @@ describe("file", () => {
         [{ name: "CMD", form: "shell" }, "file.wrong-form", "as a plain command"],
         [{ name: "COPY", arguments: ". /app", before: "RUN" }, "file.wrong-order", "before RUN"],
         [{ name: "COPY", after: "EXPOSE" }, "file.no-instruction", "EXPOSE"],
-        [{ name: "COPY", count: 1 }, "file.wrong-count", "2 times"],
+        [{ name: "COPY", count: 1 }, "file.wrong-count", "twice"],
     ])("instruction %j does not", async (instruction, code, words) => {
         expect(await inFlask(instruction)).toMatchObject({
             status: "fail",
@@ -117,6 +117,35 @@ describe("file", () => {
             code,
             message: expect.stringContaining(words),
         });
+    });
+
+    test.each([
+        ["CMD app.py", 'CMD ["app.py"]'],
+        ["ENTRYPOINT nginx -g 'daemon off;'", 'ENTRYPOINT ["nginx", "-g", "daemon off;"]'],
+        ["CMD serve --port $PORT", 'CMD ["sh", "-c", "serve --port $PORT"]'],
+        ["CMD migrate && serve", 'CMD ["sh", "-c", "migrate && serve"]'],
+        ["CMD DEBUG=1 serve", 'CMD ["sh", "-c", "DEBUG=1 serve"]'],
+        ["CMD ['app.py']", 'CMD ["app.py"]'],
+        ['CMD ["node" "my app.js"', 'CMD ["node", "my app.js"]'],
+        ["CMD [node, server.js]", 'CMD ["node", "server.js"]'],
+    ])("the advice for %s is the student's own command, and passes", async (line, advised) => {
+        const wanted = { name: line.split(" ")[0], form: "exec" };
+        expect(await inFlask(wanted, `FROM a\n${line}`)).toMatchObject({
+            message: expect.stringContaining(`\`${advised}\``),
+        });
+        expect(await inFlask(wanted, `FROM a\n${advised}`)).toMatchObject({ status: "pass" });
+    });
+
+    test.each(["COPY a.txt", "ADD --chown=1 a.txt", 'COPY ["a b.txt"]'])("%s has no destination", async line => {
+        expect(await inFlask({ name: "FROM" }, `FROM a\n${line}`)).toMatchObject({ code: "file.no-destination" });
+    });
+
+    test("a CMD that a later one replaces does not count", async () => {
+        const text = 'FROM a\nCMD ["one"]\nCMD ["two"]';
+        expect(await inFlask({ name: "CMD", contains: "one" }, text)).toMatchObject({
+            message: expect.stringContaining("line 3"),
+        });
+        expect(await inFlask({ name: "CMD", contains: "two" }, text)).toMatchObject({ status: "pass" });
     });
 
     test("the line with the mistake is shown", async () => {
