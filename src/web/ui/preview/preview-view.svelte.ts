@@ -10,24 +10,24 @@ export interface Target {
     path: string;
 }
 
-/** Parses what a student may type: "5000", ":5000/x", "localhost:5000/x", "http://127.0.0.1:5000". undefined for anything else. */
+/** Parses what a student may type: "5000", ":5000/x", "localhost:5000?x=1", "http://127.0.0.1:5000". undefined for anything else. */
 export function parseTarget(text: string, port: number | undefined): Target | undefined {
     const typed = text.trim();
-    const [, number, path] =
-        /^(?:https?:\/\/)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])?:?(\d{1,5})?(\/.*)?$/i.exec(typed) ?? [];
+    const [, number, rest] =
+        /^(?:https?:\/\/)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])?:?(\d{1,5})?([/?#].*)?$/i.exec(typed) ?? [];
     const named = /^(?:https?:\/\/)?(?:localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])\/?$/i.test(typed);
     const chosen =
         number !== undefined
             ? Number(number)
             : named
               ? 80
-              : path !== undefined
-                ? typed.startsWith("/")
+              : rest !== undefined
+                ? typed === rest
                     ? port
                     : 80
                 : undefined;
     if (chosen === undefined || chosen < 1 || chosen > 65535) return undefined;
-    return { port: chosen, path: path ?? "/" };
+    return { port: chosen, path: rest?.startsWith("/") ? rest : `/${rest ?? ""}` };
 }
 
 /**
