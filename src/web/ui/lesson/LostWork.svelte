@@ -2,11 +2,17 @@
     import { getWorkbench } from "../context";
     import { placedLines } from "./placed-lines";
     import PlaceTag from "./PlaceTag.svelte";
+    import { turnToTerminal } from "./press-run";
 
     /** In a fresh machine: what to run again before the step can be done. */
     let { commands }: { commands: readonly string[] } = $props();
     const workbench = getWorkbench();
     const lines = $derived(placedLines(workbench.lesson.lesson, commands));
+
+    function runAgain(): void {
+        turnToTerminal(workbench);
+        void workbench.runAgain(commands);
+    }
 </script>
 
 <div class="lost">
@@ -17,9 +23,7 @@
     <ol>
         {#each lines as line, index (index)}<li><PlaceTag {line} /><code>{line.line}</code></li>{/each}
     </ol>
-    <button class="button" onclick={() => void workbench.runAgain(commands)}
-        >{commands.length === 1 ? "Run it" : "Run them all"}</button
-    >
+    <button class="button" onclick={runAgain}>{commands.length === 1 ? "Run it" : "Run them all"}</button>
 </div>
 
 <style>

@@ -4,14 +4,21 @@
     import { showFigures } from "../figures/figures";
     import { defineTerms } from "../glossary/definitions";
     import { addressOfPage } from "../routes/address";
+    import { namesTerminals } from "../terminal/places";
     import { showOutputs } from "./outputs";
-    import { activate, proseHtml } from "./prose";
+    import { pressRun } from "./press-run";
+    import { activate, proseHtml, type ProseActions } from "./prose";
 
     /** `folded`: it follows a question that has no answer yet. */
     let { markdown, folded = false }: { markdown: string; folded?: boolean } = $props();
     const workbench = getWorkbench();
     const lang = $derived(workbench.lesson.lesson.language);
-    const active = $derived(activate(workbench.proseActions, workbench.code.colour));
+    const actions: ProseActions = {
+        ...workbench.proseActions,
+        run: (command, options) => pressRun(workbench, command, options),
+    };
+    const numbered = $derived(namesTerminals(workbench.lesson.lesson));
+    const active = $derived(activate(actions, workbench.code.colour, numbered));
     const html = $derived(proseHtml(markdown, workbench.picture));
     const outputs = $derived(showOutputs(folded));
     const definitions = $derived.by(() => {

@@ -9,6 +9,7 @@
     import { runOptionsOf } from "./apply-solution";
     import type { PlacedLine } from "./placed-lines";
     import PlaceTag from "./PlaceTag.svelte";
+    import { pressRun } from "./press-run";
 
     let { lesson, step }: { lesson: Lesson; step: Step } = $props();
     const workbench = getWorkbench();
@@ -28,7 +29,7 @@
 
     function run(action: PlacedLine): void {
         noteApplied();
-        void workbench.run(action.line, runOptionsOf(action));
+        pressRun(workbench, action.line, runOptionsOf(action));
     }
 
     function propose(path: string, text: string): void {

@@ -3,6 +3,7 @@ import type { Place } from "../../../shared/domain/hosts";
 import { asText, filesOf } from "../../../course/format/file-tree";
 import type { Lesson, Step } from "../../../course/format/lesson";
 import { solveActions, terminalOf } from "../../../course/format/solve-script";
+import { namesTerminals } from "../terminal/places";
 
 export interface SolutionHands {
     /** Asks before it overwrites something of the student's. Resolves to whether the file has the text now. */
@@ -30,10 +31,11 @@ export async function applySolution(
     { signal, onAct }: ApplyOptions,
 ): Promise<string | undefined> {
     const files = filesOf(lesson.solution);
+    const first = namesTerminals(lesson) ? { terminal: 1 } : {};
     for (const [index, action] of solveActions(step.solve).entries()) {
         signal.throwIfAborted();
         onAct?.(index);
-        if (action.kind === "type") await hands.run(action.line, signal, runOptionsOf(action));
+        if (action.kind === "type") await hands.run(action.line, signal, { ...first, ...runOptionsOf(action) });
         else if (action.kind === "answer") hands.answer(action.question, action.text);
         else {
             const content = files.get(action.from);

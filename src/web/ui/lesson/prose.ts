@@ -84,11 +84,12 @@ function copyButton(code: string, actions: ProseActions): HTMLButtonElement {
     });
 }
 
-function furnish(figure: HTMLElement, actions: ProseActions): void {
+function furnish(figure: HTMLElement, actions: ProseActions, numbered: boolean): void {
     const { fence, path, terminal, interrupt, language } = figure.dataset;
     const code = fence === "save" ? codeOf(figure) : withoutPrompts(codeOf(figure));
     if (!fence || fence === "plain" || fence === "output") return;
-    const inTerminal = terminal && terminal !== "1" ? Number(terminal) : undefined;
+    // a block that names no terminal has the number 1 too
+    const inTerminal = terminal && (numbered || terminal !== "1") ? Number(terminal) : undefined;
     const head = document.createElement("figcaption");
     const name = document.createElement("span");
     name.className = "fence-name";
@@ -176,25 +177,27 @@ function follow(link: HTMLAnchorElement, actions: ProseActions): void {
 /** The gap between the columns of a table, such as that of `docker ps`. */
 const COLUMNS = /\S( {2,}|\t)\S/;
 
-/** An attachment for the element that holds `proseHtml`. */
-export const activate = (actions: ProseActions, colour: Colour | undefined) => (holder: HTMLElement) => {
-    for (const figure of holder.querySelectorAll<HTMLElement>("figure.fence")) {
-        const { fence, language } = figure.dataset;
-        // commands are read to their end, and their lines do not depend on each other's columns
-        const isCommand = fence === "run" || fence === "browser" || language === "bash";
-        const isPlainOutput = fence === "output" && !COLUMNS.test(codeOf(figure));
-        figure.classList.toggle("wraps", isCommand || isPlainOutput);
-        if (!figure.querySelector("figcaption")) furnish(figure, actions);
-        if (colour) void colourIn(figure, colour);
-    }
-    for (const code of holder.querySelectorAll<HTMLElement>(":not(pre) > code, .wraps code"))
-        if (!code.querySelector(".word")) keepWords(code);
-    const onClick = (event: MouseEvent) => {
-        const link = (event.target as Element).closest<HTMLAnchorElement>("a[data-link]");
-        if (!link || ["web", "glossary"].includes(link.dataset.link!) || link.protocol === "blob:") return;
-        event.preventDefault();
-        follow(link, actions);
+/** An attachment for the element that holds `proseHtml`. `numbered`: as `namesTerminals`. */
+export const activate =
+    (actions: ProseActions, colour: Colour | undefined, numbered = false) =>
+    (holder: HTMLElement) => {
+        for (const figure of holder.querySelectorAll<HTMLElement>("figure.fence")) {
+            const { fence, language } = figure.dataset;
+            // commands are read to their end, and their lines do not depend on each other's columns
+            const isCommand = fence === "run" || fence === "browser" || language === "bash";
+            const isPlainOutput = fence === "output" && !COLUMNS.test(codeOf(figure));
+            figure.classList.toggle("wraps", isCommand || isPlainOutput);
+            if (!figure.querySelector("figcaption")) furnish(figure, actions, numbered);
+            if (colour) void colourIn(figure, colour);
+        }
+        for (const code of holder.querySelectorAll<HTMLElement>(":not(pre) > code, .wraps code"))
+            if (!code.querySelector(".word")) keepWords(code);
+        const onClick = (event: MouseEvent) => {
+            const link = (event.target as Element).closest<HTMLAnchorElement>("a[data-link]");
+            if (!link || ["web", "glossary"].includes(link.dataset.link!) || link.protocol === "blob:") return;
+            event.preventDefault();
+            follow(link, actions);
+        };
+        holder.addEventListener("click", onClick);
+        return () => holder.removeEventListener("click", onClick);
     };
-    holder.addEventListener("click", onClick);
-    return () => holder.removeEventListener("click", onClick);
-};

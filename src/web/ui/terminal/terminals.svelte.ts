@@ -58,14 +58,18 @@ export class Terminals {
     }
 
     /**
-     * Types a command in terminal `number`, and opens it if it does not exist. Default: the active one; with hosts the
-     * first, since the command must not depend on which tab the student has looked at last.
+     * Activates terminal `number`, and opens it if it does not exist. Default: the active one; with hosts the first,
+     * since a command must not depend on which tab the student has looked at last.
      */
-    async run(text: string, options: { terminal?: number; interrupt?: boolean } = {}): Promise<void> {
-        const number = options.terminal ?? (this.#hosts > 0 ? 1 : this.#active?.number);
+    show(number = this.#hosts > 0 ? 1 : this.#active?.number): TerminalTab {
         const tab = this.#tabs.find(other => other.number === number) ?? this.open(number);
         this.#active = tab;
-        await tab.run(text, options);
+        return tab;
+    }
+
+    /** Types a command in the terminal that `show` chooses. */
+    async run(text: string, options: { terminal?: number; interrupt?: boolean } = {}): Promise<void> {
+        await this.show(options.terminal).run(text, options);
     }
 
     /** Runs what waits in a terminal in one that is free, and opens that if there is none. Not for a host's terminal. */

@@ -1,6 +1,7 @@
 <script lang="ts">
     import CopyButton from "../../common/CopyButton.svelte";
     import { getWorkbench } from "../../context";
+    import { pressRun } from "../../lesson/press-run";
 
     /** A command that shows in the terminal what is shown here. */
     let { line }: { line: string } = $props();
@@ -10,7 +11,7 @@
 <div class="command">
     <code>{line}</code>
     <CopyButton text={line} label="Copy {line}" />
-    <button class="button quiet run" aria-label="Run {line}" onclick={() => void workbench.run(line)}>Run</button>
+    <button class="button quiet run" aria-label="Run {line}" onclick={() => pressRun(workbench, line)}>Run</button>
 </div>
 
 <style>
