@@ -20,8 +20,14 @@
     const menus = oneByOne(3);
 </script>
 
+{#snippet brand()}<Mark /><span class="name">Drydock</span>{/snippet}
+
 <header class="header">
-    <span class="brand"><Mark /><span class="name">Drydock</span></span>
+    {#if startPage}
+        <a class="brand" href="#/" aria-label="Drydock: all courses">{@render brand()}</a>
+    {:else}
+        <span class="brand">{@render brand()}</span>
+    {/if}
     {#if menus.made > 0}<CourseMenu />{/if}
     <span class="space"></span>
     {#if menus.made > 1 && !workbench.playground}<StepsMenu />{/if}
@@ -69,6 +75,10 @@
         display: flex;
         align-items: center;
         gap: 8px;
+        min-width: 24px;
+        min-height: 24px;
+        color: inherit;
+        text-decoration: none;
         font-size: 15px;
         font-weight: 650;
         letter-spacing: -0.01em;
