@@ -1,6 +1,7 @@
 /** Notes what a check asks and what it is answered, for the lesson's author. */
 import { shellWords } from "../checks/outcome";
 import type { CheckSources } from "../checks/runner/run";
+import { plural } from "../../shared/text/plural";
 
 export interface Seen {
     /** `docker.containers.inspect("web")` */
@@ -124,4 +125,4 @@ function shown(value: unknown): string {
 }
 
 const limited = (text: string): string =>
-    text.length <= KEPT ? text : `${text.slice(0, KEPT)}\n… ${text.length - KEPT} more characters`;
+    text.length <= KEPT ? text : `${text.slice(0, KEPT)}\n… ${plural(text.length - KEPT, "more character")}`;

@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { usage } from "../../../shared/node/usage";
 import { planPruning, prune, type Pruning, type StoredBase } from "../../../image/builder/stage-runner/prune";
 import { megabytes } from "../../../image/builder/stage-runner/reporter";
+import { plural } from "../../../shared/text/plural";
 
 export async function pruneCommand(argv: string[]): Promise<number> {
     const { values } = parseArgs({
@@ -18,7 +19,7 @@ export async function pruneCommand(argv: string[]): Promise<number> {
     if (!Number.isInteger(keep) || keep < 1) throw usage("image", "--keep takes a whole number, at least 1");
     const pruning = await planPruning(keep);
     console.log(costOf(pruning));
-    const amount = `${pruning.folders.length} folders, ${megabytes(pruning.bytes)}`;
+    const amount = `${plural(pruning.folders.length, "folder")}, ${megabytes(pruning.bytes)}`;
     if (values["dry-run"]) {
         console.log(`Would remove ${amount}.`);
         return 0;

@@ -1,3 +1,5 @@
+import { plural } from "../../../shared/text/plural";
+
 const MEGABYTE = 1_000_000;
 const MEBIBYTE = 1024 * 1024;
 
@@ -46,7 +48,7 @@ export function ago(milliseconds: number): string {
     return `${Math.floor(seconds / 3600)} h ago`;
 }
 
-export const plural = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`;
+export { plural };
 
 /** Of a course: "45 minutes", "2 h", "6 h 20 min". */
 export function duration(minutes: number): string {

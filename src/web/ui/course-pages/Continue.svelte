@@ -1,6 +1,7 @@
 <script lang="ts">
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
     import { addressOf } from "../routes/address";
+    import { plural } from "../common/format";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { passedIn, stepToGoOn } from "./way";
 
@@ -18,7 +19,10 @@
         <p class="facts">
             <span lang={course.language}>{part?.title}</span> · {#if step && passedIn(lesson) > 0}step {lesson.steps.indexOf(
                     step,
-                ) + 1} of {lesson.steps.length}: <span lang={course.language}>{step.title}</span>{:else}{lesson.minutes} minutes{/if}
+                ) + 1} of {lesson.steps.length}: <span lang={course.language}>{step.title}</span>{:else}{plural(
+                    lesson.minutes,
+                    "minute",
+                )}{/if}
         </p>
     </div>
     <a

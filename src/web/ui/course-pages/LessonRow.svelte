@@ -4,6 +4,7 @@
     import { addressOf } from "../routes/address";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { helpWords, pointsWords } from "../common/score-words";
+    import { plural } from "../common/format";
     import ClusterNeeds from "./ClusterNeeds.svelte";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { lessonRecord } from "./record";
@@ -95,7 +96,8 @@
         {/if}
     </div>
     <span class="facts">
-        {#if passed > 0 && !lesson.finished}<span class="passed">{passed} of {lesson.steps.length} steps</span>{/if}
+        {#if passed > 0 && !lesson.finished}<span class="passed">{passed} of {plural(lesson.steps.length, "step")}</span
+            >{/if}
         {lesson.minutes} min
     </span>
     <button

@@ -33,8 +33,9 @@
     const isExam = $derived(isExamLesson(lesson.id));
     const help = $derived(helpWords(view.state.score.help));
     const points = $derived(pointsWords(view.state.points.earned, view.state.points.possible));
+    const allSteps = $derived(lesson.steps.length === 1 ? "the only step" : `all ${lesson.steps.length} steps`);
     const facts = $derived([
-        `${lesson.minutes} minutes`,
+        plural(lesson.minutes, "minute"),
         lesson.difficulty,
         lesson.practice
             ? lesson.drill
@@ -86,6 +87,9 @@
                 shown.
             </p>
         {/if}
+        {#if lesson.drill && workbench.drill}
+            <Later load={() => import("../practice/PreviousAttempt.svelte")} props={{ drill: workbench.drill }} />
+        {/if}
         <Prose markdown={lesson.introduction} />
         {#if lesson.objectives.length > 0 && !isExam && !lesson.drill}
             <details open={begins}>
@@ -116,8 +120,7 @@
         <footer>
             <h2 id="lesson-end" tabindex="-1">Lesson complete</h2>
             <p>
-                {#if lesson.practice}You passed all {lesson.steps.length} steps.{:else}You passed all {lesson.steps
-                        .length} steps and earned {points}.{/if}
+                You passed {allSteps}{lesson.practice ? "" : ` and earned ${points}`}.
                 {#if help}Help used: {help}.{/if}
             </p>
             {#if lesson.recap}

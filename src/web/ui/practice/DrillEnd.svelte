@@ -7,6 +7,7 @@
     import { getWorkbench } from "../context";
     import Prose from "../lesson/Prose.svelte";
     import { addressOfPage } from "../routes/address";
+    import { plural } from "../common/format";
     import type { OpenDrill } from "./drill";
     import { HistoryView } from "./history-view.svelte";
     import { OUTCOME_WORDS } from "./words";
@@ -58,7 +59,7 @@
             {@render allDrills()}
         </div>
         {#if next}
-            <p id="next-drill">Next: <span lang={language}>{next.title}</span> ({next.minutes} minutes)</p>
+            <p id="next-drill">Next: <span lang={language}>{next.title}</span> ({plural(next.minutes, "minute")})</p>
         {/if}
     </footer>
 {:else}

@@ -58,7 +58,7 @@
         <div>
             <h2 id="picked">Picked for you</h2>
             <p class="title" lang={course.language}>{picked.title}</p>
-            <p><span lang={course.language}>{picked.part.title}</span> · {picked.minutes} minutes</p>
+            <p><span lang={course.language}>{picked.part.title}</span> · {plural(picked.minutes, "minute")}</p>
         </div>
         <a class="button primary" href={addressOf(picked.id)}
             >{isUnfinished(picked) ? "Continue" : "Start"} this drill<ArrowRight size={15} aria-hidden="true" /></a

@@ -76,8 +76,10 @@ export function transcriptMarkdown(
     return [
         `# ${lesson.title}`,
         "",
-        `Lesson \`${lesson.id}\`, version ${lesson.version}. ${passed} of ${lesson.steps.length} steps passed${
-            lesson.practice || isExamLesson(lesson.id) ? "" : `, ${points.earned} of ${points.possible} points`
+        `Lesson \`${lesson.id}\`, version ${lesson.version}. ${passed} of ${plural(lesson.steps.length, "step")} passed${
+            lesson.practice || isExamLesson(lesson.id)
+                ? ""
+                : `, ${points.earned} of ${plural(points.possible, "point")}`
         }${helpAside(score.help)}.`,
         "",
         "## Steps",

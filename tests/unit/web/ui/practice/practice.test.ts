@@ -89,3 +89,24 @@ test("a drill explains itself only once the attempt has ended, and never on pape
     await fireEvent.click(screen.getByRole("button", { name: "Try again with another cause" }));
     expect(repeats).toBe(1);
 });
+
+test("after a reload, the next attempt offers the explanation of the one that has ended", async () => {
+    await import("../../../../../src/web/ui/practice/PreviousAttempt.svelte");
+    const load = async (after: string, ended: Outcome | undefined) => {
+        const drill = { outcome: new Store(ended), giveUp: () => undefined, again: async () => undefined };
+        const varied = { ...lesson, id: "images/reloaded", steps: [makeStep("repair", { after })] };
+        const { workbench } = await makeWorkbench(varied, { drill });
+        return render(Bench, { workbench, show: LessonPane });
+    };
+    const first = await load("The port was wrong.", "passed");
+    await expect.poll(() => Object.keys(sessionStorage).join()).toContain("images/reloaded");
+    first.unmount();
+
+    await load("The name was wrong.", undefined);
+    const details = (await screen.findByText(/This is a new attempt/)).closest("details")!;
+    expect(words(document.body)).not.toContain("was wrong");
+    details.open = true;
+    await fireEvent(details, new Event("toggle"));
+    expect(words(details)).toMatch(/Solved without help\. ?The port was wrong\./);
+    expect(words(document.body)).not.toContain("The name was wrong");
+});
