@@ -9,7 +9,7 @@ export interface RunOptions {
 
 /** After a tap, the focus would raise the on-screen keyboard over the output. */
 const wasTapped = (): boolean =>
-    matchMedia("(pointer: coarse)").matches && !document.activeElement?.matches(":focus-visible");
+    matchMedia("(pointer: coarse)").matches && !document.querySelector("button:focus-visible");
 
 /** Shows the terminal that a command is for, and returns its number. */
 export function turnToTerminal(workbench: Workbench, named?: number): number {
