@@ -10,6 +10,7 @@ import { siteUrl } from "../../shared/browser/site";
 import type { GuestPorts } from "./ask";
 import { CookieJar } from "./cookies";
 import { DocumentLinks } from "./document-links";
+import { colorScheme, onThemeChange } from "./error-pages/color-scheme";
 import { Exchanges } from "./exchanges";
 import { PageLoading } from "./page-loading";
 import {
@@ -117,7 +118,7 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
         page: location.origin,
         userAgent: navigator.userAgent,
         get colorScheme() {
-            return getComputedStyle(document.documentElement).colorScheme;
+            return colorScheme();
         },
     });
     lifetime.add(() => exchanges.end());
@@ -132,6 +133,8 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
     let wanted: { port: number; path?: string } | undefined;
     let isReady = false;
     let command: (command: FrameCommand) => void = () => undefined;
+    const sendTheme = () => command({ kind: "theme", colorScheme: colorScheme() });
+    lifetime.add(onThemeChange(sendTheme));
 
     /** The frame's document is a page that loads itself again after a time. */
     let refreshes = false;
@@ -175,6 +178,7 @@ export function createPreviewBridge(options: PreviewOptions): PreviewBridge {
         } else if (refreshes && leaving?.port === at.port && leaving.path === at.path) return show();
         leaving = undefined;
         place.set(at);
+        sendTheme(); // the service worker makes some pages itself, and does not know the theme
     };
     const onReport = (report: FrameReport | undefined, port: MessagePort | undefined) => {
         if (report?.kind === "alive") alive();

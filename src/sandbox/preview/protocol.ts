@@ -45,7 +45,12 @@ export interface ConnectMessage {
 }
 
 /** Page to bridge frame. */
-export type FrameCommand = { kind: "go"; by: number } | { kind: "reload" } | { kind: "ping" };
+export type FrameCommand =
+    | { kind: "go"; by: number }
+    | { kind: "reload" }
+    | { kind: "ping" }
+    /** For the frame's document, if that is one of our own pages. */
+    | { kind: "theme"; colorScheme: string };
 
 /** Bridge frame to page. A "request" or "document" comes with the port to answer on. */
 export type FrameReport =

@@ -323,6 +323,19 @@ export function siteSuite(deployment: Deployment, stage: () => Stage): void {
         await tab.page.unrouteAll();
     });
 
+    test("an error page that is on show follows a change of the theme", async () => {
+        const choose = (theme: string) =>
+            tab.page.evaluate(theme => {
+                document.documentElement.style.colorScheme = theme;
+                document.documentElement.dataset.theme = theme;
+            }, theme);
+        await tab.open(8000);
+        for (const theme of ["dark", "light"]) {
+            await choose(theme);
+            await tab.shown.locator(`html[style*="color-scheme: ${theme}"]`).waitFor({ state: "attached" });
+        }
+    });
+
     test("a page that answers slowly comes, though the page before it tries again every few seconds", async () => {
         await tab.open(6000);
         await tab.request(5000, "/slow");

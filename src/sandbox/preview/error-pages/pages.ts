@@ -136,7 +136,7 @@ small { color: var(--soft); margin-left: .8rem; }`;
 export function pageHtml(page: OwnPage, colorScheme = "light dark"): string {
     const refresh = page.retry === undefined ? "" : `<meta http-equiv="refresh" content="${page.retry}">`;
     const again = page.retry === undefined ? "" : `<small>This page tries again every ${page.retry} seconds.</small>`;
-    return `<!doctype html><html lang="en" style="color-scheme: ${escapeHtml(colorScheme)}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">${refresh}
+    return `<!doctype html><html lang="en" data-drydock-page style="color-scheme: ${escapeHtml(colorScheme)}"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">${refresh}
 <title>${escapeHtml(page.title)}</title><style>${style}</style></head>
 <body><main><h1>${escapeHtml(page.title)}</h1><p role="status">${withCode(page.message)}</p><ul>${page.advice.map(line => `<li>${withCode(line)}</li>`).join("")}</ul>
 ${page.withoutLink ? "" : `<p><a href="">Try again</a>${again}</p>`}</main></body></html>`;

@@ -148,4 +148,8 @@ function obey(command: FrameCommand): void {
     const sibling = previewed();
     if (command.kind === "go") sibling?.history.go(command.by);
     else if (command.kind === "reload") sibling?.location.reload();
+    else if (command.kind === "theme")
+        sibling?.document
+            .querySelector<HTMLElement>("html[data-drydock-page]")
+            ?.style.setProperty("color-scheme", command.colorScheme);
 }

@@ -66,8 +66,8 @@ interface Shown {
     link: DocumentLink;
     guestPort: number;
     document: object;
-    /** Its title, if it is one of our own pages. */
-    own: string | undefined;
+    /** Set if it is one of our own pages. */
+    own: OwnPage | undefined;
     requests: number;
     watchdog?: ReturnType<typeof setTimeout>;
 }
@@ -104,10 +104,15 @@ export class Navigable {
         this.#report();
     }
 
+    /** After a change of the theme. A page of the guest stays as it is. */
+    redrawOwnPage(): void {
+        if (this.#shown?.own) this.interrupt(this.#shown.own);
+    }
+
     /** Shows a page of ours in place of the document, at the same address. */
     interrupt(page: OwnPage): void {
         const entry = this.#history.current;
-        if (entry) this.#show(entry, this.#contentOf(page), "", page.title);
+        if (entry) this.#show(entry, this.#contentOf(page), "", page);
     }
 
     /** Ends the document and its requests. The history stays. */
@@ -139,7 +144,8 @@ export class Navigable {
     async #load(visit: Visit, signal: AbortSignal): Promise<Loaded> {
         for (;;) {
             const loaded = await loadDocument(visit, visit.referrer, this.shared, signal);
-            const isSame = visit.by === "refresh" && loaded.kind === "own" && loaded.page.title === this.#shown?.own;
+            const isSame =
+                visit.by === "refresh" && loaded.kind === "own" && loaded.page.title === this.#shown?.own?.title;
             if (!isSame || loaded.page.retry === undefined) return loaded;
             await delay(loaded.page.retry * 1000, signal);
         }
@@ -163,7 +169,7 @@ export class Navigable {
         };
         if (typeof into === "object") this.#history.moveTo(into);
         this.#history.add(entry, into !== "push");
-        if (loaded.kind === "own") this.#show(entry, this.#contentOf(loaded.page), "", loaded.page.title);
+        if (loaded.kind === "own") this.#show(entry, this.#contentOf(loaded.page), "", loaded.page);
         else this.#show(entry, loaded.content, referrer, undefined);
     }
 
@@ -171,7 +177,7 @@ export class Navigable {
         return { type: "text/html", bytes: encodeText(pageHtml(page, this.shared.colorScheme())) };
     }
 
-    #show(entry: Entry, content: Content, referrer: string, own: string | undefined, limit = START_LIMIT): void {
+    #show(entry: Entry, content: Content, referrer: string, own: OwnPage | undefined, limit = START_LIMIT): void {
         const { links, jar, storage } = this.shared;
         this.#shown?.link.close();
         const guestPort = loopbackAt(entry.url)!.port;

@@ -13,6 +13,7 @@ import type { GuestPorts } from "../ask";
 import type { PreviewBridge, PreviewOptions } from "../bridge";
 import { CookieJar } from "../cookies";
 import { DocumentLinks } from "../document-links";
+import { colorScheme, onThemeChange } from "../error-pages/color-scheme";
 import { pageHtml, pages } from "../error-pages/pages";
 import { guestUrl } from "../translate";
 import { BOOT, RUNNER_SANDBOX, startOnLoad } from "./boot";
@@ -21,8 +22,6 @@ import { WebStorage } from "./web-storage";
 
 /** The same as in `src/hosting/server/security/preview-policy.ts`, which this layer must not import; a test compares them. */
 export const HOST_DOCUMENT = "preview-runner.html";
-
-const colorScheme = (): string => getComputedStyle(document.documentElement).colorScheme;
 
 /**
  * An address of the host document that the server lets browsers cache. It is new at each visit, so the policy is never
@@ -85,6 +84,7 @@ export function createRunnerPreview(
         colorScheme,
     };
     const top = new Navigable(shared, surface);
+    const stopFollowingTheme = onThemeChange(() => top.redrawOwnPage());
 
     const loadHost = () => {
         if (!pane) return;
@@ -139,7 +139,10 @@ export function createRunnerPreview(
         url: () => undefined,
         reload: () => (host ? top.go(0) : loadHost()),
         go: by => host && top.go(by),
-        close: detach,
+        close() {
+            stopFollowingTheme();
+            detach();
+        },
     };
 }
 
