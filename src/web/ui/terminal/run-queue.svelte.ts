@@ -29,6 +29,8 @@ export const entered = (text: string): string => `${text.trimEnd().replaceAll("\
 export class RunQueue {
     #waiting = $state.raw<readonly Queued[]>([]);
     #typing = false;
+    /** Until the shell has reported the last command, its state is still that of the prompt before it. */
+    #reported: Promise<void> | undefined;
 
     /** `line`: what the student has typed at the prompt. */
     constructor(
@@ -59,6 +61,7 @@ export class RunQueue {
         try {
             await reached(this.parts.sandbox, state => !isEngineStarting(state), signal);
             await giveWay(this.parts.sandbox, signal);
+            await this.#reported;
             const over = () => signal.aborted || shell.state.state.kind === "ended";
             for (let next = this.#waiting[0]; next && !over(); next = this.#waiting[0]) {
                 if (next.interrupt && shell.state.state.kind === "running") this.send(INTERRUPT);
@@ -68,6 +71,7 @@ export class RunQueue {
                 if (shell.state.state.kind !== "prompt") continue;
                 if (over() || this.#waiting[0] !== next) continue;
                 this.#waiting = this.#waiting.slice(1);
+                this.#reported = nextEvent(shell, ANSWER_MILLISECONDS, signal);
                 this.send(entered(next.text));
                 if (this.#waiting.length > 0) await stateOf(shell, kind => kind !== "prompt", signal);
             }

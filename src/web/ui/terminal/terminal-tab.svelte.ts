@@ -33,6 +33,7 @@ export type TerminalScreen = Pick<
     Screen,
     | "mount"
     | "size"
+    | "fit"
     | "write"
     | "text"
     | "focus"
@@ -445,6 +446,8 @@ export class TerminalTab {
 
     /** Types for the student, who may have scrolled up: xterm.js goes to the end only for keys of theirs. */
     #type(data: string): void {
+        // Run may just have revealed the screen. If the shell learns its size in mid-line, it prints the line again.
+        this.#screen?.fit();
         this.#screen?.toEnd();
         this.activity.emit({ kind: "input", data });
         this.#outbox.send(data);

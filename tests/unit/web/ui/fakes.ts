@@ -241,6 +241,7 @@ export const makeScreen: MakeScreen = async options =>
         screenReader: false,
         mount: () => () => undefined,
         focus: () => undefined,
+        fit: () => undefined,
         toEnd: () => void shown.push("(end)"),
         fontSize: 13,
         press: key => options.onData(`(${key})`),

@@ -332,6 +332,31 @@ describe("terminals", () => {
         expect(shell.typed).toEqual(["one\r", "two\r"]);
     });
 
+    test("a second Run, pressed before the shell has reported the first, is not typed into it", async () => {
+        const { workbench, sandbox } = await opened();
+        const shell = sandbox.shells[0]!;
+        await workbench.terminals.run("bash");
+        const second = workbench.terminals.run("docker ps");
+        await new Promise(resolve => setTimeout(resolve)); // the queue gets its turn
+        shell.state.set({ kind: "running", command: "bash" });
+        shell.events.emit({ kind: "commandStarted", command: "bash" });
+        await screen.findByText(/waits until you have/);
+        expect(shell.typed).toEqual(["bash\r"]);
+        shell.state.set({ kind: "prompt" });
+        await second;
+        expect(shell.typed).toEqual(["bash\r", "docker ps\r"]);
+    });
+
+    test("the shell learns the size of a screen that Run has revealed before it gets the command", async () => {
+        let resize: ((columns: number, rows: number) => void) | undefined;
+        const { workbench, sandbox } = await opened({ onScreen: options => (resize = options.onResize) });
+        const shell = sandbox.shells[0]!;
+        workbench.terminals.active!.screen!.fit = () => resize!(46, 30);
+        shell.resize = () => void shell.typed.push("(resize)");
+        await workbench.run("ls");
+        expect(shell.typed).toEqual(["(resize)", "ls\r"]);
+    });
+
     test("a shell that ended says so, and the next command opens another", async () => {
         const { workbench, sandbox } = await opened();
         shown.length = 0;
