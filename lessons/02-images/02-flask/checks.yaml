@@ -213,8 +213,9 @@ move:
     - "You can't change the ports of an existing container. Remove it, and run a new one from the same image."
     - "`docker ps` shows the container's name and ID, and `docker rm -f` removes it even if it's running. Only the first number after `-p` changes, because the app itself hasn't."
     - |
+      Remove the old container with the `docker rm` command in this step, if you haven't yet. Then:
+
       ```bash run
-      docker rm -f $(docker ps -q --filter publish=5000)
       docker run -d -p 8000:5000 docker-flask:1.0
       ```
 

@@ -134,6 +134,9 @@
         white-space: pre-wrap;
         overflow-wrap: anywhere;
     }
+    .prose :global(.wraps .word) {
+        text-indent: 0;
+    }
     .prose :global(.fence[data-fence="output"]) {
         background: var(--sunken);
         color: var(--ink-2);
