@@ -4,7 +4,7 @@ import { profileStorage } from "../../../shared/browser/profile";
 import { DrydockError } from "../../../shared/errors";
 import { onlyLooks } from "../../../course/runner/lost-work";
 
-const KEY = "drydock.unsaved:";
+const KEY = "drydock.commands:";
 
 /** As much as fits in a notice. */
 const MAX_COMMANDS = 5;
