@@ -1,4 +1,5 @@
 /** Tells an instructor how the course differs from what the class marks by, and what accepting that would do. */
+import { plural } from "../../../shared/text/plural";
 import type { CourseChange } from "../../api/course-routes";
 import { markLesson } from "../../grades/marking/mark";
 import type { Classroom } from "../classroom";
@@ -20,8 +21,6 @@ import {
 } from "./course-outline";
 import { linkedTargets } from "./picked-targets";
 import { studentsIn } from "./pins";
-
-const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 const maximumEffect = (from: number, to: number): string =>
     from === to ? `The maximum stays ${from}.` : `The maximum changes from ${from} to ${to}.`;

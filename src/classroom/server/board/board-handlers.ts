@@ -1,6 +1,7 @@
 /** The board's routes. */
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { DrydockError } from "../../../shared/errors";
+import { plural } from "../../../shared/text/plural";
 import { formatCode } from "../../api/codes";
 import type { markRoutes } from "../../api/marks";
 import { sumPoints } from "../../../course/runner/scoring/score";
@@ -60,7 +61,11 @@ export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof
         if (!step) throw notFound("step");
         const points = override && override.points !== null ? sumPoints([override.points]) : null;
         if (points !== null && points > step.points)
-            throw refusal("class.bad-request", `This step has only ${step.points} points.`, "Give that many or fewer.");
+            throw refusal(
+                "class.bad-request",
+                `This step has only ${plural(step.points, "point")}.`,
+                "Give that many or fewer.",
+            );
         await changeStudent(room, key.student, () => {
             const [at, given] = [room.now(), override && { ...override, points }];
             setOverride(room.db, key, id, given && { ...given, at });
