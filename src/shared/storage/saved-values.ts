@@ -66,8 +66,12 @@ export class KeptValues {
         }
     }
 
+    write(key: string, text: string): void {
+        this.tryWrite(key, text);
+    }
+
     /** False if the value lasts only as long as the page. */
-    write(key: string, text: string): boolean {
+    tryWrite(key: string, text: string): boolean {
         this.#memory.set(key, text);
         return !this.#stuck.has(key) && this.#store(key, text) && this.#storage !== undefined;
     }

@@ -12,7 +12,7 @@ export function unsavedTexts(open: () => TextStorage, lesson: string): UnsavedTe
     return {
         read: () => values().read(key, "text", text => v.parse(schema, JSON.parse(text))) ?? [],
         write(texts) {
-            if (texts.length > 0 && values().write(key, JSON.stringify(texts))) return true;
+            if (texts.length > 0 && values().tryWrite(key, JSON.stringify(texts))) return true;
             values().remove(key); // an older text must not come back
             return texts.length === 0;
         },
