@@ -46,7 +46,8 @@ export class Editor {
     ) {
         this.#entries = new Watched(workspace.files);
         const { trash } = workspace;
-        this.trash = trash && question && new TrashView(trash, { notices, question, saveAll: () => this.saveAll() });
+        this.trash =
+            trash && question && new TrashView(trash, { notices, question, saveAll: () => this.#saveForTrash() });
     }
 
     get open(): readonly OpenFile[] {
@@ -287,6 +288,19 @@ export class Editor {
         this.#find(path)?.replace(text);
         this.#backUpTexts();
         await this.show(path);
+    }
+
+    /** A text in conflict is not in the workspace, so the trash would have no copy of it. */
+    async #saveForTrash(): Promise<void> {
+        await this.saveAll();
+        const waiting = this.#open.find(({ dirty, conflict }) => dirty && conflict);
+        if (!waiting) return;
+        this.#active = waiting;
+        throw new DrydockError(
+            "editor.unsaved",
+            `${waiting.path} has two versions, and yours is not saved.`,
+            "Choose one in the editor, then try again.",
+        );
     }
 
     /** At every keystroke, since no event announces a crash or a tab that the system discards. */

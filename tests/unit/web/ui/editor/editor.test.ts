@@ -100,6 +100,28 @@ describe("editor", () => {
         await vi.waitFor(async () => expect(await text(made, "lib/a.py")).toBe("a\n"));
     });
 
+    test("a reset waits for the student's choice between two versions", async () => {
+        const { editor, notices } = made.workbench;
+        const file = editor.active!;
+        editor.edited(file, "mine\n");
+        await made.workspace.write("app.py", "theirs\n");
+        outside({ kind: "changed", path: "app.py", by: "guest" });
+        await vi.waitFor(() => expect(file.conflict).toBeDefined());
+        expect(await made.workbench.resetFiles()).toBe(false);
+        expect(file.text).toBe("mine\n");
+        expect(notices.list.at(-1)?.text).toContain("app.py has two versions");
+    });
+
+    test("a text that the lesson replaces goes to the trash", async () => {
+        const { editor } = made.workbench;
+        editor.edited(editor.active!, "mine\n");
+        await editor.propose("app.py", "solution\n");
+        await editor.settle(true);
+        expect(editor.trash!.items).toMatchObject([{ reason: "replaced", paths: ["app.py"] }]);
+        await editor.trash!.restore(editor.trash!.items[0]!.id);
+        expect(await text(made, "app.py")).toBe("mine\n");
+    });
+
     test("a rename follows in the tab", async () => {
         const { editor } = made.workbench;
         await editor.rename("app.py", "main.py");
