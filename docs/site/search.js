@@ -1,34 +1,13 @@
 // The manual's search, as a Docsify plugin. Docsify's own shows table bars and link addresses in its excerpts, and
 // orders equal results by the order in which their pages arrived.
+import MiniSearch from "../minisearch.js";
+import { stemmer } from "../stemmer.js";
+import { createSearch, pagesIn, wordsOf } from "./search-index.js";
+
 const MOST_RESULTS = 30;
 
 /** Characters of an excerpt before the first match, and in all. */
 const [EXCERPT_LEAD, EXCERPT_LENGTH] = [30, 160];
-
-/** Of Markdown as `marked.lexer` returns it. */
-function plainText(token) {
-    const all = (tokens, separator) => tokens.map(plainText).join(separator);
-    if (token.type === "table") return [token.header, ...token.rows].map(row => all(row, " · ")).join("\n");
-    if (token.type === "list") return all(token.items, "\n");
-    if (token.type === "html") return " ";
-    if (token.type === "list_item" || token.type === "blockquote") return all(token.tokens, "\n");
-    return token.tokens ? all(token.tokens, "") : (token.text ?? " ");
-}
-
-function sectionsOf(route, markdown) {
-    const { slugify } = window.Docsify;
-    const sections = [];
-    slugify.clear(); // it numbers repeated headings
-    for (const token of window.marked.lexer(markdown)) {
-        const text = plainText(token);
-        if (token.type === "heading") {
-            const href = `#${route}?id=${slugify(token.text)}`;
-            sections.push({ href, title: text, page: sections[0]?.title ?? text, text: "" });
-        } else if (sections.length > 0) sections.at(-1).text += `${text}\n`;
-    }
-    slugify.clear();
-    return sections;
-}
 
 async function loadIndex() {
     const read = async path => {
@@ -36,21 +15,13 @@ async function loadIndex() {
         if (!response.ok) throw new Error(`${path}: status ${response.status}`);
         return response.text();
     };
-    const routes = Array.from((await read("sidebar.md")).matchAll(/\]\((\/[\w/-]+)\.md\)/g), match => match[1]);
-    const pages = await Promise.all(routes.map(route => read(`${route.slice(1)}.md`)));
-    const sections = routes.flatMap((route, at) => sectionsOf(route, pages[at]));
-    const index = new window.MiniSearch({
-        fields: ["title", "page", "text"],
-        searchOptions: { boost: { title: 5, page: 1.5 }, prefix: true, combineWith: "AND" },
-        // the default does not split at "=", "<" or "|", which commands are full of
-        tokenize: text => text.split(/[^\p{L}\p{N}]+/u),
-    });
-    index.addAll(sections.map((section, id) => ({ ...section, id })));
-    return query =>
-        index
-            .search(query)
-            .sort((one, other) => other.score - one.score || one.id - other.id)
-            .map(({ id, terms }) => ({ ...sections[id], terms }));
+    const pages = await Promise.all(
+        pagesIn(await read("sidebar.md")).map(async page => ({
+            ...page,
+            markdown: await read(`${page.route.slice(1)}.md`),
+        })),
+    );
+    return createSearch(pages, { MiniSearch, stemmer, lexer: window.marked.lexer, slugify: window.Docsify.slugify });
 }
 
 function element(name, className, ...children) {
@@ -59,9 +30,11 @@ function element(name, className, ...children) {
     return made;
 }
 
-/** The line that has most of the terms, with those marked. A term has only letters and digits. */
+/** The line that has most of the terms, with their words marked. A word has only letters and digits. */
 function excerptOf({ text, terms }) {
-    const pattern = new RegExp(`(?<![\\p{L}\\p{N}])(${terms.join("|")})(?![\\p{L}\\p{N}])`, "giu");
+    const words = new Set(wordsOf(text).filter(word => terms.includes(stemmer(word))));
+    // the terms too, so that the pattern is never empty
+    const pattern = new RegExp(`(?<![\\p{L}\\p{N}])(${[...words, ...terms].join("|")})(?![\\p{L}\\p{N}])`, "giu");
     const count = line => new Set(line.toLowerCase().match(pattern)).size;
     const lines = text.split("\n").filter(line => line.trim() !== "");
     const line = lines.reduce((best, one) => (count(one) > count(best) ? one : best), lines[0] ?? "");

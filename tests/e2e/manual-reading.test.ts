@@ -4,6 +4,7 @@ import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { stemmer } from "stemmer";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { manualSources, writeManual } from "../../src/hosting/server/manual/write-manual";
@@ -47,7 +48,7 @@ test("an excerpt is plain text, without a table's bars or a link's address", asy
         expect((await results.allInnerTexts()).join("\n")).not.toMatch(
             /\.md\b[#)]|\/\w+\/[\w-]+\.md|\*\*|`| \| .* \| |\]\(/,
         );
-        expect(await results.locator("mark").first().innerText()).toMatch(new RegExp(query, "i"));
+        expect(stemmer(await results.locator("mark").first().innerText())).toBe(stemmer(query));
     }
     expect(await violations(page)).toEqual([]);
 });
@@ -73,7 +74,23 @@ test("a result leads to its heading, and a query is never markup", async () => {
     await page.locator("#main h2#importing").waitFor();
     expect(page.url()).toContain("#/reference/gradebooks?id=importing");
     await page.getByRole("searchbox").fill("<img src=nowhere> (xyzzy");
+    await expect.poll(() => page.getByRole("search").locator("mark").allInnerTexts()).toContain("src");
+    expect(await page.getByRole("search").locator("img").count()).toBe(0);
+    await page.getByRole("searchbox").fill("<xyzzy> (xyzzy");
     await page.getByText("No results").waitFor();
+});
+
+test("a question with a typo finds its page", async () => {
+    const results = await search(await newTab(), "how do I conect to Moodle?");
+    expect(await results.first().getAttribute("href")).toContain("#/guides/moodle");
+});
+
+test("a link to a heading that starts with a digit leads to it", async () => {
+    const page = await newTab();
+    await page.goto(`${server.url}manual.html#/CHANGELOG`);
+    await page.locator('#main p a[href$="100---2027-01-03"]').first().click();
+    const id = page.url().split("?id=")[1]!;
+    expect(await page.locator(`h2[id="${id}"]`).innerText()).toBe("1.0.0 - 2027-01-03");
 });
 
 test("on a narrow screen, Ctrl+K opens the search, and a click into it keeps it open", async () => {

@@ -9,8 +9,10 @@ const parser = createMarkdownIt({ html: true });
 export const textOf = (file: string): string => readFileSync(join(root, file), "utf8");
 
 /** Block tokens, each followed by its inline ones. */
-export const tokensOf = (file: string): Token[] =>
-    parser.parse(textOf(file), {}).flatMap(token => [token, ...(token.children ?? [])]);
+export const parse = (markdown: string): Token[] =>
+    parser.parse(markdown, {}).flatMap(token => [token, ...(token.children ?? [])]);
+
+export const tokensOf = (file: string): Token[] => parse(textOf(file));
 
 /** The targets of links and pictures. */
 export const linksIn = (tokens: Token[]): string[] =>

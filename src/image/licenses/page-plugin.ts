@@ -14,7 +14,7 @@ const root = resolve(import.meta.dirname, "../../..");
 const ALWAYS = ["v86", "vite", "@mermaid-js/tiny"];
 
 /** The manual's scripts come prebuilt, with these packages in them. Monaco has another version of marked. */
-const IN_MANUAL = ["docsify", "docsify/node_modules/marked", "common-tags", "prismjs", "tinydate"];
+const IN_MANUAL = ["docsify", "docsify/node_modules/marked", "common-tags", "prismjs", "tinydate", "stemmer"];
 
 /** Folders of packages, from all builds of this process. */
 const bundled = new Set<string>();

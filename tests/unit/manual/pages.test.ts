@@ -78,6 +78,8 @@ test("every option that a guide gives to a command is in that command's help", (
 test.each([
     ["[`a`](../reference/limits.md#exams)", "[`a`](/reference/limits.md#exams)"],
     ["[risks](../../SECURITY.md)", "[risks](/SECURITY.md)"],
+    ["[steps](#100---2027-01-03)", "[steps](#_100---2027-01-03)"],
+    ["[steps](../../CHANGELOG.md#99c6034)", "[steps](/CHANGELOG.md#_99c6034)"],
     ["[the licence](../../LICENSE)", "the licence (`LICENSE`)"],
     ...[
         "![a](../pictures/studio-edit.png)",

@@ -34,7 +34,8 @@ const sidebarOf = (contents: string): string =>
         .map(line => (line.startsWith("## ") ? line.replace("##", "-") : `  ${line}`))
         .join("\n");
 
-function manualFiles(): Map<string, string | Buffer> {
+/** By their paths below manual/. */
+export function manualFiles(): Map<string, string | Buffer> {
     const sources = manualSources();
     const files = new Map<string, string | Buffer>();
     for (const file of sources) {
@@ -46,8 +47,8 @@ function manualFiles(): Map<string, string | Buffer> {
     const require = createRequire(import.meta.url);
     for (const [name, path] of Object.entries(DOCSIFY))
         files.set(name, readFileSync(require.resolve(`docsify/dist/${path}`)));
-    // the package exports no path to its build for a script tag
-    files.set("minisearch.js", readFileSync(join(dirname(require.resolve("minisearch")), "../umd/index.js")));
+    for (const name of ["minisearch", "stemmer"])
+        files.set(`${name}.js`, readFileSync(new URL(import.meta.resolve(name))));
     return files;
 }
 
