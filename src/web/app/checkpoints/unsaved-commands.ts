@@ -4,7 +4,7 @@ import { profileStorage } from "../../../shared/browser/profile";
 import { DrydockError } from "../../../shared/errors";
 import { onlyLooks } from "../../../course/runner/lost-work";
 
-const KEY = "drydock.commands:";
+const KEY = "drydock.unsaved-commands:";
 
 /** As much as fits in a notice. */
 const MAX_COMMANDS = 5;
@@ -76,6 +76,6 @@ export class UnsavedCommands {
 const lost = ({ commands, earlier }: v.InferOutput<typeof storedSchema>): DrydockError =>
     new DrydockError(
         "point.behind",
-        `The machine stopped before your last commands were saved: ${commands.map(text => `\`${text}\``).join(", ")}${earlier > 0 ? `, and ${earlier} before them` : ""}.`,
+        `The machine stopped before your last commands were saved: ${commands.map(text => `“${text}”`).join(", ")}${earlier > 0 ? `, and ${earlier} before them` : ""}.`,
         "Run them again to redo their changes to containers and images. Your progress is not affected.",
     );

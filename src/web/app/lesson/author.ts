@@ -5,6 +5,7 @@
 import { withChoiceIds } from "../../../course/format/parse/choices";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
+import { plural } from "../../../shared/text/plural";
 import type { AuthorState, TryAnswer, TryRequest } from "../../../course/runner/author";
 import type { Lesson, Problem, Step } from "../../../course/format/lesson";
 import type { AuthorNews } from "../../ui/author/news";
@@ -95,7 +96,7 @@ export class Author {
             chosen = check === undefined ? step.expect : step.expect.slice(check - 1, check);
             if (chosen.length === 0)
                 return {
-                    problem: `The step "${step.id}" has ${step.expect.length} checks; there is no number ${check}.`,
+                    problem: `The step "${step.id}" has ${plural(step.expect.length, "check")}; there is no number ${check}.`,
                 };
         }
         await this.options.giveWay();

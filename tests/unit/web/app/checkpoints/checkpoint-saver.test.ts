@@ -157,7 +157,7 @@ describe("the keeper of machines", () => {
         for (const command of ["docker run -d web", "docker ps", "docker volume create data"]) run(command);
         stop();
         expect((await opened(points)).problems).toEqual([
-            expect.stringMatching(/saved: `docker run -d web`, `docker volume create data`\.$/),
+            expect.stringMatching(/saved: “docker run -d web”, “docker volume create data”\.$/),
         ]);
         expect((await opened(points)).problems).toEqual([]);
     });

@@ -147,7 +147,7 @@ export class FakeBrowser {
     /** Lets that many of the waiting operations pass, oldest first. */
     async pass(count = Infinity): Promise<void> {
         for (let passed = 0; ; passed++) {
-            await new Promise(resolve => setImmediate(resolve));
+            await vi.advanceTimersByTimeAsync(0); // until all that can run has reached a gate
             if (this.#wantsReload) this.reload();
             if (passed === count || this.#waiting.length === 0) return;
             this.#waiting.shift()!();
