@@ -1,5 +1,4 @@
 // @vitest-environment happy-dom
-import { Blob as NodeBlob } from "node:buffer";
 import { screen } from "@testing-library/svelte";
 import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
@@ -14,6 +13,9 @@ import { Lessons } from "../../../../../src/web/app/courses/lessons";
 import { OpenedCourses } from "../../../../../src/web/app/courses/opened-courses";
 import { course } from "../../../course/format/fixture";
 import { expectAccessible } from "../../ui/accessible";
+
+// this folder is compiled without Node's types
+const { Blob: NodeBlob } = await vi.importActual<{ Blob: typeof Blob }>("node:buffer");
 
 let progress: ProgressStore;
 
@@ -47,7 +49,7 @@ async function withFinishedCourse(): Promise<Courses> {
     await list.open(await file("First"));
     const lesson = list.state.courses[0]!.parts[0]!.lessons[0]!;
     const passed = Object.fromEntries(lesson.steps.map(({ id }) => [id, { at: 1, attempts: 1 }]));
-    await progress.save({ ...lesson.progress, passed });
+    await progress.save({ lesson: lesson.id, version: 1, passed, hintsShown: {}, solutionShown: {}, answers: {} });
     return list;
 }
 
