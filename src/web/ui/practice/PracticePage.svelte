@@ -40,7 +40,7 @@
         {#if drills.length > 0}
             <p class="summary">
                 A drill gives you something broken and only its symptom. The cause changes with each attempt, and no
-                marks depend on it.
+                marks depend on it. Starting a drill removes the containers of any other unfinished one; its files stay.
             </p>
             <p class="facts">{plural(drills.length, "drill")} · {solvedIn(drills)}</p>
         {:else}
