@@ -51,30 +51,22 @@ dockerfile:
     - file:
         path: Dockerfile
         instruction:
-          - { name: FROM, matches: '^python:3\.13-slim(-[a-z]+)?([@ ]|$)', wanted: "FROM python:3.13-slim" }
+          - { name: FROM, arguments: ["python:3.13-slim", "python:3.13-slim-trixie", "python:3.13-slim-bookworm"] }
           - { name: WORKDIR, arguments: /app }
-          - name: RUN
-            matches: '\bpip(3|3\.13)? install( \S+)* (-[qvU]*r ?|--requirement[ =])["'']?(\./|/app/)?requirements\.txt["'']?([ ;&]|$)'
-            wanted: RUN pip install -r requirements.txt
+          - { name: RUN, contains: [pip, " install", "-r requirements.txt"], wanted: RUN pip install -r requirements.txt }
           - name: COPY
-            matches: '(^| )(\.|\*|\*\.py|app\.py) (\S+ )*/app$|^app\.py /app/app\.py$'
+            arguments: [". /app", "* /app", "*.py /app", "app.py /app", "app.py /app/app.py", "app.py requirements.txt /app"]
             after: RUN requirements.txt
             wanted: COPY . .
           - name: COPY
-            matches: '^requirements\*?\.txt /app(/requirements\.txt)?$'
+            arguments: ["requirements.txt /app", "requirements.txt /app/requirements.txt", "requirements*.txt /app"]
             after: WORKDIR
             before: RUN requirements.txt
             wanted: COPY requirements.txt .
           - { name: COPY, count: 2 }
-          # These two match the shell form too, so that it gets the advice about brackets.
-          - name: ENTRYPOINT
-            matches: '^(\[")?(/usr/local/bin/)?python(3\.13)?(","-[uBO]+)*("\])?$'
-            form: exec
-            wanted: 'ENTRYPOINT ["python"]'
-          - name: CMD
-            matches: '^(\["(-[uBO]+",")*)?(/app/)?app\.py("\])?$'
-            form: exec
-            wanted: 'CMD ["app.py"]'
+          # The last of each is the shell form, so that it gets the advice about brackets.
+          - { name: ENTRYPOINT, arguments: ['["python"]', '["python", "-u"]', '["python3.13"]', python], form: exec }
+          - { name: CMD, arguments: ['["app.py"]', '["/app/app.py"]', '["-u", "app.py"]', app.py], form: exec }
         lacks: /usr/bin/python
     - answer:
         question: cache

@@ -4,7 +4,7 @@ import { knownInstructions, plainArguments, type Instruction } from "./dockerfil
 import { execForm } from "./exec-form";
 import { fail } from "./failures";
 import { spellingsOf, usualArguments, usualCommands } from "./spellings";
-import { count, pattern, text, texts, wanted as words } from "../../fields";
+import { count, pattern, texts, wanted as words } from "../../fields";
 import { times, type Fail } from "../../outcome";
 import { toPattern, type Pattern } from "../../patterns/patterns";
 
@@ -28,8 +28,11 @@ const place = (description: string) =>
 export const instructionSchema = v.strictObject({
     name: v.pipe(instructionName, v.description("`COPY`.")),
     arguments: v.optional(
-        text(
-            "Its complete arguments. Spellings with the same effect count, here and in the other fields: `./` and `.`, the list and plain forms of COPY, `pip`, `pip3` and `python -m pip`.",
+        v.pipe(
+            texts(
+                "Its complete arguments, or a list of alternatives. Spellings with the same effect count, here and in the other fields: `./` and `.`, the list and plain forms of COPY, `pip`, `pip3` and `python -m pip`.",
+            ),
+            v.check(all => all.length > 0 && !all.includes(""), "must not be empty"),
         ),
     ),
     contains: v.optional(texts("Texts that its arguments must contain.")),
@@ -89,7 +92,7 @@ function fits(wanted: InstructionSpec, matching: Pattern | undefined, spellings:
     const isProgram = wanted.name === "CMD" || wanted.name === "ENTRYPOINT";
     const usual = (whole: string) => (isProgram ? plainArguments(whole) : usualArguments(wanted.name, whole));
     return (
-        (wanted.arguments === undefined || spellings.includes(usual(wanted.arguments))) &&
+        (wanted.arguments === undefined || wanted.arguments.some(one => spellings.includes(usual(one)))) &&
         (wanted.contains ?? []).every(part => contains(spellings, part)) &&
         (!matching || spellings.some(one => matching.test(one)))
     );
@@ -154,4 +157,4 @@ function wrongOrder(wanted: InstructionSpec, one: Instruction, all: readonly Ins
 
 /** As it would stand in the file. */
 const inWords = ({ wanted: said, name, arguments: all, contains }: InstructionSpec) =>
-    said?.replaceAll("`", "") ?? [name, all ?? contains?.join(" … ") ?? ""].join(" ").trim();
+    said?.replaceAll("`", "") ?? [name, all?.[0] ?? contains?.join(" … ") ?? ""].join(" ").trim();

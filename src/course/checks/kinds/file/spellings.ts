@@ -1,5 +1,5 @@
 /** Other ways to write the arguments of an instruction that build the same image. */
-import { absolutePath, pathFrom } from "../../inspect/paths";
+import { absolutePath, cleanPath, pathFrom } from "../../inspect/paths";
 import { plainCommand, programName, withoutDot } from "../../inspect/programs";
 import { isJsonList, oneLine, plainArguments, type Instruction } from "./dockerfile";
 
@@ -7,13 +7,23 @@ import { isJsonList, oneLine, plainArguments, type Instruction } from "./dockerf
 export function spellingsOf(one: Instruction, all: readonly Instruction[]): string[] {
     const usual = usualArguments(one.name, one.arguments);
     const spellings = [one.arguments, plainArguments(one.arguments), usual];
-    if (one.name === "RUN") spellings.push(usualCommands(one.arguments));
+    if (one.name === "RUN") spellings.push(usualCommands(one.arguments), usualRequirements(usual, workdirAt(one, all)));
+    if (one.name === "FROM") spellings.push(usual.replace(/(@sha256:\w+)?( AS \S+)?$/, ""));
     const workdir = one.name === "COPY" || one.name === "ADD" ? workdirAt(one, all) : undefined;
     if (workdir === undefined) return spellings;
     const sources = usual.split(" ");
     const target = sources.pop()!;
     const targets = [pathFrom(workdir, target), absolutePath(workdir, target)];
     return [...spellings, ...targets.map(path => [...sources, path].join(" "))];
+}
+
+/** pip's `--requirement=/app/a.txt` and `-qr ./a.txt` -> `-r a.txt` */
+function usualRequirements(line: string, workdir: string | undefined): string {
+    if (!line.includes("pip")) return line;
+    return line.replace(
+        / (?:-[qvU]*r ?|--requirement[ =])["']?([^\s"';&]+)["']?/g,
+        (_, path: string) => ` -r ${workdir === undefined ? cleanPath(path) : pathFrom(workdir, path)}`,
+    );
 }
 
 /** undefined where it comes from the base image. */
