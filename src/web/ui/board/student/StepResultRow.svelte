@@ -35,7 +35,8 @@
     <div class="form-row">
         <StatusMark status={cell.status} isUnverified={cell.isUnverified} />
         <h3>{step.title}</h3>
-        {#if step.points > 0}<span>{pointsWords(own?.earned ?? 0, step.points)}</span>{/if}
+        {#if own?.unverified === "held"}<span>held</span>
+        {:else if step.points > 0}<span>{pointsWords(own?.earned ?? 0, step.points)}</span>{/if}
         {#if view.isInstructor}
             <button
                 class="button"
