@@ -1,6 +1,7 @@
 /** Writes marks: into the roster that an LMS exported, or into a CSV file of our own. */
 import type { Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { plural } from "../../shared/text/plural";
 import { sumPoints } from "../../course/runner/scoring/score";
 import { findColumn, onlyColumn, statedMaximum, type WantedColumn } from "./grade-columns";
 import { leftOutNotes, optionNotes } from "./import-notes";
@@ -172,7 +173,8 @@ function fillSheet(roster: Roster, columns: readonly GradebookColumn[]): FilledS
         } else if (stated && stated !== most) {
             notes.push(`The roster says that "${header[at]}" is out of ${stated}, but you gave ${most}.`);
         }
-        if (most !== column.possible) notes.push(`Scaled "${header[at]}" from ${column.possible} to ${most} points.`);
+        if (most !== column.possible)
+            notes.push(`Scaled "${header[at]}" from ${column.possible} to ${plural(most, "point")}.`);
         for (const [student, points] of [...column.points].filter(([one]) => hasMark(one, column)))
             for (const row of student.rows.map(place => rows[place]!)) {
                 const before = valueOf(row[at]);

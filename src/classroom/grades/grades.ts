@@ -1,5 +1,6 @@
 /** The marks of a class, from its hand-ins. */
 import { sumPoints } from "../../course/runner/scoring/score";
+import { plural } from "../../shared/text/plural";
 import { flagSentences, stepsToDecide, type Decision } from "../hand-in/copy-flags";
 import type { Outline } from "../outline/outline";
 import { CopyFinder } from "./copies";
@@ -178,7 +179,9 @@ function graded(
         if (found.length === 1) continue;
         const reported = found.map(mark => pointsOf(mark).reported);
         const better =
-            Math.max(...reported) > reported.at(-1)! ? ` An earlier one reports ${Math.max(...reported)} points.` : "";
+            Math.max(...reported) > reported.at(-1)!
+                ? ` An earlier one reports ${plural(Math.max(...reported), "point")}.`
+                : "";
         const note = `They handed in ${lesson.id} ${found.length} times; the latest counts.${better}`;
         notes.push(note);
         if (better) problems.push(note);
