@@ -9,7 +9,7 @@ import { APPLICATION_ID, migrations } from "../../../../src/classroom/server/dat
 export function downgrade(folder: string, version: number): void {
     const [path, draft] = [join(folder, DATABASE_NAME), join(folder, "earlier.sqlite")];
     const database = new sqlite.Database(draft);
-    const names = (sql: string): string[] => database.all(sql).map(({ name }) => String(name));
+    const names = (sql: string): string[] => database.all(sql).map(({ name }) => name as string);
     database.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA foreign_keys = OFF");
     database.exec(`BEGIN; ${migrations.slice(0, version).join(";")}; COMMIT`);
     database.run("ATTACH ? AS later", path);
