@@ -65,6 +65,7 @@
         <StudentGrid />
         <ul class="legend" aria-label="Legend">
             <li><StatusMark status="passed" /> passed</li>
+            <li><StatusMark status="passed" isUnverified /> passed, not verified</li>
             <li><StatusMark status="working" /> working</li>
             <li><StatusMark status="stuck" /> stuck: {STUCK_AFTER} or more failed checks</li>
             <li><StatusMark status="failed" /> failed verification, or refused</li>

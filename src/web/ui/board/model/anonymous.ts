@@ -2,6 +2,7 @@
 import type { Board } from "../../../../classroom/api/feed";
 import type { Result, StepResult } from "../../../../classroom/api/model";
 import { removerOf } from "../../../../classroom/api/name-remover";
+import { hasUnverified } from "./unverified";
 
 export const anonymousName = (student: number): string => `Student ${student}`;
 
@@ -39,6 +40,7 @@ export function anonymous(board: Board, lessonWords: readonly string[] = []): Bo
     // who may have copied is not for the room, even by number
     const result = ({ flags: _flags, held: _held, ...one }: Result): Result => ({
         ...one,
+        ...(hasUnverified(one, "held") && { held: true }),
         steps: mapValues(one.steps, step),
         predictions: mapValues(one.predictions, withoutNames),
     });

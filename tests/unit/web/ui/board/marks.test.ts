@@ -72,6 +72,9 @@ test("a challenge's unverified pass never looks like a confirmed one, and releas
         gridOf(exam, shown, NOW).rows.map(({ cells }) => [cells[0]!.isUnverified, cells[0]!.text]);
     expect(cellsOf(lesson)).toEqual([...Array(4).fill([true, "not verified"]), [false, "verified"]]);
     expect(cellsOf(undefined)).toEqual([...Array(4).fill([true, "2/2 · not verified"]), [false, "2/2"]]);
+    expect(gridOf(anonymous(exam), lesson, NOW).rows.map(({ isHeld }) => isHeld)).toEqual(
+        states.map(one => one === "held"),
+    );
     exam.settings.verifying = { queue: [{ student: 1, lesson: lesson.id, running: true }], minutes: 1, problem: null };
     expect(releaseNotes(exam, [lesson.id])).toEqual([
         "1 student has a mark held until its replay is done.",
