@@ -130,5 +130,6 @@ export interface Workspace {
 }
 
 /** What an editor needs of it. */
-export type EditedFiles = Pick<Workspace, "files" | "read" | "write" | "create" | "rename" | "remove" | "changes"> &
-    Partial<Pick<Workspace, "trash" | "unsaved" | "saved">>;
+export type EditedFiles = Pick<Workspace, "files" | "read" | "write" | "create" | "rename" | "remove" | "changes"> & {
+    readonly [Key in "trash" | "unsaved" | "saved"]?: Workspace[Key] | undefined;
+};

@@ -7,15 +7,23 @@ import type { Stop } from "../../../shared/async/lifetime";
 import { encodeText, type Bytes } from "../../../shared/bytes/bytes";
 import { Store } from "../../../shared/state/store";
 import { bytesOf, type Draft } from "./draft";
+import type { DraftCopies } from "./draft-copies";
 
 export class DraftWorkspace implements EditedFiles {
     readonly files = new Store<readonly WorkspaceEntry[]>([]);
+    readonly trash: EditedFiles["trash"];
+    readonly unsaved: EditedFiles["unsaved"];
     /** What the editor last read or wrote, which is all that it may overwrite. */
     readonly #seen = new Map<string, Uint8Array | undefined>();
     /** Empty folders are not stored. */
     readonly #folders = new Set<string>();
 
-    constructor(private readonly draft: Draft) {
+    constructor(
+        private readonly draft: Draft,
+        copies?: DraftCopies,
+    ) {
+        this.trash = copies?.trashOf(draft, this);
+        this.unsaved = copies?.unsaved;
         draft.files.subscribe(() => this.#publish());
         this.#publish();
     }

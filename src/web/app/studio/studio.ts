@@ -1,6 +1,7 @@
 /** The studio's composition root. Its chunks are named studio-*, by which offline use leaves them out for students. */
 import { mount } from "svelte";
 import { diskFolder } from "../../../authoring/studio/drafts/disk-folder";
+import { DraftCopies } from "../../../authoring/studio/drafts/draft-copies";
 import { Draft } from "../../../authoring/studio/drafts/draft";
 import { copyLesson } from "../../../authoring/studio/drafts/import-course";
 import { aboutCourse } from "../../../authoring/studio/lessons/outline";
@@ -74,7 +75,10 @@ function showHome({ opening, site, settings, target }: StudioParts, saved: Saved
     };
     const library = new Library(saved, {
         copy: id => copyLesson(id, load),
-        removeCheckpoints: id => new DraftCheckpoints(id, opening.openPoints).keepOnly([]),
+        cleanUp: async id => {
+            await new DraftCheckpoints(id, opening.openPoints).keepOnly([]);
+            await new DraftCopies(site.storage.workspace, id).clear();
+        },
     });
     mount(Home, {
         target,
@@ -115,9 +119,12 @@ async function showDraft(
         return [];
     });
     const machine = new AuthorMachine(bench, new DraftCheckpoints(record.id, opening.openPoints));
+    const copies = new DraftCopies(site.storage.workspace, record.id);
+    await copies.load().catch(tell);
     const studio: Studio = new Studio({
         record,
         draft,
+        copies,
         saved,
         bench,
         machine,

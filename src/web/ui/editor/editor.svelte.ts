@@ -200,9 +200,9 @@ export class Editor {
         const proposal = this.#proposals[0];
         this.#proposals = this.#proposals.slice(1);
         if (!proposal) return;
-        const { path, before, after } = proposal;
+        const { path, after } = proposal;
         try {
-            this.#settled.emit({ path, accepted: accepted && (await this.#overwrite(path, before, after)) });
+            this.#settled.emit({ path, accepted: accepted && (await this.#overwrite(path, after)) });
         } catch (thrown) {
             this.#settled.emit({ path, accepted: false });
             explain(this.notices, thrown);
@@ -237,29 +237,9 @@ export class Editor {
         });
     }
 
-    /** Deletes a file, or a folder with everything in it, and offers to undo it. */
+    /** Deletes a file, or a folder with everything in it. */
     async remove(path: string): Promise<void> {
-        if (this.trash) return this.trash.remove(path);
-        await this.#guarded(async () => {
-            const inside = this.entries.filter(entry => entry.path === path || entry.path.startsWith(`${path}/`));
-            await this.saveAll();
-            const kept: { path: string; bytes: Uint8Array | undefined }[] = [];
-            for (const entry of inside)
-                kept.push({
-                    path: entry.path,
-                    bytes: entry.kind === "file" ? await this.#read(entry.path) : undefined,
-                });
-            await this.workspace.remove(path);
-            for (const file of this.#open) if (file.path === path || file.path.startsWith(`${path}/`)) this.#drop(file);
-            const undo = () =>
-                this.#guarded(async () => {
-                    for (const entry of kept)
-                        await (entry.bytes
-                            ? this.workspace.write(entry.path, entry.bytes)
-                            : this.workspace.create(entry.path, "folder"));
-                });
-            this.notices.say(`Deleted ${path}.`, { label: "Undo", run: () => void undo() });
-        });
+        await (this.trash?.remove(path) ?? this.#guarded(() => this.workspace.remove(path)));
     }
 
     /** The student chose between their text and the one from outside. */
@@ -276,11 +256,9 @@ export class Editor {
         this.#backUpTexts();
     }
 
-    async #overwrite(path: string, before: string, after: string): Promise<boolean> {
-        if (this.trash) return this.trash.overwrite(path, () => this.#put(path, after));
-        await this.#put(path, after);
-        this.notices.say(`Saved ${path}.`, { label: "Undo", run: () => void this.#put(path, before) });
-        return true;
+    async #overwrite(path: string, text: string): Promise<boolean> {
+        const write = (): Promise<void> => this.#put(path, text);
+        return this.trash?.overwrite(path, write) ?? write().then(() => true);
     }
 
     async #put(path: string, text: string): Promise<void> {

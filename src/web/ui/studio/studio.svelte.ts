@@ -1,5 +1,6 @@
 import type { BundledImage } from "../../../authoring/lint/lint";
 import type { Draft } from "../../../authoring/studio/drafts/draft";
+import type { DraftCopies } from "../../../authoring/studio/drafts/draft-copies";
 import { DraftWorkspace } from "../../../authoring/studio/drafts/draft-workspace";
 import { newLesson, type NewLesson } from "../../../authoring/studio/lessons/new-lesson";
 import type { Problem } from "../../../course/format/lesson";
@@ -21,6 +22,7 @@ export type Mode = (typeof MODES)[number];
 interface StudioParts {
     record: DraftRecord;
     draft: Draft;
+    copies?: DraftCopies;
     saved: SavedDrafts;
     bench: Bench;
     machine: RecordingMachine;
@@ -40,13 +42,14 @@ export class Studio {
 
     constructor(readonly parts: StudioParts) {
         const { record, draft, saved, bench, machine, images } = parts;
-        const { notices } = bench.workbench;
+        const { notices, question } = bench.workbench;
         this.course = new CourseView(draft, images);
         this.editor = new Editor(
-            new DraftWorkspace(draft),
+            new DraftWorkspace(draft, parts.copies),
             notices,
             () => false,
             () => this.#followEditor(),
+            question,
         );
         this.editor.start();
         this.code = new Code(() => this.editor, notices);

@@ -5,6 +5,7 @@ import { lintPackage } from "../../../../src/authoring/lint/lint-package";
 import { builtImages } from "../../../../src/authoring/lint/site-images";
 import { checksYaml, lessonMd, solveSh } from "../../../../src/authoring/lint/skeletons";
 import { Draft, withEdits } from "../../../../src/authoring/studio/drafts/draft";
+import { DraftCopies } from "../../../../src/authoring/studio/drafts/draft-copies";
 import { DraftWorkspace } from "../../../../src/authoring/studio/drafts/draft-workspace";
 import { folderZip, packageFile } from "../../../../src/authoring/studio/drafts/export-course";
 import { copyLesson, importFile } from "../../../../src/authoring/studio/drafts/import-course";
@@ -17,6 +18,7 @@ import { textOf } from "../../../../src/course/format/file-tree";
 import { packCourse } from "../../../../src/course/format/packaging/pack-course";
 import { inertSvg } from "../../../../src/hosting/site/picture";
 import { decodeText, encodeText, type Bytes } from "../../../../src/shared/bytes/bytes";
+import { createMemoryStorage } from "../../../../src/shared/storage/memory";
 import { SavedDrafts } from "../../../../src/shared/storage/saved-drafts";
 
 const lesson = { "lesson.md": lessonMd("a/b", "B"), "checks.yaml": checksYaml(undefined), "solve.sh": solveSh };
@@ -63,6 +65,26 @@ describe("a draft", () => {
         await expect(workspace.write("course.yaml", "other")).rejects.toMatchObject({ code: "draft.conflict" });
         expect(decodeText(await workspace.read("course.yaml"))).toBe("one");
         await workspace.write("course.yaml", "other");
+    });
+
+    test("gets a deleted folder back after a reload, and its trash goes with it", async () => {
+        const { id, one, other } = await twoTabs();
+        const { workspace: store } = createMemoryStorage();
+        const first = new DraftWorkspace(one, new DraftCopies(store, id));
+        await first.create("01-a/empty", "folder");
+        await first.trash!.remove("01-a");
+        expect(first.files.state.map(({ path }) => path)).toEqual(["course.yaml"]);
+
+        const copies = new DraftCopies(store, id);
+        await copies.load();
+        const second = new DraftWorkspace(other, copies);
+        const item = second.trash!.items.state[0]!.id;
+        await second.trash!.restore(item);
+        expect(other.files.state).toEqual(files);
+        expect(second.files.state).toContainEqual(expect.objectContaining({ path: "01-a/empty" }));
+
+        await new DraftCopies(store, id).clear();
+        await expect(second.trash!.restore(item)).rejects.toMatchObject({ code: "workspace.nothing-to-undo" });
     });
 
     test("stays in a tab when another removes it", async () => {

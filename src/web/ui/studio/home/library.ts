@@ -24,7 +24,8 @@ export const mayUse = async (folder: FileSystemDirectoryHandle): Promise<boolean
 interface LibraryParts {
     /** `id`: of a lesson, within the page. */
     copy(id: string): Promise<Imported>;
-    removeCheckpoints(draft: string): Promise<void>;
+    /** Removes its checkpoints and its trash. */
+    cleanUp(draft: string): Promise<void>;
 }
 
 export class Library {
@@ -73,6 +74,6 @@ export class Library {
 
     async remove(id: string): Promise<void> {
         await this.saved.remove(id);
-        await this.parts.removeCheckpoints(id);
+        await this.parts.cleanUp(id);
     }
 }
