@@ -64,8 +64,8 @@ export interface Trash {
      * "workspace.needs-machine" and "workspace.nothing-to-undo".
      */
     restore(id: string, options?: TrashOptions): Promise<TrashResult>;
-    /** Copies a file that is about to be overwritten. */
-    backUp(path: string, options?: TrashOptions): Promise<TrashResult>;
+    /** Copies files that are about to be overwritten. */
+    backUp(paths: readonly string[], options?: TrashOptions): Promise<TrashResult>;
     /** Deletes an item permanently. */
     purge(id: string): Promise<void>;
 }

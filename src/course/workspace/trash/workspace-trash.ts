@@ -45,8 +45,8 @@ export class WorkspaceTrash implements Trash {
         return this.#change("restored", { entries: archive.entries, removes: path => added.has(path) }, options);
     }
 
-    backUp(path: string, options: TrashOptions = {}): Promise<TrashResult> {
-        return this.#backUp("replaced", one => one === path, options);
+    backUp(paths: readonly string[], options: TrashOptions = {}): Promise<TrashResult> {
+        return this.#backUp("replaced", path => paths.includes(path), options);
     }
 
     purge(id: string): Promise<void> {

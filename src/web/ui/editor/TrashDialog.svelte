@@ -17,7 +17,7 @@
     function titleOf({ reason, paths }: TrashItem): string {
         const titles = {
             deleted: `Deleted ${paths[0]}`,
-            replaced: `Replaced ${paths[0]}`,
+            replaced: `Replaced ${paths.join(", ")}`,
             reset: "Before the files were reset",
             checkpoint: "Before a checkpoint was restored",
             restored: "Before files were restored",

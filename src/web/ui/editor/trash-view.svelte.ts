@@ -48,7 +48,7 @@ export class TrashView {
     /** Copies the file to the trash before `write` overwrites it. Resolves to whether it did. */
     overwrite(path: string, write: () => Promise<void>): Promise<boolean> {
         return this.#run(`Saved ${path}.`, async options => {
-            const result = await this.trash.backUp(path, options);
+            const result = await this.trash.backUp([path], options);
             await write();
             return result;
         });

@@ -44,8 +44,9 @@ export class Studio {
         const { record, draft, saved, bench, machine, images } = parts;
         const { notices, question } = bench.workbench;
         this.course = new CourseView(draft, images);
+        const files = new DraftWorkspace(draft, parts.copies);
         this.editor = new Editor(
-            new DraftWorkspace(draft, parts.copies),
+            files,
             notices,
             () => false,
             () => this.#followEditor(),
@@ -53,7 +54,13 @@ export class Studio {
         );
         this.editor.start();
         this.code = new Code(() => this.editor, notices);
-        this.recording = new Recording(this.course, bench, machine, new SavedTake(saved, record.id, this.report));
+        this.recording = new Recording(
+            this.course,
+            bench,
+            machine,
+            new SavedTake(saved, record.id, this.report),
+            files.trash,
+        );
         this.proof = new ProofView(this.course, bench);
     }
 

@@ -39,6 +39,7 @@ export class Recording {
         private readonly bench: Bench,
         private readonly machine: RecordingMachine,
         private readonly saved: SavedTake,
+        private readonly trash?: { backUp(paths: readonly string[]): Promise<unknown> },
     ) {
         let before = machine.actions.state;
         machine.actions.subscribe(actions => {
@@ -191,6 +192,7 @@ export class Recording {
             const lesson = this.course.requireLesson();
             const edit = new LessonEdit(this.course.files, this.course.folder);
             removeStep(edit, lesson, index);
+            await this.trash?.backUp([...edit.edits.keys()]);
             const undo = await this.course.draft.edit(edit.edits);
             const run = (): void => void undo().catch((thrown: unknown) => explain(notices, thrown));
             notices.say(`Removed "${lesson.steps[index]!.title}".`, { label: "Undo", run }, LONG_SHOWN_MILLISECONDS);

@@ -2,11 +2,13 @@
 import "fake-indexeddb/auto";
 import { expect, test } from "vitest";
 import { Draft, withEdits } from "../../../../../src/authoring/studio/drafts/draft";
+import { DraftCopies } from "../../../../../src/authoring/studio/drafts/draft-copies";
 import { DraftWorkspace } from "../../../../../src/authoring/studio/drafts/draft-workspace";
 import { newCourse, newLesson } from "../../../../../src/authoring/studio/lessons/new-lesson";
 import { lessonsIn } from "../../../../../src/authoring/studio/lessons/outline";
 import { readLesson } from "../../../../../src/authoring/studio/lessons/read-lesson";
 import { Store } from "../../../../../src/shared/state/store";
+import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
 import { SavedDrafts } from "../../../../../src/shared/storage/saved-drafts";
 import type { Bench, RecordingMachine } from "../../../../../src/web/ui/studio/bench";
 import { Studio } from "../../../../../src/web/ui/studio/studio.svelte";
@@ -36,9 +38,12 @@ async function makeDraft() {
         await made.refresh();
         return made;
     };
+    const { workspace: store } = createMemoryStorage();
     const open = async () => {
+        const copies = new DraftCopies(store, id);
+        await copies.load();
         const parts = { record: { ...record, id }, saved, bench, machine, images: [], playgrounds: undefined };
-        const studio = new Studio({ ...parts, draft: await draft() });
+        const studio = new Studio({ ...parts, copies, draft: await draft() });
         await studio.open(SECOND);
         return studio;
     };
@@ -93,4 +98,15 @@ test("a lesson stays selected when its folder is renamed", async () => {
     const studio = await (await makeDraft()).open();
     await new DraftWorkspace(studio.course.draft).rename(SECOND, "01-basics/03-renamed");
     expect(studio.course.heading?.title).toBe("Second");
+});
+
+test("a removed step comes back from the trash at the next visit", async () => {
+    const { open } = await makeDraft();
+    const studio = await awaitingReview(await open());
+    await accept(studio);
+    await studio.recording.removeStep(0);
+    const { editor, course } = await open();
+    expect(readLesson(course.files, SECOND)!.steps).toEqual([]);
+    await editor.trash!.restore(editor.trash!.items[0]!.id);
+    expect(readLesson(course.files, SECOND)!.steps).toMatchObject([{ title: "Make a file" }]);
 });
