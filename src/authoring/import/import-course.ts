@@ -17,6 +17,7 @@ import type { SourceFiles } from "./source";
 import { setAside } from "./unavailable";
 import { makeProseValid } from "./valid-prose";
 import { nameFor } from "./words";
+import { plural } from "../../shared/text/plural";
 
 export const formats = ["killercoda", "labspace"] as const;
 export type Format = (typeof formats)[number];
@@ -78,7 +79,10 @@ export function importCourse(options: ImportOptions): Imported {
     const { title, summary } =
         lessons.length === 1
             ? lessons[0]!.draft
-            : { title: titleFrom(sourceName), summary: `Imported from ${sourceName}: ${lessons.length} lessons.` };
+            : {
+                  title: titleFrom(sourceName),
+                  summary: `Imported from ${sourceName}: ${plural(lessons.length, "lesson")}.`,
+              };
     const name = basename(sourceName) || title;
     const id = nameFor(name, new Set(), "imported");
     return {

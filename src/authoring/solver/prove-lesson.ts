@@ -9,6 +9,7 @@ import { resultsOf, runSolution, type StepReport } from "./solve-run";
 import type { OpenTarget } from "./guest-target";
 import { runCopied, type CopiedReport } from "./students/copied";
 import { blocksOf } from "./prose/blocks";
+import { plural } from "../../shared/text/plural";
 
 export interface Proof {
     lesson: string;
@@ -141,7 +142,7 @@ export async function proveLesson(
         [copied] = await inRoom(() => inMachine("with another student's solution", copy));
         const { problem, passed: steps } = copied!;
         say(
-            `\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${lesson.steps.length} steps` : `BROKEN. ${problem}`}\n`,
+            `\n${lesson.id}, with another student's solution\n  ${problem === undefined ? `it passes ${steps.length} of ${plural(lesson.steps.length, "step")}` : `BROKEN. ${problem}`}\n`,
         );
     }
     const passed = results.status === "pass" && !isBroken([...(prose ?? []), ...(copied ? [copied] : [])]);

@@ -13,6 +13,7 @@ import { lintedKinds } from "../../course/checks/reference/remarks";
 import { callerPath } from "../../shared/node/caller-path";
 import { usage } from "../../shared/node/usage";
 import type { Command } from "../command";
+import { plural } from "../../shared/text/plural";
 
 export const importLessons: Command = {
     name: "import",
@@ -85,13 +86,9 @@ Fails if nothing could be imported, and exits with status 1 if the linter finds 
             if (skipped.length > 0) console.log(`\nSkipped:\n  ${skipped.join("\n  ")}`);
             const clusters = lessons.filter(({ needs }) => needs === "kubernetes").map(({ id }) => id);
             if (clusters.length > 0) console.log(`\nThese got a Kubernetes cluster:\n  ${clusters.join("\n  ")}`);
-            const lint = wrong.length === 0 ? "the linter has no problems" : counted(wrong.length, "problem");
-            console.log(
-                `\n${counted(lessons.length, "lesson")}, ${counted(notes.length, "thing")} to look at, ${lint}.`,
-            );
+            const lint = wrong.length === 0 ? "the linter has no problems" : plural(wrong.length, "problem");
+            console.log(`\n${plural(lessons.length, "lesson")}, ${plural(notes.length, "thing")} to look at, ${lint}.`);
         }
         return wrong.length === 0 ? 0 : 1;
     },
 };
-
-const counted = (count: number, word: string): string => `${count} ${word}${count === 1 ? "" : "s"}`;

@@ -8,6 +8,7 @@ import { bundledImages } from "../../authoring/bundled-images";
 import { withFrozenImages } from "../../authoring/frozen/needs";
 import { formatProblems, lintCourse } from "../../authoring/lint/lint";
 import { chooseFrom, inCourse, readCourses, remarkOnAbout } from "../../authoring/course-folder";
+import { plural } from "../../shared/text/plural";
 
 export const lint: Command = {
     name: "lint",
@@ -68,13 +69,11 @@ called with wrong arguments.
             const notes = problems.filter(problem => problem.note).length;
             const places = new Set(problems.filter(problem => !problem.note).map(problem => problem.file)).size;
             const told = [
-                wrong === 0 ? "no problems" : counted(wrong, "problem") + (places > 1 ? ` in ${places} files` : ""),
-                ...(notes > 0 ? [counted(notes, "note")] : []),
+                wrong === 0 ? "no problems" : plural(wrong, "problem") + (places > 1 ? ` in ${places} files` : ""),
+                ...(notes > 0 ? [plural(notes, "note")] : []),
             ];
-            console.log(`${counted(lessons.length, "lesson")}, ${told.join(", ")}.`);
+            console.log(`${plural(lessons.length, "lesson")}, ${told.join(", ")}.`);
         }
         return wrong === 0 ? 0 : 1;
     },
 };
-
-const counted = (count: number, word: string): string => `${count} ${word}${count === 1 ? "" : "s"}`;

@@ -12,7 +12,7 @@ const tried: Tried[] = [
 
 test("results come last, below the last ten lines of a log", () => {
     const text = triedText(tried);
-    expect(text).toMatch(/20 lines before[^]*line 21\n[^]*line 30\n[^]*PASS {2}http[^]*1 of 1 checks passed\.$/);
+    expect(text).toMatch(/20 lines before[^]*line 21\n[^]*line 30\n[^]*PASS {2}http[^]*1 of 1 check passed\.$/);
     expect(text).not.toContain("line 20\n");
 });
 
