@@ -104,7 +104,6 @@ class Student {
     async #act(action: Action): Promise<void> {
         const { browser } = this;
         const page = browser.page;
-        const name = `c${++this.#count}`;
         switch (action.kind) {
             case "go":
                 this.#agrees = action.agrees;
@@ -118,14 +117,21 @@ class Student {
                 return void (browser.isFull = !browser.isFull);
             case "give up":
                 return page?.drill?.giveUp();
+            case "edit":
+            case "restart":
+            case "run":
+                if (page && !page.drill?.outcome.state) await this.#work(action.kind, page);
         }
-        if (!page || page.drill?.outcome.state) return;
+    }
+
+    async #work(kind: "edit" | "restart" | "run", page: FakePage): Promise<void> {
+        const name = `c${++this.#count}`;
         const expected = this.#expectedOf(page);
-        if (action.kind === "edit") {
+        if (kind === "edit") {
             const path = `${this.#count % 3}.txt`;
             await page.changes.present.workspace.write(path, name);
             expected.files.set(path, name);
-        } else if (action.kind === "restart") {
+        } else if (kind === "restart") {
             // its dialog says that the machine's containers go
             for (const one of this.#inVm) one.acceptLoss();
             this.#inVm.clear();
