@@ -20,6 +20,7 @@ import type { Session } from "../session/session";
 import { saveNote } from "./save-note";
 import { reportSetAside, setAside } from "./set-aside";
 import { mayChangeVm, UnsavedCommands } from "./unsaved-commands";
+import { VmRecord } from "./vm-record";
 
 export type KeptLesson = Pick<LessonInHand, "engine" | "workspace">;
 
@@ -41,27 +42,6 @@ export interface MachineKeeperOptions {
 }
 
 type Label = Pick<PointLabel, "reason" | "name"> & { step?: string };
-
-/** How the running VM relates to the checkpoints. A fresh VM gets a new one. */
-class VmRecord {
-    /** Ids of the checkpoint that it started from and of those saved from it. */
-    readonly own = new Set<string>();
-    /** The newest of those, by lesson. */
-    readonly latest = new Map<string, KeptPoint>();
-    /** Lessons for which it is noted that they resume in this VM. */
-    readonly noted = new Set<string>();
-    /** Lessons that have had something in this VM which their checkpoints lack. */
-    readonly behind = new Set<string>();
-    /** False while it has nothing that a fresh VM would not. */
-    isUsed = false;
-    /** The open lesson came to it while it was in use, and needs a checkpoint once it is ready. */
-    isInherited = false;
-    saving = 0;
-    /** Of those saves, the ones with work that no checkpoint has yet. */
-    unwritten = 0;
-    /** Of the last save. */
-    error: DrydockError | undefined;
-}
 
 /** Work may arrive while a save runs, but a student who keeps typing must not be held for ever. */
 const SAVE_ROUNDS = 3;
