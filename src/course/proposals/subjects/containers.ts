@@ -58,7 +58,10 @@ function named({ before, after, typed, commands }: Recorded): Draft[] {
     const changed = among(after).flatMap(container => {
         const { name } = container;
         const earlier = among(before).find(one => one.name === name);
-        const settings: Fields = { ...settingsOf(container, after), ...(commands.some(opensShell) && { exitCode: undefined }) };
+        const settings: Fields = {
+            ...settingsOf(container, after),
+            ...(commands.some(opensShell) && { exitCode: undefined }),
+        };
         const changes = changedFields(settings, earlier ? settingsOf(earlier, before) : DEFAULTS);
         if (isEmpty(changes)) return [];
         // whoever replaces a container can get any setting wrong

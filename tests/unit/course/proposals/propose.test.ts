@@ -99,7 +99,10 @@ test("ids, times and assigned addresses are told from what an author chose", () 
 
 test("a short table is checked by its command, since every form of that prints the heading", async () => {
     const printed = "CONTAINER ID   IMAGE     COMMAND   STATUS\n";
-    const after = { ...sourcesOf({}), commands: [{ command: "docker ps -a", code: 0, at: Date.now(), terminal: 1, printed }] };
+    const after = {
+        ...sourcesOf({}),
+        commands: [{ command: "docker ps -a", code: 0, at: Date.now(), terminal: 1, printed }],
+    };
     const proposed = await propose(await observe(sourcesOf({}), false, signal), after, signal);
     expect(proposed).toMatchObject([{ check: { command: { ran: "docker ps -a" } }, isTicked: true }]);
 });
