@@ -10,6 +10,7 @@ import { SavedDrafts } from "../../../../../src/shared/storage/saved-drafts";
 import type { Bench, RecordingMachine } from "../../../../../src/web/ui/studio/bench";
 import PublishView from "../../../../../src/web/ui/studio/PublishView.svelte";
 import { Studio } from "../../../../../src/web/ui/studio/studio.svelte";
+import { fakeTarget } from "../../../authoring/solver/fake-target";
 import { makeLesson, makeStep, makeWorkbench } from "../fakes";
 
 afterEach(cleanup);
@@ -21,8 +22,8 @@ async function recorded(...commands: string[]): Promise<Studio> {
     const id = await saved.add(record, newCourse("Shop", { title: "First", summary: "One", part: "Basics" }));
     const { workbench } = await makeWorkbench(makeLesson([makeStep("one")]));
     const nothing = async () => undefined;
-    // no proof gets a guest, so each one fails
-    const openTarget = () => Promise.reject(new Error("The guest did not start."));
+    // no check of a command passes in this guest, so each proof fails
+    const openTarget = async () => ({ ...fakeTarget(), isLost: async () => false, close: nothing });
     const bench = {
         workbench,
         user: new Store("author"),
