@@ -1,4 +1,5 @@
 /** Lateness goes by the server's clock, except for its outages. */
+import { cpSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { gradeClass, totalOf } from "../../../../../src/classroom/grades/grades";
 import { readSubmissions } from "../../../../../src/classroom/grades/submissions/submissions";
@@ -11,7 +12,7 @@ import { listed } from "../../lti/fake-lms";
 import { Canvas } from "../../lti/profiles/canvas";
 import { connected } from "../../lti/profiles/profile";
 import { downgrade } from "../downgrade";
-import { openClass, START, type TestClass } from "../test-class";
+import { openClass, START, temporaryFolder, type TestClass } from "../test-class";
 import { DAY, exportHandIns, gradebookIn } from "./marked-class";
 
 const DUE = START + DAY;
@@ -78,24 +79,44 @@ test.each([
     expect(await marksIn(room)).toEqual([mark]);
 });
 
+/** Needs fake timers. */
+async function beatAt(room: TestClass, now: number): Promise<void> {
+    room.clock.now = now;
+    await vi.advanceTimersByTimeAsync(HEARTBEAT);
+    await room.classes.main.db.write(() => undefined);
+}
+
+test.each([
+    { lastBeat: -10, mark: EXCUSED },
+    { lastBeat: 1, mark: LATE },
+])("after a crash $lastBeat minutes from the due date, work is $mark", async ({ lastBeat, mark }) => {
+    vi.useFakeTimers({ toFake: ["Date", "setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const crashed = await assigned();
+    await beatAt(crashed, DUE + lastBeat * MINUTE);
+    // what a killed server would leave on disk
+    const data = temporaryFolder();
+    for (const name of ["class.sqlite", "class.sqlite-wal"]) cpSync(`${crashed.data}/${name}`, `${data}/${name}`);
+    const room = await openClass({ data }, { now: DUE + DAY });
+    await arrive(room, "Ada", DUE - MINUTE);
+    room.clock.now += GRACE.most + 1;
+    await arrive(room, "Ben", DUE - MINUTE);
+    expect(await marksIn(room)).toEqual([mark, LATE]);
+});
+
 test("a suspended computer is an outage too, also for work that arrives before the server notices", async () => {
     vi.useFakeTimers({ toFake: ["Date", "setInterval", "clearInterval"] });
     onTestFinished(() => void vi.useRealTimers());
     const room = await assigned();
-    async function beatAt(now: number): Promise<void> {
-        room.clock.now = now;
-        await vi.advanceTimersByTimeAsync(HEARTBEAT);
-        await room.classes.main.db.write(() => undefined);
-    }
-    await beatAt(DUE - 10 * MINUTE);
+    await beatAt(room, DUE - 10 * MINUTE);
     room.clock.now = DUE + DAY;
     vi.setSystemTime(Date.now() + DAY);
     await arrive(room, "Ada", DUE - MINUTE);
     const published: unknown[] = [];
     room.classes.main.onResult(key => published.push(key));
-    await beatAt(DUE + DAY);
+    await beatAt(room, DUE + DAY);
     expect(published).toEqual([{ student: 1, lesson }]);
-    await beatAt(DUE + DAY + GRACE.most + 1);
+    await beatAt(room, DUE + DAY + GRACE.most + 1);
     await arrive(room, "Ben", DUE - MINUTE);
     expect(await marksIn(room)).toEqual([EXCUSED, LATE]);
 });
