@@ -13,10 +13,9 @@ import { progressIn } from "./finished";
 import { lastLesson } from "../startup/last-lesson";
 import type { Lessons } from "./lessons";
 import type { OpenedCourses } from "./opened-courses";
-import { sameIdQuestion } from "./same-id";
-import type { Unpacked } from "./unpack";
+import { chooseId, type EarlierWork } from "./same-id";
 
-export interface CourseListOptions {
+export interface CourseListOptions extends EarlierWork {
     lessons: Pick<Lessons, "loadIndex" | "loadTexts" | "forget">;
     opened: Pick<OpenedCourses, "ids" | "copiesOf" | "add" | "remove">;
     progress: ProgressStore;
@@ -62,19 +61,15 @@ export class Courses extends Store<CourseListState> implements CourseList {
     async open(file: Blob): Promise<void> {
         const { opened, lessons } = this.options;
         try {
-            const id = await opened.add(file, course => this.#chooseId(course));
+            const id = await opened.add(file, async course =>
+                chooseId(course, await opened.copiesOf(course.id), this.options),
+            );
             if (id === undefined) return await this.load();
             lessons.forget(id);
             await this.#load([], "The course has been added.");
         } catch (thrown) {
             await this.#load([troubleOf(thrown, "This file could not be opened.", "Choose a packed course.")], "");
         }
-    }
-
-    async #chooseId(course: Unpacked): Promise<string | undefined> {
-        const { opened, progress } = this.options;
-        const question = await sameIdQuestion(course, await opened.copiesOf(course.id), progress);
-        return question ? (await import("./ask-same-id")).askSameId(question) : course.id;
     }
 
     async remove(id: string): Promise<void> {
@@ -117,6 +112,12 @@ export class Courses extends Store<CourseListState> implements CourseList {
         );
         if (ofClass !== this.#ofClass) return this.#load(before, told);
         const courses = found.filter(course => course !== undefined);
+        for (const { id, title, kept } of courses)
+            if (kept && [...this.options.served, ...ofClass].includes(id!))
+                troubles.push({
+                    message: `Your imported course “${title}” hides this site's course with the same id.`,
+                    advice: "Remove yours to use the site's, which then gets your progress and files.",
+                });
         this.set({ loading: false, courses, last: lastLesson(), troubles, told });
     }
 

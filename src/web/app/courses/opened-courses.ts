@@ -12,7 +12,7 @@ type Files = ReadonlyMap<string, string | Uint8Array>;
 
 export interface OpenedCoursesOptions {
     kept: KeptCourses;
-    /** Ids of courses that the server has; a file cannot take their place. */
+    /** Ids of courses that the server has; a file cannot take their place, but one that came first keeps it. */
     served: Promise<readonly string[]>;
     /** Those of the student's running exams, by path below the site. They are served in the same way, but never stored. */
     examFiles?: (() => Promise<Files>) | undefined;
@@ -147,12 +147,12 @@ export class OpenedCourses {
         try {
             const served = await this.#options.served;
             for (const { id, format } of await kept.all()) {
-                if (served.includes(id) || this.#courses.has(id) || this.#unreadable.has(id)) continue;
+                if (this.#courses.has(id) || this.#unreadable.has(id)) continue;
                 try {
                     this.#courses.set(id, format === PACKED_FORMAT ? undefined : await this.#again(id));
                 } catch (thrown) {
                     this.#unreadable.add(id);
-                    tell(unreadable(id, thrown));
+                    if (!served.includes(id)) tell(unreadable(id, thrown));
                 }
             }
         } catch (thrown) {

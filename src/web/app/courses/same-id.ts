@@ -1,30 +1,103 @@
-/** Work is stored under a course's id, so a file with a known id needs the student's decision: an update, or another course? */
-import { copyId, inCourse } from "../../../course/format/lesson-address";
+/** Work is stored under a course's id, so the student decides before another course takes an id that is in use. */
+import { copyId, courseOf, inCourse, withCopyNumber } from "../../../course/format/lesson-address";
+import type { KeptValues } from "../../../shared/storage/saved-values";
 import type { ProgressStore } from "../../../shared/storage/stores";
 import type { SameIdQuestion } from "../../ui/course-pages/same-id-question";
+import type { OpenedCourses } from "./opened-courses";
 import type { Unpacked } from "./unpack";
 
+export interface EarlierWork {
+    /** In a class, it also has what was done on other computers. */
+    progress: Pick<ProgressStore, "load">;
+    /** The lessons of which this browser has progress, files or a checkpoint. */
+    storedLessons(): Promise<string[]>;
+}
+
+const CARRIES_OVER = "Your progress and files carry over.";
+
+const ask = async (question: SameIdQuestion): Promise<string | undefined> =>
+    (await import("./ask-same-id")).askSameId(question);
+
 /**
- * undefined if nothing would be replaced or inherited. `titles`: of the imported copies of this id. Progress is looked up
- * too, because it outlasts a course's removal and comes back with a backup.
+ * The id under which to open a file; undefined if the student cancels. `titles`: of the imported copies of its id. Work
+ * is looked up too, because it outlasts a course's removal and comes back with a backup.
  */
-export async function sameIdQuestion(
+export async function chooseId(
     { id, title, lessons }: Unpacked,
     titles: ReadonlyMap<string, string>,
-    progress: Pick<ProgressStore, "load">,
-): Promise<SameIdQuestion | undefined> {
-    const hasProgress = async (course: string): Promise<boolean> =>
-        (await Promise.all(lessons.map(lesson => progress.load(inCourse(course, lesson))))).some(
+    work: EarlierWork,
+): Promise<string | undefined> {
+    const stored = new Set((await work.storedLessons()).map(courseOf));
+    const hasWork = async (course: string): Promise<boolean> =>
+        stored.has(course) ||
+        (await Promise.all(lessons.map(lesson => work.progress.load(inCourse(course, lesson))))).some(
             record => record !== undefined,
         );
-    const earlier: SameIdQuestion["earlier"] = [];
+    const earlier: SameIdQuestion["choices"] = [];
     let separate: string | undefined;
     // past the first free id, since a later copy may outlast the one before it
     for (let number = 1, unseen = titles.size; separate === undefined || unseen > 0; number++) {
         const copy = copyId(id, number);
-        if (titles.has(copy)) unseen--;
-        if (titles.has(copy) || (await hasProgress(copy))) earlier.push({ id: copy, title: titles.get(copy) });
+        const known = titles.get(copy);
+        if (known !== undefined) {
+            unseen--;
+            earlier.push({
+                id: copy,
+                label: `Replace “${withCopyNumber(known, copy)}”`,
+                effect: `Choose this for a new version of that course. ${CARRIES_OVER}`,
+            });
+        } else if (await hasWork(copy))
+            earlier.push({
+                id: copy,
+                label: withCopyNumber("Continue the removed course", copy),
+                effect: `Choose this if it is the same course. ${CARRIES_OVER}`,
+            });
         else separate ??= copy;
     }
-    return earlier.length > 0 ? { title, earlier, separate } : undefined;
+    if (earlier.length === 0) return id;
+    const effect = "It starts without progress, and your other courses stay as they are.";
+    return ask({
+        title: "Update a course, or add a new one?",
+        description: `“${title}” has the same id as a course that you opened before.`,
+        choices: [{ id: separate, label: "Add as a separate course", effect }, ...earlier],
+    });
+}
+
+const keyOf = (course: string): string => `drydock.prefer-imported:${course}`;
+
+/**
+ * Asks about each imported course whose id the site has begun to serve. Call it before a lesson is loaded. Without an
+ * answer the imported course stays, and the next visit asks again.
+ */
+export async function askAboutServedIds(
+    served: readonly string[],
+    opened: Pick<OpenedCourses, "ids" | "copiesOf" | "remove">,
+    values: KeptValues,
+): Promise<void> {
+    if (served.length === 0) return;
+    const imported = await opened.ids();
+    for (const id of served) {
+        if (!imported.includes(id)) values.remove(keyOf(id));
+        else if (!values.read(keyOf(id), "choice of a course", Boolean)) {
+            const title = (await opened.copiesOf(id)).get(id) ?? id;
+            const choice = await ask({
+                title: "Use this site's course, or your imported one?",
+                description: `This site now has a course with the same id as “${title}”, which you opened from a file.`,
+                choices: [
+                    {
+                        id: "site",
+                        label: "Use this site's course",
+                        effect: `Choose this if it is the same course. It replaces your imported copy. ${CARRIES_OVER}`,
+                    },
+                    {
+                        id: "imported",
+                        label: "Keep the imported course",
+                        effect: "This site's course stays hidden until you remove yours.",
+                    },
+                ],
+            });
+            if (choice === "site") await opened.remove(id);
+            if (choice === "imported") values.write(keyOf(id), "on");
+        }
+    }
 }

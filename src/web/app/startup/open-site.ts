@@ -1,7 +1,8 @@
 /** The parts of the page that need no open lesson and no VM: courses, storage, the LMS or class, and offline use. */
-import type { DrydockError } from "../../../shared/errors";
+import { DrydockError } from "../../../shared/errors";
 import { openedLinkId, profileOfLms } from "../../../shared/browser/profile";
 import { courseOf, hasOwnCourse, picturePath } from "../../../course/format/lesson-address";
+import type { Storage } from "../../../shared/storage/memory";
 import { keptCourses } from "../../../shared/storage/saved-courses";
 import type { KeptValues } from "../../../shared/storage/saved-values";
 import { openStorage } from "../../../shared/storage/open";
@@ -20,6 +21,7 @@ import { explainLesson } from "../offline/not-downloaded";
 import { PageOffline } from "../offline/page-offline";
 import { takeRestoreNote } from "../offline/pending-restore";
 import { OpenedCourses } from "../courses/opened-courses";
+import { askAboutServedIds } from "../courses/same-id";
 import type { Opening } from "./opening";
 import { keptCourseIds } from "./first-page";
 import { studentSeed } from "../lesson/student";
@@ -47,6 +49,7 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         tell,
     });
     const link = linkId ? await (await import("../links/link-tab")).LinkTab.open(linkId, opened) : undefined;
+    await askAboutServedIds((await configured).courses, opened, kept);
     const fetchLesson = opened.fetchFrom(path => explainLesson(fetchFile(path)));
     const restored = takeRestoreNote()
         ? await (await import("../offline/restore-backup")).restoreHeld(kept, fetchLesson)
@@ -88,7 +91,17 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         picture: (id, path) =>
             opened.picture(picturePath(id, path)) ?? new URL(picturePath(id, path), document.baseURI).pathname,
     };
-    const courses = new Courses({ lessons, opened, progress, served, own, playgrounds, handIns, content });
+    const courses = new Courses({
+        lessons,
+        opened,
+        progress,
+        storedLessons: () => storedLessons(storage, opening),
+        served,
+        own,
+        playgrounds,
+        handIns,
+        content,
+    });
     const followClass = (): void => void courses.showOfClass(inClass?.classroom.state.about?.courses ?? []);
     inClass?.classroom.subscribe(followClass);
     followClass();
@@ -129,6 +142,17 @@ export async function openSite(opening: Opening, { kept, notices, tell, save }: 
         outside,
         context,
     };
+}
+
+async function storedLessons(storage: Storage, { openPoints }: Opening): Promise<string[]> {
+    const lessons = await storage.lessons();
+    try {
+        return [...lessons, ...(await (await openPoints()).list()).map(({ lesson }) => lesson)];
+    } catch (thrown) {
+        // a browser that stores no checkpoints can still open a course
+        if (thrown instanceof DrydockError && thrown.code === "point.no-storage") return lessons;
+        throw thrown;
+    }
 }
 
 /** The first script does not know which courses were opened from files, and may have asked the server for one. */

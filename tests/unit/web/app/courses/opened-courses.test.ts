@@ -107,9 +107,14 @@ describe("a course from a file", () => {
         await opened.add(await packed("lab", "The new lab"));
         expect(await read("courses/lab/index.json")).toContain("The new lab");
         await expect(opened.add(await packed("theirs"))).rejects.toMatchObject({ code: "course.id-taken" });
-        const later = page(["lab"]);
-        expect(await later.opened.ids()).toEqual([]);
-        expect(await later.read("courses/lab/index.json")).toBe("server");
+    });
+
+    test("keeps its id when the server gets a course with it, until it is removed", async () => {
+        await page().opened.add(await packed());
+        const { opened, read } = page(["lab"]);
+        expect(await read("courses/lab/index.json")).toContain("The lab");
+        await opened.remove("lab");
+        expect(await read("courses/lab/index.json")).toBe("server");
     });
 
     test("is gone when it is removed", async () => {

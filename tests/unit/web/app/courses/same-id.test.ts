@@ -4,43 +4,73 @@ import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { beforeEach, expect, test, vi } from "vitest";
 import { writePackage } from "../../../../../src/course/format/packaging/course-package";
-import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
+import { createMemoryStorage, type Storage } from "../../../../../src/shared/storage/memory";
 import { keptCourses } from "../../../../../src/shared/storage/saved-courses";
-import type { ProgressStore } from "../../../../../src/shared/storage/stores";
+import { KeptValues } from "../../../../../src/shared/storage/saved-values";
 import "../../../../../src/web/app/courses/ask-same-id";
 import { Courses } from "../../../../../src/web/app/courses/course-list";
 import { Lessons } from "../../../../../src/web/app/courses/lessons";
 import { OpenedCourses } from "../../../../../src/web/app/courses/opened-courses";
+import { askAboutServedIds } from "../../../../../src/web/app/courses/same-id";
+import { unpack } from "../../../../../src/web/app/courses/unpack";
 import { course } from "../../../course/format/fixture";
 import { expectAccessible } from "../../ui/accessible";
 
 // this folder is compiled without Node's types
 const { Blob: NodeBlob } = await vi.importActual<{ Blob: typeof Blob }>("node:buffer");
 
-let progress: ProgressStore;
+let storage: Storage;
+let values: KeptValues;
 
 beforeEach(() => {
     globalThis.indexedDB = new IDBFactory();
     vi.stubGlobal("Blob", NodeBlob); // happy-dom's cannot be piped through Node's gzip stream
-    progress = createMemoryStorage().progress;
+    storage = createMemoryStorage();
+    values = new KeptValues(() => undefined);
 });
 
 const file = async (title: string, id = "lab"): Promise<Blob> =>
     new Blob([await writePackage(course().set("lessons/course.yaml", `id: ${id}\ntitle: ${title}\nsummary: A.\n`))]);
 
-function page(): Courses {
-    const opened = new OpenedCourses({ kept: keptCourses(), served: Promise.resolve([]), tell: console.warn });
-    const fetchFile = opened.fetchFrom(async () => new Response("", { status: 404 }));
-    return new Courses({ lessons: new Lessons("seed", fetchFile), opened, progress, served: [], own: false });
+const importedCourses = (served: string[]): OpenedCourses =>
+    new OpenedCourses({ kept: keptCourses(), served: Promise.resolve(served), tell: console.warn });
+
+/** `served`: the site's courses. Each has the title "Served". */
+function page(served: string[] = [], opened = importedCourses(served)): Courses {
+    const fetchFile = opened.fetchFrom(async () => {
+        const { files } = await unpack(await file("Served"));
+        return new Response(files.get("lessons/index.json") as string);
+    });
+    const { progress, lessons: storedLessons } = storage;
+    return new Courses({
+        lessons: new Lessons("seed", fetchFile),
+        opened,
+        progress,
+        storedLessons,
+        served,
+        own: false,
+    });
 }
 
-async function open(list: Courses, title: string, answer: string): Promise<void> {
-    const opening = list.open(await file(title));
+async function choose(answer: string, asking: Promise<void>): Promise<void> {
     const button = await screen.findByRole("button", { name: answer }, { timeout: 20_000 });
     await expectAccessible(screen.getByRole("dialog"));
     button.click();
-    await opening;
+    await asking;
     expect(screen.queryByRole("dialog")).toBeNull();
+}
+
+const open = async (list: Courses, title: string, answer: string): Promise<void> =>
+    choose(answer, list.open(await file(title)));
+
+/** A page load after the site has got a course "lab". Without `answer`, a question would never end. */
+async function visitServed(answer?: string): Promise<Courses> {
+    const opened = importedCourses(["lab"]);
+    const asking = askAboutServedIds(["lab"], opened, values);
+    await (answer ? choose(answer, asking) : asking);
+    const list = page(["lab"], opened);
+    await list.load();
+    return list;
 }
 
 /** A page with the course "First", whose lesson is finished. */
@@ -49,7 +79,14 @@ async function withFinishedCourse(): Promise<Courses> {
     await list.open(await file("First"));
     const lesson = list.state.courses[0]!.parts[0]!.lessons[0]!;
     const passed = Object.fromEntries(lesson.steps.map(({ id }) => [id, { at: 1, attempts: 1 }]));
-    await progress.save({ lesson: lesson.id, version: 1, passed, hintsShown: {}, solutionShown: {}, answers: {} });
+    await storage.progress.save({
+        lesson: lesson.id,
+        version: 1,
+        passed,
+        hintsShown: {},
+        solutionShown: {},
+        answers: {},
+    });
     return list;
 }
 
@@ -100,4 +137,32 @@ test("a course with another id opens without a question", async () => {
     const list = await withFinishedCourse();
     await list.open(await file("Second", "lab-2"));
     expect(shown(list)).toEqual(["First: finished", "Second: new"]);
+});
+
+test.each(["@lab/images/small", "@lab/images/small~trash", "@lab/drills/repair~attempt-1"])(
+    "files of a removed course in %s are not passed on without a question",
+    async key => {
+        await storage.workspace.put(key, "notes.txt", new Uint8Array(1));
+        const list = page();
+        await open(list, "Second", "Add as a separate course");
+        expect(shown(list)).toEqual(["Second (2): new"]);
+    },
+);
+
+test("a site's course gets the work of an imported one with its id if the student says so", async () => {
+    await withFinishedCourse();
+    expect(shown(await visitServed("Cancel"))).toEqual(["First: finished"]);
+    expect(shown(await visitServed("Use this site's course"))).toEqual(["Served: finished"]);
+    const later = await visitServed();
+    expect([shown(later), later.state.troubles]).toEqual([["Served: finished"], []]);
+});
+
+test("an imported course that the student keeps hides the site's, and the start page says so", async () => {
+    await withFinishedCourse();
+    await visitServed("Keep the imported course");
+    const list = await visitServed();
+    expect(shown(list)).toEqual(["First: finished"]);
+    expect(list.state.troubles).toMatchObject([{ message: expect.stringContaining("“First” hides this site's") }]);
+    await list.remove("lab");
+    expect([shown(list), list.state.troubles]).toEqual([["Served: finished"], []]);
 });
