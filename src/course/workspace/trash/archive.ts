@@ -1,5 +1,6 @@
 /** Files, folders and links with their modes, as the workspace's store holds them under one key. */
 import * as v from "valibot";
+import { adviceFor } from "../../../shared/advice";
 import { concatBytes, decodeText, encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import type { WorkspaceStore } from "../../../shared/storage/stores";
@@ -74,7 +75,10 @@ export async function loadArchive(store: WorkspaceStore, key: string): Promise<A
         throw new DrydockError(
             "workspace.archive-unreadable",
             "The saved copy of these files is damaged, or a newer version of Drydock wrote it.",
-            "Nothing has changed. Reload the page to get the newest version.",
+            adviceFor({
+                page: "Nothing has changed. Reload the page to get the newest version.",
+                commandLine: "Nothing has changed. Update Drydock.",
+            }),
             { cause: thrown },
         );
     }
