@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from "@testing-library/svelte";
 import type { Component } from "svelte";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import Announcements from "../../../../src/web/ui/accessibility/Announcements.svelte";
 import Keyboard from "../../../../src/web/ui/keyboard/Keyboard.svelte";
 import NoticeList from "../../../../src/web/ui/status/NoticeList.svelte";
@@ -16,7 +16,7 @@ afterEach(() => {
 async function inScreenReaderMode(show: Component): Promise<Made> {
     const made = await makeWorkbench(makeLesson([makeStep("one")]));
     made.workbench.settings.toggleScreenReader();
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show });
     await waitFor(() => expect(made.workbench.terminals.active?.phase).toBe("open"));
     vi.useFakeTimers();

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { waitFor } from "@testing-library/svelte";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { applySolution, type SolutionHands } from "../../../../src/web/ui/lesson/apply-solution";
 import { placedLines } from "../../../../src/web/ui/lesson/placed-lines";
 import { activate } from "../../../../src/web/ui/lesson/prose";
@@ -12,7 +12,7 @@ const lesson = { ...makeLesson([step]), cluster: { hosts: 3 } };
 
 async function opened() {
     const made = await makeWorkbench(lesson);
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     await waitFor(() => expect(made.workbench.terminals.active?.phase).toBe("open"));
     return made;
 }

@@ -23,7 +23,7 @@ beforeEach(() => {
 async function shown(panes: Lesson["open"]["panes"], files: Record<string, string> = { "app.py": "" }) {
     const lesson = { ...makeLesson([makeStep("one")], files), open: { panes, file: undefined } };
     const made = await makeWorkbench(lesson);
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show: Layout });
     await waitFor(() => expect(screen.getByRole("article")).toBeDefined());
     return made;

@@ -50,6 +50,6 @@ test("names what the other tab could not save before it is lost", async () => {
 test("a tab that had the lesson says that its work is saved", () => {
     shown({ moved: true });
     expect(screen.getByRole("heading").textContent).toBe("You moved this lesson to another tab");
-    expect(document.body.textContent).toContain("Your files and progress were saved");
+    expect(document.body.textContent).toContain("Your work was saved and moved there.");
     expect(button().textContent?.trim()).toBe("Take it back");
 });

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from "@testing-library/svelte";
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { playground } from "../../../../src/course/format/playground/playground";
 import Header from "../../../../src/web/ui/header/Header.svelte";
 import Keyboard from "../../../../src/web/ui/keyboard/Keyboard.svelte";
@@ -23,7 +23,7 @@ const has = (pane: string) => document.getElementById(`pane-${pane}`) !== null;
 
 async function shown() {
     const made = await makeWorkbench(playground);
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show: Layout });
     await waitFor(() => expect(screen.getByRole("region", { name: "Terminals" })).toBeDefined());
     return made;

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from "@testing-library/svelte";
-import { afterEach, describe, expect, test, vi } from "vitest";
+import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { DrydockError } from "../../../../src/shared/errors";
 import StatusLine from "../../../../src/web/ui/status/StatusLine.svelte";
 import { expectAccessible } from "./accessible";
@@ -13,7 +13,7 @@ const ready = { kind: "ready", docker: true } as const;
 
 async function shown() {
     const made = await makeWorkbench(makeLesson([makeStep("one")]));
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show: StatusLine });
     return made;
 }
@@ -69,7 +69,7 @@ describe("the status line", () => {
         ]);
         const { workbench, sandbox, engine } = await makeWorkbench(lesson, { check: passes });
         await engine.check("one");
-        workbench.start();
+        onTestFinished(workbench.start());
         await waitFor(() => expect(workbench.terminals.active?.phase).toBe("open"));
         const older = new DrydockError("point.other-image", "The machine is newer.", "Files and progress are here.");
         sandbox.set({ ...ready, fallback: older });

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from "@testing-library/svelte";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import LessonPane from "../../../../src/web/ui/lesson/LessonPane.svelte";
 import { transcriptMarkdown, transcriptResults } from "../../../../src/web/ui/transcript/texts";
 import TranscriptDialog from "../../../../src/web/ui/transcript/TranscriptDialog.svelte";
@@ -36,7 +36,7 @@ describe("transcript", () => {
 
     test("beside a failed check there is a way to doubt it; the text has what the check saw", async () => {
         const { workbench } = await makeWorkbench(lesson);
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         render(Bench, { workbench, show: TranscriptDialog });
         await workbench.checkCurrent();

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { handOver, handOverVm } from "../../../../../src/web/app/tabs/hand-over";
 import { DrydockError } from "../../../../../src/shared/errors";
 import { createEngine } from "../../../../../src/course/runner/lesson-runner";
@@ -20,7 +20,7 @@ async function tab() {
         () => false,
         () => undefined,
     );
-    editor.start();
+    onTestFinished(editor.start());
     await editor.show("app.py");
     const kept = async () => new TextDecoder().decode((await storage.workspace.load(lesson.id))?.get("app.py"));
     return { lesson, storage, workspace, engine, editor, kept };

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { flushSync } from "svelte";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { WorkspaceChange } from "../../../../../src/course/workspace/workspace";
 import { makeLesson, makeStep, makeWorkbench, type Made } from "../fakes";
 
@@ -15,7 +15,7 @@ describe("editor", () => {
         const { workspace } = made;
         const changes = workspace.changes.bind(workspace);
         workspace.changes = listener => ((outside = listener), changes(listener));
-        made.workbench.start();
+        onTestFinished(made.workbench.start());
         await made.workbench.editor.show("app.py");
     });
     afterEach(() => vi.useRealTimers());

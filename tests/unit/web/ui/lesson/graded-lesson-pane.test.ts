@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from "@testing-library/svelte";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { deferred } from "../../../../../src/shared/async/deferred";
 import type { CheckStep } from "../../../../../src/course/runner/runner";
 import { NO_HELP } from "../../../../../src/course/runner/scoring/help";
@@ -20,7 +20,7 @@ import { makeWorkbench } from "../fakes";
 async function shown(steps: Step[], more: Partial<Lesson> = {}, check?: CheckStep) {
     const graded = new GradedLesson(steps, more);
     const made = await makeWorkbench(graded.lesson, { check: check ?? graded.check });
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show: LessonPane });
     return { ...made, graded };
 }

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render, screen, waitFor } from "@testing-library/svelte";
 import { tick } from "svelte";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { GIVE_WAY_MILLISECONDS } from "../../../../../src/web/ui/common/give-way";
 import { deferred } from "../../../../../src/shared/async/deferred";
 import { markOf } from "../../../../../src/web/ui/lesson/lesson-view.svelte";
@@ -29,7 +29,7 @@ const lesson = makeLesson(
 
 async function shown(options: Parameters<typeof makeWorkbench>[1] = {}): Promise<Made> {
     const made = await makeWorkbench(lesson, options);
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show: LessonPane });
     render(Bench, { workbench: made.workbench, show: Announcements, tag: "div" });
     return made;
@@ -256,7 +256,7 @@ describe("lesson pane", () => {
             makeStep("read", { prose: "See [the notes](Week%201.pdf).", hints: [], solve: ["ls"] }),
         ]);
         const made = await makeWorkbench(linking, { picture: () => address });
-        made.workbench.start();
+        onTestFinished(made.workbench.start());
         render(Bench, { workbench: made.workbench, show: LessonPane });
         return made;
     }
@@ -300,7 +300,7 @@ describe("lesson pane", () => {
             makeStep("run", { needs: ["build", "write"] }),
         ]);
         const { workbench } = await makeWorkbench(gated);
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         press(/Title of run/);
         const told = await screen.findByText(/Do this first:/);
@@ -357,7 +357,7 @@ describe("lesson pane", () => {
                 return passes(step, observed, options);
             },
         });
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         const field = screen.getByRole("textbox") as HTMLInputElement;
         field.value = "9";
@@ -392,7 +392,7 @@ describe("lesson pane", () => {
             makeStep("run", { needs: ["build"] }),
         ]);
         const { workbench, sandbox, engine } = await makeWorkbench(built, { check: passes });
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         await workbench.checkCurrent();
         workbench.openStep("run");
@@ -408,7 +408,7 @@ describe("lesson pane", () => {
 
     test("the end of a lesson says what was earned and learnt, and leads on", async () => {
         const { workbench } = await makeWorkbench(makeLesson([makeStep("only")]), { check: passes });
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         press("Check");
         (await screen.findByRole("button", { name: "What is next?" })).click();
@@ -429,7 +429,7 @@ describe("lesson pane", () => {
             { ...makeLesson([makeStep("only")]), ...kind, recap },
             { check: passes },
         );
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         expect(document.body.textContent.includes("Layers are cached.")).toBe(isOfferedEarly);
         await workbench.checkCurrent();
@@ -539,7 +539,7 @@ describe("lesson pane", () => {
 
     test("in practice no points are shown", async () => {
         const { workbench } = await makeWorkbench({ ...lesson, practice: true });
-        workbench.start();
+        onTestFinished(workbench.start());
         render(Bench, { workbench, show: LessonPane });
         expect(document.body.textContent).toContain("practice");
         expect(document.body.textContent).not.toMatch(/\d points?\b/);

@@ -12,7 +12,7 @@ const press = (name: string): void => screen.getByRole("button", { name }).click
 async function shown(prose: string) {
     const lesson = makeLesson([makeStep("look", { prose: `Try it.\n\n${prose}`, solve: ["pwd"] })]);
     const { workbench, sandbox } = await makeWorkbench(lesson, { check: passes });
-    workbench.start();
+    onTestFinished(workbench.start());
     render(Bench, { workbench, show: LessonPane });
     workbench.terminals.open();
     await waitFor(() => expect(workbench.terminals.tabs.map(({ phase }) => phase)).toEqual(["open", "open"]));

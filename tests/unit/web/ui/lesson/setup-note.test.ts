@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { render, screen } from "@testing-library/svelte";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { Store } from "../../../../../src/shared/state/store";
 import { LESSON_SCENE, type Scenes, type SceneState } from "../../../../../src/course/runner/lesson-setups";
 import LessonPane from "../../../../../src/web/ui/lesson/LessonPane.svelte";
@@ -29,7 +29,7 @@ async function shown(hidden = false) {
         ]),
     );
     const { workbench } = await makeWorkbench(lesson, { scenes });
-    workbench.start();
+    onTestFinished(workbench.start());
     render(Bench, { workbench, show: LessonPane });
     return scenes;
 }

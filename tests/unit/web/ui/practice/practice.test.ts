@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import "fake-indexeddb/auto";
 import { fireEvent, render, screen } from "@testing-library/svelte";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import type { Lesson } from "../../../../../src/course/format/lesson";
 import type { IndexedDrill } from "../../../../../src/course/format/packaging/packed-course";
 import { newAttempt } from "../../../../../src/course/practice/drill-attempts";
@@ -77,7 +77,7 @@ test("a drill explains itself only once the attempt has ended, and never on pape
     let repeats = 0;
     const drill = { outcome, giveUp: () => outcome.set("failed"), again: async () => void repeats++ };
     const { workbench } = await makeWorkbench(lesson, { drill });
-    workbench.start();
+    onTestFinished(workbench.start());
     render(Bench, { workbench, show: LessonPane });
     render(PrintedLesson, { lesson, picture: () => undefined });
     await import("../../../../../src/web/ui/practice/DrillEnd.svelte");

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 import { render, screen, waitFor } from "@testing-library/svelte";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import type { ShellState } from "../../../../../src/machine/agent/shell";
 import { clusterPlaygrounds } from "../../../../../src/course/format/playground/playground";
 import { deferred } from "../../../../../src/shared/async/deferred";
@@ -13,7 +13,7 @@ import { makeLesson, makeStep, makeWorkbench, shown, type Made } from "../fakes"
 
 async function opened(options: Parameters<typeof makeWorkbench>[1] = {}): Promise<Made> {
     const made = await makeWorkbench(makeLesson([makeStep("one")]), options);
-    made.workbench.start();
+    onTestFinished(made.workbench.start());
     render(Bench, { workbench: made.workbench, show: TerminalPane });
     if (!options.state) await waitFor(() => expect(made.workbench.terminals.active?.phase).toBe("open"));
     return made;
@@ -147,7 +147,7 @@ describe("terminals", () => {
             press!("s");
             return resume(...args);
         };
-        made.workbench.start();
+        onTestFinished(made.workbench.start());
         await waitFor(() => expect(sandbox.shells[0]?.typed).toEqual(["\u0005\u0015", "l", "s"]));
     });
 
@@ -188,7 +188,7 @@ describe("terminals", () => {
             terminals: [kept(1, true, { kind: "prompt" })],
         });
         sandbox.waiting.clear();
-        workbench.start();
+        onTestFinished(workbench.start());
         await waitFor(() => expect(workbench.terminals.active?.phase).toBe("open"));
         expect(shown.at(-1)).toContain("What ran here before has exited.");
     });
