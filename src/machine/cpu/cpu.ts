@@ -1,0 +1,151 @@
+/** An x86-64 CPU in long mode. docs/internals/cpu.md explains it. */
+import { LOOKAHEAD } from "./decoder/record";
+import { writeDecoderTables } from "./decoder/tables";
+import { CodeCache, FULL_BUDGET, type CodeBudget } from "./execution/code-cache";
+import { profiling, run } from "./execution/dispatcher";
+import { Handlers } from "./execution/interpreter";
+import { statusFlags, storedFlags } from "./flags";
+import { MemoryViews, type Bus, type Host } from "./host";
+import { ENCODINGS } from "./instructions/all";
+import { HANDLER_LIMIT, OPEN_BUS, PAGE_BYTES, QUEUE_LIMIT, STATE_AREA, TABLE_AREA } from "./layout";
+import { flushAll } from "./memory/tlb";
+import { budget, controlFlags, Flag, halted, interruptRequest, ram, savedRegisters } from "./state";
+import { Halt } from "./system/interrupts";
+import { Linker } from "./wasm/linker";
+
+export interface CpuOptions {
+    /** The CPU owns STATE_AREA and TABLE_AREA of it, which must be zero. */
+    memory: WebAssembly.Memory;
+    /** Where the guest's RAM lies in it: whole pages, with some memory after them. */
+    ram: { start: number; bytes: number };
+    bus: Bus;
+    /** When code is translated. `threshold: Infinity` turns the translator off. */
+    tuning?: Tuning;
+    budget?: CodeBudget;
+}
+
+export interface Tuning {
+    /** How often an instruction is interpreted before it is queued for the translator. */
+    threshold: number;
+    /** How often queued instructions are interpreted before they are translated together. */
+    delay: number;
+}
+
+/** Translating and compiling an instruction costs about as much as interpreting it a few hundred times. */
+const TUNING: Tuning = { threshold: 60, delay: 3000 };
+
+/** The registers by name, in little-endian bytes. `statusFlags` has those six bits of RFLAGS. */
+export type CpuState = Record<string, Uint8Array>;
+
+/** "waiting": for an interrupt. "stopped": halted with interrupts off. */
+export type Activity = "running" | "waiting" | "stopped" | "triple-fault";
+
+export class Cpu {
+    readonly memory: MemoryViews;
+    readonly #linker: Linker;
+    readonly #code: CodeCache;
+    readonly #run: () => unknown;
+    readonly #ramStart: number;
+    readonly #tuning: Tuning;
+    /** Approximate: where paths through translated code merge, the first one's count stands for all. */
+    instructions = 0;
+    interpreted = 0;
+
+    constructor({ memory, ram: { start, bytes }, bus, tuning = TUNING, budget = FULL_BUDGET }: CpuOptions) {
+        const overlaps = (area: typeof STATE_AREA): boolean => start < area.end && start + bytes > area.start;
+        if ((start | bytes) % PAGE_BYTES !== 0 || overlaps(STATE_AREA) || overlaps(TABLE_AREA))
+            throw new RangeError(`RAM cannot lie at ${start}, with ${bytes} bytes`);
+        if (memory.buffer.byteLength < Math.max(start + bytes + LOOKAHEAD, TABLE_AREA.end))
+            throw new RangeError("the memory is too small for RAM and the CPU's tables");
+        this.memory = new MemoryViews(memory);
+        this.#ramStart = start;
+        this.#tuning = tuning;
+        const table = new WebAssembly.Table({ element: "anyfunc", initial: HANDLER_LIMIT + budget.regions });
+        const host: Host = {
+            memory: this.memory,
+            bus,
+            handlerOf: form => handlers.numberOf(form),
+            profileOf: (page, mode) => this.#code.profileOf(page, mode),
+            invalidate: (address, count) => this.#code.invalidate(address, count),
+        };
+        this.#linker = new Linker(memory, table, host);
+        const handlers = new Handlers(this.#linker, table, host);
+        this.#code = new CodeCache(this.#linker, table, this.memory, budget);
+
+        writeDecoderTables(this.memory.words, ENCODINGS);
+        this.memory.bytes.fill(0xff, OPEN_BUS, OPEN_BUS + PAGE_BYTES);
+        this.memory.write(ram.start, start);
+        this.memory.write(ram.bytes, bytes);
+        this.memory.write(profiling.threshold, Math.min(tuning.threshold, 0xff));
+        this.memory.write(profiling.delay, tuning.delay);
+        this.#linker.link(flushAll.source)();
+        this.#run = this.#linker.link(run.source);
+    }
+
+    /** Runs about this many instructions, or fewer if it halts or translates. */
+    run(instructions: number): Activity {
+        const { memory } = this;
+        memory.write(budget, instructions);
+        this.#run();
+        this.instructions += instructions - (memory.read(budget) | 0);
+        this.interpreted += memory.read(profiling.interpreted);
+        memory.write(profiling.interpreted, 0);
+        if ((memory.read(profiling.delay) | 0) < 0 || memory.read(profiling.queued) === QUEUE_LIMIT) {
+            memory.write(profiling.delay, this.#tuning.delay);
+            this.#code.translateQueue();
+        }
+        return this.activity;
+    }
+
+    get activity(): Activity {
+        const { memory } = this;
+        const halt: Halt = memory.read(halted);
+        if (halt === Halt.TripleFault) return "triple-fault";
+        if (halt === Halt.None) return "running";
+        if (!(memory.read(controlFlags) & Flag.Interrupt)) return "stopped";
+        return memory.read(interruptRequest) ? "running" : "waiting";
+    }
+
+    get codeUsage(): CodeBudget {
+        return this.#code.usage;
+    }
+
+    /** Sets the INTR pin. */
+    requestInterrupt(isRequested: boolean): void {
+        this.memory.write(interruptRequest, Number(isRequested));
+    }
+
+    /** Call it when anything but the CPU writes to RAM. `address` is physical. */
+    invalidate(address: number, bytes: number): void {
+        this.#code.invalidate(this.#ramStart + address, bytes);
+    }
+
+    /** Drops all translations and profiles. */
+    forgetCode(): void {
+        this.#code.clear();
+    }
+
+    save(): CpuState {
+        const { memory } = this;
+        const state: CpuState = {};
+        for (const [name, { address, bytes }] of savedRegisters)
+            state[name] = memory.bytes.slice(address, address + bytes);
+        const { operation, a, b } = storedFlags;
+        const flagsOf = this.#linker.link(statusFlags.source) as (operation: number, a: bigint, b: bigint) => number;
+        const flags = flagsOf(memory.read(operation), memory.readBig(a.address, 8), memory.readBig(b.address, 8));
+        return { ...state, statusFlags: Uint8Array.of(flags, flags >> 8) };
+    }
+
+    /** A register that the state lacks becomes zero. Translations stay, so `invalidate` the RAM that has changed. */
+    restore(state: CpuState): void {
+        const { memory } = this;
+        for (const [name, { address, bytes }] of savedRegisters) {
+            memory.bytes.fill(0, address, address + bytes);
+            memory.bytes.set(state[name]?.subarray(0, bytes) ?? [], address);
+        }
+        const [low = 0, high = 0] = state.statusFlags ?? [];
+        memory.write(storedFlags.operation, 0); // Operation.Literal
+        memory.write(storedFlags.a, low | (high << 8));
+        this.#linker.link(flushAll.source)();
+    }
+}

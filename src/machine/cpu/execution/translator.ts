@@ -1,0 +1,215 @@
+/**
+ * Emits a region as one function. The blocks and loops follow from the dominator tree, as in Norman Ramsey's "Beyond
+ * Relooper" (2022). The code does not depend on its virtual address.
+ */
+import { commonFlags, Flags, storedFlags, UNKNOWN_FLAGS, type FlagRecord, type KnownFlags } from "../flags";
+import { Instruction, type Backend } from "../instruction";
+import { bytesLeftInPage, whenOverwritingCode } from "../memory/access";
+import { translateAddress } from "../memory/paging";
+import { misses, slotAt, slotOffset, type Access } from "../memory/tlb";
+import { budget, Mode } from "../state";
+import { fault } from "../system/faults";
+import { helper } from "../wasm/linker";
+import {
+    block,
+    branch,
+    branchIf,
+    declare,
+    leave,
+    loop,
+    pin,
+    releaseTemporaries,
+    variable,
+    when,
+    type Label,
+    type Place,
+} from "../wasm/statements";
+import { i32, I32, I64, type Operand, type Value } from "../wasm/value";
+import { INTERPRET_NEXT } from "./dispatcher";
+import type { Edge, Node, PageReader } from "./region-graph";
+
+/** After a miss in the TLB. Returns the address in linear memory, or zero if the access needs the interpreter. */
+const refill = helper("refill", [I64, I32], I32, (address, sizeAndAccess) => {
+    const [size, access] = [pin(sizeAndAccess.shr(2)), pin(sizeAndAccess.and(3))];
+    when(size.above(bytesLeftInPage(address)), () => leave(i32(0)));
+    const linear = translateAddress(address, access);
+    fault.raised.set(0);
+    whenOverwritingCode(linear, size, access, () => leave(i32(0)));
+    return linear;
+});
+
+/** What holds on an edge. */
+interface PathState {
+    flags: KnownFlags;
+    /** Instructions that have run but have not been taken from the budget. Paths that merge share the first one's. */
+    uncharged: number;
+}
+
+export function translate(page: PageReader, nodes: readonly Node[], mode: Mode, entry: Value): Value {
+    return new RegionEmitter(page, nodes[0]!, mode, entry).emitFunction();
+}
+
+class RegionEmitter implements Backend {
+    readonly flags: Flags;
+    next!: Value;
+    readonly #record: FlagRecord;
+    /** For the shared exit: where to continue, and what to take from the budget. */
+    readonly #target = declare(I64);
+    readonly #charge = declare(I32);
+    /** For the lookup in the TLB. */
+    readonly #address = declare(I64);
+    readonly #slot = declare(I32);
+    readonly #loops = new Map<Node, Label>();
+    readonly #merges = new Map<Node, { label: Label; state?: PathState }>();
+    #exit!: Label;
+    #interpret!: Label;
+    #node!: Node;
+    #uncharged = 0;
+
+    constructor(
+        private readonly page: PageReader,
+        private readonly first: Node,
+        private readonly mode: Mode,
+        private readonly entry: Value,
+    ) {
+        const word = mode === Mode.Compatibility ? I32 : I64;
+        this.#record = { operation: declare(I32), a: declare(word), b: declare(word) };
+        this.flags = new Flags(this.#record);
+    }
+
+    emitFunction(): Value {
+        const copyFlags = (to: FlagRecord, from: FlagRecord): void => {
+            for (const field of ["operation", "a", "b"] as const) to[field].set(from[field].to(to[field].type));
+        };
+        copyFlags(this.#record, storedFlags);
+        block(exit => {
+            this.#exit = exit;
+            block(interpret => {
+                this.#interpret = interpret;
+                this.#emitTree(this.first);
+            });
+            // here `charge` holds the instruction's offset, which keeps the many branches to this place short
+            this.#target.set(this.#at(this.#charge.signed(4, I64)));
+            this.#charge.set(INTERPRET_NEXT);
+        });
+        copyFlags(storedFlags, this.#record);
+        budget.set(budget.sub(this.#charge));
+        return this.#target;
+    }
+
+    access(address: Value, size: Operand, access: Access): Value {
+        this.#address.set(address);
+        this.#slot.set(slotOffset(this.#address));
+        const slot = slotAt(this.#slot, access);
+        const linear: Place = variable(this.#address.to(I32).add(slot.toLinear));
+        const slowPath = (): void => {
+            linear.set(refill(this.#address, i32(0).add(size).shl(2).or(access)));
+            this.#noteOffset();
+            branchIf(linear.isZero(), this.#interpret, "unlikely");
+        };
+        when(misses(slot, this.#address, size), slowPath, "unlikely");
+        return linear;
+    }
+
+    faultIf(condition: Value): void {
+        this.interpretIf(condition);
+    }
+
+    interpretIf(condition: Value): void {
+        const interpret = (): void => {
+            this.#noteOffset();
+            branch(this.#interpret);
+        };
+        when(condition, interpret, "unlikely");
+    }
+
+    jump(target: Value): void {
+        this.#target.set(target);
+        this.#charge.set(this.#uncharged);
+        branch(this.#exit);
+    }
+
+    #noteOffset(): void {
+        this.#charge.set(this.#node.offset - this.first.offset);
+    }
+
+    /** The virtual address at a distance from the entry. */
+    #at(distance: Operand): Value {
+        const address = this.entry.add(distance);
+        return this.mode === Mode.Compatibility ? address.to(I32).to(I64) : address;
+    }
+
+    #emitTree(node: Node): void {
+        if (!node.isLoopHeader) return this.#emitWithin(node, node.merges.length);
+        this.#chargeBudget();
+        this.flags.known = UNKNOWN_FLAGS;
+        loop(label => {
+            this.#loops.set(node, label);
+            this.#emitWithin(node, node.merges.length);
+        });
+    }
+
+    /** Emits the node inside a block for each of its first `count` merges, each of which follows its block. */
+    #emitWithin(node: Node, count: number): void {
+        if (count === 0) return this.#emitInstruction(node);
+        const merge = node.merges[count - 1]!;
+        block(label => {
+            this.#merges.set(merge, { label });
+            this.#emitWithin(node, count - 1);
+        });
+        this.#restore(this.#merges.get(merge)!.state!);
+        this.#emitTree(merge);
+    }
+
+    #emitInstruction(node: Node): void {
+        releaseTemporaries();
+        this.#node = node;
+        this.#uncharged++;
+        this.next = this.entry.add(node.offset + node.length - this.first.offset);
+        const condition = new Instruction(node.definition, node.form, node.fields, this).emit();
+        const [taken, other] = node.edges;
+        if (!taken) return;
+        if (!other) return this.#follow(node, taken);
+
+        // A baseline compiler puts the inner path first, without a jump.
+        const [takenRuns, otherRuns] = [this.page.runs(taken.offset), this.page.runs(other.offset)];
+        const isTakenInner = taken.offset <= node.offset ? takenRuns > 0 : takenRuns > otherRuns;
+        const state = this.#state();
+        when(
+            isTakenInner ? condition! : condition!.isZero(),
+            () => this.#follow(node, isTakenInner ? taken : other),
+            (isTakenInner ? otherRuns : takenRuns) === 0 ? "likely" : undefined,
+        );
+        this.#restore(state);
+        this.#follow(node, isTakenInner ? other : taken);
+    }
+
+    #follow(from: Node, { node, offset }: Edge): void {
+        const exit = (): void => this.jump(this.#at(offset - this.first.offset));
+        if (!node) return exit();
+        if (node.position <= from.position) {
+            this.#chargeBudget();
+            branchIf(budget.greater(0), this.#loops.get(node)!, "likely");
+            return exit();
+        }
+        const merge = this.#merges.get(node);
+        if (!merge) return this.#emitTree(node);
+        merge.state ??= this.#state();
+        merge.state.flags = commonFlags(merge.state.flags, this.flags.known);
+        branch(merge.label);
+    }
+
+    #chargeBudget(): void {
+        if (this.#uncharged > 0) budget.set(budget.sub(this.#uncharged));
+        this.#uncharged = 0;
+    }
+
+    #state(): PathState {
+        return { flags: this.flags.known, uncharged: this.#uncharged };
+    }
+
+    #restore({ flags, uncharged }: PathState): void {
+        this.flags.known = flags;
+        this.#uncharged = uncharged;
+    }
+}
