@@ -49,8 +49,6 @@ export interface MachineOptions {
     pointsFolder?: string;
     /** Appended to the kernel's command line on a cold boot. */
     commandLine?: string;
-    /** Keeps compiled code for `save`; for the image builder. */
-    keepCode?: boolean;
     /** Each line of the guest's kernel log (serial 0). */
     onKernelLog?: (line: string) => void;
 }
@@ -65,6 +63,7 @@ export type MachineState =
           kind: "running";
           from: StartedFrom;
           /** How often its thread was frozen. Each time leaves the guest's time of day behind. */ freezes?: number;
+          /** The last instruction that a program has run and the CPU lacks. */ unknownInstruction?: string;
           /** Why the point or the snapshot was not used, if it was wanted. */ fallback?: DrydockError;
           /** The machine has stopped for a reason that may pass, such as a disk waiting for the network. */ warning?:
               DrydockError | undefined;
@@ -82,10 +81,8 @@ export const isResumed = (machine: Pick<Machine, "state">): boolean =>
 export interface MachineStatistics {
     /** Guest instructions since start; does not wrap. */
     instructions: number;
-    /** Compiled modules now in the emulator's table. */
-    compiledModules: number;
-    /** Pages of the guest that now run precompiled code. */
-    precompiledPages: number;
+    /** The pieces of translated code that the CPU holds. */
+    translations: number;
     /** Bytes fetched: in total, and for disk chunks alone. */
     fetchedBytes: number;
     diskChunksFetched: number;
@@ -118,7 +115,7 @@ export interface Clock {
 export interface Tuning {
     /**
      * Call this when the guest has shown its prompt: what it will probably read from its disk is loaded ahead, a little
-     * later and while it is idle, and precompiled code for what it runs. Before that, the start needs the network.
+     * later and while it is idle. Before that, the start needs the network.
      */
     prefetch(): void;
     statistics(): Promise<MachineStatistics>;

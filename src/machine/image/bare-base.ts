@@ -2,12 +2,14 @@
  * The second base of an image, on which clusters run. It has neither Python nor the layers of large images, so it stays
  * the same, and the clusters' prebuilt checkpoints stay valid, when those change.
  */
-import { ownCodeFolder } from "./own-code";
+import { CLUSTER_KINDS } from "../../shared/domain/cluster-kinds";
 import { baseIdOf } from "./base";
 import type { ImageManifest } from "./image";
 
+const CLUSTER_CHECKPOINT = new RegExp(`^prepared/cluster-(${CLUSTER_KINDS.join("|")})-[0-9a-f]+\\.point$`);
+
 /** `path`: as `preparedPath` gives it. */
-export const isClusterCheckpoint = (path: string): boolean => ownCodeFolder(path) !== undefined;
+export const isClusterCheckpoint = (path: string): boolean => CLUSTER_CHECKPOINT.test(path);
 
 /** The image as a cluster's VM has it. One without a bare base, as earlier releases built it, runs clusters on its main base. */
 export function forClusters(image: ImageManifest): ImageManifest {

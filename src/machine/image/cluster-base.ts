@@ -26,7 +26,7 @@ export const listedFile = v.object({
 
 /** `index`: the content of `DISK_INDEX`. The result's `id` is that of the base. Throws "image.damaged". */
 export function clusterBase(image: ImageManifest, index: string): ImageManifest {
-    const { precompiled: _precompiled, ...bare } = forClusters(image);
+    const bare = forClusters(image);
     // the bare base prefetches for builds, and for programs that a cluster has in memory already
     const base = { ...bare, disk: { ...bare.disk, table: tableIn(index), prefetch: [] } };
     return { ...base, id: baseIdOf(base) };

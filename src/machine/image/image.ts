@@ -27,30 +27,6 @@ export interface LeftOutChunks {
     blocks: ImageFile;
 }
 
-/**
- * The compiled pages of a snapshot. They fit only the state saved with them, which includes the emulator's own memory,
- * in the same emulator.
- */
-export interface SnapshotCode {
-    /**
-     * WebAssembly modules with a function for each page. They are not compressed, so that browsers cache what they
-     * compile of them.
-     */
-    modules: WasmFile[];
-    /** Where the guest's memory begins in the emulator's, bytes. */
-    guestAt: number;
-    /** The guest's time stamp counter, low and high half. */
-    clock: [number, number];
-}
-
-/** The pages that a rehearsal has compiled. They are found by their content, so they fit every base. */
-export interface PrecompiledCode {
-    /** JSON: for each module, the keys of its pages (precompiled/page-key.ts). */
-    keys: ImageFile;
-    /** Each is one zstd frame of a module (precompiled/code-module.ts). */
-    modules: (ImageFile & { rawBytes: number })[];
-}
-
 /** The format of image.json and of the files it names. */
 export const IMAGE_FORMAT = 2;
 
@@ -58,11 +34,13 @@ export interface ImageManifest {
     format: typeof IMAGE_FORMAT;
     /** Identifies the base together with its packs. Checkpoints depend on the base alone: see base.ts. */
     id: string;
-    emulator: { version: string; /** patched libv86.mjs */ module: ImageFile; /** patched v86.wasm */ wasm: WasmFile };
-    bios: ImageFile;
-    vgaBios: ImageFile;
+    /** v86's two files. Without `cpu`, as in releases up to 1.1, v86's own 32-bit CPU runs the guest. */
+    emulator: { version: string; module: ImageFile; wasm: WasmFile; cpu?: "x86-64" };
+    /** Only v86's own CPU boots through a BIOS. */
+    bios?: ImageFile;
+    vgaBios?: ImageFile;
     kernel: ImageFile;
-    /** Only Debian's prebuilt kernel has one; the compiled one reaches the disk by itself. */
+    /** The kernel that releases up to 1.1 compiled has none. */
     initrd?: ImageFile;
     commandLine: string;
     disk: {
@@ -81,10 +59,9 @@ export interface ImageManifest {
     };
     /**
      * `file`: one zstd frame. `raw`: what it unpacks to (saved-state.ts); its sha256 names the unpacked state that a
-     * browser keeps. `memory` in MB. `code`: what was compiled when the state was saved, if that was kept.
+     * browser keeps. `memory` in MB.
      */
-    snapshot: { file: ImageFile; raw: { bytes: number; sha256: string }; memory: number; code?: SnapshotCode };
-    precompiled?: PrecompiledCode;
+    snapshot: { file: ImageFile; raw: { bytes: number; sha256: string }; memory: number };
     /** Container images already in the engine's store. */
     preloaded: { ref: string; digest: string; bytes: number; contents: string }[];
     /** Lists of the content that the page answers from, each in the same folder as the files it lists. */
@@ -105,7 +82,7 @@ export interface ImageManifest {
 }
 
 /** The fields that describe a base. */
-export type BaseManifest = Omit<ImageManifest, "id" | "precompiled" | "internet" | "packs" | "bareBase">;
+export type BaseManifest = Omit<ImageManifest, "id" | "internet" | "packs" | "bareBase">;
 
 /** Where an image's files come from. */
 export interface ImageSource {

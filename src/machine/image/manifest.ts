@@ -12,20 +12,11 @@ const sha256 = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, "not a sha256"));
 const file = v.object({ path, bytes: count, sha256 });
 const wasm = v.object({ ...file.entries, gzip: v.optional(file) });
 
-const code = v.object({ modules: v.array(wasm), guestAt: positive, clock: v.tuple([count, count]) });
-
-/** A module is unpacked in one piece. */
-const moduleBytes = v.pipe(positive, v.maxValue(16_000_000));
-export const precompiled = v.object({
-    keys: file,
-    modules: v.array(v.object({ ...file.entries, rawBytes: moduleBytes })),
-});
-
 const base = v.object({
     format: v.literal(IMAGE_FORMAT),
-    emulator: v.object({ version: v.string(), module: file, wasm }),
-    bios: file,
-    vgaBios: file,
+    emulator: v.object({ version: v.string(), module: file, wasm, cpu: v.exactOptional(v.literal("x86-64")) }),
+    bios: v.exactOptional(file),
+    vgaBios: v.exactOptional(file),
     kernel: file,
     initrd: v.optional(file),
     commandLine: v.string(),
@@ -36,7 +27,7 @@ const base = v.object({
         prefetch: v.array(count),
         leftOut: v.optional(v.object({ ranges: v.array(v.tuple([count, positive])), blocks: file })),
     }),
-    snapshot: v.object({ file, raw: v.object({ bytes: positive, sha256 }), memory: positive, code: v.optional(code) }),
+    snapshot: v.object({ file, raw: v.object({ bytes: positive, sha256 }), memory: positive }),
     preloaded: v.array(v.object({ ref: v.string(), digest: v.string(), bytes: count, contents: v.string() })),
     builtAt: v.string(),
 });
@@ -44,7 +35,6 @@ const base = v.object({
 const manifest = v.object({
     ...base.entries,
     id: v.string(),
-    precompiled: v.optional(precompiled),
     internet: v.object({ python: file, pip: v.exactOptional(file), debian: file, node: file, go: file, hub: file }),
     packs: v.optional(v.array(v.object({ name: v.string(), id: v.string(), bytes: count }))),
     bareBase: v.optional(base),

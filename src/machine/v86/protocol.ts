@@ -6,7 +6,6 @@ import type { Bytes } from "../../shared/bytes/bytes";
 import type { KeptPoint, PointLabel } from "../checkpoints";
 import type { MachineOptions, MachineStatistics, StartedFrom, StartStage } from "../machine";
 import type { WireError } from "../wire-error";
-import type { SavedCode } from "./emulated-machine";
 
 export type PortNumber = 1 | 2 | 3;
 
@@ -19,8 +18,6 @@ export interface StartOptions {
     prepared?: string;
     bareBase?: boolean;
     commandLine: string;
-    /** Whether `save` should return compiled code. */
-    keepCode?: boolean;
     pointsFolder?: string;
     /** Whether anybody reads the kernel's log. */
     kernelLog: boolean;
@@ -28,7 +25,6 @@ export interface StartOptions {
 
 export interface SavedMachine {
     state: Bytes;
-    code?: SavedCode;
     disk: { offset: number; bytes: Bytes }[];
 }
 
@@ -40,7 +36,6 @@ export type ToWorker =
     | { kind: "port-consumed"; port: PortNumber; count: number }
     | { kind: "statistics"; request: number }
     | { kind: "prefetch" }
-    | { kind: "forget-code" }
     | { kind: "skip-time"; milliseconds: number }
     | { kind: "keep"; request: number; label: PointLabel }
     /** In answer to "standing"; undefined if the page cannot say it, and the point is given up. */
@@ -54,6 +49,8 @@ export type FromWorker =
     | { kind: "warning"; warning?: WireError }
     /** The thread was frozen, and the guest's clocks with it. */
     | { kind: "thawed" }
+    /** A program has got an invalid opcode for an instruction that the CPU lacks. */
+    | { kind: "unknown-instruction"; instruction: string }
     | { kind: "failed"; error: WireError }
     | { kind: "kernel-log"; line: string }
     /** Bytes from the guest; moved. */

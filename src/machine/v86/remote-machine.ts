@@ -126,10 +126,6 @@ export class RemoteMachine implements EmulatedMachine {
         this.#link?.post({ kind: "skip-time", milliseconds });
     }
 
-    forgetCode(): void {
-        this.#link?.post({ kind: "forget-code" });
-    }
-
     async keep(label: PointLabel, page = () => ""): Promise<KeptPoint> {
         const answer = await this.#request(request => {
             this.#pages.set(request, page);
@@ -169,7 +165,7 @@ export class RemoteMachine implements EmulatedMachine {
 
     #launch(): void {
         const { boot = "auto", image, memory, leastMemory, pointsFolder, commandLine = "" } = this.#options;
-        const { bareBase, keepCode, onKernelLog } = this.#options;
+        const { bareBase, onKernelLog } = this.#options;
         try {
             const link = (this.#link = this.#open());
             const isCurrent = () => link === this.#link;
@@ -188,7 +184,6 @@ export class RemoteMachine implements EmulatedMachine {
                     prepared: this.#prepared,
                     bareBase,
                     commandLine,
-                    keepCode,
                     kernelLog: onKernelLog !== undefined,
                 },
             });
@@ -223,6 +218,10 @@ export class RemoteMachine implements EmulatedMachine {
             case "thawed":
                 if (this.state.kind === "running")
                     this.#state.set({ ...this.state, freezes: (this.state.freezes ?? 0) + 1 });
+                break;
+            case "unknown-instruction":
+                if (this.state.kind === "running")
+                    this.#state.set({ ...this.state, unknownInstruction: message.instruction });
                 break;
             case "failed":
                 void this.#fail(fromWireError(message.error));

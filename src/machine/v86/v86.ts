@@ -1,11 +1,8 @@
 /**
  * Types for the parts of v86 0.5.462 that we use. Apart from its public interface (`V86`, its options and listeners)
- * these are internals, so the version is pinned and the patch step checks the hashes of what it patches.
+ * these are internals, so the version is pinned, and its files are known by their hashes.
  */
 import type { Bytes } from "../../shared/bytes/bytes";
-
-/** The first entry for compiled pages in v86's function table. */
-export const FIRST_SLOT = 1024;
 
 /** A disk that we provide. `get` may answer at once; v86 copies what it receives before the next call. */
 export interface V86Disk {
@@ -84,23 +81,38 @@ export interface V86Cpu {
     /** Low and high half. */
     current_tsc: Uint32Array;
     wasm_memory: WebAssembly.Memory;
-    wm: { wasm_table: WebAssembly.Table; exports: WebAssembly.Exports };
-    /** What compiled pages import. */
-    jit_imports: WebAssembly.ModuleImports;
+    io: {
+        port_read8(port: number): number;
+        port_read16(port: number): number;
+        port_read32(port: number): number;
+        port_write8(port: number, value: number): void;
+        port_write16(port: number, value: number): void;
+        port_write32(port: number, value: number): void;
+    };
     instruction_counter: Uint32Array;
     last_result: Int32Array;
     fpu_status_word: Uint16Array;
     mxcsr: Int32Array;
     /** One turn of the CPU, about a millisecond. Returns the milliseconds until the next. */
     main_loop(): number;
+    /** Returns the milliseconds until a timer is due. */
+    run_hardware_timers(hasAcpi: boolean, now: number): number;
+    /** Starts the next turn at once. */
+    stop_idling(): void;
+    device_raise_irq(line: number): void;
+    device_lower_irq(line: number): void;
+    /** Of the CPU and all devices. */
+    get_state(): unknown[];
+    set_state(state: unknown[]): void;
     set_jit_config(index: number, value: number): void;
     zero_memory(start: number, length: number): void;
     /** The guest's memory for a state: the non-zero pages, and one bit for each page. */
     pack_memory(): { bitmap: { get_buffer(): Uint8Array }; packed_memory: Uint8Array };
     unpack_memory(bitmap: unknown, packed: Uint8Array): void;
     read_blob(address: number, length: number): Uint8Array;
+    write_blob(blob: Uint8Array, address: number): void;
+    /** Compiles a page. */
     codegen_finalize(index: number, start: number, flags: number, pointer: number, length: number): void;
-    codegen_finalize_finished(index: number, start: number, flags: number): void;
     /** Stores the counter in `current_tsc`. */
     store_current_tsc(): void;
     set_tsc(low: number, high: number): void;
@@ -109,7 +121,6 @@ export interface V86Cpu {
     /** Drops the compiled pages that begin in the range of guest memory. */
     jit_dirty_cache(start: number, end: number): void;
     jit_clear_func(index: number): void;
-    jit_clear_all_funcs(): void;
     /** Restarts the guest with its BIOS. */
     reboot_internal(): void;
 }

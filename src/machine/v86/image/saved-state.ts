@@ -6,13 +6,11 @@
  *
  * The parts in order, all numbers 32 bits, little endian: the header; the runs of non-zero pages, first the guest's,
  * then the emulator's own; v86's own state, without the memory; the pages of the guest's runs; the pages of the
- * emulator's.
+ * emulator's. Only releases up to 1.1 saved the emulator's own memory, for code that came with it; it is not read.
  */
 import { concatBytes, type Bytes } from "../../../shared/bytes/bytes";
 
 export const PAGE_BYTES = 4096;
-/** Size of a page of WebAssembly memory. */
-const WASM_PAGE_BYTES = 65_536;
 const NUMBER_BYTES = 4;
 
 /** "DDST" */
@@ -24,9 +22,8 @@ interface Header {
     /** Bytes of v86's state. */
     devices: number;
     guestRuns: number;
-    /** 0 if no compiled code is kept. */
     ownRuns: number;
-    /** Size of the emulator's memory, which includes the guest's, in WebAssembly pages. */
+    /** Size of the memory that the emulator's own runs were part of. */
     wasmPages: number;
 }
 
@@ -44,45 +41,24 @@ export interface StateReader {
     read(into: Uint8Array): void;
 }
 
-export interface Memory {
-    /** The emulator's whole memory. */
-    all: Uint8Array;
-    /** The guest's part of it. Starts and ends at a page boundary. */
-    guest: { at: number; bytes: number };
-}
-
-/** `devices`: v86's state without the memory. `own`: whether to include the emulator's own memory. */
-export function packState(devices: Uint8Array, { all, guest }: Memory, own: boolean): Bytes {
-    if (guest.at % PAGE_BYTES !== 0 || guest.bytes % PAGE_BYTES !== 0)
-        throw new Error(`the guest's memory, ${guest.bytes} bytes at ${guest.at}, does not consist of whole pages`);
-    const guestMemory = all.subarray(guest.at, guest.at + guest.bytes);
-    const guestRuns = runsOf(guestMemory);
-    const ownRuns = own
-        ? [
-              ...runsOf(all.subarray(0, guest.at)),
-              ...moved(runsOf(all.subarray(guest.at + guest.bytes)), (guest.at + guest.bytes) / PAGE_BYTES),
-          ]
-        : [];
+/** `devices`: v86's state without the memory. `memory`: the guest's, in whole pages. */
+export function packState(devices: Uint8Array, memory: Uint8Array): Bytes {
+    const runs = runsOf(memory);
     const header: Header = {
         magic: MAGIC,
         devices: devices.byteLength,
-        guestRuns: guestRuns.length,
-        ownRuns: ownRuns.length,
-        wasmPages: all.byteLength / WASM_PAGE_BYTES,
+        guestRuns: runs.length,
+        ownRuns: 0,
+        wasmPages: 0,
     };
     const numbers = Uint32Array.from([
         ...HEADER.map(name => header[name]),
-        ...[...guestRuns, ...ownRuns].flatMap(({ page, pages }) => [page, pages]),
+        ...runs.flatMap(({ page, pages }) => [page, pages]),
     ]);
-    return concatBytes([
-        new Uint8Array(numbers.buffer),
-        devices,
-        ...guestRuns.map(run => bytesOf(guestMemory, run)),
-        ...ownRuns.map(run => bytesOf(all, run)),
-    ]);
+    return concatBytes([new Uint8Array(numbers.buffer), devices, ...runs.map(run => bytesOf(memory, run))]);
 }
 
-/** A state on its way into a machine: first the guest's memory, then the emulator's own. */
+/** A state on its way into a machine. */
 export class SavedState {
     /** v86's state without the memory, in a buffer of its own. */
     readonly devices: Bytes;
@@ -91,9 +67,6 @@ export class SavedState {
     readonly #reader: StateReader;
     /** The pages of the guest's memory that are not zero. */
     readonly guestRuns: readonly Run[];
-    readonly #ownRuns: Run[];
-    /** Bytes. */
-    readonly #memoryBytes: number;
 
     /** Throws a RangeError if the state ends early, an Error if it is not a state. */
     constructor(reader: StateReader) {
@@ -102,11 +75,10 @@ export class SavedState {
         const header = Object.fromEntries(HEADER.map((name, at) => [name, numbers[at]!])) as unknown as Header;
         if (header.magic !== MAGIC) throw new Error("the state does not begin with its magic number");
         this.guestRuns = readRuns(reader, header.guestRuns);
-        this.#ownRuns = readRuns(reader, header.ownRuns);
-        this.#memoryBytes = header.wasmPages * WASM_PAGE_BYTES;
+        const ownRuns = readRuns(reader, header.ownRuns);
         this.devices = new Uint8Array(header.devices);
         reader.read(this.devices);
-        const runs = [...this.guestRuns, ...this.#ownRuns];
+        const runs = [...this.guestRuns, ...ownRuns];
         this.bytes =
             (HEADER.length + 2 * runs.length) * NUMBER_BYTES +
             header.devices +
@@ -116,18 +88,6 @@ export class SavedState {
     /** `memory`: the guest's, all zero so far. */
     placeGuest(memory: Uint8Array): void {
         for (const run of this.guestRuns) this.#reader.read(bytesOf(memory, run));
-    }
-
-    /**
-     * Call it after `placeGuest`. `memory` grows as needed; the emulator must be the one that the state was saved from.
-     */
-    placeOwn(memory: WebAssembly.Memory, guest: Memory["guest"]): void {
-        const missing = this.#memoryBytes - memory.buffer.byteLength;
-        if (missing > 0) memory.grow(missing / WASM_PAGE_BYTES);
-        const all = new Uint8Array(memory.buffer);
-        all.fill(0, 0, guest.at);
-        all.fill(0, guest.at + guest.bytes);
-        for (const run of this.#ownRuns) this.#reader.read(bytesOf(all, run));
     }
 }
 
@@ -188,5 +148,3 @@ function runsOf(memory: Uint8Array): Run[] {
     }
     return runs;
 }
-
-const moved = (runs: readonly Run[], by: number): Run[] => runs.map(({ page, pages }) => ({ page: page + by, pages }));

@@ -2,14 +2,12 @@ import { Worker, type Transferable as NodeTransferable } from "node:worker_threa
 import type { MachineOptions } from "../../machine";
 import type { FromWorker } from "../protocol";
 import { RemoteMachine, type WorkerLink } from "../remote-machine";
-import { shareCode } from "./shared-code";
 import { tuneV8 } from "./tune-v8";
 import type { EmulatedMachine } from "../emulated-machine";
 
 /** A machine in a thread of its own. The image's base is a `file:` or http(s) address. */
 export function createNodeMachine(options: MachineOptions): EmulatedMachine {
     tuneV8();
-    shareCode(options.image.base);
     return new RemoteMachine(options, openThread);
 }
 

@@ -7,7 +7,7 @@ const FLAGS = [
     "--wasm-tiering-budget=100000000",
     // A machine's thread keeps only 20 MB of objects, so by default V8 collects its whole heap twice a second.
     "--heap-growing-percent=300",
-    // Older versions ignore the hints of tuning/branch-hints.ts without it.
+    // Older versions ignore branch hints without it.
     ...(parseFloat(process.versions.v8) < 13.7 ? ["--experimental-wasm-branch-hinting"] : []),
 ];
 

@@ -1,16 +1,11 @@
 import type { Machine, MachineOptions } from "../../machine";
 import { fetchFile } from "./file-fetch";
 import { tuneV8 } from "./tune-v8";
-import type { Recorder } from "../precompiled/recorder";
 import { RemoteMachine, type WorkerLink } from "../remote-machine";
 import { WorkerMachine } from "../worker/worker-machine";
 
-/** A machine in this thread, whose file reads and compiler can be observed. */
-export function createWatchedMachine(
-    options: MachineOptions,
-    onFile: (path: string) => void,
-    recorder: Recorder,
-): Machine {
+/** A machine in this thread, whose file reads can be observed. */
+export function createWatchedMachine(options: MachineOptions, onFile: (path: string) => void): Machine {
     tuneV8();
     const open = (): WorkerLink => {
         let toPage: Parameters<WorkerLink["listen"]>[0] = () => undefined;
@@ -21,7 +16,6 @@ export function createWatchedMachine(
                 onFile(url);
                 return fetchFile(url, settings);
             },
-            onCpu: cpu => recorder.watch(cpu),
         });
         return {
             post: message => setImmediate(() => worker.receive(message)),
@@ -29,7 +23,7 @@ export function createWatchedMachine(
                 toPage = onMessage;
             },
             // halts the CPU; the rest ends with the process
-            terminate: () => worker.crashed(new Error("the rehearsal has ended")),
+            terminate: () => worker.crashed(new Error("the machine was stopped")),
         };
     };
     return new RemoteMachine(options, open);

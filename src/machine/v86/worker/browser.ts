@@ -26,7 +26,6 @@ const states: KeptStates = {
 const machine = new WorkerMachine({
     post: (message: FromWorker, moved: Transferable[] = []) => self.postMessage(message, moved),
     fetchFile: (url, options) => fetch(url, options),
-    keepsOptimised: true,
     points: () => browserKeeping,
     ...(secureContext.privateFiles && { states }),
 });

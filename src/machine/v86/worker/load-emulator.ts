@@ -1,5 +1,5 @@
 /**
- * The image's own v86. Script and WebAssembly are patched together, so they come from the image and not from our
+ * The image's own v86. A saved state fits only the v86 that saved it, so that comes from the image and not from our
  * bundle.
  */
 import { abortable } from "../../../shared/async/abort";

@@ -8,7 +8,6 @@ import { openLarge } from "../../image/zstd";
 import type { Emulator } from "./emulator";
 import type { KeptState, KeptStates, StateContent } from "./snapshot-cache";
 import type { LoadProgress } from "./load-progress";
-import type { PlaceCode } from "./snapshot-code";
 
 /** Keeping the state takes a second on another processor, so not while the first commands are being typed. */
 const KEEP_AFTER_MILLISECONDS = 10_000;
@@ -47,14 +46,12 @@ export async function restoreState(
     emulator: Emulator,
     { kept, packed }: LoadedState,
     bytes: number,
-    placeCode: PlaceCode | undefined,
 ): Promise<readonly Run[]> {
     const frame = packed && (await openLarge(packed));
     try {
         const saved = new SavedState(kept ?? readPieces(frame!.pieces));
         if (saved.bytes !== bytes) throw new RangeError(`the state has ${saved.bytes} bytes, not ${bytes}`);
         await emulator.restore(saved);
-        placeCode?.(saved);
         return saved.guestRuns;
     } finally {
         kept?.close();

@@ -15,8 +15,8 @@ export class Standstill {
         private readonly disk: Pick<GuestDisk, "settled" | "isSettled">,
     ) {}
 
-    /** Runs the work at a moment that `isGood`. Rejects with "vm.saving" if other work is under way. */
-    async during<T>(work: () => Promise<T>, isGood: () => boolean = () => true): Promise<T> {
+    /** Rejects with "vm.saving" if other work is under way. */
+    async during<T>(work: () => Promise<T>): Promise<T> {
         if (this.#taken) throw saveRunning();
         this.#taken = true;
         try {
@@ -27,7 +27,7 @@ export class Standstill {
                 try {
                     // a guest that reads without a break has to wait for its last read standing still
                     if (attempt >= ATTEMPTS) await this.disk.settled();
-                    if (!this.disk.isSettled || !isGood()) continue;
+                    if (!this.disk.isSettled) continue;
                     const since = performance.now();
                     const result = await work();
                     this.lasted = performance.now() - since;

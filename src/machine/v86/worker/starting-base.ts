@@ -21,5 +21,5 @@ export async function startingBase(
     const point = valueOf(await opening);
     const manifest = await findBase(loader, current, point.record.image);
     refuseLaterBuild(point.record, manifest);
-    return { manifest: { ...manifest, precompiled: current.precompiled }, point };
+    return { manifest, point };
 }

@@ -3,9 +3,7 @@
  * Node.
  */
 import { adviceFor, BUILD_AGAIN, RUN_AGAIN } from "../../../shared/advice";
-import type { Bytes } from "../../../shared/bytes/bytes";
 import { asDrydockError, DrydockError, messageOf } from "../../../shared/errors";
-import type { BALLASTS } from "../image/ballast";
 import { deferred } from "../../../shared/async/deferred";
 import { ChunkStore } from "../disk/chunk-store";
 import { ChunkTable } from "../../image/chunk-table";
@@ -28,12 +26,11 @@ import { ImageLoader, type FetchFile } from "../../image/loader";
 import type { Run } from "../image/saved-state";
 import type { KeptPoint } from "../../checkpoints";
 import type { StartedFrom } from "../../machine";
-import { MachineCode } from "../precompiled/machine-code";
 import type { FromWorker, SavedMachine, StartOptions, ToWorker } from "../protocol";
-import type { V86Cpu } from "../v86";
 import { toWireError } from "../../wire-error";
 import { Brake, type Release } from "./brake";
-import { Emulator } from "./emulator";
+import { Emulator, type BootFiles } from "./emulator";
+import { describeInstruction } from "../../cpu/decoder/describe";
 import { IdleMeter } from "./idle-meter";
 import { KernelLog } from "./kernel-log";
 import type { KeptStates } from "./snapshot-cache";
@@ -43,7 +40,6 @@ import { MachinePoints, nowhere, type PointKeeping } from "./machine-checkpoints
 import { loadPrepared, preparedFor } from "./prebuilt-checkpoint";
 import { withPacks } from "./prebuilt-parts";
 import { settled, valueOf } from "./settled";
-import { loadCode, prepareCode } from "./snapshot-code";
 import { keepLater, loadState, restoreState } from "./snapshot-state";
 import { Standstill } from "./standstill";
 import { startingBase } from "./starting-base";
@@ -55,28 +51,13 @@ export interface WorkerScope {
     states?: KeptStates;
     /** Where points are kept, if anywhere. `folder` is an option of the machine. */
     points?(folder: string | undefined): PointKeeping | undefined;
-    /** Whether optimised code is cached between visits, as browsers do. */
-    keepsOptimised?: boolean;
-    /** For a rehearsal: called before the guest runs. */
-    onCpu?(cpu: V86Cpu): void;
 }
 
 /** Counted from the prompt: the first answer should use as little network as possible. */
 const PREFETCH_AFTER_MILLISECONDS = 5000;
 
-/**
- * When to make the browser cache what it has optimised of v86: what the first commands needed, and what the warm-up
- * added.
- */
-const KEEP_OPTIMISED_AFTER_MILLISECONDS = [10_000, 75_000] as const satisfies { length: typeof BALLASTS };
-
-/**
- * On a return visit the pages that matter are compiled, and v86 is optimised: both come from the browser's cache. But
- * the counters in the saved machine have some thirty more pages close to the point where they are compiled. The browser
- * would then optimise those, occupying a second processor for two seconds, just when page, prompt and first command
- * want both.
- */
-const COMPILE_AFTER_MILLISECONDS = 5_000;
+/** A program that runs garbage, or probes on purpose, would flood the page. */
+const UNKNOWN_INSTRUCTION_LIMIT = 8;
 
 export class WorkerMachine {
     #scope: WorkerScope;
@@ -85,7 +66,8 @@ export class WorkerMachine {
     #disk: GuestDisk | undefined;
     /** Chunks to load ahead, once. */
     #ahead: readonly number[] = [];
-    #precompiled: MachineCode | undefined;
+    /** Those that the page has been told about. */
+    readonly #unknownInstructions = new Set<string>();
     #emulator: Emulator | undefined;
     /** Bytes for the guest that came before there was one. */
     #early: Extract<ToWorker, { kind: "port-input" }>[] = [];
@@ -132,13 +114,9 @@ export class WorkerMachine {
                 break;
             case "prefetch":
                 this.#prefetch();
-                void this.#precompiled?.useBase();
                 break;
             case "skip-time":
                 this.#emulator?.skipTime(message.milliseconds);
-                break;
-            case "forget-code":
-                this.#emulator?.forgetCode();
                 break;
             case "keep":
                 this.#keep(message).then(
@@ -210,7 +188,6 @@ export class WorkerMachine {
             manifest = await findBase(loader, starting, prepared.record.image);
             prepared = withPacks(prepared, path!, loader, progress);
         }
-        const code = wanted && manifest.snapshot.code ? settled(loadCode(loader, manifest.snapshot.code)) : undefined;
         const [module, wasm, table] = await Promise.all([
             loadModule(loader, manifest.emulator.module),
             loadWasm(loader, manifest.emulator.wasm, progress),
@@ -236,11 +213,8 @@ export class WorkerMachine {
                 this.#emulator = await this.#create(machine); // meanwhile the snapshot downloads
                 const loaded = valueOf(await snapshot);
                 progress.enter("restore");
-                const placeCode =
-                    code && (await prepareCode(this.#emulator, manifest.snapshot.code!, code, loader.silenceLimit));
                 const { packed } = loaded;
-                pages = await restoreState(this.#emulator, loaded, manifest.snapshot.raw.bytes, placeCode);
-                if (!packed) this.#emulator.compileAfter(COMPILE_AFTER_MILLISECONDS);
+                pages = await restoreState(this.#emulator, loaded, manifest.snapshot.raw.bytes);
                 keepLater(this.#scope.states, manifest.snapshot.raw, packed);
             } catch (thrown) {
                 const error = asDrydockError(
@@ -274,10 +248,7 @@ export class WorkerMachine {
             else if (prepared) await this.#points.restorePrepared(prepared);
         }
         this.#ahead = manifest.disk.prefetch;
-        this.#precompiled = new MachineCode(this.#emulator!.cpu, loader, starting.precompiled);
         await this.#run(point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold", fallback);
-        // Not only after the prompt: a cluster's components run from the first moment. A rehearsal is making that code.
-        if (!this.#scope.onCpu) await this.#precompiled.useOwn(options.prepared);
     }
 
     #prefetch(): void {
@@ -285,7 +256,7 @@ export class WorkerMachine {
         if (!chunks) return;
         const ahead = this.#ahead;
         this.#ahead = [];
-        const idle = new IdleMeter(() => this.#emulator?.instructions ?? 0);
+        const idle = new IdleMeter(() => this.#emulator?.processor.instructions ?? 0);
         setTimeout(
             () => void prefetchChunks(chunks, ahead, () => idle.isIdle(), new AbortController().signal),
             PREFETCH_AFTER_MILLISECONDS,
@@ -294,27 +265,22 @@ export class WorkerMachine {
 
     async #run(from: StartedFrom, fallback: DrydockError | undefined): Promise<void> {
         if (this.#failed) return;
-        this.#scope.onCpu?.(this.#emulator!.cpu);
         await this.#emulator!.run();
         this.#brake = new Brake(this.#emulator!);
         this.#standstill = new Standstill(this.#brake, this.#disk!);
         for (const { port, bytes } of this.#early.splice(0)) this.#emulator!.ports.input(port, bytes);
-        if (this.#scope.keepsOptimised)
-            KEEP_OPTIMISED_AFTER_MILLISECONDS.forEach((after, ballast) =>
-                setTimeout(() => this.#emulator?.keepOptimised(ballast), after),
-            );
         this.#scope.post({ kind: "running", from, ...(fallback && { fallback: toWireError(fallback) }) });
     }
 
     async #bootCold(machine: Prepared, loader: ImageLoader, progress: LoadProgress): Promise<void> {
         const { manifest, options } = machine;
-        const files = [manifest.bios, manifest.vgaBios, manifest.kernel, ...(manifest.initrd ? [manifest.initrd] : [])];
+        const files = [manifest.bios, manifest.vgaBios, manifest.kernel, manifest.initrd];
         const [bios, vgaBios, kernel, initrd] = await Promise.all(
-            files.map(file => loader.file(file, progress.track(file))),
+            files.map(async file => file && loader.file(file, progress.track(file))),
         );
         this.#emulator = await this.#create(machine, {
-            bios: bios!,
-            vgaBios: vgaBios!,
+            bios,
+            vgaBios,
             kernel: kernel!,
             initrd,
             commandLine: `${manifest.commandLine} ${options.commandLine}`.trim(),
@@ -322,8 +288,8 @@ export class WorkerMachine {
     }
 
     #create(
-        { options, memory, module, wasm, chunks, leftOut }: Prepared,
-        boot?: { bios: Bytes; vgaBios: Bytes; kernel: Bytes; initrd?: Bytes; commandLine: string },
+        { options, manifest, memory, module, wasm, chunks, leftOut }: Prepared,
+        boot?: BootFiles,
     ): Promise<Emulator> {
         const diskFailed = (thrown: unknown): void =>
             this.#fail(
@@ -346,15 +312,23 @@ export class WorkerMachine {
             disk: this.#disk,
             boot,
             portsOpen: !boot,
-            keepCode: options.keepCode,
+            cpu: manifest.emulator.cpu,
             ports: {
                 output: (port, bytes) => this.#scope.post({ kind: "port-output", port, bytes }, [bytes.buffer]),
                 accepted: (port, count) => this.#scope.post({ kind: "port-accepted", port, count }),
             },
             onSerialByte: log.add,
             onEnd: error => this.#fail(error),
+            onUnknownInstruction: bytes => this.#reportUnknown(describeInstruction(bytes)),
             crashed: this.#crash.promise,
         });
+    }
+
+    #reportUnknown(instruction: string): void {
+        const reported = this.#unknownInstructions;
+        if (reported.has(instruction) || reported.size >= UNKNOWN_INSTRUCTION_LIMIT) return;
+        reported.add(instruction);
+        this.#scope.post({ kind: "unknown-instruction", instruction });
     }
 
     /** The guest stands still while its disk is silent; otherwise its own timeouts would give the disk up. */
@@ -382,9 +356,8 @@ export class WorkerMachine {
 
     #statistics() {
         return {
-            instructions: this.#emulator?.instructions ?? 0,
-            compiledModules: this.#emulator?.compiledModules ?? 0,
-            precompiledPages: this.#precompiled?.pages ?? 0,
+            instructions: this.#emulator?.processor.instructions ?? 0,
+            translations: this.#emulator?.processor.translations ?? 0,
             fetchedBytes: (this.#loader?.fetchedBytes ?? 0) + (this.#chunks?.fetchedBytes ?? 0),
             diskChunksFetched: this.#chunks?.fetchedChunks ?? 0,
             diskBytesWritten: this.#disk?.overlay.writtenBytes ?? 0,
@@ -414,10 +387,7 @@ export class WorkerMachine {
         const emulator = this.#emulator;
         const disk = this.#disk;
         if (!emulator || !disk || !this.#standstill || this.#failed) throw notRunning();
-        return this.#standstill.during(
-            async () => ({ ...(await emulator.save()), disk: disk.overlay.runs() }),
-            () => !emulator.isCompiling,
-        );
+        return this.#standstill.during(async () => ({ state: await emulator.save(), disk: disk.overlay.runs() }));
     }
 }
 
