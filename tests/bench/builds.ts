@@ -6,10 +6,14 @@ import { currentImage, type BuiltImage } from "../../src/image/store/current-ima
 import { delay } from "../../src/shared/async/abort";
 import { usage } from "../../src/shared/node/usage";
 import { openBrowser } from "../browser/chromium";
+import { DrivenStudent } from "../browser/driven-student";
+import { openFirefox } from "../browser/firefox";
 import { Student } from "../browser/student";
 import { countBytes, visitOf } from "./browser";
 import { againstOf, readingOf, runsOf } from "./flags";
 import { buildFlask, flaskFiles, layInFlask, median, succeed } from "./measure";
+import { cpuShare, peakMemory, tabProcess } from "./processes";
+import { programs, runProgram } from "./programs";
 import { findQemu, startQemu } from "./qemu";
 import { table } from "./report";
 import { agentRunner, type Run, type Runner } from "./runner";
@@ -21,6 +25,7 @@ export interface BuildFlags {
     against?: string;
     reading?: string;
     "no-qemu"?: boolean;
+    firefox?: boolean;
 }
 
 /** By contestant, then by what was measured: a figure of each run. */
@@ -28,7 +33,10 @@ export type BuildResults = Record<string, Record<string, number[]>>;
 
 type Note = (what: string, figure: number) => void;
 
-const BUILDS = ["flask", "express"];
+const BUILDS = ["flask", "express", ...Object.keys(programs)];
+const LESSON = "images/flask";
+/** Milliseconds: for the checkpoint after the last command to be saved, and then for measuring the idle CPU. */
+const [SETTLING, IDLING] = [15_000, 15_000];
 const NODE = "docker run --rm -v /root/express:/app -w /app node:20-slim";
 
 /** Prints the medians. */
@@ -38,7 +46,9 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
     const [runs, reading, against] = [runsOf(flags.runs), readingOf(flags.reading), againstOf(flags.against)];
     const withQemu = !flags["no-qemu"] && builds.includes("flask");
     if (withQemu) findQemu();
-    await setUp({ image: true, page: true, browser: true, packs: builds.includes("express") ? ["node", "npm"] : [] });
+    const packs = builds.flatMap(name => (name === "express" ? ["node", "npm"] : (programs[name]?.packs ?? [])));
+    await setUp({ image: true, page: true, browser: !flags.firefox, packs: [...new Set(packs)] });
+    const visit = flags.firefox ? inFirefox : inChromium;
     const image = await currentImage();
     const server = await startServer({ port: 0, dist: await ensurePage(), image: image.folder });
     const results: BuildResults = {};
@@ -50,8 +60,8 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
         };
     try {
         for (let run = 0; run < runs; run++) {
-            await inChromium(server.url, builds, reading, noteFor("this"));
-            if (against !== undefined) await inChromium(against, builds, reading, noteFor("other"));
+            await visit(server.url, builds, reading, noteFor("this"));
+            if (against !== undefined) await visit(against, builds, reading, noteFor("other"));
             if (withQemu) await underQemu(image, noteFor("qemu"));
         }
     } finally {
@@ -65,22 +75,39 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
     return results;
 }
 
+/** Runs in the page. */
+const promptSeconds = (): number => performance.getEntriesByName("drydock:prompt")[0]!.startTime / 1000;
+
 async function inChromium(url: string, builds: readonly string[], reading: number, note: Note): Promise<void> {
     const browser = await openBrowser();
     try {
         const page = browser.context.pages()[0] ?? (await browser.context.newPage());
         const bytes = countBytes(page);
         const student = new Student(page);
-        await student.open(url, "images/flask");
+        await student.open(url, LESSON);
         note("first prompt, MB", (await bytes()) / 1e6);
-        note(
-            "first prompt, s",
-            await page.evaluate(() => performance.getEntriesByName("drydock:prompt")[0]!.startTime / 1000),
-        );
+        note("first prompt, s", await page.evaluate(promptSeconds));
         await delay(1000 * reading);
         await measure(visitOf(student).runner, builds, note);
+        await measureProcess(tabProcess(), note);
     } finally {
         await browser.close();
+    }
+}
+
+async function inFirefox(url: string, builds: readonly string[], reading: number, note: Note): Promise<void> {
+    const driver = await openFirefox();
+    try {
+        const student = new DrivenStudent(driver);
+        await driver.goto(`${url}#/${LESSON}`);
+        await student.ready();
+        note("first prompt, s", await driver.evaluate(promptSeconds));
+        await delay(1000 * reading);
+        const run: Runner["run"] = async command => ({ ...(await student.run(command)), output: "" });
+        await measure({ name: "firefox", run }, builds, note);
+        await measureProcess(tabProcess(), note);
+    } finally {
+        await driver.close();
     }
 }
 
@@ -88,6 +115,7 @@ async function underQemu({ folder, manifest }: BuiltImage, note: Note): Promise<
     const qemu = await startQemu(folder, manifest);
     try {
         await measure(agentRunner("qemu", qemu.agent), ["flask"], note);
+        await measureProcess(qemu.pid, note);
     } finally {
         qemu.stop();
     }
@@ -111,4 +139,12 @@ async function measure(runner: Runner, builds: readonly string[], note: Note): P
         noteRun("npm install express", await succeed(runner, `${NODE} npm install express`));
         noteRun('require("express")', await succeed(runner, `${NODE} node -e 'require("express")'`));
     }
+    for (const [name, program] of Object.entries(programs))
+        if (builds.includes(name)) noteRun(program.title, await runProgram(runner, program));
+}
+
+async function measureProcess(pid: number, note: Note): Promise<void> {
+    await delay(SETTLING);
+    note("idle CPU, %", 100 * (await cpuShare(pid, IDLING)));
+    note("peak memory, MB", peakMemory(pid));
 }

@@ -50,7 +50,7 @@ export const bench: Command = {
 npm run drydock -- bench --scenes flask,pulls,compose,store,kept,lab
 npm run drydock -- bench --lessons all [--against URL] [--reading SECONDS] [--no-return] [--no-qemu] [--json FILE]
 npm run drydock -- bench --clusters swarm,kubernetes [--runs N] [--against URL] [--reading SECONDS] [--json FILE]
-npm run drydock -- bench --builds flask,express [--runs N] [--against URL] [--reading SECONDS] [--no-qemu] [--json FILE]
+npm run drydock -- bench --builds flask,express [--runs N] [--against URL] [--reading SECONDS] [--no-qemu] [--firefox] [--json FILE]
 npm run drydock -- bench --drills all [--runs N] [--site URL] [--json FILE]
 npm run drydock -- bench --profile COMMAND [--profile COMMAND]… [--json FILE]
 npm run drydock -- bench --profile-lesson ID [--course FOLDER] [--json FILE]
@@ -63,7 +63,7 @@ Measures, in one run on this machine:
              first, after the background warm-up, and twenty times in a row; the main thread's longest task; the workload below; and
              with a fresh profile, the lesson's Flask image after the warm-up
   Node       the workload: docker ps, run, exec, classic and BuildKit build, the Flask image and container
-  QEMU       the same with the same disk and kernel under qemu-system-i386 (TCG), and the ratios
+  QEMU       the same with the same disk and kernel under qemu-system-x86_64 (TCG), and the ratios
 
   --scenes NAMES   instead of all this, in Chromium: the Flask image, pulls of large images, compose, five labstore nodes, a
                    reload of a kept machine, the lab; "all" for all
@@ -71,8 +71,11 @@ Measures, in one run on this machine:
                    under QEMU; "all" for containers/lifecycle, images/flask, compose/counter and distributed/cap
   --clusters NAMES instead of all this: a first visit to each cluster's playground in Chromium, beside the targets: start,
                    download, memory, a listing, three replicas, recovery; "all" for swarm, kubernetes, kafka, cassandra, hdfs and spark
-  --builds NAMES   instead of all this: a first visit in Chromium with the prompt, docker run, Flask's build and first response
-                   (also under QEMU) and npm install express; "all" for both. It takes the next three options, and has no limits
+  --builds NAMES   instead of all this: a first visit in Chromium with the prompt, docker run, peak memory, idle CPU, and these:
+                   flask (its build and first response, also under QEMU), express (npm install), java (compiles and runs a source
+                   file), go (a build), float (arithmetic in Python), jit (a hot loop in Node.js); "all" for all. It takes the
+                   next four options, and has no limits
+  --firefox        with --builds: in Firefox instead of Chromium, without the bytes
   --runs N         with --clusters: so many visits to each (1), of which the median counts
   --against URL    with --lessons or --clusters: also on the Drydock that is served there, such as a release
   --reading N      with --lessons or --clusters: seconds of reading before the first step (60), and an eighth of that before
@@ -102,6 +105,7 @@ Measures, in one run on this machine:
                 lessons: { type: "string" },
                 clusters: { type: "string" },
                 builds: { type: "string" },
+                firefox: { type: "boolean" },
                 drills: { type: "string" },
                 site: { type: "string" },
                 runs: { type: "string" },
@@ -146,6 +150,7 @@ Measures, in one run on this machine:
             if (json) await writeOutput(json, JSON.stringify(measured, undefined, 2));
             return measured.bars.every(bar => bar.value <= bar.limit) ? 0 : 1;
         }
+        if (values.firefox && values.builds === undefined) throw usage("bench", "--firefox goes only with --builds");
         if (values.site !== undefined) throw usage("bench", "--site goes only with --drills");
         if (values.clusters !== undefined) {
             const options = clusterOptions({ ...values, clusters: values.clusters });

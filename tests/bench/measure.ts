@@ -51,10 +51,13 @@ export function flaskFiles(): Record<string, string> {
     return Object.fromEntries(["app.py", "requirements.txt", "Dockerfile"].map(name => [name, read(name)]));
 }
 
-export async function layInFlask(runner: Runner, files: Record<string, string>): Promise<void> {
-    await succeed(runner, `mkdir -p ${flask.folder}`);
+export const layInFlask = (runner: Runner, files: Record<string, string>): Promise<void> =>
+    writeFiles(runner, flask.folder, files);
+
+export async function writeFiles(runner: Runner, folder: string, files: Record<string, string>): Promise<void> {
+    await succeed(runner, `mkdir -p ${folder}`);
     for (const [name, text] of Object.entries(files))
-        await succeed(runner, `echo ${Buffer.from(text).toString("base64")} | base64 -d > ${flask.folder}/${name}`);
+        await succeed(runner, `echo ${Buffer.from(text).toString("base64")} | base64 -d > ${folder}/${name}`);
 }
 
 /** Runs `command`, which builds `image`. Rejects with "bench.cached-build" unless pip ran in that build. */

@@ -1,4 +1,4 @@
-/** The same disk and kernel under qemu-system-i386 (TCG), for comparison on the same machine in the same run. */
+/** The same disk and kernel under qemu-system-x86_64 (TCG), for comparison on the same machine in the same run. */
 import { spawn } from "node:child_process";
 import { existsSync, mkdtempSync, openSync, readFileSync, writeSync, ftruncateSync, closeSync, rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
@@ -20,8 +20,15 @@ import { findProgram } from "../../src/shared/node/debian-packages";
 
 const HASH_BYTES = 16;
 
+/** These describe our PC. QEMU's has APICs and ACPI's timers, and its time stamp counter runs at the host's rate. */
+const OUR_HARDWARE = /^(tsc_early_khz=\d+|acpi=off|nolapic|noapic|nosmp)$/;
+
+/** Five levels of page tables, which our CPU lacks, would slow down each of QEMU's TLB misses. */
+const CPU = "max,la57=off";
+
 export interface QemuGuest {
     agent: Agent;
+    pid: number;
     stop(): void;
 }
 
@@ -50,11 +57,11 @@ async function assembleDisk(folder: string, manifest: ImageManifest, to: string)
 
 /** Throws "bench.no-qemu". */
 export function findQemu(): string {
-    const program = findProgram("qemu-system-i386");
+    const program = findProgram("qemu-system-x86_64");
     if (!program)
         throw new DrydockError(
             "bench.no-qemu",
-            "qemu-system-i386 is not installed.",
+            "qemu-system-x86_64 is not installed.",
             "Install Debian's package qemu-system-x86, or use --no-qemu.",
         );
     return program;
@@ -68,6 +75,7 @@ export async function startQemu(folder: string, manifest: ImageManifest): Promis
     const path = join(work, "agent.sock");
     await assembleDisk(folder, manifest, disk);
 
+    const options = manifest.commandLine.split(" ").filter(option => !OUR_HARDWARE.test(option));
     let connected!: (socket: Socket) => void;
     const socket = new Promise<Socket>(resolve => (connected = resolve));
     const server = createServer(connected).listen(path);
@@ -78,7 +86,7 @@ export async function startQemu(folder: string, manifest: ImageManifest): Promis
                 "-accel",
                 "tcg",
                 "-cpu",
-                "max",
+                CPU,
                 "-smp",
                 "1",
                 "-m",
@@ -92,7 +100,7 @@ export async function startQemu(folder: string, manifest: ImageManifest): Promis
                 "none",
                 "-nodefaults",
             ],
-            ...["-kernel", join(folder, manifest.kernel.path), "-append", manifest.commandLine],
+            ...["-kernel", join(folder, manifest.kernel.path), "-append", options.join(" ")],
             ...(manifest.initrd ? ["-initrd", join(folder, manifest.initrd.path)] : []),
             ...["-drive", `file=${disk},format=raw,if=ide,cache=unsafe`],
             ...[
@@ -125,6 +133,7 @@ export async function startQemu(folder: string, manifest: ImageManifest): Promis
         await Promise.race([engineAnswers(createDocker(agent)), died]);
         return {
             agent,
+            pid: child.pid!,
             stop: () => {
                 agent.close();
                 stop();

@@ -1,4 +1,4 @@
-/** One place where the workload runs: Chromium, Node or QEMU. */
+/** One place where the workload runs: a browser, Node or QEMU. */
 import type { Agent } from "../../src/machine/agent/agent";
 import type { Machine } from "../../src/machine/machine";
 
@@ -11,7 +11,7 @@ export interface Run {
 }
 
 export interface Runner {
-    name: "chromium" | "node" | "qemu";
+    name: "chromium" | "firefox" | "node" | "qemu";
     run(command: string): Promise<Run>;
 }
 

@@ -2,6 +2,7 @@
 import { until } from "../../src/shared/async/abort";
 import { messageOf } from "../../src/shared/errors";
 import type { Driver } from "./driver";
+import type { CommandMeasure } from "./student";
 
 /** Milliseconds after which the page counts as hung. Generous, because the machines that run this are slow. */
 const PATIENCE = 90_000;
@@ -70,19 +71,20 @@ export class DrivenStudent {
     }
 
     /** Types a command that must be the next to exit, with status 0. */
-    async run(command: string): Promise<void> {
+    async run(command: string): Promise<CommandMeasure> {
         const exited = () =>
             this.driver.evaluate(() =>
-                performance
-                    .getEntriesByName("drydock:command")
-                    .map(entry => (entry as PerformanceMark).detail as { command: string; code: number }),
+                performance.getEntriesByName("drydock:command").map(entry => ({
+                    ...((entry as PerformanceMark).detail as Omit<CommandMeasure, "seconds">),
+                    seconds: entry.duration / 1000,
+                })),
             );
         const before = (await exited()).length;
         await this.click(".xterm-screen");
         await this.driver.type(command);
         await this.driver.press("Enter");
         const next = await this.waitFor(command, async () => (await exited())[before], VM_PATIENCE);
-        if (next.command === command && next.code === 0) return;
+        if (next.command === command && next.code === 0) return next;
         const shown = await this.driver.evaluate(() => document.querySelector<HTMLElement>(".xterm-rows")?.innerText);
         throw new Error(`After typing "${command}", "${next.command}" exited with ${next.code}:\n${shown}`);
     }

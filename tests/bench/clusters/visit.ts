@@ -6,8 +6,8 @@ import { openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { countBytes, visitOf } from "../browser";
 import { STEP_SHARE } from "../flags";
-import { peakMemory } from "../lessons/visit";
 import { median, succeed } from "../measure";
+import { peakMemory } from "../processes";
 import type { Figures } from "./figures";
 import type { Scenario } from "./scenarios";
 

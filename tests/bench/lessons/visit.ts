@@ -1,11 +1,11 @@
 /** One visit to a lesson in Chromium, with the pauses of a student who reads. */
-import { readdirSync, readFileSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { openBrowser } from "../../browser/chromium";
 import { Student } from "../../browser/student";
 import { countBytes, visitOf } from "../browser";
 import { STEP_SHARE } from "../flags";
 import { succeed } from "../measure";
+import { peakMemory } from "../processes";
 import { waitsOf, type Solution, type Wait } from "./solutions";
 
 export interface LessonVisit {
@@ -51,21 +51,4 @@ async function forgetWork(page: Page, url: string): Promise<void> {
         const files = await navigator.storage.getDirectory();
         await files.removeEntry("points-1", { recursive: true }).catch(() => undefined); // a first visit has none
     });
-}
-
-/** Of the largest renderer that this process has started. */
-export function peakMemory(): number {
-    const read = (pid: number, name: string): string => {
-        try {
-            return readFileSync(`/proc/${pid}/${name}`, "utf8");
-        } catch {
-            return ""; // it has exited
-        }
-    };
-    const field = (pid: number, name: string) => Number(new RegExp(`${name}:\\s+(\\d+)`).exec(read(pid, "status"))?.[1]);
-    const isOurs = (pid: number): boolean => pid === process.pid || (pid > 1 && isOurs(field(pid, "PPid")));
-    const renderers = readdirSync("/proc")
-        .map(Number)
-        .filter(pid => read(pid, "cmdline").includes("--type=renderer") && isOurs(pid));
-    return Math.max(...renderers.map(pid => (field(pid, "VmHWM") * 1024) / 1e6));
 }
