@@ -4,7 +4,7 @@ import { DISCARDED, OPEN_BUS, PAGE_BYTES, PAGE_SHIFT } from "../layout";
 import { cr0, cr3, cr4, mode, ram, type Mode } from "../state";
 import { failIf, fault, Vector } from "../system/faults";
 import { helper, hostFunction } from "../wasm/linker";
-import { block, branchIf, cell, leave, pin, variable, when, type Place } from "../wasm/statements";
+import { block, branchIf, cell, fillBytes, leave, pin, variable, when, type Place } from "../wasm/statements";
 import { i32, I32, i64, I64, select, type Value } from "../wasm/value";
 import { codePage, isProtected, MODE } from "./code-pages";
 import { Access, fetchTlb, fill, largePageMark } from "./tlb";
@@ -53,6 +53,7 @@ export const translateAddress = helper("translateAddress", [I64, I32], I32, (add
     const physical = pin(entry.and(FRAME).and(offsetMask.not()).or(address.and(offsetMask)));
     const beyondRam = (): void => {
         failIf(isFetch, Vector.GeneralProtection, 0, i32(0));
+        when(isWrite, () => fillBytes(DISCARDED, 0xff, PAGE_BYTES));
         leave(select(isWrite, DISCARDED, OPEN_BUS).or(address.to(I32).and(PAGE_BYTES - 1)));
     };
     when(physical.aboveOrEqual(ram.bytes.to(I64)), beyondRam, "unlikely");

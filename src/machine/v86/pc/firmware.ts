@@ -1,5 +1,5 @@
 /**
- * Does the work of a BIOS and a boot loader: routes the PCI interrupts, and loads a kernel by Linux's 64-bit boot protocol
+ * Does the work of a BIOS and a boot loader: configures the PCI devices, and loads a kernel by Linux's 64-bit boot protocol
  * (Documentation/arch/x86/boot.rst).
  */
 import type { Bytes } from "../../../shared/bytes/bytes";
@@ -17,14 +17,17 @@ const [CONFIG_ADDRESS, CONFIG_DATA] = [0xcf8, 0xcfc];
 const ISA_BRIDGE = 1 << 3;
 /** Registers of a PCI function, and of the PIIX3's ISA bridge. */
 const [INTERRUPT_LINE, INTERRUPT_PIN, PIRQ_ROUTES] = [0x3c, 0x3d, 0x60];
+const [IDE_CONTROLLER, IDE_TIMING, DECODE_ENABLE] = [0x1e << 3, 0x40, 0x8000];
 const PCI_IRQS = [10, 10, 11, 11];
 const SLAVE_TRIGGER_PORT = 0x4d1;
 
-export function routeInterrupts(bus: Pick<Bus, "readPort" | "writePort">): void {
+export function configurePci(bus: Pick<Bus, "readPort" | "writePort">): void {
     const select = (device: number, register: number): number => {
         bus.writePort(CONFIG_ADDRESS, 4, 0x8000_0000 | (device << 8) | (register & ~3));
         return CONFIG_DATA + (register & 3);
     };
+    // only the first channel has a disk
+    bus.writePort(select(IDE_CONTROLLER, IDE_TIMING), 4, DECODE_ENABLE);
     PCI_IRQS.forEach((irq, index) => bus.writePort(select(ISA_BRIDGE, PIRQ_ROUTES + index), 1, irq));
     bus.writePort(
         SLAVE_TRIGGER_PORT,

@@ -7,7 +7,7 @@ import { Cpu } from "../../cpu/cpu";
 import type { Bus } from "../../cpu/host";
 import { TABLE_AREA } from "../../cpu/layout";
 import type { V86Cpu } from "../v86";
-import { loadLinux, routeInterrupts, type Kernel } from "./firmware";
+import { loadLinux, configurePci, type Kernel } from "./firmware";
 import { isPicPort, Pic, type PicState } from "./pic";
 import type { Processor } from "./processor";
 
@@ -78,7 +78,7 @@ export class X86_64Processor implements Processor {
     }
 
     boot(kernel: Kernel): void {
-        routeInterrupts(this.#bus);
+        configurePci(this.#bus);
         this.cpu.restore(loadLinux(this.#bytes(0, this.#ram.bytes), kernel));
     }
 
