@@ -13,7 +13,8 @@ const allowed: Record<string, readonly string[]> = {
     shared: [],
     "shared/storage": ["shared"],
     "shared/node": ["shared"],
-    machine: ["shared"],
+    "machine/cpu": [],
+    machine: ["machine/cpu", "shared/node", "shared"],
     "machine/agent": ["machine", "shared"],
     "machine/docker": ["machine/agent", "machine", "shared"],
     "machine/guest": ["machine/docker", "machine/agent", "machine", "shared"],
@@ -430,6 +431,17 @@ describe("architecture", () => {
             importsOf(file).some(name => name.startsWith(".") && isInV86(resolve(dirname(file), name))),
         );
         expect(all.some(isInV86)).toBe(true);
+        expect(wrong).toEqual([]);
+    });
+
+    test("the CPU imports nothing from outside its folder, not even a package", () => {
+        const isInCpu = (path: string) => layerOf(path) === "machine/cpu";
+        const wrong = all
+            .filter(isInCpu)
+            .filter(file =>
+                importsOf(file).some(name => !name.startsWith(".") || !isInCpu(resolve(dirname(file), name))),
+            );
+        expect(all.some(isInCpu)).toBe(true);
         expect(wrong).toEqual([]);
     });
 

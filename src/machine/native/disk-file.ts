@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { mkdir, open, readFile, rename, rm, truncate } from "node:fs/promises";
+import { mkdir, open, readFile, rm, truncate } from "node:fs/promises";
 import { join } from "node:path";
+import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { baseIdOf } from "../image/base";
 import { chunkPath, ChunkTable } from "../image/chunk-table";
 import type { ImageManifest } from "../image/image";
@@ -47,7 +48,7 @@ async function unpackDisk({ folder, manifest: { disk } }: ImageFolder, path: str
             await file.write(bytes, 0, bytes.length, chunk * disk.chunkBytes);
         }
         await file.close();
-        await rename(part, path);
+        await renameWithRetry(part, path);
     } catch (thrown) {
         await file.close();
         await rm(part, { force: true });

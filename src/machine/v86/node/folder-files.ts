@@ -1,5 +1,6 @@
-import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import type { PointFiles } from "../checkpoints/checkpoint-files";
 import { withFolderLock } from "../../../shared/process-locks/folder-lock";
 
@@ -47,7 +48,7 @@ export class FolderFiles implements PointFiles {
         await mkdir(this.folder, { recursive: true });
         const path = join(this.folder, name);
         await writeFile(`${path}.part`, bytes, { flush: true });
-        await rename(`${path}.part`, path);
+        await renameWithRetry(`${path}.part`, path);
     }
 
     async remove(name: string): Promise<void> {
