@@ -83,6 +83,14 @@ export const restoreFailed = (cause: unknown) =>
 export const guestEnded = (how: string) =>
     new DrydockError("vm.guest-ended", `The machine was ${how} from the inside.`, RESTART);
 
+/** `instruction`: as `describeInstruction` names it. */
+export const unknownInstruction = (instruction: string) =>
+    new DrydockError(
+        "vm.unknown-instruction",
+        `A program ran an instruction that the VM's CPU does not have: ${instruction}.`,
+        'If it exited with "Illegal instruction", use a build of it for x86-64-v2 or for an older CPU.',
+    );
+
 const RELOAD = adviceFor({ page: "Check the connection and reload the page.", commandLine: BUILD_AGAIN });
 
 export const unreachable = (what: string, cause?: unknown) =>

@@ -71,6 +71,9 @@ export type MachineState =
     | { kind: "failed"; error: DrydockError }
     | { kind: "stopped" };
 
+export const unknownInstructionIn = (state: MachineState): string | undefined =>
+    state.kind === "running" ? state.unknownInstruction : undefined;
+
 export const startedFrom = ({ state }: Pick<Machine, "state">, from: StartedFrom): boolean =>
     state.kind === "running" && state.from === from;
 

@@ -21,6 +21,7 @@ export type SandboxState =
           docker: boolean;
           /** The snapshot could not be used. */ fallback: DrydockError | undefined;
           /** Why the engine is starting again. */ engineEnded?: DrydockError;
+          /** The last one that a program has run and the CPU lacks. */ unknownInstruction?: string | undefined;
       }
     | { kind: "failed"; error: DrydockError };
 

@@ -34,7 +34,7 @@ import { Panes, type PaneName } from "./panes.svelte";
 import { parseIngressTarget, parseLinkTarget, parseTarget, PreviewView } from "./preview/preview-view.svelte";
 import type { OpenLesson } from "./open-lesson";
 import type { Sandbox } from "./sandbox";
-import { tellEngineEnd, tellFallback, tellNotStored } from "./status/troubles";
+import { reportUnknownInstructions, tellEngineEnd, tellFallback, tellNotStored } from "./status/troubles";
 import { TranscriptView } from "./transcript/transcript-view.svelte";
 import { placeOfTerminal } from "./terminal/places";
 import type { RecalledTerminal } from "./terminal/terminal-tab.svelte";
@@ -222,6 +222,7 @@ export class Workbench {
         this.#arrive(step, focus);
         this.#lifetime.add(tellFallback(this.#sandbox, this.notices, () => this.#offerPassedSteps()));
         this.#lifetime.add(tellEngineEnd(this.#sandbox, this.notices));
+        this.#lifetime.add(reportUnknownInstructions(this.#sandbox, this.notices));
         this.#lifetime.add(tellImages(this.#sandbox.network, this.notices));
         this.terminals.recall(this.#keptTerminals);
         const flush = () => void this.saveAll();

@@ -1,5 +1,6 @@
 import { Worker, type Transferable as NodeTransferable } from "node:worker_threads";
-import type { MachineOptions } from "../../machine";
+import { unknownInstruction } from "../../errors";
+import { unknownInstructionIn, type Machine, type MachineOptions } from "../../machine";
 import type { FromWorker } from "../protocol";
 import { RemoteMachine, type WorkerLink } from "../remote-machine";
 import { tuneV8 } from "./tune-v8";
@@ -8,7 +9,20 @@ import type { EmulatedMachine } from "../emulated-machine";
 /** A machine in a thread of its own. The image's base is a `file:` or http(s) address. */
 export function createNodeMachine(options: MachineOptions): EmulatedMachine {
     tuneV8();
-    return new RemoteMachine(options, openThread);
+    const machine = new RemoteMachine(options, openThread);
+    printUnknownInstructions(machine);
+    return machine;
+}
+
+function printUnknownInstructions(machine: Machine): void {
+    let last: string | undefined;
+    machine.subscribe(state => {
+        const instruction = unknownInstructionIn(state);
+        if (instruction === undefined || instruction === last) return;
+        last = instruction;
+        const { message, advice } = unknownInstruction(instruction);
+        console.warn(`${message} ${advice}`);
+    });
 }
 
 /** The thread of a machine, not started yet. */

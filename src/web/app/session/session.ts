@@ -24,7 +24,14 @@ import type { GuestPorts } from "../../../sandbox/preview/ask";
 import type { PreviewBridge } from "../../../sandbox/preview/bridge";
 import type { Network, Sandbox, SandboxState, Stall, TerminalShell } from "../../ui/sandbox";
 import type { KeptPoint, PointLabel } from "../../../machine/checkpoints";
-import { capability, isResumed, startedFrom, type Machine, type MachineState } from "../../../machine/machine";
+import {
+    capability,
+    isResumed,
+    startedFrom,
+    unknownInstructionIn,
+    type Machine,
+    type MachineState,
+} from "../../../machine/machine";
 import { isBusy } from "../../../machine/busy";
 import { takePrepared } from "../../../course/runner/prebuilt-lesson";
 import { GuestWatch } from "../../../machine/guest/guest-watch";
@@ -311,6 +318,9 @@ export class Session implements Sandbox {
         this.#tellStall("warning" in state ? state.warning : undefined);
         if (state.kind === "starting") this.#state.set(state);
         else if (state.kind === "failed") this.#fail(state.error);
+        const [shown, unknownInstruction] = [this.#state.state, unknownInstructionIn(state)];
+        if (shown.kind === "ready" && unknownInstruction && unknownInstruction !== shown.unknownInstruction)
+            this.#state.set({ ...shown, unknownInstruction });
     }
 
     #tellStall(error: DrydockError | undefined): void {
@@ -328,7 +338,7 @@ export class Session implements Sandbox {
 
     #ready(machine: Machine, docker: boolean): void {
         const fallback = machine.state.kind === "running" ? machine.state.fallback : undefined;
-        this.#state.set({ kind: "ready", docker, fallback });
+        this.#state.set({ kind: "ready", docker, fallback, unknownInstruction: unknownInstructionIn(machine.state) });
     }
 
     /** The engine has ended while the machine runs. */

@@ -1,6 +1,7 @@
 /** What the machine and the workspace have to say of themselves, as notices. */
 import type { DrydockError } from "../../../shared/errors";
 import type { Stop } from "../../../shared/async/lifetime";
+import { unknownInstruction } from "../../../machine/errors";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { NoticeAction, Notices } from "../common/notices.svelte";
 import type { Sandbox, SandboxState } from "../sandbox";
@@ -41,6 +42,24 @@ export function tellEngineEnd(sandbox: Pick<Sandbox, "state" | "subscribe">, not
         if (ended && ended !== told) notices.problem(ended.message, ended.advice);
         told = ended;
     });
+}
+
+/** Names each instruction that a program has run and the CPU lacks. */
+export function reportUnknownInstructions(
+    sandbox: Pick<Sandbox, "state" | "subscribe">,
+    notices: Pick<Notices, "problem">,
+): Stop {
+    let last: string | undefined;
+    const report = (state: SandboxState) => {
+        const instruction = state.kind === "ready" ? state.unknownInstruction : undefined;
+        if (instruction !== undefined && instruction !== last) {
+            const { message, advice } = unknownInstruction(instruction);
+            notices.problem(message, advice);
+        }
+        last = instruction;
+    };
+    report(sandbox.state);
+    return sandbox.subscribe(report);
 }
 
 /** Shows what the workspace could not store. */

@@ -13,6 +13,7 @@ import type { Guest } from "../../../../../src/machine/guest/guest";
 import type { Lesson } from "../../../../../src/course/format/lesson";
 import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
 import type { SandboxState } from "../../../../../src/web/ui/sandbox";
+import { reportUnknownInstructions } from "../../../../../src/web/ui/status/troubles";
 import { createWorkspace } from "../../../../../src/course/workspace/create-workspace";
 import { FakeNetwork, FakePreview, FakeShell, makeLesson, makeStep } from "../../ui/fakes";
 import { remoteMachine } from "../../../machine/v86/fake-worker";
@@ -278,6 +279,23 @@ describe("session", () => {
         worker.say({ kind: "warning", warning: wire("image.unreachable") });
         worker.die(new Error("gone"));
         expect(session.stall.state).toBeUndefined();
+    });
+
+    test("each instruction that the CPU lacks gets one notice, also one from before the prompt", async () => {
+        const { session, machines, run, shell } = await makeSession();
+        const { worker } = machines[0]!;
+        const problem = vi.fn();
+        onTestFinished(reportUnknownInstructions(session, { problem }));
+        run();
+        worker.say({ kind: "unknown-instruction", instruction: "62 (AVX-512)" });
+        await shell();
+        await vi.waitFor(() => expect(problem).toHaveBeenCalled());
+        worker.say({ kind: "thawed" });
+        worker.say({ kind: "unknown-instruction", instruction: "0F 38 F6 (ADX)" });
+        expect(problem.mock.calls).toEqual([
+            [expect.stringContaining("does not have: 62 (AVX-512)."), expect.stringContaining("Illegal instruction")],
+            [expect.stringContaining("0F 38 F6 (ADX)"), expect.any(String)],
+        ]);
     });
 
     test("commands that end in a terminal are handed on", async () => {
