@@ -52,6 +52,8 @@ export interface VirtQueue {
     avail_addr: number;
     has_request(): boolean;
     pop_request(): BufferChain;
+    /** `len` is signed. */
+    get_descriptor(table: number, index: number): { len: number };
 }
 
 export interface VirtioDevice {
@@ -74,7 +76,8 @@ export interface V86Cpu {
         virtio_balloon?: { virtio: VirtioDevice };
         virtio_net?: { virtio: VirtioDevice; mac: Uint8Array };
         pci: { raise_irq(pciId: number): void };
-    };
+        uart0: { input: number[]; data_received(byte: number): void };
+    } & Record<"vga" | "sb16" | "fdc" | "dma" | "parallel0" | "vmware", object>;
     mem8: Uint8Array;
     /** 1 while the CPU waits for an interrupt. */
     in_hlt: Uint8Array;
@@ -82,6 +85,8 @@ export interface V86Cpu {
     current_tsc: Uint32Array;
     wasm_memory: WebAssembly.Memory;
     io: {
+        ports: { device?: object }[];
+        create_empty_entry(): object;
         port_read8(port: number): number;
         port_read16(port: number): number;
         port_read32(port: number): number;
@@ -109,6 +114,11 @@ export interface V86Cpu {
     /** The guest's memory for a state: the non-zero pages, and one bit for each page. */
     pack_memory(): { bitmap: { get_buffer(): Uint8Array }; packed_memory: Uint8Array };
     unpack_memory(bitmap: unknown, packed: Uint8Array): void;
+    read8(address: number): number;
+    read16(address: number): number;
+    read32s(address: number): number;
+    write16(address: number, value: number): void;
+    write32(address: number, value: number): void;
     read_blob(address: number, length: number): Uint8Array;
     write_blob(blob: Uint8Array, address: number): void;
     /** Compiles a page. */

@@ -9,6 +9,9 @@ const READ_AHEAD = 2;
 /** Neighbouring chunks after which it counts as doing so. Two are no sign: a page fault near a chunk's end reads both. */
 const IN_A_ROW = 3;
 
+/** A driver waits for each read before the next. One that does not would fill the memory with buffers. */
+const PENDING_READ_LIMIT = 32;
+
 type Done = (bytes: Uint8Array) => void;
 
 export class GuestDisk implements V86Disk {
@@ -42,6 +45,7 @@ export class GuestDisk implements V86Disk {
     }
 
     get(start: number, length: number, done: Done, options?: { signal?: AbortSignal }): void {
+        if (!this.#has(start, length) || this.#reads >= PENDING_READ_LIMIT) return done(new Uint8Array(0));
         const here = this.#pendingWrite ? undefined : this.get_from_cache(start, length);
         if (here) {
             this.#noteRead(start, length);
@@ -88,6 +92,7 @@ export class GuestDisk implements V86Disk {
 
     /** Copies at once: v86 reuses the array. */
     set(start: number, bytes: Uint8Array, done: () => void): void {
+        if (!this.#has(start, bytes.byteLength)) return done();
         if (!this.#pendingWrite && start % SECTOR_BYTES === 0 && bytes.byteLength % SECTOR_BYTES === 0) {
             this.overlay.write(start, bytes);
             done();
@@ -123,6 +128,11 @@ export class GuestDisk implements V86Disk {
     async settled(): Promise<void> {
         while (this.#pendingWrite) await this.#pendingWrite;
         if (this.#reads > 0) await new Promise<void>(resolve => this.#idle.push(resolve));
+    }
+
+    /** v86 checks a command's range, but the guest can change the registers before the transfer starts. */
+    #has(start: number, length: number): boolean {
+        return start >= 0 && length >= 0 && start + length <= this.byteLength;
     }
 
     async #read(start: number, length: number): Promise<Uint8Array> {

@@ -1,13 +1,15 @@
 /**
- * Puts our CPU in the place of v86's, whose devices stay. This is all that ties the two together: it replaces the
- * functions through which those devices interrupt and reach memory, and adds to the state that v86 saves.
+ * Puts our CPU in the place of v86's, whose devices stay. It replaces the functions through which those devices interrupt
+ * and reach memory, and adds to the state that v86 saves.
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { Cpu } from "../../cpu/cpu";
 import type { Bus } from "../../cpu/host";
 import { TABLE_AREA } from "../../cpu/layout";
+import { budget } from "../../cpu/state";
 import type { V86Cpu } from "../v86";
-import { loadLinux, configurePci, type Kernel } from "./firmware";
+import { Devices } from "./devices";
+import { configurePci, loadLinux, type Kernel } from "./firmware";
 import { isPicPort, Pic, type PicState } from "./pic";
 import type { Processor } from "./processor";
 
@@ -36,9 +38,11 @@ interface SavedProcessor {
 }
 
 /** Between two looks at the timers: about a tenth of a millisecond of translated code. */
-const SLICE_INSTRUCTIONS = 50_000;
+export const SLICE_INSTRUCTIONS = 50_000;
 /** As long as one turn of v86's own CPU. */
 const TURN_MILLISECONDS = 1;
+/** One port access can move megabytes, so a slice of them could last for minutes. */
+const LONGEST_TURN_MILLISECONDS = 20;
 /** For a CPU that has stopped for good. */
 const NEVER_MILLISECONDS = 1000;
 
@@ -51,11 +55,13 @@ export class X86_64Processor implements Processor {
     readonly cpu: Cpu;
     readonly #pic: Pic;
     readonly #bus: Bus;
+    readonly #devices: Devices;
     readonly #ram: { start: number; bytes: number };
     /** The time stamp counter was `#epoch` at `#epochAt`, in milliseconds of `performance.now`. */
     #epoch = 0n;
     #epochAt = performance.now();
     #elapsed = 0;
+    #turnStart = Infinity;
 
     constructor(
         private readonly pc: V86Cpu,
@@ -64,15 +70,19 @@ export class X86_64Processor implements Processor {
         this.#ram = { start: pc.mem8.byteOffset, bytes: pc.mem8.length };
         this.#pic = new Pic(isHigh => this.cpu.requestInterrupt(isHigh));
         this.#bus = {
-            readPort: (port, size) => this.#readPort(port, size),
+            readPort: (port, size) => (isPicPort(port) ? this.#pic.read(port) : this.#devices.read(port, size)),
             writePort: (port, size, value) => this.#writePort(port, size, value),
             acknowledgeInterrupt: () => this.#pic.acknowledge(),
             timestamp: () => this.#timestamp(),
             onUnknownInstruction: events.onUnknownInstruction,
         };
         this.cpu = new Cpu({ memory: pc.wasm_memory, ram: this.#ram, bus: this.#bus });
+        this.#devices = new Devices(pc, {
+            read: (address, count) => this.#bytes(address, count),
+            write: (address, count) => this.#bytesToWrite(address, count),
+        });
+        pc.jit_clear_cache = () => this.cpu.forgetCode();
         this.#connectInterrupts();
-        this.#connectMemory();
         this.#connectState();
         pc.main_loop = () => this.#turn();
     }
@@ -107,7 +117,7 @@ export class X86_64Processor implements Processor {
     /** Returns the milliseconds until the next. */
     #turn(): number {
         const { cpu, pc } = this;
-        const start = performance.now();
+        const start = (this.#turnStart = performance.now());
         for (let now = start; now - start < TURN_MILLISECONDS; now = performance.now()) {
             const untilTimer = pc.run_hardware_timers(false, now);
             // after a slice the guest may have set a timer, so only this first look counts
@@ -128,18 +138,16 @@ export class X86_64Processor implements Processor {
         return this.#epoch + BigInt(this.#elapsed);
     }
 
-    #readPort(port: number, size: number): number {
-        if (isPicPort(port)) return this.#pic.read(port);
-        const { io } = this.pc;
-        return size === 1 ? io.port_read8(port) : size === 2 ? io.port_read16(port) : io.port_read32(port);
+    #writePort(port: number, size: number, value: number): void {
+        if (isPicPort(port)) return this.#pic.write(port, value & 0xff);
+        this.#devices.write(port, size, value);
+        if (performance.now() - this.#turnStart > LONGEST_TURN_MILLISECONDS) this.#endSlice();
     }
 
-    #writePort(port: number, size: number, value: number): void {
-        const { io } = this.pc;
-        if (isPicPort(port)) this.#pic.write(port, value & 0xff);
-        else if (size === 1) io.port_write8(port, value);
-        else if (size === 2) io.port_write16(port, value);
-        else io.port_write32(port, value);
+    #endSlice(): void {
+        const { cpu } = this;
+        cpu.instructions -= cpu.memory.read(budget) | 0;
+        cpu.memory.write(budget, 0);
     }
 
     #connectInterrupts(): void {
@@ -158,22 +166,10 @@ export class X86_64Processor implements Processor {
         return this.cpu.memory.bytes.subarray(start + from, start + Math.min(from + (count >>> 0), bytes));
     }
 
-    /** v86 trusts the addresses that the guest gives its devices, and makes a new view of memory for each access. */
-    #connectMemory(): void {
-        const { cpu, pc } = this;
-        const written = (address: number, count: number): Uint8Array => {
-            const bytes = this.#bytes(address, count);
-            cpu.invalidate(address >>> 0, bytes.length);
-            return bytes;
-        };
-        pc.read_blob = (address, count) => this.#bytes(address, count);
-        pc.write_blob = (blob, address) => {
-            const bytes = written(address, blob.length);
-            bytes.set(blob.subarray(0, bytes.length));
-        };
-        pc.zero_memory = (address, count) => void written(address, count).fill(0);
-        pc.jit_dirty_cache = (start, end) => void written(start, end - start);
-        pc.jit_clear_cache = () => cpu.forgetCode();
+    #bytesToWrite(address: number, count: number): Uint8Array {
+        const bytes = this.#bytes(address, count);
+        if (bytes.length > 0) this.cpu.invalidate(address >>> 0, bytes.length);
+        return bytes;
     }
 
     #connectState(): void {
@@ -182,7 +178,9 @@ export class X86_64Processor implements Processor {
         pc.get_state = () => {
             const saved: SavedProcessor = {
                 format: 1,
-                registers: Object.fromEntries(Object.entries(cpu.save()).map(([name, bytes]) => [name, bytesToHex(bytes)])),
+                registers: Object.fromEntries(
+                    Object.entries(cpu.save()).map(([name, bytes]) => [name, bytesToHex(bytes)]),
+                ),
                 pic: this.#pic.save(),
                 timestamp: String(this.#timestamp()),
             };

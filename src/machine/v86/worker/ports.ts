@@ -15,6 +15,9 @@ import type { V86 } from "../v86";
 /** Each of the guest's buffers is one page. */
 const BUFFER_BYTES = 4096;
 
+/** A ring has at most 16 buffers. Beyond this, the driver reuses buffers that it has not got back, and loses its output. */
+const HELD_LIMIT = 32;
+
 /** Control messages of virtio-console (virtio 1.2, 5.3.6.2). */
 const EVENT_CONSOLE_PORT = 4;
 const EVENT_PORT_OPEN = 6;
@@ -113,8 +116,8 @@ export class RawPorts {
         console.Ack = (queue, chain) => {
             const state = states.get(queue);
             const give = () => acknowledge.call(console, queue, chain);
-            if (state && state.unconsumed >= PORT_WINDOW) state.held.push(give);
-            else give();
+            if (!state || state.unconsumed < PORT_WINDOW) give();
+            else if (state.held.length < HELD_LIMIT) state.held.push(give);
         };
     }
 
@@ -124,8 +127,8 @@ export class RawPorts {
 
     /** Everything that one turn of the CPU outputs is sent as one message. */
     #gather(port: PortNumber, bytes: Bytes): void {
-        if (bytes.byteLength === 0) return;
         const state = this.#ports[port];
+        if (bytes.byteLength === 0 || state.held.length >= HELD_LIMIT) return;
         state.unconsumed += bytes.byteLength;
         if (state.output.push(bytes) > 1) return;
         queueMicrotask(() => {

@@ -42,6 +42,22 @@ describe("guest disk", () => {
         ).toBe(true);
     });
 
+    test("a transfer outside the disk moves nothing, and does not end the VM", async () => {
+        const { disk, failures, read, write } = open(fakeImage(4));
+        for (const start of [-512, disk.byteLength - 512, 2 ** 40]) {
+            expect(await read(start, 1024)).toHaveLength(0);
+            await write(start, new Uint8Array(1024).fill(1));
+        }
+        expect(await read(0, -512)).toHaveLength(0);
+        expect([disk.overlay.writtenBytes, failures]).toEqual([0, []]);
+    });
+
+    test("a driver that never waits for its reads gets only a few buffers", async () => {
+        const { read } = open(fakeImage(4));
+        const results = await Promise.all(Array.from({ length: 1000 }, () => read(0, 512)));
+        expect(results.filter(bytes => bytes.length > 0)).toHaveLength(32);
+    });
+
     test("answers at once, without a request, what it has", async () => {
         const image = fakeImage(4, { zeroChunks: [3] });
         const { disk, read } = open(image);
