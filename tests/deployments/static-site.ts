@@ -62,7 +62,7 @@ export async function serveStatic(folder: string): Promise<StaticServer> {
 const kinds: [name: string, pattern: RegExp][] = [
     ["disk chunks", /\/vm\/disk\//],
     ["snapshot", /-state\.zst$/],
-    ["emulator and compiled code", /\/vm\/files\//],
+    ["emulator", /\/vm\/files\//],
     ["packages, images, lists", /\/vm\//],
     ["page and lesson", /^/],
 ];

@@ -43,12 +43,6 @@ test("a student in Chromium does the Flask lesson, with wrong turns", { timeout:
         expect((await student.type("docker rm -f broken")).code).toBe(0);
     });
 
-    await step("has loaded precompiled code for what ran, each file once", () => {
-        const files = visit.asked.filter(address => address.endsWith("-code.zst"));
-        expect(files.length).toBeGreaterThan(3);
-        expect(new Set(files).size).toBe(files.length);
-    });
-
     await step("builds the real one by clicking the command", async () => {
         await student.writeFile("app.py", solution("app.py"));
         await student.openStep("Build the image");

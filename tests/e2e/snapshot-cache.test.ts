@@ -3,7 +3,7 @@
  * damaged.
  */
 // @module-tag slow
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -21,14 +21,12 @@ describe("a machine's state in the browser's storage", () => {
     let page: Page;
     let student: Student;
     let content: { bytes: number; sha256: string };
-    let wasm: string;
     let profile: string;
     let snapshots = 0;
 
     beforeAll(async () => {
         const { folder, manifest } = await currentImage();
         content = manifest.snapshot.raw;
-        wasm = manifest.emulator.wasm.path;
         profile = await mkdtemp(join(tmpdir(), "drydock-kept-"));
         server = await startServer({ port: 0, dist: await ensurePage(), image: folder });
         browser = await openBrowser({ profile });
@@ -44,16 +42,6 @@ describe("a machine's state in the browser's storage", () => {
         await server?.close();
         await rm(profile, { recursive: true, force: true });
     });
-
-    /** Whether Chromium's cache of compiled code contains v86: its entries name the address that they belong to. */
-    const optimisedKept = async () => {
-        const folder = join(profile, "Default/Code Cache/wasm");
-        const entries = await readdir(folder).catch(() => []);
-        const contents = await Promise.all(
-            entries.map(async entry => readFile(join(folder, entry)).catch(() => Buffer.alloc(0))),
-        );
-        return contents.some(content => content.subarray(0, 4096).includes(wasm));
-    };
 
     /** Bytes of the kept file, 0 if there is none. */
     const kept = () =>
@@ -80,10 +68,6 @@ describe("a machine's state in the browser's storage", () => {
             await works();
             await whole();
             expect(snapshots).toBe(1);
-        });
-
-        await step("and makes the browser cache the emulator's optimised code", async () => {
-            await expect.poll(optimisedKept, { timeout: 120_000, interval: 500 }).toBe(true);
         });
 
         await step("the next one starts from that, without the snapshot", async () => {

@@ -1,16 +1,15 @@
 // @module-tag slow
 import { createHash } from "node:crypto";
-import { cp, mkdtemp, open, readFile, rm, symlink, truncate, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, open, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { afterAll, afterEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { Agent } from "../../src/machine/agent/agent";
 import { until } from "../../src/shared/async/abort";
-import type { ImageManifest, SnapshotCode } from "../../src/machine/image/image";
+import type { ImageManifest } from "../../src/machine/image/image";
 import type { MachineState } from "../../src/machine/machine";
 import { readPieces, SavedState } from "../../src/machine/v86/image/saved-state";
-import { HEADER, Reader, SECTION } from "../../src/machine/v86/image/wasm-format";
 import { openGuest } from "../../src/machine/guest/guest";
 import { createNodeMachine, openThread } from "../../src/machine/v86/node/node-machine";
 import { RemoteMachine, type WorkerLink } from "../../src/machine/v86/remote-machine";
@@ -82,25 +81,10 @@ async function imageWith(change: (folder: string, manifest: ImageManifest) => Pr
 const folders: string[] = [];
 afterAll(() => Promise.all(folders.map(folder => rm(folder, { recursive: true, force: true }))));
 
-/** Bytes of each function in a WebAssembly module. */
-function functionLengths(module: Uint8Array): number[] {
-    const reader = new Reader(module, HEADER.length);
-    while (reader.byte() !== SECTION.code) {
-        const bytes = reader.unsigned();
-        reader.at += bytes;
-    }
-    reader.unsigned();
-    return Array.from({ length: reader.unsigned() }, () => {
-        const length = reader.unsigned();
-        reader.at += length;
-        return length;
-    });
-}
-
 /** Names in the image's folder that contain the manifest's files and the chunks. */
 function topLevelOf(manifest: ImageManifest): Set<string> {
-    const { emulator, bios, vgaBios, kernel, disk, snapshot } = manifest;
-    const files = [emulator.module, emulator.wasm, bios, vgaBios, kernel, disk.table, snapshot.file];
+    const { emulator, kernel, disk, snapshot } = manifest;
+    const files = [emulator.module, emulator.wasm, kernel, disk.table, snapshot.file];
     return new Set(["disk", ...files.map(({ path }) => path.split("/")[0]!)]);
 }
 
@@ -193,7 +177,7 @@ describe("from the snapshot", () => {
         );
         const after = await started.machine.statistics();
         expect(after.instructions).toBeGreaterThan(before.instructions + 1e6);
-        expect(after.compiledModules).toBeGreaterThan(0);
+        expect(after.translations).toBeGreaterThan(0);
         expect(after.diskBytesWritten).toBeGreaterThanOrEqual(before.diskBytesWritten + 8 * 1024 * 1024);
         expect(after.fetchedBytes).toBeGreaterThan(1e6);
         expect(after.diskChunksFetched).toBeGreaterThan(0);
@@ -280,60 +264,18 @@ test("another memory size boots cold and says so", async () => {
     expect(total).toBeLessThan(384);
 });
 
-describe("the snapshot's compiled code", () => {
-    /** Modules compiled before anything was asked of the guest. */
-    const compiledAtStart = async (options: Parameters<typeof start>[0] = {}) => {
-        const started = await start(options);
-        expect(started.machine.state).toEqual({ kind: "running", from: "snapshot" });
-        return { started, compiled: (await started.machine.statistics()).compiledModules };
-    };
-
-    test("is there from the start, and the guest's clock keeps running", async () => {
-        const { started, compiled } = await compiledAtStart();
-        expect(compiled).toBeGreaterThan(100);
-        await started.engineReady();
-        await expectHostsPace(started.agent); // the restored code brings its own reading of the TSC
-        expect(await shell(started.agent, "docker run --rm busybox echo compiled")).toBe("compiled");
-    });
-
-    test("has its long pages in parts: a page of another shape would stay whole, and nobody would notice", async () => {
-        const folder = fileURLToPath(await imageBase());
-        const manifest = JSON.parse(await readFile(join(folder, "image.json"), "utf8")) as ImageManifest;
-        const modules = manifest.snapshot.code!.modules.map(({ path }) => readFile(join(folder, path)));
-        const lengths = (await Promise.all(modules)).flatMap(functionLengths);
-        const sum = (all: number[]) => all.reduce((bytes, length) => bytes + length, 0);
-        // a whole page has some 50 KB; a part has 4, unless it is one long loop
-        expect(sum(lengths.filter(length => length > 12_000)) / sum(lengths)).toBeLessThan(0.1);
-    });
-
-    test.each([
-        [
-            "missing",
-            async (_folder: string, code: SnapshotCode) => ({
-                ...code,
-                modules: [...code.modules.slice(1), { ...code.modules[0]!, path: "gone.wasm" }],
-            }),
-        ],
-        [
-            "damaged",
-            async (folder: string, code: SnapshotCode) => (
-                await truncate(await ownCopy(folder, code.modules.at(-1)!.path), 1_000_000),
-                code
-            ),
-        ],
-        [
-            "that of an emulator with another layout",
-            async (_folder: string, code: SnapshotCode) => ({ ...code, guestAt: code.guestAt + 4096 }),
-        ],
-    ])("when it is %s, the machine starts without", async (_, change) => {
-        const base = await imageWith(async (folder, manifest) => ({
-            ...manifest,
-            snapshot: { ...manifest.snapshot, code: await change(folder, manifest.snapshot.code!) },
-        }));
-        const { started, compiled } = await compiledAtStart({ image: { base } });
-        expect(compiled).toBeLessThan(100);
-        expect(await shell(started.agent, "docker run --rm busybox echo interpreted")).toBe("interpreted");
-    });
+test("an instruction that the CPU lacks is illegal for the program, and the command line names it", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
+    onTestFinished(() => warn.mockRestore());
+    const { agent } = await start();
+    // vfmadd132ps xmm0, xmm0, xmm0
+    const script = `import ctypes, mmap
+code = mmap.mmap(-1, 4096, prot=7)
+code.write(bytes.fromhex("c4e27998c0c3"))
+ctypes.CFUNCTYPE(None)(ctypes.addressof(ctypes.c_char.from_buffer(code)))()`;
+    const { code } = await agent.exec(["docker", "run", "--rm", "python:3.13-slim", "python", "-c", script]);
+    expect(code).toBe(128 + 4);
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/does not have: C4 E2 79 98.* \(FMA\)/)]]);
 });
 
 describe("a snapshot that cannot be used", () => {

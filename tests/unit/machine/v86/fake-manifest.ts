@@ -4,7 +4,7 @@ import {
     type ImageFile,
     type ImageManifest,
 } from "../../../../src/machine/image/image";
-import { KNOWN_EMULATOR } from "../../../../src/machine/image/known-emulator";
+import { PATCHED_EMULATOR } from "../../../../src/machine/image/known-emulator";
 
 const file = (path: string, bytes = 10): ImageFile => ({ path, bytes, sha256: "0".repeat(64) });
 
@@ -13,8 +13,8 @@ export const manifest = (): ImageManifest => ({
     id: "test",
     emulator: {
         version: "0.5.462",
-        module: { ...file("v86-1.mjs"), sha256: KNOWN_EMULATOR.module },
-        wasm: { ...file("v86-1.wasm"), sha256: KNOWN_EMULATOR.wasm },
+        module: { ...file("v86-1.mjs"), sha256: PATCHED_EMULATOR.module },
+        wasm: { ...file("v86-1.wasm"), sha256: PATCHED_EMULATOR.wasm },
     },
     bios: file("bios-1.bin"),
     vgaBios: file("vgabios-1.bin"),

@@ -25,6 +25,10 @@ export class FakeQueue implements VirtQueue {
     pop_request(): BufferChain {
         return this.chains.shift() ?? { read_buffers: [] };
     }
+
+    get_descriptor(): { len: number } {
+        return { len: 0 };
+    }
 }
 
 export class FakeDevice implements VirtioDevice {
@@ -38,8 +42,8 @@ export class FakeDevice implements VirtioDevice {
 }
 
 /** The guest's memory within the emulator's. */
-export const GUEST_AT = 4096;
-export const GUEST_BYTES = 8192;
+const GUEST_AT = 4096;
+const GUEST_BYTES = 8192;
 
 export class FakeV86 implements V86 {
     static made: FakeV86[] = [];
@@ -55,8 +59,6 @@ export class FakeV86 implements V86 {
     running = false;
     /** Time stamp counter, low and high half; it stands still. */
     tsc: [number, number] = [0, 0];
-    /** What `set_jit_config` has set. */
-    readonly jitConfig = new Map<number, number>();
     turns = 0;
     mem8Offset = GUEST_AT;
     v86: V86["v86"];
@@ -68,6 +70,7 @@ export class FakeV86 implements V86 {
         },
     };
     #listeners = new Map<string, ((value: never) => void)[]>();
+    #compiled: number[] = [];
     #memory = new Map<number, Uint8Array>();
 
     constructor(readonly settings: V86Settings) {
@@ -85,13 +88,13 @@ export class FakeV86 implements V86 {
             },
         };
         const memory = new WebAssembly.Memory({ initial: 1 });
-        const cpu: V86Cpu = {
+        const cpu: Partial<V86Cpu> = {
             devices: {
                 virtio_console: this.console,
                 virtio_balloon: { virtio: balloon },
                 virtio_net: { virtio: net, mac: new Uint8Array(6) },
                 pci: { raise_irq: id => void this.raised.push(id) },
-            },
+            } as Partial<V86Cpu["devices"]> as V86Cpu["devices"],
             mem8: this.#guest(memory),
             instruction_counter: new Uint32Array(1),
             last_result: new Int32Array(1),
@@ -100,14 +103,8 @@ export class FakeV86 implements V86 {
             in_hlt: Uint8Array.of(1),
             current_tsc: new Uint32Array(2),
             wasm_memory: memory,
-            wm: { wasm_table: new WebAssembly.Table({ element: "anyfunc", initial: 1040 }), exports: {} },
-            jit_imports: {
-                m: memory,
-                unused: () => undefined,
-                next: (value: number) => value + 1,
-            } as WebAssembly.ModuleImports,
             main_loop: () => 0,
-            set_jit_config: (index, value) => void this.jitConfig.set(index, value),
+            set_jit_config: () => undefined,
             zero_memory: (start, length) => void this.cleared.push([start, length]),
             pack_memory: () => ({
                 bitmap: { get_buffer: () => new Uint8Array(1) },
@@ -115,24 +112,28 @@ export class FakeV86 implements V86 {
             }),
             unpack_memory: (_bitmap, packed) => this.v86.cpu.mem8.set(packed),
             read_blob: (address, length) => this.#memory.get(address)!.subarray(0, length),
-            codegen_finalize: () => undefined,
-            codegen_finalize_finished: () => undefined,
+            codegen_finalize: index => void this.#compiled.push(index),
             store_current_tsc: () => void this.v86.cpu.current_tsc.set(this.tsc),
             set_tsc: (low, high) => void (this.tsc = [low >>> 0, high >>> 0]),
-            jit_clear_cache: () => this.v86.cpu.jit_clear_all_funcs(),
+            jit_clear_cache: () => this.#compiled.splice(0).forEach(index => this.v86.cpu.jit_clear_func(index)),
             jit_dirty_cache: (start, end) => void this.dirtied.push([start, end]),
             jit_clear_func: () => undefined,
-            jit_clear_all_funcs: () => undefined,
             reboot_internal: () => undefined,
         };
         this.v86 = {
-            cpu,
+            // the rest is for our CPU, whose tests use the real v86
+            cpu: cpu as V86Cpu,
             worker: null,
             unregister_yield: () => undefined,
             yield: () => undefined,
             yield_callback: () => void this.turns++,
         };
         queueMicrotask(() => this.emit("emulator-loaded", undefined));
+    }
+
+    /** As v86 does with a page that is hot. */
+    compile(index: number): void {
+        this.v86.cpu.codegen_finalize(index, 0x1000, 0, 0, 0);
     }
 
     queue(index: number): FakeQueue {

@@ -7,8 +7,7 @@ import { remoteMachine, runningMachine } from "./fake-worker";
 
 const statistics = {
     instructions: 1,
-    compiledModules: 2,
-    precompiledPages: 0,
+    translations: 2,
     fetchedBytes: 3,
     diskChunksFetched: 4,
     diskBytesWritten: 5,

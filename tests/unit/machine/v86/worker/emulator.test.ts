@@ -1,23 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { encodeText, type Bytes } from "../../../../../src/shared/bytes/bytes";
-import { mergeModules } from "../../../../../src/machine/v86/image/compiled-code";
 import { readPieces, SavedState } from "../../../../../src/machine/v86/image/saved-state";
 import { PORT_WINDOW, type PortNumber } from "../../../../../src/machine/v86/protocol";
 import { Emulator, type EmulatorOptions } from "../../../../../src/machine/v86/worker/emulator";
 import type { V86Settings } from "../../../../../src/machine/v86/v86";
-import { FakeV86, fakeModule, GUEST_AT, GUEST_BYTES, type FakeDevice } from "../fake-v86";
-import { pageModule } from "../page-module";
+import { FakeV86, fakeModule, type FakeDevice } from "../fake-v86";
 
 const emptyModule = new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));
 const opened: Emulator[] = [];
-
-/** As v86 does with a page that is hot. */
-function compile(v86: FakeV86, index: number, module: Uint8Array): void {
-    const { cpu } = v86.v86;
-    new Uint8Array(cpu.wasm_memory.buffer).set(module, 8192);
-    cpu.codegen_finalize(index, 0x1000, 0, 8192, module.length);
-    new Uint8Array(cpu.wasm_memory.buffer).fill(0, 8192, 8192 + module.length);
-}
 
 async function open(options: Partial<EmulatorOptions> = {}) {
     const output: [PortNumber, string][] = [];
@@ -35,6 +25,7 @@ async function open(options: Partial<EmulatorOptions> = {}) {
         },
         onSerialByte: () => undefined,
         onEnd,
+        onUnknownInstruction: () => undefined,
         crashed: new Promise<never>(() => undefined),
         ...options,
     });
@@ -46,7 +37,7 @@ async function open(options: Partial<EmulatorOptions> = {}) {
 async function savedState(): Promise<SavedState> {
     const { emulator, v86 } = await open();
     v86.v86.cpu.mem8.set([4, 5, 6], 4096);
-    return new SavedState(readPieces([(await emulator.save()).state]));
+    return new SavedState(readPieces([await emulator.save()]));
 }
 
 beforeEach(() => void (FakeV86.made = []));
@@ -123,7 +114,7 @@ describe("emulator", () => {
         const { cpu } = v86.v86;
         await emulator.restore(await savedState());
         const { last_result, jit_clear_cache, unpack_memory } = cpu;
-        compile(v86, 3, pageModule({ calls: [], at: 64 }));
+        v86.compile(3);
         v86.tsc = [10, 1];
         const setTsc = vi.spyOn(cpu, "set_tsc");
         await emulator.advance(Uint8Array.of(7, 8), [1, 5]);
@@ -132,12 +123,12 @@ describe("emulator", () => {
             [4096, 8192],
             [20_480, 24_576],
         ]);
-        expect(emulator.compiledModules).toBe(1);
+        expect(emulator.processor.translations).toBe(1);
         expect(setTsc.mock.calls[0]).toEqual([10, 1]); // a reading of its own: the offset is 0 afterwards
         expect(cpu).toMatchObject({ last_result, jit_clear_cache, unpack_memory });
         expect(last_result[0]).toBe(11);
-        emulator.forgetCode();
-        expect(emulator.compiledModules).toBe(0);
+        cpu.jit_clear_cache();
+        expect(emulator.processor.translations).toBe(0);
     });
 
     test("counts instructions past 32 bits", async () => {
@@ -145,60 +136,19 @@ describe("emulator", () => {
         const counter = v86.v86.cpu.instruction_counter;
         for (const value of [4_000_000_000, 3_000_000_000, 3_000_000_001]) {
             counter[0] = value;
-            void emulator.instructions;
+            void emulator.processor.instructions;
         }
-        expect(emulator.instructions).toBe(4_000_000_000 + (2 ** 32 - 1_000_000_000) + 1);
+        expect(emulator.processor.instructions).toBe(4_000_000_000 + (2 ** 32 - 1_000_000_000) + 1);
     });
 
-    test("counts the compiled modules that live", async () => {
+    test("v86's own CPU drops its compiled pages before it would hand out an entry twice", async () => {
         const { emulator, v86 } = await open();
-        const { cpu } = v86.v86;
-        for (const index of [1, 2, 3, 2]) compile(v86, index, pageModule({ calls: [], at: 64 }));
-        expect(emulator.compiledModules).toBe(3);
-        cpu.jit_clear_func(2);
-        expect(emulator.compiledModules).toBe(2);
-        cpu.jit_clear_all_funcs();
-        expect(emulator.compiledModules).toBe(0);
-    });
-
-    test("puts a compiled page into v86's table, even one of an unknown shape", async () => {
-        const warn = vi.spyOn(console, "warn").mockImplementation(() => undefined);
-        const { emulator, v86 } = await open();
-        const { cpu } = v86.v86;
-        compile(v86, 3, pageModule({ calls: ["next"], at: 64 }));
-        expect(warn).not.toHaveBeenCalled();
-        compile(v86, 4, pageModule({ calls: [], at: 68, instructions: [0xd0, 0x70, 0x1a] }));
-        expect(warn).toHaveBeenCalledOnce();
-        await vi.waitFor(() => expect(emulator.isCompiling).toBe(false));
-        (cpu.wm.wasm_table.get(1024 + 3) as (value: number) => void)(5);
-        expect(new DataView(cpu.wasm_memory.buffer).getInt32(64, true)).toBe(6);
-        expect(cpu.wm.wasm_table.get(1024 + 4)).toBeInstanceOf(Function);
-        warn.mockRestore();
-    });
-
-    test("compiles nothing for a while where that is asked for, then goes on", async () => {
-        vi.useFakeTimers();
-        try {
-            const { emulator, v86 } = await open();
-            emulator.compileAfter(5000);
-            expect(v86.jitConfig.get(0)).toBe(1);
-            vi.advanceTimersByTime(4999);
-            expect(v86.jitConfig.get(0)).toBe(1);
-            vi.advanceTimersByTime(1);
-            expect(v86.jitConfig.get(0)).toBe(0);
-        } finally {
-            vi.useRealTimers();
-        }
-    });
-
-    test("has optimised code cached by means of v86's own ballast", async () => {
-        const { emulator, v86 } = await open();
-        const ballast = vi.fn();
-        v86.v86.cpu.wm.exports = { drydock_ballast_1: ballast };
-        emulator.keepOptimised(0);
-        expect(ballast).not.toHaveBeenCalled();
-        emulator.keepOptimised(1);
-        expect(ballast).toHaveBeenCalledWith(1, 0, 0);
+        for (let index = 1; index <= 3000; index++) v86.compile(index);
+        v86.v86.cpu.main_loop();
+        expect(emulator.processor.translations).toBe(3000);
+        v86.compile(3001);
+        v86.v86.cpu.main_loop();
+        expect(emulator.processor.translations).toBe(0);
     });
 
     test("says when the guest ends by itself", async () => {
@@ -318,6 +268,13 @@ describe("raw ports", () => {
         expect(v86.console.acknowledged.filter(queue => queue === 5)).toHaveLength(PORT_WINDOW / 32768 + 1);
     });
 
+    test("a driver that writes on without getting its buffers back cannot fill the page's memory", async () => {
+        const { v86, output } = await open();
+        for (let buffer = 0; buffer < 1000; buffer++) v86.guestWrites(1, new Uint8Array(32768));
+        await Promise.resolve();
+        expect(output[0]![1].length).toBeLessThan(4 * PORT_WINDOW);
+    });
+
     test("a saved state holds no buffer back", async () => {
         const { emulator, v86 } = await open();
         for (let written = 0; written <= 2 * PORT_WINDOW; written += 32768) v86.guestWrites(1, new Uint8Array(32768));
@@ -378,92 +335,5 @@ describe("shared interrupt lines", () => {
         balloon.lower_irq();
         net.lower_irq();
         expect(v86.raised).toEqual([balloon.pci_id]);
-    });
-});
-
-describe("compiled code", () => {
-    /** v86 compiles a page: the module is in its memory only during the call. */
-    async function saved() {
-        const { emulator, v86 } = await open({ keepCode: true });
-        const { cpu } = v86.v86;
-        compile(v86, 3, pageModule({ calls: ["next"], at: 64 }));
-        compile(v86, 4, pageModule({ calls: ["next"], at: 68 }));
-        expect(emulator.isCompiling).toBe(true);
-        await vi.waitFor(() => expect(emulator.isCompiling).toBe(false));
-        cpu.jit_clear_func(4);
-        const memory = new Uint8Array(cpu.wasm_memory.buffer);
-        memory.set([1, 2, 3], 100); // in the emulator's own memory
-        memory.set([4, 5, 6], GUEST_AT);
-        memory.set([7, 8, 9], GUEST_AT + GUEST_BYTES + 5);
-        v86.tsc = [10, 1];
-        const { state, code } = await emulator.save();
-        return {
-            state: new SavedState(readPieces([state])),
-            code: code!,
-            modules: code!.modules.map(module => new WebAssembly.Module(module)),
-        };
-    }
-
-    test("goes from one machine into another: the guest's memory and the emulator's own, the pages in use, the guest's clock", async () => {
-        const { state, code, modules } = await saved();
-        expect(code.guestAt).toBe(GUEST_AT);
-
-        const { emulator, v86 } = await open();
-        const { cpu } = v86.v86;
-        cpu.instruction_counter[0] = 77;
-        const memory = new Uint8Array(cpu.wasm_memory.buffer);
-        memory.set([99], 20_000); // from its own start
-        const place = await emulator.prepareCode(code, modules);
-        await emulator.restore(state);
-        expect([...memory.subarray(100, 103), ...memory.subarray(GUEST_AT, GUEST_AT + 3), memory[20_000]]).toEqual([
-            0, 0, 0, 4, 5, 6, 99,
-        ]);
-        place(state);
-        const after = GUEST_AT + GUEST_BYTES + 5;
-        expect([
-            ...memory.subarray(100, 103),
-            ...memory.subarray(GUEST_AT, GUEST_AT + 3),
-            ...memory.subarray(after, after + 3),
-            memory[20_000],
-        ]).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 0]);
-        expect(cpu.instruction_counter[0]).toBe(77);
-        expect(emulator.compiledModules).toBe(1);
-        expect(cpu.wm.wasm_table.get(1024 + 4)).toBeNull();
-        (cpu.wm.wasm_table.get(1024 + 3) as (value: number) => void)(5);
-        expect(memory[64]).toBe(6);
-        // so that a reading now gives the old value, and continues from there
-        const clock = (BigInt(v86.tsc[1]) << 32n) | BigInt(v86.tsc[0]);
-        const expected = BigInt.asUintN(64, (1n << 32n) + 10n - BigInt(Math.floor(performance.now() * 1e6)));
-        expect(Number(BigInt.asIntN(64, clock - expected)) / 1e6).toBeGreaterThanOrEqual(0);
-        expect(Number(BigInt.asIntN(64, clock - expected)) / 1e6).toBeLessThan(60_000);
-    });
-
-    test("of an emulator with another layout is refused before anything has changed", async () => {
-        const { code, modules } = await saved();
-        const { emulator, v86 } = await open();
-        await expect(emulator.prepareCode({ ...code, guestAt: 8192 }, modules)).rejects.toThrow("4096");
-        v86.v86.cpu.jit_imports = {};
-        await expect(emulator.prepareCode(code, modules)).rejects.toThrow(WebAssembly.LinkError);
-        expect(new Uint8Array(v86.v86.cpu.wasm_memory.buffer).every(byte => byte === 0)).toBe(true);
-        expect(emulator.compiledModules).toBe(0);
-    });
-
-    test("for an entry outside v86's table of pages is refused before anything has changed", async () => {
-        const { code } = await saved();
-        const { emulator, v86 } = await open();
-        const { cpu } = v86.v86;
-        const page = pageModule({ calls: ["next"], at: 64 });
-        const [beyond] = mergeModules(new Map([[cpu.wm.wasm_table.length - 1024, page]]));
-        await expect(emulator.prepareCode(code, [new WebAssembly.Module(beyond!)])).rejects.toThrow("entry 16");
-        expect(emulator.compiledModules).toBe(0);
-    });
-
-    test("is not kept where nobody asks for it", async () => {
-        const { emulator, v86 } = await open();
-        compile(v86, 3, pageModule({ calls: ["next"], at: 64 }));
-        expect(emulator.compiledModules).toBe(1);
-        expect((await emulator.save()).code).toBeUndefined();
-        emulator.forgetCode();
-        expect(emulator.compiledModules).toBe(0);
     });
 });

@@ -7,8 +7,7 @@ import { startingBase } from "../../../../../src/machine/v86/worker/starting-bas
 import { BASE } from "../fake-image";
 import { baseWith, manifest } from "../fake-manifest";
 
-const precompiled = { keys: manifest().bios, modules: [] };
-const plain: ImageManifest = { ...manifest(), precompiled };
+const plain: ImageManifest = manifest();
 const current: ImageManifest = { ...plain, bareBase: baseWith("b") };
 const earlier: ImageManifest = { ...manifest(), ...baseWith("d"), bareBase: baseWith("e") };
 const CLUSTER = { prepared: "prepared/cluster-kafka-0a1b.point" };
@@ -18,7 +17,6 @@ async function baseFor(image: ImageManifest, options: Parameters<typeof starting
     const loader = new ImageLoader(BASE, async url => Response.json(url.endsWith("/image.json") ? image : earlier));
     const point = { record: { image: savedOn, onSnapshot: true } } as OpenPoint;
     const { manifest } = await startingBase(loader, savedOn ? Promise.resolve({ value: point }) : undefined, options);
-    expect(manifest.precompiled).toEqual(precompiled);
     return baseIdOf(manifest);
 }
 
@@ -27,7 +25,7 @@ test.each([
     ["a lesson with one of its own", { prepared: "prepared/cluster-basics-0a1b.point" }, current],
     ["a cluster", CLUSTER, baseWith("b")],
     ["the build of a cluster's checkpoint", { bareBase: true }, baseWith("b")],
-])("%s starts on its base, with the image's precompiled code", async (_, options, base) => {
+])("%s starts on its base", async (_, options, base) => {
     expect(await baseFor(current, options)).toBe(baseIdOf(base));
 });
 

@@ -1,8 +1,6 @@
-import { afterEach, beforeEach, describe, expect, test, vi, type MockInstance } from "vitest";
-import type { ImageFile } from "../../../../../src/machine/image/image";
+import { describe, expect, test, vi } from "vitest";
 import type { FetchFile } from "../../../../../src/machine/image/loader";
 import type { FromWorker, StartOptions } from "../../../../../src/machine/v86/protocol";
-import { prepareCode } from "../../../../../src/machine/v86/worker/snapshot-code";
 import { WorkerMachine } from "../../../../../src/machine/v86/worker/worker-machine";
 import { manifest } from "../fake-manifest";
 
@@ -15,7 +13,6 @@ function open(fetchFile: FetchFile) {
         said.find((message): message is Extract<FromWorker, { kind: "failed" }> => message.kind === "failed");
     return { machine, said, failure };
 }
-const file = (path: string): ImageFile => ({ path, bytes: 4, sha256: "0".repeat(64) });
 const offline: FetchFile = () => Promise.reject(new TypeError("Failed to fetch"));
 
 describe("the machine in its thread", () => {
@@ -112,8 +109,7 @@ describe("the machine in its thread", () => {
                 request: 7,
                 statistics: {
                     instructions: 0,
-                    compiledModules: 0,
-                    precompiledPages: 0,
+                    translations: 0,
                     fetchedBytes: 0,
                     diskChunksFetched: 0,
                     diskBytesWritten: 0,
@@ -122,37 +118,5 @@ describe("the machine in its thread", () => {
             },
             { kind: "request-failed", request: 8, error: expect.objectContaining({ code: "vm.not-running" }) },
         ]);
-    });
-});
-
-describe("the snapshot's compiled code", () => {
-    const saved = { modules: [file("code.wasm")], guestAt: 4096, clock: [7, 0] as [number, number] };
-    const modules = [new WebAssembly.Module(new Uint8Array([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00]))];
-    let said: MockInstance;
-    beforeEach(() => void (said = vi.spyOn(console, "warn").mockImplementation(() => undefined)));
-    afterEach(() => said.mockRestore());
-
-    test("is made ready with what belongs to it", async () => {
-        const place = () => undefined;
-        const emulator = { prepareCode: vi.fn(async () => place) };
-        expect(await prepareCode(emulator, saved, Promise.resolve({ value: modules }), 1000)).toBe(place);
-        expect(emulator.prepareCode).toHaveBeenCalledWith(saved, modules);
-        expect(said).not.toHaveBeenCalled();
-    });
-
-    test.each([
-        ["cannot be had", Promise.resolve({ thrown: new Error("gone") })],
-        ["does not come", new Promise<never>(() => undefined)],
-    ])("that %s is done without", async (_, code) => {
-        const emulator = { prepareCode: vi.fn(async () => () => undefined) };
-        expect(await prepareCode(emulator, saved, code, 5)).toBeUndefined();
-        expect(emulator.prepareCode).not.toHaveBeenCalled();
-        expect(said).toHaveBeenCalledOnce();
-    });
-
-    test("that does not fit is not used", async () => {
-        const emulator = { prepareCode: () => Promise.reject(new Error("another layout")) };
-        expect(await prepareCode(emulator, saved, Promise.resolve({ value: modules }), 1000)).toBeUndefined();
-        expect(said).toHaveBeenCalledOnce();
     });
 });
