@@ -189,8 +189,9 @@ export class X86_64Processor implements Processor {
             return state;
         };
         pc.set_state = state => {
+            const { format, registers, pic, timestamp } = JSON.parse(state[STATE_INDEX] as string) as SavedProcessor;
+            if (format !== 1) throw new RangeError(`the CPU's state has the unknown format ${String(format)}`);
             set_state.call(pc, state);
-            const { registers, pic, timestamp } = JSON.parse(state[STATE_INDEX] as string) as SavedProcessor;
             cpu.restore(Object.fromEntries(Object.entries(registers).map(([name, hex]) => [name, hexToBytes(hex)])));
             this.#pic.restore(pic);
             [this.#epoch, this.#epochAt, this.#elapsed] = [BigInt(timestamp), performance.now(), 0];

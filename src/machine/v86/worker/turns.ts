@@ -1,8 +1,8 @@
 import type { V86 } from "../v86";
 
 /**
- * After each turn of its CPU (one millisecond), v86 lets other events in: messages from the page, chunks of the disk,
- * compiled pages. Going through the browser's queue costs more than a look at it is worth, so turns follow each other
+ * After each turn of its CPU (one millisecond), v86 lets other events in: messages from the page and chunks of the
+ * disk. Going through the browser's queue costs more than a look at it is worth, so turns follow each other
  * directly for this long. A guest that waits for something ends the series at once.
  */
 const TURNS_MILLISECONDS = 8;

@@ -45,6 +45,13 @@ test.each(["write_blob", "write16", "write32"] as const)(
     },
 );
 
+test("a state of a newer format is refused", async () => {
+    const { emulator } = await realPc([]);
+    const state = Buffer.from(await emulator.save());
+    state.write("2", state.indexOf('format\\":1') + 'format\\":'.length);
+    await expect(emulator.restore(new SavedState(readPieces([state])))).rejects.toThrow("unknown format 2");
+});
+
 test("devices reach nothing beyond RAM", async () => {
     const { emulator, pc, ram } = await realPc([]);
     const { memory, at } = emulator.guestMemory;
