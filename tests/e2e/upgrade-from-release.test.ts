@@ -1,0 +1,74 @@
+/** A container that was started with release 1.1.0, whose VM ran on v86's 32-bit CPU. It needs the clone's history. */
+// @module-tag slow
+import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { mkdir, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { expect, onTestFinished, test } from "vitest";
+import { currentImage } from "../../src/image/store/current-image";
+import { cacheFolder } from "../../src/shared/node/cache";
+import { root } from "../../src/shared/node/project";
+import { step } from "../browser/step";
+import { UpgradedSite } from "./upgraded-site";
+
+const RELEASE = "b8e76a11";
+/** Milliseconds, with the release's build. */
+const TIMEOUT = 3_600_000;
+
+/** Builds the release's page and image from its own sources, once for each cache. */
+async function buildRelease(): Promise<{ dist: string; image: string }> {
+    const folder = join(cacheFolder(), `release-${RELEASE}`);
+    const [source, cache] = [join(folder, "source"), join(folder, "cache")];
+    const [dist, current] = [join(source, "dist"), join(cache, "images/current")];
+    // Vitest's variables would make Vite build for tests
+    const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST.*|NODE_ENV|TEST)$/.test(name));
+    const env = { ...Object.fromEntries(inherited), DRYDOCK_CACHE: cache };
+    const run = (script: string) =>
+        promisify(execFile)("bash", ["-eo", "pipefail", "-c", script, root], { cwd: source, env, maxBuffer: Infinity });
+    await mkdir(source, { recursive: true });
+    if (!existsSync(join(dist, "index.html")))
+        await run(`git -C "$0" archive ${RELEASE} | tar -x; npm ci --ignore-scripts; npx vite build`);
+    if (!existsSync(current)) await run("node src/cli/bootstrap.mjs image build core");
+    return { dist, image: join(cache, "images", (await readFile(current, "utf8")).trim()) };
+}
+
+test("a container of release 1.1.0 runs on in this one", { timeout: TIMEOUT }, async () => {
+    const release = await buildRelease();
+    const site = await UpgradedSite.open();
+    onTestFinished(() => site.close());
+    const { page, student } = site;
+    const kernelIs = (moment: string, architecture: string) =>
+        site.prints(`echo ${moment}: $(cat /proc/sys/kernel/arch)`, `${moment}: ${architecture}`);
+
+    await step("the student starts it and saves a checkpoint", async () => {
+        await student.open(await site.serve(release.image, [], release.dist), "containers/lifecycle");
+        await student.type("docker run -d --name clock --tmpfs /ram busybox sleep 10000");
+        await student.type("docker exec clock sh -c 'echo only in memory >/ram/note'");
+        await site.save("before the upgrade");
+    });
+
+    await step("after the upgrade it still runs, under its 32-bit kernel, and others can start", async () => {
+        const { folder, manifest } = await currentImage();
+        expect(manifest.emulator.cpu).toBe("x86-64");
+        await site.serve(folder, [release.image]);
+        await site.reload();
+        await site.containerRuns("upgraded");
+        await site.prints("docker exec clock cat /ram/note", "only in memory");
+        await kernelIs("upgraded", "i686");
+        await site.prints("docker run --rm busybox expr 6 '*' 7", "42");
+    });
+
+    await step("this release saves and resumes that VM too", async () => {
+        await site.save("after the upgrade");
+        await site.reload();
+        await site.containerRuns("saved again");
+    });
+
+    await step("another lesson starts on the new CPU", async () => {
+        const { origin } = new URL(page.url());
+        await page.goto("about:blank");
+        await student.open(`${origin}/`, "images/flask");
+        await kernelIs("new lesson", "x86_64");
+    });
+});
