@@ -3,7 +3,16 @@ import { Gpr, Mode } from "../state";
 import { helper } from "../wasm/linker";
 import { block, branch, branchIf, cell, either, loop, pin, variable, when, type Place } from "../wasm/statements";
 import { i32, I32, select, type Value } from "../wasm/value";
-import { decoded, DEFINITION_SHIFT, Form, LONGEST_INSTRUCTION, MODE_SHIFT, SELECTOR_SHIFT, TOO_LONG } from "./record";
+import {
+    decoded,
+    DEFINITION_SHIFT,
+    Form,
+    LONGEST_INSTRUCTION,
+    MODE_SHIFT,
+    SELECTOR_SHIFT,
+    TOO_LONG,
+    UNKNOWN,
+} from "./record";
 import {
     ADDRESS_16_TABLE,
     Entry,
@@ -86,6 +95,7 @@ export const decode = helper("decode", [I32, I32], undefined, (start, mode) => {
         at.set(at.add(size));
     });
     const length = pin(at.sub(start));
+    when(entry.and(Entry.Only128), () => when(form.and(Form.Ymm), () => entry.set(UNKNOWN | Entry.Interpreted)));
     when(length.above(LONGEST_INSTRUCTION), () => entry.set(TOO_LONG | Entry.Interpreted), "unlikely");
     decoded.start.set(start);
     decoded.length.set(length);

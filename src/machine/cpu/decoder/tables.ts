@@ -17,7 +17,8 @@ export const [SEGMENT_SHIFT, FORM_SHIFT] = [4, 6];
 export const enum Entry {
     ModRm = 1 << 16,
     Group = 1 << 17,
-    RegisterInOpcode = 1 << 18,
+    /** With VEX.L it is another instruction, mostly of AVX2. */
+    Only128 = 1 << 18,
     AnyMod = 1 << 19,
     Selector = 1 << 20,
     Interpreted = 1 << 21,
@@ -126,10 +127,10 @@ function slotsOf({ vex, prefix, map, opcode, registerInOpcode, traits }: Encodin
     return slots;
 }
 
-const entryOf = (number: number, { modrm, registerInOpcode, immediate, traits }: Encoding): number =>
+const entryOf = (number: number, { vex, modrm, immediate, traits }: Encoding): number =>
     number |
     (modrm ? Entry.ModRm : 0) |
-    (registerInOpcode ? Entry.RegisterInOpcode : 0) |
+    (vex && !traits.has("ymm") && !traits.has("l1") ? Entry.Only128 : 0) |
     (traits.has("anymod") ? Entry.AnyMod : 0) |
     (traits.has("selector") ? Entry.Selector : 0) |
     (traits.has("interpreted") ? Entry.Interpreted : 0) |

@@ -22,6 +22,7 @@ import {
 } from "../wasm/statements";
 import { i32, I32, i64, I64, minimum, select, type Operand, type Value } from "../wasm/value";
 import { divideWide, multiplyHigh } from "../wasm/wide-arithmetic";
+import { chargeSoftOperation } from "./cost";
 import * as soft from "./softfloat";
 
 /** Bits of the status word. */
@@ -44,6 +45,7 @@ export class SoftFpu {
     readonly precision: number;
 
     constructor(private readonly host: Pick<Host, "memory">) {
+        chargeSoftOperation(host.memory);
         const control = host.memory.read(fpu.control);
         this.environment = {
             rounding: (control >> ROUNDING_SHIFT) & 3,

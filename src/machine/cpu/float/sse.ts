@@ -12,6 +12,7 @@ import { helper, hostFunction } from "../wasm/linker";
 import { and, andNot, f32x4, i8x16, not, or, ZEROS, type Binary, type FloatLanes } from "../wasm/simd";
 import { cell, leave, pin, variable, when } from "../wasm/statements";
 import { i32, I32, V128, type Value } from "../wasm/value";
+import { chargeSoftOperation } from "./cost";
 import { DOUBLE, Exception, SINGLE, type Environment, type Format } from "./softfloat";
 
 const MXCSR = { denormalsAreZero: 0x40, masksShift: 7, roundingShift: 13, flushToZero: 0x8000 };
@@ -63,6 +64,7 @@ export function floatEmitter(operation: FloatOperation): FloatEmitter {
     const { lanes, from, to, native, isOrdinary, isExact } = operation;
 
     const exact = hostFunction([I32], undefined, ({ memory }: Host, count: number) => {
+        chargeSoftOperation(memory);
         const control = memory.read(mxcsr);
         const environment: Environment = {
             rounding: (control & ROUNDING) >> MXCSR.roundingShift,

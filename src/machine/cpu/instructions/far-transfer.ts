@@ -36,6 +36,8 @@ function checkTarget(x: Instruction, segment: Value, offset: Value): FarTarget {
 }
 
 function enter(x: Instruction, target: FarTarget): void {
+    // translated 32-bit code has no room for the operands of a 64-bit operation
+    x.flags.setBits(x.flags.bits());
     selector(Segment.Cs).set(target.selector);
     mode.set(target.mode);
     x.jump(target.offset);
@@ -98,8 +100,11 @@ function jumpFar(x: Instruction, isCall: boolean): void {
 
 const EFER_SYSCALL_BIT = 0;
 
-function systemCall(x: Instruction): void {
+const requireSystemCalls = (x: Instruction): void =>
     x.faultIf(msr.efer.bit(EFER_SYSCALL_BIT).isZero(), Vector.InvalidOpcode);
+
+function systemCall(x: Instruction): void {
+    requireSystemCalls(x);
     const flags = pin(rflags(x.flags).and(~Flag.Resume));
     gpr(Gpr.Cx).set(x.next);
     gpr(Gpr.R11).set(flags);
@@ -114,6 +119,7 @@ function systemCall(x: Instruction): void {
 }
 
 function systemReturn(x: Instruction): void {
+    requireSystemCalls(x);
     const toLong = x.size === 8;
     const base = pin(msr.star.shr(48).low(2));
     loadFlags(x, gpr(Gpr.R11), 8);

@@ -29,14 +29,21 @@ export function setPair(x: Instruction, operand: Value): void {
     x.gpr(Gpr.Dx, 4).set(value.shr(32));
 }
 
+const CR4_TIME_STAMP_DISABLE_BIT = 2;
+
+function readTimestamp(x: Instruction): void {
+    if (x.isUser) x.faultIf(cr4.bit(CR4_TIME_STAMP_DISABLE_BIT), Vector.GeneralProtection);
+    setPair(x, timestamp());
+}
+
 const nothing = (): void => undefined;
 const invalid = (x: Instruction): void => x.fault(Vector.InvalidOpcode);
 
 export const miscellaneous: Definition[] = [
     define("cpuid", "0F A2 interpreted", x => void cpuid(x.gpr(Gpr.Ax, 4), x.gpr(Gpr.Cx, 4))),
-    define("rdtsc", "0F 31", x => setPair(x, timestamp())),
+    define("rdtsc", "0F 31", readTimestamp),
     define("rdtscp", "0F 01 F9", x => {
-        setPair(x, timestamp());
+        readTimestamp(x);
         x.gpr(Gpr.Cx, 4).set(msr.tscAux);
     }),
     ...["NP", "66"].map(prefix =>

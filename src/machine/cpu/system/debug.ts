@@ -18,7 +18,8 @@ export const SINGLE_STEP = 1 << 14;
 export const debugTraps = scratch(4);
 
 export const hasBreakpoints = (): Value => dr7.and(0xff);
-export const isDebugging = (): Value => controlFlags.and(Flag.Trap).or(hasBreakpoints());
+/** RF counts, because only the interpreter clears it after an instruction. */
+export const isDebugging = (): Value => controlFlags.and(Flag.Trap | Flag.Resume).or(hasBreakpoints());
 
 /** Adds the breakpoints that match to `debugTraps`. A read is `Watch.ReadOrWrite`. */
 export const matchBreakpoints = helper("matchBreakpoints", [I64, I32, I32], undefined, (address, size, kind) => {

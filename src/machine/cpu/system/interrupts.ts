@@ -33,8 +33,9 @@ export const rflags = (flags: Flags): Value => flags.bits().or(controlFlags).or(
 /** Enters the vector's handler, which returns to `returnTo`. If that raises a fault instead, nothing has changed. */
 export const deliver = helper("deliver", [I32, I32, I64], undefined, (vector, cause, returnTo) => {
     const errorCode = pin(fault.errorCode);
+    // the lowest bit of the error code is EXT, and the next says that it names a gate
     const refuseIf = (condition: Value, refusal = Vector.GeneralProtection): void =>
-        failIf(condition, refusal, vector.shl(3).or(2));
+        failIf(condition, refusal, vector.shl(3).or(2).or(cause.ne(Cause.Software)));
     const read = (address: Value, size: number): Value => {
         const linear = accessMemory(address, size, Access.Read);
         leaveIf(linear.isZero());
@@ -103,6 +104,7 @@ export const deliverFault = helper("deliverFault", [], undefined, () => {
         when(fault.raised.isZero(), () => leave(), "likely");
         when(vector.eq(Vector.DoubleFault), () => {
             fault.raised.set(0);
+            debugTraps.set(0);
             halted.set(Halt.TripleFault);
             leave();
         });
