@@ -59,7 +59,7 @@ describe.each([
             expect(failures).toEqual([]);
             // most cases reach the INT3 after their instruction, and most of those as translated code
             expect(completed).toBeGreaterThan(0.6 * definitions.length * CASES_PER_DEFINITION);
-            expect(ours.counts.instructions - ours.counts.interpreted).toBeGreaterThan(0.4 * completed);
+            expect(ours.translatedCases).toBeGreaterThan(0.4 * completed);
         },
     );
 });

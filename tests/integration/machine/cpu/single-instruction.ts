@@ -186,8 +186,8 @@ function adjustOperands(random: Random, test: Omit<InstructionCase, "memory">, d
         xsave.writeUInt32LE(0x1f80 & ~random.pick([0x80, 0x200, 0x400]), XSAVE.mxcsr);
 }
 
-const [CF, PF, AF, ZF, SF, OF] = [0x1, 0x4, 0x10, 0x40, 0x80, 0x800];
-const STATUS = CF | PF | AF | ZF | SF | OF;
+export const [CF, PF, AF, ZF, SF, OF] = [0x1, 0x4, 0x10, 0x40, 0x80, 0x800];
+export const STATUS = CF | PF | AF | ZF | SF | OF;
 
 const UNDEFINED_FLAGS: [RegExp, number][] = [
     [/^(and|or|xor|test)$/, AF],
@@ -211,7 +211,7 @@ function shiftCount({ definition: { encoding }, assembled, gprs }: InstructionCa
     return Number(count & (assembled.size === 8 ? 63n : 31n));
 }
 
-const DENORMAL = 2;
+export const DENORMAL = 2;
 const [C0, C1, C2, C3] = [0x100, 0x200, 0x400, 0x4000];
 
 /** Returns what must be the same in both outcomes. */

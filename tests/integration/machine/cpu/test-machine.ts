@@ -1,11 +1,15 @@
 /** Our CPU with the least that long mode needs around it: page tables, descriptors, and a handler that halts. */
-import { Cpu, type CpuOptions, type CpuState } from "../../../../src/machine/cpu/cpu";
+import { Cpu, type CpuOptions, type CpuState, type Tuning } from "../../../../src/machine/cpu/cpu";
 import type { Bus } from "../../../../src/machine/cpu/host";
 import { TABLE_AREA } from "../../../../src/machine/cpu/layout";
 import { Mode } from "../../../../src/machine/cpu/state";
 import { ARENA, ARENA_BYTES, arenaOf, DATA, GS_BASE, PAGE, READ_ONLY, XSAVE, type Case, type Outcome } from "./case";
 
 export const RAM = { start: 1 << 20, bytes: 4 << 20 };
+
+export const INTERPRETED: Tuning = { threshold: Infinity, delay: 0 };
+/** An instruction is translated when it has run twice. */
+export const EAGER: Tuning = { threshold: 1, delay: 0 };
 
 /** The kernel sees the first 2 MB of RAM here, in one large page. */
 export const KERNEL = 0xffff_ff80_0000_0000n;
@@ -34,12 +38,12 @@ const DESCRIPTORS = [0n, 0n, 0xaf9b00n, 0xcf9300n, 0xcffb00n, 0xcff300n, 0xaffb0
     high => high && (high << 32n) | 0xffffn,
 );
 const HLT = 0xf4;
-const NO_EXECUTE = 1n << 63n;
+export const NO_EXECUTE = 1n << 63n;
 
 export const bytesOf = (...values: (bigint | number)[]): Uint8Array =>
     new Uint8Array(BigUint64Array.from(values, BigInt).buffer);
 export const numberOf = (bytes: Uint8Array | undefined): bigint => Buffer.concat([bytes!], 8).readBigUInt64LE();
-const wordsOf = (...values: number[]): Uint8Array => new Uint8Array(Uint32Array.from(values).buffer);
+export const wordsOf = (...values: number[]): Uint8Array => new Uint8Array(Uint32Array.from(values).buffer);
 
 const QUIET_BUS: Bus = {
     readPort: () => -1,
@@ -49,13 +53,18 @@ const QUIET_BUS: Bus = {
     onUnknownInstruction: () => undefined,
 };
 
+export type MachineOptions = Partial<Pick<CpuOptions, "tuning" | "budget" | "ram">> & { bus?: Partial<Bus> };
+
 export class TestMachine {
-    readonly memory = new WebAssembly.Memory({ initial: Math.ceil(TABLE_AREA.end / 65_536) });
-    readonly ram = Buffer.from(this.memory.buffer, RAM.start, RAM.bytes);
+    readonly memory: WebAssembly.Memory;
+    readonly ram: Buffer;
     readonly cpu: Cpu;
 
-    constructor({ bus, ...options }: Pick<CpuOptions, "tuning" | "budget"> & { bus?: Partial<Bus> } = {}) {
-        this.cpu = new Cpu({ memory: this.memory, ram: RAM, bus: { ...QUIET_BUS, ...bus }, ...options });
+    constructor({ bus, ram = RAM, ...options }: MachineOptions = {}) {
+        const bytes = Math.max(TABLE_AREA.end, ram.start + ram.bytes + PAGE);
+        this.memory = new WebAssembly.Memory({ initial: Math.ceil(bytes / 65_536) });
+        this.ram = Buffer.from(this.memory.buffer, ram.start, ram.bytes);
+        this.cpu = new Cpu({ memory: this.memory, ram, bus: { ...QUIET_BUS, ...bus }, ...options });
         this.writeTables();
     }
 
@@ -197,19 +206,18 @@ function xsaveOf(state: CpuState): Buffer {
 
 /** Runs each case interpreted, while it is being translated, and translated. */
 export class BothWays {
-    readonly machine = new TestMachine({ tuning: { threshold: 1, delay: 0 } });
-    /** In the last runs of all cases so far. */
-    readonly counts = { instructions: 0, interpreted: 0 };
-    readonly #interpreter = new TestMachine({ tuning: { threshold: Infinity, delay: 0 } });
+    readonly machine = new TestMachine({ tuning: EAGER });
+    /** The cases whose last run interpreted nothing but the instruction that ended it. */
+    translatedCases = 0;
+    readonly #interpreter = new TestMachine({ tuning: INTERPRETED });
 
     run(test: Case): { interpreted: Outcome; translated: Outcome[] } {
         const { cpu } = this.machine;
         cpu.forgetCode();
         const translated = [this.machine.run(test), this.machine.run(test)];
-        cpu.instructions = cpu.interpreted = 0;
+        cpu.interpreted = 0;
         translated.push(this.machine.run(test));
-        this.counts.instructions += cpu.instructions;
-        this.counts.interpreted += cpu.interpreted;
+        if (cpu.interpreted === 1 && translated.at(-1)!.vector === 3) this.translatedCases++;
         return { interpreted: this.#interpreter.run(test), translated };
     }
 }
