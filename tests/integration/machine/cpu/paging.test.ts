@@ -1,5 +1,5 @@
 // @debian binutils-x86-64-linux-gnu
-/** Paging, as chapter 4 of Intel's third volume describes it. */
+/** Paging, as Intel's third volume describes it. */
 import { describe, expect, test } from "vitest";
 import { ARENA, DATA, PAGE, READ_ONLY } from "./case";
 import { handling, in32Bits, inKernel, inUser, VECTOR, type End, type Setup } from "./scenario";

@@ -211,3 +211,6 @@ export function setGate(ram: Buffer, vector: number, handler: number, type = 0x8
 export const handling = (vector: number, type?: number, stack?: number): Setup => ({
     prepare: (ram, labels) => setGate(ram, vector, labels.handler!, type, stack),
 });
+
+export const iretTo = (code: number, label: string, flags = 2, stack = SELECTORS.data): string =>
+    `push ${stack}; push STACK - 64; push ${flags}; push ${code}; push offset ${label}; iretq`;

@@ -183,7 +183,7 @@ function adjustOperands(random: Random, test: Omit<InstructionCase, "memory">, d
         /^(v?(add|sub|mul|div|sqrt|cvt\w+|u?comi)s[sdi]|(add|sub|mul|div|sqrt)p[sd])$/.test(mnemonic) &&
         random.chance(0.1)
     )
-        xsave.writeUInt32LE(0x1f80 & ~random.pick([0x80, 0x200, 0x400]), XSAVE.mxcsr);
+        xsave.writeUInt32LE(0x1f80 & ~random.pick([0x80, 0x100, 0x200, 0x400, 0x800, 0x1000]), XSAVE.mxcsr);
 }
 
 export const [CF, PF, AF, ZF, SF, OF] = [0x1, 0x4, 0x10, 0x40, 0x80, 0x800];
@@ -212,6 +212,7 @@ function shiftCount({ definition: { encoding }, assembled, gprs }: InstructionCa
 }
 
 export const DENORMAL = 2;
+const MXCSR_ROUNDING = 0x6000;
 const [C0, C1, C2, C3] = [0x100, 0x200, 0x400, 0x4000];
 
 /** Returns what must be the same in both outcomes. */
@@ -241,8 +242,10 @@ export function definedParts(
     };
 
     ignoreBits("rflags", undefinedFlags(mnemonic));
-    // the fast paths do not look for denormal operands
-    ignoreBits("mxcsr", DENORMAL);
+    const has = (outcome: Outcome, offset: number, bits: number): boolean =>
+        (outcome.xsave.readUInt16LE(offset) & bits) !== 0;
+    // the fast paths, which round to nearest, do not look for denormal operands
+    if (!has(ours, XSAVE.mxcsr, DENORMAL | MXCSR_ROUNDING)) ignoreBits("mxcsr", DENORMAL);
     if (SHIFT.test(mnemonic)) {
         const [count, bits] = [shiftCount(test), 8 * test.assembled.size];
         if (count > 1) ignoreBits("rflags", OF);
@@ -254,7 +257,12 @@ export function definedParts(
             ignoreBits("fpuStatus", C0 | C3 | (/^f(sin|cos|ptan)/.test(mnemonic) ? 0 : C2));
         if (/^f(free|nop|n?clex|ldcw|nst)/.test(mnemonic)) ignoreBits("fpuStatus", C1);
         // a denormal from memory is flagged even where a NaN or a zero divisor takes precedence
-        if (test.assembled.isMemory) ignoreBits("fpuStatus", DENORMAL);
+        if (
+            test.assembled.isMemory &&
+            !has(host, XSAVE.status, DENORMAL) &&
+            /^f(add|sub|mul|div|com|ld$)/.test(mnemonic)
+        )
+            ignoreBits("fpuStatus", DENORMAL);
         // a host's partial remainder is its own choice
         if (/^fprem/.test(mnemonic) && pair[0].get("fpuStatus")! & BigInt(C2)) ignore(/^st0|fpuStatus/);
     }
@@ -267,12 +275,13 @@ export function definedParts(
     // which of several NaNs a dot product yields is not defined
     if (/dpp/.test(mnemonic) && hasNaN(host.xsave, mnemonic.endsWith("s") ? 4 : 8)) ignore(/^(xmm|upper)/);
     if (/save$|stenv/.test(mnemonic)) ignoreHostDetails(test, pair);
-    // instructions that write in steps may have done some when one faults
-    if (
-        host.vector === 14 &&
-        /^(enter|pusha|popa|f[nx]save|xsave|f?x?rstor|fnstenv|fldenv|v?maskmov|cmps$|scas)/.test(mnemonic)
-    )
-        ignore(/^(?!vector|rip)/);
+    // a host that works in steps may have done some when one faults
+    if (host.vector === 14) {
+        if (/^(enter|pusha|f[nx]save|xsave|fnstenv|v?maskmov)/.test(mnemonic)) ignore(/^\[|faultPage/);
+        if (/^(popa|f?x?rstor|fldenv)/.test(mnemonic)) ignore(/^(?!vector|rip|\[)/);
+        if (mnemonic === "maskmovdqu" && test.definition.encoding.traits.has("mmx")) ignore(/^(fpu|st)/);
+        if (/^(cmps|scas)$/.test(mnemonic)) ignoreBits("rflags", STATUS);
+    }
     return pair;
 }
 

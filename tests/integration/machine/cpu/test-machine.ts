@@ -207,7 +207,7 @@ function xsaveOf(state: CpuState): Buffer {
 /** Runs each case interpreted, while it is being translated, and translated. */
 export class BothWays {
     readonly machine = new TestMachine({ tuning: EAGER });
-    /** The cases whose last run interpreted nothing but the instruction that ended it. */
+    /** The cases whose last run interpreted nothing but the final INT3 and its handler. */
     translatedCases = 0;
     readonly #interpreter = new TestMachine({ tuning: INTERPRETED });
 
@@ -217,7 +217,7 @@ export class BothWays {
         const translated = [this.machine.run(test), this.machine.run(test)];
         cpu.interpreted = 0;
         translated.push(this.machine.run(test));
-        if (cpu.interpreted === 1 && translated.at(-1)!.vector === 3) this.translatedCases++;
+        if (cpu.interpreted === 2 && translated.at(-1)!.vector === 3) this.translatedCases++;
         return { interpreted: this.#interpreter.run(test), translated };
     }
 }
