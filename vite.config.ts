@@ -77,8 +77,8 @@ const documents = ["index.html", "laptop.html", "board.html", "embed.html"].map(
     join(import.meta.dirname, "src/web/app", name),
 );
 
-/** A command that a test runs must neither compile a kernel nor take the image of a fork's site. */
-const testEnvironment = { DRYDOCK_COMPILE: "none", DRYDOCK_SITE: "none" };
+/** A command that a test runs must not take the image of a fork's site. */
+const testEnvironment = { DRYDOCK_SITE: "none" };
 
 /** These projects import no Svelte. Without the page's plugins, each of their files starts seconds sooner. */
 const guestProject = (name: ProjectName, options: ViteUserConfig["test"]): ViteUserConfig => ({

@@ -9,10 +9,8 @@ import { DrydockError } from "../shared/errors";
 import { installCommand } from "../shared/node/build-host.mjs";
 import { findProgram, installDebianPackages } from "../shared/node/debian-packages";
 import { ensureGo } from "../image/builder/stage-runner/go-toolchain";
-import type { CompiledPart } from "../image/builder/stages/inputs";
 import { ensurePage } from "../hosting/server/page";
 import { withBuilder } from "./build/builder";
-import { compilable } from "./build/compiled-base";
 import { fixedImage, isFixed, lacksPacks, missingPacks } from "./build/fixed-image";
 import { isRoot } from "./build/root-builds";
 
@@ -20,11 +18,6 @@ export interface Needs {
     image?: boolean;
     /** Beyond the core. */
     packs?: readonly string[];
-    /**
-     * What is compiled for the image, as far as this computer can. Left out, the image has the best that the cache has,
-     * and only a cluster's checkpoint compiles anything.
-     */
-    compile?: readonly CompiledPart[];
     /** Ids of lessons whose checkpoints are prebuilt. Their packs must be among `packs`. */
     prebuilt?: readonly string[];
     page?: boolean;
@@ -53,8 +46,8 @@ export async function setUp(needs: Needs): Promise<void> {
     if (needs.agent) process.env.PATH = [dirname(await ensureGo({ log: devNull })), process.env.PATH].join(delimiter);
     const buildImage = () =>
         withBuilder(async (builder, building) => {
-            await builder.image({ packs: needs.packs ?? [], compile: compilable(needs.compile ?? []) }, building);
-            if (needs.prebuilt?.length) await builder.checkpoints(needs.prebuilt, building, needs.compile);
+            await builder.image({ packs: needs.packs ?? [] }, building);
+            if (needs.prebuilt?.length) await builder.checkpoints(needs.prebuilt, building);
         });
     // the page takes the CPU time that the image's stages leave
     await Promise.all([needs.image && buildImage(), needs.page && ensurePage({ lowPriority: needs.image })]);

@@ -22,7 +22,7 @@ export const test: Command = {
             [--status] [file | folder | lesson]…]
 
 Runs a fixed set of tests. Builds what they need, says what it skipped or left out, and ends with "N passed, N failed". As root it
-installs the Debian packages that they need; otherwise it names them. Only slow tests with prebuilt checkpoints compile the kernel.
+installs the Debian packages that they need; otherwise it names them.
 Without root, tests of sandboxes and of the native guest are skipped. The output is also in tests/output/logs.
 
   --changed          what your changes call for: the working tree, and commits that are not on main. Of the slow jobs, it runs

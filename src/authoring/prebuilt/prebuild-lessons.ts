@@ -8,24 +8,21 @@ import { dirname, join } from "node:path";
 import { isAbort, messageOf } from "../../shared/errors";
 import { inParallel } from "../../shared/async/parallel";
 import type { BuiltImage } from "../../image/store/current-image";
-import { share, shareFolder } from "../../image/builder/formats/chunks";
+import { share } from "../../image/builder/formats/chunks";
 import { withNeeds } from "../../image/builder/packs/list";
 import { silentReporter } from "../../image/builder/stage-runner/reporter";
 import { defineStage, type Stage, type Workshop } from "../../image/builder/stage-runner/stage";
-import { hostOfTerminal } from "../../course/format/cluster-setup/cluster";
 import { CLUSTERS, kindOf } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
 import { isClusterCheckpoint } from "../../machine/image/bare-base";
 import { DISK_INDEX, partsFolder } from "../../machine/image/cluster-base";
 import { preparedPath } from "../../machine/machine";
-import { OWN_CODE_INDEX, ownCodeFolder } from "../../machine/image/own-code";
 import { packsOfLesson } from "../lesson-packs";
 import { clusterInputs, lessonInputs, packIdIn } from "./checkpoint-inputs";
 import { compactCluster } from "./compact/compact";
 import { linkCompacted } from "./compact/link";
 import { makeState } from "./make-checkpoint";
 import { prebuiltLesson, preparedName } from "./name";
-import { rehearseCluster } from "./precompile/start";
 
 const FILE = "checkpoint.point";
 
@@ -33,7 +30,6 @@ export interface Preparing extends Workshop {
     /** How many VMs run at a time; each keeps one core busy. */
     atOnce: number;
     make?: typeof makeState;
-    rehearse?: typeof rehearseCluster;
     compact?: typeof compactCluster;
 }
 
@@ -55,13 +51,13 @@ interface Wanted {
     lacking: string[];
 }
 
-/** The checkpoints that are not in the image, or not with their code, or not compacted. */
+/** The checkpoints that are not in the image, or not compacted. */
 async function wantedIn(
     image: BuiltImage,
     lessons: readonly Lesson[],
     workshop: Omit<Preparing, "atOnce">,
 ): Promise<Wanted[]> {
-    const { make = makeState, rehearse = rehearseCluster, compact = compactCluster } = workshop;
+    const { make = makeState, compact = compactCluster } = workshop;
     const named = new Set<string>();
     const wanted = lessons.map(async (wanting): Promise<Wanted[]> => {
         const [lesson, name] = [prebuiltLesson(wanting), preparedName(wanting)];
@@ -87,23 +83,8 @@ async function wantedIn(
             without: "has no prebuilt checkpoint, so its setup runs when it is opened.",
         };
         const all = [checkpoint];
-        const codeFolder = ownCodeFolder(path);
-        if (codeFolder !== undefined) {
+        if (bareBase) {
             const kind = kindOf(wanting.cluster!);
-            const typed = { commands: CLUSTERS[kind].rehearsal, host: hostOfTerminal(wanting.cluster, 1) };
-            all.push({
-                stage: defineStage(workshop, {
-                    name: `rehearsal-${kind}`,
-                    code: ["src/authoring/prebuilt/precompile/main.ts"],
-                    inputs: [checkpoint.stage.key, JSON.stringify(typed)],
-                    needs: [],
-                    run: context =>
-                        rehearse({ image: image.folder, path, ...typed, memory: lesson.requires.memory }, context),
-                }),
-                file: join(image.folder, codeFolder, OWN_CODE_INDEX),
-                link: output => shareFolder(output, join(image.folder, codeFolder)),
-                without: "has no precompiled code of its own, so its commands take longer.",
-            });
             const { healthCheck, clockOnlyAdvances } = CLUSTERS[kind];
             if (healthCheck !== undefined && image.manifest.bareBase) {
                 const cluster = { path, memory: lesson.requires.memory, healthCheck, clockOnlyAdvances };

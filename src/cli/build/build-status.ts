@@ -11,13 +11,10 @@ import { stageWords } from "../../image/builder/stage-runner/stage-words";
 import { LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import { preparedPath } from "../../machine/machine";
 import { packsNeedingRoot } from "../../image/builder/pipeline";
-import { COMPILED_PARTS, type CompiledPart } from "../../image/builder/stages/inputs";
 import { canAddPacks } from "./builder";
-import { compilable, prebuiltIn, whyPrebuilt } from "./compiled-base";
 import {
     backgroundPacks,
     checkpointSeconds,
-    compileSeconds,
     isDataSystem,
     packsSeconds,
     speedUpSeconds,
@@ -54,10 +51,6 @@ export interface BuildStatus {
     canBuild: boolean;
     /** The site whose image `start` takes. */
     site?: string;
-    /** Drydock's own kernel and BusyBox, in the place of Debian's. */
-    compiled: Part<CompiledPart>[];
-    /** Why `start` does not compile all of them. */
-    whyNotCompiled?: string;
     building: { stage: string; description: string; elapsedSeconds: number; secondsLeft?: number }[];
     packs: Part[];
     /** Of all lessons but those on the large clusters. */
@@ -76,7 +69,6 @@ export async function buildStatus(): Promise<BuildStatus> {
     const background = backgroundPacks(lessons);
     const names = new Set(lessons.flatMap(lesson => (usesLargeCheckpoint(lesson) ? [] : (preparedName(lesson) ?? []))));
     const prebuilt = [...names].filter(name => image && existsSync(join(image.folder, preparedPath(name)))).length;
-    const [ofDebian, compile] = [image ? await prebuiltIn(image) : COMPILED_PARTS, canBuild ? compilable() : []];
     const needs = canBuild ? rootBuildNeeds() : undefined;
     const onRequest = needs === undefined ? [] : await packsNeedingRoot();
     const needsOf = (wanted: readonly string[]) => (wanted.some(name => onRequest.includes(name)) ? needs : undefined);
@@ -89,11 +81,6 @@ export async function buildStatus(): Promise<BuildStatus> {
         },
         canBuild,
         site,
-        compiled: COMPILED_PARTS.map(name => {
-            const has = !ofDebian.includes(name);
-            return { name, built: has, background: compile.includes(name), seconds: has ? 0 : compileSeconds([name]) };
-        }),
-        whyNotCompiled: canBuild ? whyPrebuilt(ofDebian.filter(part => !compile.includes(part))) : undefined,
         building: running.map(stage => ({
             stage: stage.name,
             description: stageWords(stage.name),

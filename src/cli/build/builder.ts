@@ -11,9 +11,7 @@ import { withNeeds } from "../../image/builder/packs/list";
 import { isBuilt, needsRoot, packsNeedingRoot, type BuildRequest } from "../../image/builder/pipeline";
 import { requireTools } from "../../image/builder/stage-runner/host-packages";
 import { createReporter, type Reporter } from "../../image/builder/stage-runner/reporter";
-import type { CompiledPart } from "../../image/builder/stages/inputs";
 import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
-import { compilable, prebuiltIn } from "./compiled-base";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";
@@ -68,25 +66,16 @@ export class Builder {
     }
 
     /**
-     * Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. A
-     * cluster's takes long and fits only its base, so the image first gets its final one: the bare base, with what can
-     * be compiled here of `compile`.
+     * Prebuilds the checkpoints that the current image lacks: of these lessons, or of all in Drydock's own course. For a
+     * cluster's, the image first gets the bare base.
      */
-    async checkpoints(
-        ids: readonly string[] | "all",
-        building: Building,
-        compile?: readonly CompiledPart[],
-    ): Promise<void> {
+    async checkpoints(ids: readonly string[] | "all", building: Building): Promise<void> {
         const { report, background = false } = building;
         const lessons = (await ownLessons()).filter(({ id }) => ids === "all" || ids.includes(id));
         const image = await currentImage();
         let lacking = await linkPrebuilt(image, lessons);
-        if (lacking.some(sharesCheckpoint) && (await canAddPacks(image))) {
-            const parts = compilable(compile);
-            // locked: a student may have asked, and new pins would build everything again
-            if ((await prebuiltIn(image)).some(part => parts.includes(part)))
-                await this.image({ packs: [], compile: parts, bareBase: true, locked: true }, building);
-            else if (!image.manifest.bareBase) await this.image({ packs: [], onlyAdd: true, bareBase: true }, building);
+        if (lacking.some(sharesCheckpoint) && !image.manifest.bareBase && (await canAddPacks(image))) {
+            await this.image({ packs: [], onlyAdd: true, bareBase: true }, building);
             lacking = await linkPrebuilt(await currentImage(), lessons);
         }
         const job: Job = { kind: "checkpoints", lessons: lacking.map(({ id }) => id), background };

@@ -4,7 +4,6 @@ import type { BuiltImage } from "../../image/store/current-image";
 import { CORE, GENERAL_PACKS, packNamed, PIP, withNeeds } from "../../image/builder/packs/list";
 import { BUILD_SECONDS, packSeconds } from "../../image/builder/progress/build-times";
 import { recipes } from "../../image/builder/recipes/list";
-import type { CompiledPart } from "../../image/builder/stages/inputs";
 import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
 import { clusterPlaygrounds } from "../../course/format/playground/playground";
@@ -28,13 +27,8 @@ export const packsSeconds = (names: readonly string[], built: readonly string[])
         .filter(name => name !== CORE && !built.includes(name))
         .reduce((all, name) => all + (runsGuestCode(name) ? BUILD_SECONDS.rootPack : packSeconds(name)), 0);
 
-const { stages, clusterRehearsal } = BUILD_SECONDS;
-const baseSeconds = ["disk", "chunks", "snapshot"].reduce((all, name) => all + stages[name]!, 0);
-/** With the layers of large images and its precompiled code. */
-export const secondBaseSeconds = baseSeconds + stages.rehearsal!;
-
-export const compileSeconds = (parts: readonly CompiledPart[]): number =>
-    parts.reduce((all, part) => all + stages[part]!, 0);
+const { first, stages } = BUILD_SECONDS;
+const baseSeconds = stages.disk! + first.snapshot! + stages["compressed-base"]!;
 
 const bareBaseSeconds = (image: BuiltImage | undefined): number => (image?.manifest.bareBase ? 0 : baseSeconds);
 
@@ -42,19 +36,13 @@ const bareBaseSeconds = (image: BuiltImage | undefined): number => (image?.manif
 export const setupStageSeconds = (stage: string): number | undefined =>
     Object.entries(CLUSTERS).find(([kind]) => stage === `lesson-cluster-${kind}`)?.[1].setupSeconds;
 
-/** With the packs and the bare base that it needs, as far as `image` lacks them, and a new base for `toCompile`. */
-export function checkpointSeconds(
-    kind: LargeKind,
-    image: BuiltImage | undefined,
-    toCompile: readonly CompiledPart[] = [],
-): number {
+/** With the packs and the bare base that it needs, as far as `image` lacks them. */
+export function checkpointSeconds(kind: LargeKind, image: BuiltImage | undefined): number {
     const playground = clusterPlaygrounds.find(({ cluster }) => kindOf(cluster!) === kind)!;
     const packs = packsSeconds(packsOfLesson(playground), image ? packsIn(image) : []);
-    const bases =
-        toCompile.length > 0 ? compileSeconds(toCompile) + secondBaseSeconds + baseSeconds : bareBaseSeconds(image);
-    return packs + bases + CLUSTERS[kind].setupSeconds + clusterRehearsal;
+    return packs + bareBaseSeconds(image) + CLUSTERS[kind].setupSeconds;
 }
 
-/** For a base with the layers of large images, its precompiled code, and Swarm, the longest of the other checkpoints. */
+/** For a base with the layers of large images, and Swarm, the longest of the other checkpoints. */
 export const speedUpSeconds = (image: BuiltImage | undefined): number =>
-    secondBaseSeconds + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds + clusterRehearsal;
+    baseSeconds + stages.prefetch! + bareBaseSeconds(image) + CLUSTERS.swarm.setupSeconds;

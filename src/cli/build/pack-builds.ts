@@ -3,22 +3,12 @@ import { aboutTime } from "../../shared/text/estimate";
 import { checkpointPack, type PackStatus } from "../../shared/domain/pack-status";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { packs } from "../../image/builder/packs/list";
-import type { CompiledPart } from "../../image/builder/stages/inputs";
 import { packsOfLesson } from "../../authoring/lesson-packs";
-import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import { CLUSTERS, LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { ServedPacks } from "../../hosting/server/pack-routes";
 import type { BuildView } from "./build-view";
 import type { Builder } from "./builder";
-import { compilable, dueToCompile, partNames, prebuiltIn, whyPrebuilt } from "./compiled-base";
-import {
-    checkpointSeconds,
-    compileSeconds,
-    isDataSystem,
-    packsSeconds,
-    secondBaseSeconds,
-    speedUpSeconds,
-} from "./costs";
+import { checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";
 import { causeOf } from "./failures";
 import { missingPacks, packsIn } from "./fixed-image";
 import { buildLargeCheckpoint, hasLargeCheckpoint, packsOfCluster, usesLargeCheckpoint } from "./large-checkpoints";
@@ -51,10 +41,9 @@ function isIn(image: BuiltImage, name: string): boolean {
     return kind ? hasLargeCheckpoint(kind, image) : missingPacks(image, [name]).length === 0;
 }
 
-/** `toCompile`: what the image lacks of the base that a cluster's checkpoint waits for. */
-function secondsOf(name: string, image: BuiltImage, toCompile: readonly CompiledPart[] = []): number {
+function secondsOf(name: string, image: BuiltImage): number {
     const kind = kindOfCheckpoint(name);
-    return kind ? checkpointSeconds(kind, image, toCompile) : packsSeconds([name], packsIn(image));
+    return kind ? checkpointSeconds(kind, image) : packsSeconds([name], packsIn(image));
 }
 
 /** There must be a current image by the first call. */
@@ -82,8 +71,7 @@ export class PackBuilds implements ServedPacks {
         const image = await currentImage();
         if (isIn(image, name)) return { state: "built" };
         const queue = this.#queueOf(name);
-        const toCompile = kindOfCheckpoint(name) ? await dueToCompile(image) : [];
-        const left = (one: string): number => this.#running.get(one)?.secondsLeft ?? secondsOf(one, image, toCompile);
+        const left = (one: string): number => this.#running.get(one)?.secondsLeft ?? secondsOf(one, image);
         const status = queue.status(name) ?? { state: "idle" as const };
         if (status.state === "building")
             return { ...status, progress: this.#running.get(name)?.words ?? "Starting", seconds: left(name) };
@@ -97,7 +85,7 @@ export class PackBuilds implements ServedPacks {
     }
 
     /**
-     * In the order in which a student needs them: the packs, the final base, the lessons' checkpoints, and then
+     * In the order in which a student needs them: the packs, a base with their layers, the lessons' checkpoints, and then
      * Kubernetes, if it is among the packs. It leaves out what would need sudo or an install.
      */
     async inBackground({ packs: wanted, lessons }: BackgroundWork): Promise<void> {
@@ -107,12 +95,9 @@ export class PackBuilds implements ServedPacks {
         const hasCluster =
             names.includes("kubernetes") && !packsOfCluster("kubernetes").some(one => onRequest.includes(one));
         const last = hasCluster ? [checkpointPack("kubernetes")] : [];
-        const [prebuilt, compile] = [await prebuiltIn(image), compilable()];
-        const toCompile = prebuilt.filter(part => compile.includes(part));
         const seconds =
-            (lacking.length + toCompile.length > 0
-                ? packsSeconds(lacking, packsIn(image)) + compileSeconds(toCompile) + speedUpSeconds(image)
-                : 0) + last.reduce((all, name) => all + (isIn(image, name) ? 0 : secondsOf(name, image)), 0);
+            (lacking.length > 0 ? packsSeconds(lacking, packsIn(image)) + speedUpSeconds(image) : 0) +
+            last.reduce((all, name) => all + (isIn(image, name) ? 0 : secondsOf(name, image)), 0);
         if (seconds > 0)
             this.view.say(
                 `  The VM is ready. What later lessons need is built in the background: ${aboutTime(seconds)}.\n` +
@@ -121,14 +106,10 @@ export class PackBuilds implements ServedPacks {
         const leftOut = wanted.filter(name => onRequest.includes(name));
         if (leftOut.length > 0)
             this.view.say(`  Built only on request, because that needs ${rootBuildNeeds()}: ${leftOut.join(", ")}.`);
-        const why = whyPrebuilt(prebuilt.filter(part => !compile.includes(part)));
-        if (why) this.view.say(`  ${why}`);
 
         await this.#packs.start(lacking);
-        const isFinal = toCompile.length === 0 || (await this.#compile(toCompile, compile));
-        // a cluster's checkpoint would try the compile again
-        await this.#speedUp(lessons.filter(lesson => isFinal || !sharesCheckpoint(lesson)));
-        if (isFinal) for (const name of last) await this.want(name);
+        await this.#speedUp(lessons);
+        for (const name of last) await this.want(name);
     }
 
     stop(): void {
@@ -145,7 +126,7 @@ export class PackBuilds implements ServedPacks {
         const image = await currentImage();
         if (isIn(image, name)) return; // along with another that needs it
         const kind = kindOfCheckpoint(name);
-        const seconds = secondsOf(name, image, kind ? await dueToCompile(image) : []);
+        const seconds = secondsOf(name, image);
         try {
             await this.view.watch({ title: titleOf(name), seconds }, report => {
                 this.#running.set(name, report);
@@ -156,25 +137,6 @@ export class PackBuilds implements ServedPacks {
             });
         } finally {
             this.#running.delete(name);
-        }
-    }
-
-    /** The second base. `missing`: those of `compile` that the image lacks. Resolves to whether it is there. */
-    async #compile(missing: readonly CompiledPart[], compile: readonly CompiledPart[]): Promise<boolean> {
-        if (this.#isStopped) return false;
-        const title = `Drydock's own ${partNames(missing)}`;
-        try {
-            await this.view.watch({ title, seconds: compileSeconds(missing) + secondBaseSeconds }, report =>
-                this.builder.image({ packs: [], compile }, { report, ...UNASKED }),
-            );
-            return true;
-        } catch (thrown) {
-            if (!this.#isStopped)
-                this.view.say(
-                    `  ✗ Could not build ${title}: ${causeOf(thrown)}\n` +
-                        "  The VM keeps Debian's. To build the clusters on those, start again with DRYDOCK_COMPILE=none.",
-                );
-            return false;
         }
     }
 

@@ -3,7 +3,6 @@ import type { Command } from "../command";
 import { readSelection } from "../../authoring/selection";
 import { requireTools } from "../../image/builder/stage-runner/host-packages";
 import { Builder, withBuilder } from "../build/builder";
-import { allowedParts } from "../build/compiled-base";
 import { backgroundPacks } from "../build/costs";
 import { fixedImage } from "../build/fixed-image";
 import { openServedImage } from "../build/served-image";
@@ -19,8 +18,8 @@ Builds the page, serves it and prints its address. Meanwhile it builds the core 
 needs Go and Python with pip, and no root. The lessons can be read at once, and the page starts the VM when its image is there. With
 --json, the address is printed only then.
 
-Then it builds in the background, at low priority: the packs of the served courses; a second base, with Drydock's own kernel and
-BusyBox if this computer can compile them; the lessons' checkpoints, Swarm and Kubernetes. A pack that a student waits for goes
+Then it builds in the background, at low priority: the packs of the served courses; a compressed base with the layers of
+their large images; the lessons' checkpoints, Swarm and Kubernetes. A pack that a student waits for goes
 first. Other packs are built when a student first pulls them, and so are those that need root: only then does sudo ask. The clusters
 of Kafka, Cassandra, HDFS and Spark take long, so they are built only when a student confirms that in the page, or with
 \`npm run drydock -- image prepare kafka\`. \`npm run drydock -- status\` says what is ready and how long the rest takes. Before a
@@ -30,7 +29,6 @@ After \`npm run drydock -- image use FOLDER|URL\` it builds nothing, and needs n
 
   DRYDOCK_SITE     a published site whose image it takes in that way, and updates at each start; "none" builds the image here
                    (default: config.site in package.json)
-  DRYDOCK_COMPILE  what may be compiled: none, kernel, busybox or kernel,busybox (the default)
 
 In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`; see \`npm run drydock -- serve --help\`.`,
 
@@ -42,7 +40,6 @@ In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`;
                 first: site && (() => followSite(site)),
                 open: () => openServedImage(new Builder()),
             });
-        allowedParts(); // a typo is reported now, not after the first build
         requireTools();
         return serveUntilInterrupted(options, {
             async open() {

@@ -3,8 +3,7 @@ import { aboutTime, timeLeft } from "../../shared/text/estimate";
 import { seconds } from "../../image/builder/stage-runner/reporter";
 import { CLUSTERS, isLargeKind, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { BuildStatus, Part } from "../build/build-status";
-import { partNames } from "../build/compiled-base";
-import { compileSeconds, packsSeconds } from "../build/costs";
+import { packsSeconds } from "../build/costs";
 
 /** false: no such row. */
 type Row = readonly [what: string, detail: string] | false;
@@ -29,11 +28,9 @@ const titleOf = ({ name }: Part<LargeKind>): string => `${CLUSTERS[name].title} 
 export function describeStatus(status: BuildStatus): string {
     const { image, building, packs, lessonCheckpoints: checkpoints, clusters } = status;
     const built = namesOf(packs.filter(pack => pack.built));
-    const compiled = namesOf(status.compiled.filter(part => part.built));
     return [
         ...section("Ready", [
             image.state === "ready" && ["VM image", `${image.id}${image.origin ? `, from ${image.origin}` : ""}`],
-            compiled.length > 0 && ["Compiled", `Drydock's own ${partNames(compiled)}`],
             built.length > 0 && ["Packs", built.join(", ")],
             checkpoints.built > 0 && ["Lesson checkpoints", `${checkpoints.built} of ${checkpoints.total}`],
             ...clusters.map((one): Row => one.built && [titleOf(one), "with its checkpoint"]),
@@ -46,12 +43,11 @@ export function describeStatus(status: BuildStatus): string {
             ]),
         ),
         ...(status.canBuild ? describeRest(status, built) : describeMissing(status)),
-        ...(status.whyNotCompiled === undefined ? [] : [status.whyNotCompiled]),
     ].join("\n\n");
 }
 
 function describeRest(status: BuildStatus, built: readonly string[]): string[] {
-    const { image, packs, compiled, lessonCheckpoints, clusters } = status;
+    const { image, packs, lessonCheckpoints, clusters } = status;
     function packsRow(isListed: (pack: Part) => boolean, words: string): Row {
         // a large cluster's pack counts with its checkpoint
         const names = namesOf(packs.filter(one => !one.built && isListed(one) && !isLargeKind(one.name)));
@@ -62,7 +58,6 @@ function describeRest(status: BuildStatus, built: readonly string[]): string[] {
         `${aboutTime(one.seconds)} (image prepare ${one.name})`,
     ];
     const unbuilt = clusters.filter(one => !one.built);
-    const toCompile = namesOf(compiled.filter(one => !one.built && one.background));
     const needs = [...packs, ...clusters].find(one => one.needs !== undefined)?.needs;
     return [
         ...section("Not built yet. `npm run drydock -- start` builds these, in this order", [
@@ -71,10 +66,6 @@ function describeRest(status: BuildStatus, built: readonly string[]): string[] {
                 aboutTime(image.seconds) + (image.state === "outdated" ? " at most; its sources have changed" : ""),
             ],
             packsRow(one => one.background, ""),
-            toCompile.length > 0 && [
-                "Second base",
-                `${aboutTime(compileSeconds(toCompile))} to compile Drydock's own ${partNames(toCompile)}`,
-            ],
             lessonCheckpoints.seconds > 0 && [
                 "Lesson checkpoints",
                 `${aboutTime(lessonCheckpoints.seconds)}, with Swarm and faster pulls`,

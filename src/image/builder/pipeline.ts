@@ -14,7 +14,6 @@ import { PREPARED_FOLDER } from "../../machine/machine";
 import { shareFolder } from "./formats/chunks";
 import { assemble, describeImage, type ImageContent } from "./packs/assemble";
 import { baseOfImage, bestBase } from "./packs/built-bases";
-import { bestPlan, compiledIn, type Planner } from "./packs/choose-plan";
 import { CORE, withNeeds } from "./packs/list";
 import { renewPins } from "./pins/pins";
 import { openAptIn, planImage, type BaseStages, type Plan } from "./plan";
@@ -22,20 +21,15 @@ import { withBuildLock } from "./stage-runner/build-lock";
 import { tidy } from "./stage-runner/prune";
 import { silentReporter, type Reporter } from "./stage-runner/reporter";
 import type { Stage, Workshop } from "./stage-runner/stage";
-import type { CompiledPart } from "./stages/inputs";
-
-export { compiledIn };
 
 export interface BuildRequest {
     /** Packs beyond the core. */
     packs: readonly string[];
     /**
-     * Any base in the cache will do, or else a quick one. Otherwise its disk has the layers of all large images that are
-     * built, which makes their pulls fast, and common commands are rehearsed on it: minutes of work.
+     * Any base in the cache will do, or else the one without layers. Otherwise its disk has the layers of all large images
+     * that are built, which makes their pulls fast, and it is compressed and gets its prefetch list: minutes of work.
      */
     anyBase?: boolean;
-    /** Compile these instead of taking Debian's. A base in the cache that has more of them is preferred anyway. */
-    compile?: readonly CompiledPart[];
     /** Rebuild all stages, also those of other packs in the cache. */
     force?: boolean;
     /** Use the lock's versions or fail with "image.version-gone". */
@@ -96,6 +90,8 @@ async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
     const { bases, stages } = await stagesFor(plan, options);
     const newBases = bases.filter(base => force || !base.stage.isBuilt());
     for (const base of newBases) if (!base.disk.isBuilt()) await base.snapshot.discard();
+    // every snapshot differs, so what was compressed earlier is another base
+    for (const base of newBases) await base.compressed.discard();
     const buildsAny = force || stages.some(stage => !stage.isBuilt());
     const made = stages.map(stage => afterFirstDisk(stage, plan, newBases).then(() => stage.make()));
     try {
@@ -107,8 +103,7 @@ async function buildPinned(options: BuildOptions): Promise<BuiltImage> {
     }
     // a gigabyte that nothing reads again
     for (const stage of newBases.flatMap(base => [base.snapshot, base.disk])) await stage.discard();
-    const image = await publish(options, plan);
-    if (!image) return buildPinned(options);
+    const image = await publish(options);
     if (buildsAny) await tidy();
     return image;
 }
@@ -120,11 +115,8 @@ async function afterFirstDisk(stage: Stage, plan: Plan, newBases: readonly BaseS
 
 type Planned = BuildRequest & Pick<BuildOptions, "plan">;
 
-async function planFor(request: Planned, workshop: Workshop): Promise<Plan> {
-    const { onlyAdd, plan = planImage } = request;
-    const planWith: Planner = compiled => plan({ ...workshop, onlyAdd, compiled });
-    return onlyAdd ? planWith(await compiledIn(await currentImage())) : bestPlan(planWith, request.compile);
-}
+const planFor = ({ onlyAdd, plan = planImage }: Planned, workshop: Workshop): Promise<Plan> =>
+    plan({ ...workshop, onlyAdd });
 
 const planQuietly = (request: Planned = { packs: [] }): Promise<Plan> =>
     planFor(request, { report: silentReporter, signal: new AbortController().signal });
@@ -156,25 +148,19 @@ export async function builtPacks(plan?: Plan): Promise<string[]> {
     return [...packs.keys()].filter(name => withNeeds([name]).every(one => packs.get(one)!.stage.isBuilt()));
 }
 
-/** What the current image has with Debian's parts is built again with the compiled ones, so that no pack goes missing. */
-async function packsToKeep(plan: Plan, request: Planned): Promise<string[]> {
-    if (request.onlyAdd || plan.compiled.size === 0) return [];
-    const image = await currentImage().catch(() => undefined); // none yet
-    if (!image || (await compiledIn(image)).size >= plan.compiled.size) return [];
-    return builtPacks(await planQuietly({ ...request, onlyAdd: true }));
-}
-
 async function stagesFor(plan: Plan, request: Planned): Promise<{ bases: BaseStages[]; stages: Stage[] }> {
     const { onlyAdd, anyBase } = request;
-    const names = withNeeds([...request.packs, ...(await builtPacks(plan)), ...(await packsToKeep(plan, request))]);
+    const names = withNeeds([...request.packs, ...(await builtPacks(plan))]);
     const base = await (onlyAdd
         ? baseOfImage(plan, await currentImage())
         : anyBase
           ? bestBase(plan)
           : plan.base(names));
-    const bases = [base, await bareBaseFor(plan, request)].filter(one => one !== undefined);
-    const stages = [...bases, ...names.map(name => plan.packs.get(name)!)].map(({ stage }) => stage);
-    return { bases, stages: onlyAdd || anyBase ? stages : [...stages, base.rehearsal] };
+    const bareBase = await bareBaseFor(plan, request);
+    const stages = [base.stage, ...names.map(name => plan.packs.get(name)!.stage)];
+    if (bareBase) stages.push(bareBase.stage, bareBase.compressed);
+    if (!onlyAdd && !anyBase) stages.push(base.compressed, base.prefetch);
+    return { bases: bareBase ? [base, bareBase] : [base], stages };
 }
 
 /** undefined: the image goes without. Clusters' checkpoints on the main base would not start in an image that gains one. */
@@ -193,16 +179,13 @@ async function runsClustersOnMainBase({ folder, manifest }: BuiltImage): Promise
 export const whileImageStays = <T>(signal: AbortSignal | undefined, work: () => Promise<T>): Promise<T> =>
     withBuildLock("images", { report: silentReporter, signal }, work);
 
-/**
- * Plans anew under the lock: another build may have finished a pack, or `bundle add` changed one, in the meantime.
- * undefined: one of the two builds has compiled more than the other, so some packs must be built again.
- */
-function publish(options: BuildOptions, followed: Plan): Promise<BuiltImage | undefined> {
+const folderOf = ({ stage, compressed }: BaseStages): string => (compressed.isBuilt() ? compressed : stage).folder;
+
+/** Plans anew under the lock: another build may have finished a pack, or `bundle add` changed one, in the meantime. */
+function publish(options: BuildOptions): Promise<BuiltImage> {
     const { signal, complete } = options;
     return whileImageStays(signal, async () => {
         const plan = await planQuietly(options);
-        const lost = (await packsToKeep(plan, options)).filter(name => !plan.packs.get(name)!.stage.isBuilt());
-        if (plan.compiled.size > followed.compiled.size || lost.length > 0) return undefined;
         const extended = options.onlyAdd ? await currentImage() : undefined;
         const [built, base] = [await builtPacks(plan), await (extended ? baseOfImage(plan, extended) : bestBase(plan))];
         const bareBase = await bareBaseFor(plan, options);
@@ -214,11 +197,11 @@ function publish(options: BuildOptions, followed: Plan): Promise<BuiltImage | un
                 "Run the command again; what has not changed is not built again.",
             );
         const content: ImageContent = {
-            base: base.stage.folder,
-            bareBase: bareBase?.stage.folder,
+            base: folderOf(base),
+            bareBase: bareBase && folderOf(bareBase),
             packs: built.map(name => plan.packs.get(name)!.stage.folder),
             unbuilt: [...plan.packs].filter(([name]) => !built.includes(name)).map(([, { unbuilt }]) => unbuilt),
-            rehearsal: base.rehearsal.isBuilt() ? base.rehearsal.folder : undefined,
+            prefetch: base.prefetch.isBuilt() ? base.prefetch.folder : undefined,
         };
         const { id } = await describeImage(content);
         const folder = join(imagesFolder(), id);

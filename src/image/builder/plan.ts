@@ -5,18 +5,16 @@ import { cacheFolder } from "../../shared/node/cache";
 import type { UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
 import { bundleImagesStage, parseImageName } from "./bundle/images";
 import { BARE_BASE_IMAGES } from "./packs/bare-images";
-import { ADDED_IMAGES, packs, withNeeds, type Pack, type PackageIndex } from "./packs/list";
+import { ADDED_IMAGES, CORE, packs, type Pack, type PackageIndex } from "./packs/list";
 import { packStage } from "./packs/pack-stage";
 import { checkingDownloads } from "./pins/check-downloads";
 import { openDebian } from "./pins/archive/open";
 import type { Debian } from "./pins/debian";
 import type { ImageLock } from "./pins/lock";
 import { readPins, type Pins } from "./pins/pins";
-import { ALWAYS_REHEARSED, BY_PACK } from "./precompile/commands";
-import { rehearsalStage } from "./precompile/stage";
-import { baseStage, chunksStage, type BaseKind } from "./stages/base";
-import { biosStage } from "./stages/bios";
-import { busyboxStage } from "./stages/busybox";
+import { prefetchStage } from "./prefetch/stage";
+import { baseStage } from "./stages/base";
+import { compressedBaseStage } from "./stages/compressed-base";
 import { pinnedRefsOf } from "./stages/container-image";
 import { repositoryOf, type ContainerImage } from "./stages/container-images";
 import { hubStage } from "./stages/containers";
@@ -28,9 +26,8 @@ import { goModulesStage } from "./stages/go-modules";
 import { guestGitStage } from "./stages/guest-git";
 import { imageDebsStage } from "./stages/image-debs";
 import { containerImageStages } from "./hub/image-stages";
-import type { CompiledPart, Inputs } from "./stages/inputs";
+import type { Inputs } from "./stages/inputs";
 import { debianKernelStage } from "./stages/kernel/debian-kernel";
-import { kernelStage } from "./stages/kernel/kernel";
 import { npmPackagesStage } from "./stages/npm-packages";
 import { pipProjects, pipStage } from "./stages/pip";
 import { agentStage, runtimeStage } from "./stages/programs";
@@ -50,21 +47,20 @@ export interface BaseStages {
     /** Only `stage` reads these. The snapshot fits the very disk that it booted, not another from the same inputs. */
     disk: Stage;
     snapshot: Stage;
+    /** Takes the place of `stage` in an image once it is built. */
+    compressed: Stage;
 }
 
 export interface PlannedBase extends BaseStages {
-    rehearsal: Stage;
+    prefetch: Stage;
 }
 
 export interface Plan {
-    compiled: ReadonlySet<CompiledPart>;
-    /** The stages that compile these. */
-    compiledStages: Partial<Record<CompiledPart, Stage>>;
     packs: ReadonlyMap<string, PlannedPack>;
     images: ReadonlyMap<ContainerImage, Stage>;
     indexes: Readonly<Record<PackageIndex, Stage>>;
-    /** The base whose disk has the layers of those of these packs that ask for it. `quick`: see `BaseKind`. */
-    base(withPacks: readonly string[], quick?: boolean): Promise<PlannedBase>;
+    /** The base whose disk has the layers of those of these packs that ask for it. */
+    base(withPacks: readonly string[]): Promise<PlannedBase>;
     /** For clusters: see machine/image/bare-base.ts. */
     bareBase(): Promise<BaseStages>;
 }
@@ -72,8 +68,6 @@ export interface Plan {
 export interface Planning extends Workshop {
     /** The mirror need only have the pins that a stage downloads, not all. */
     onlyAdd?: boolean;
-    /** None when left out. */
-    compiled?: ReadonlySet<CompiledPart>;
 }
 
 export async function openAptIn(log: string, signal?: AbortSignal, lock?: ImageLock): Promise<Debian> {
@@ -85,8 +79,7 @@ export async function openAptIn(log: string, signal?: AbortSignal, lock?: ImageL
 export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> {
     const { lock, wishes, bundle } = pins ?? (await readPins());
     let opened: Promise<Debian> | undefined;
-    const { compiled = new Set() } = workshop;
-    const inputs: Inputs = { workshop, lock, wishes, compiled, debian: () => (opened ??= openArchive()) };
+    const inputs: Inputs = { workshop, lock, wishes, debian: () => (opened ??= openArchive()) };
     async function openArchive(): Promise<Debian> {
         const debian = await openAptIn("apt.log", workshop.signal, lock);
         return workshop.onlyAdd ? checkingDownloads(debian) : debian;
@@ -135,18 +128,18 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
     const offeredRefs = (): string[] => [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
     const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
 
-    const kernel = await (compiled.has("kernel") ? kernelStage(inputs) : debianKernelStage(inputs));
-    const boot = { emulator: emulatorStage(inputs), bios: biosStage(inputs), kernel };
+    const kernel = await debianKernelStage(inputs);
+    const boot = { emulator: emulatorStage(inputs), kernel };
     const system = {
         guestRoot: await debianRootStage(inputs, trust, "guest-root", lock.debian.guest, baseRoot),
         git: guestGitStage(inputs),
         runtime: await runtimeStage(inputs),
         agent: await agentStage(inputs),
         trust,
-        ...(!compiled.has("kernel") && { modules: kernel }),
+        modules: kernel,
     };
 
-    async function base(withPacks: readonly string[], quick = false): Promise<PlannedBase> {
+    async function base(withPacks: readonly string[]): Promise<PlannedBase> {
         const layered = packs.filter(
             ({ name, images }) => withPacks.includes(name) && images.some(image => image.preloaded === "layers"),
         );
@@ -155,24 +148,18 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
             image =>
                 image.preloaded === "image" ||
                 (image.preloaded === "layers" && layered.some(pack => pack.images.includes(image))),
-            { layered: layered.map(pack => pack.name), quick },
+            layered.map(pack => pack.name),
         );
-        const rehearsed = withNeeds([
-            ...ALWAYS_REHEARSED,
-            ...layered.map(({ name }) => name).filter(name => name in BY_PACK),
-        ]);
-        const itsPacks = new Map(rehearsed.map(name => [name, planned.get(name)!.stage]));
-        return { ...stages, rehearsal: rehearsalStage(inputs, stages.stage, itsPacks) };
+        return { ...stages, prefetch: prefetchStage(workshop, stages.stage, planned.get(CORE)!.stage) };
     }
 
     // a name of its own: a build keeps few outputs of each stage, and new main bases must not displace this one
-    const bareBase = (): Promise<BaseStages> =>
-        baseWith("bare-base", ({ ref }) => BARE_BASE_IMAGES.includes(ref), { layered: [] });
+    const bareBase = (): Promise<BaseStages> => baseWith("bare-base", ({ ref }) => BARE_BASE_IMAGES.includes(ref), []);
 
     async function baseWith(
         name: string,
         has: (image: ContainerImage) => boolean,
-        kind: BaseKind,
+        layered: string[],
     ): Promise<BaseStages> {
         const preloaded = [...images].filter(([image]) => has(image));
         const disk = await diskStage(
@@ -181,17 +168,10 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
             preloaded.map(([image]) => image),
         );
         const parts = { ...boot, disk };
-        const snapshot = snapshotStage(inputs, parts, kind.quick ?? false);
-        const chunks = chunksStage(inputs, disk);
-        // compiling the kernel keeps every core busy, and the snapshot that follows it only one
-        const afterKernel: Stage = { ...chunks, make: () => kernel.make().then(() => chunks.make()) };
-        const stage = baseStage(inputs, { parts, snapshot, chunks: afterKernel }, name, kind);
-        return { stage, disk, snapshot };
+        const snapshot = snapshotStage(inputs, parts);
+        const stage = baseStage(inputs, { parts, snapshot }, name, layered);
+        return { stage, disk, snapshot, compressed: compressedBaseStage(workshop, stage) };
     }
 
-    const compiledStages = {
-        ...(compiled.has("kernel") && { kernel }),
-        ...(compiled.has("busybox") && { busybox: await busyboxStage(inputs) }),
-    };
-    return { compiled, compiledStages, packs: planned, images, indexes, base, bareBase };
+    return { packs: planned, images, indexes, base, bareBase };
 }

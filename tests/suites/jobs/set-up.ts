@@ -5,7 +5,6 @@ import { installForTests, setUp, type Needs } from "../../../src/cli/set-up";
 import { withNeeds } from "../../../src/image/builder/packs/list";
 import { builtPacks } from "../../../src/image/builder/pipeline";
 import { imageHostPackages, pipPython } from "../../../src/image/builder/stage-runner/host-packages";
-import { COMPILED_PARTS } from "../../../src/image/builder/stages/inputs";
 import { findProgram } from "../../../src/shared/node/debian-packages";
 import type { Job, JobNeeds } from "../job";
 import { runCheck, script } from "../program";
@@ -21,15 +20,12 @@ const isMissing = (name: string): boolean =>
 /** The native guest, which only root can start. */
 const NATIVE_GUEST = ["e2fsprogs", "iproute2", "mount", "util-linux"];
 
-/** They compile Drydock's BusyBox, whose applets the tests expect. */
-const BUSYBOX_BUILD = ["gcc", "libc6-dev", "make", "bzip2"];
-
 /** Before the queue starts, because apt-get cannot run twice at the same time. */
 export async function installTools(jobs: readonly Job[]): Promise<void> {
     const hasImage = needed(jobs, "packs");
     const asked = [
         ...jobs.flatMap(({ needs }) => needs?.debian ?? []),
-        ...(hasImage && isRoot() ? [...NATIVE_GUEST, ...BUSYBOX_BUILD] : []),
+        ...(hasImage && isRoot() ? NATIVE_GUEST : []),
     ];
     // an interrupted run finds its jobs' processes with ps, and slim containers lack it
     const needsPs = jobs.some(({ suite }) => suite !== "unit") && process.platform === "linux";
@@ -52,10 +48,7 @@ export function buildNeeds(jobs: readonly Job[]): Needs | undefined {
     const all = (need: "packs" | "prebuilt"): string[] => [
         ...new Set(jobs.flatMap(({ needs }) => needs?.[need] ?? [])),
     ];
-    // The fixed set never waits for the kernel. Slow tests' checkpoints do, or they would be built again for the next base.
-    const wantsKernel = jobs.some(({ slow, needs }) => slow && needs?.prebuilt?.length);
-    const compile = COMPILED_PARTS.filter(part => part !== "kernel" || wantsKernel);
-    return { image: true, page: needed(jobs, "page"), packs: all("packs"), compile, prebuilt: all("prebuilt") };
+    return { image: true, page: needed(jobs, "page"), packs: all("packs"), prebuilt: all("prebuilt") };
 }
 
 /** For a run with a budget, which a long build could use up: the jobs that need only the core and built packs, then the rest. */

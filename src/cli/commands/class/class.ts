@@ -16,7 +16,6 @@ export const classCommand: Command = {
 
 Serves Drydock to a room, and saves the progress and files of the students who join. It prints their address with a QR code and
 a join code, and a secret link to your board. It needs no internet; run \`image build --all\` beforehand if the room has none.
-If the image still has Debian's kernel or BusyBox, it first compiles Drydock's own where it can; DRYDOCK_COMPILE=none skips that.
 
   --course FOLDER   serve the course in this folder beside Drydock's own; may be repeated. One with "exam: true" in its
                     course.yaml stays hidden until a student starts an exam that you schedule on the board

@@ -7,7 +7,6 @@ import { ensurePage } from "../../../hosting/server/page";
 import { Builder } from "../../build/builder";
 import { openServedImage } from "../../build/served-image";
 import { openMirror, type MirrorSettings } from "../../mirror";
-import { useCompiledBase } from "./compiled-base";
 import { separateExams } from "./exam-folders";
 import type { ClassSettings } from "./options";
 import { runClass } from "./run";
@@ -33,7 +32,6 @@ export async function runInPackage(
         publishing,
         folders?.filter(folder => !published.includes(folder)),
     );
-    await useCompiledBase();
     const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
     const mirror = await openMirror(mirroring);
     const image = await openServedImage(new Builder());

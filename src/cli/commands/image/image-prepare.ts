@@ -6,7 +6,6 @@ import { usage } from "../../../shared/node/usage";
 import { CLUSTERS, isLargeKind, LARGE_KINDS, type LargeKind } from "../../../course/format/cluster-setup/registry";
 import { playgroundId } from "../../../course/format/lesson-address";
 import { withBuilder, type Builder, type Building } from "../../build/builder";
-import { dueToCompile } from "../../build/compiled-base";
 import { checkpointSeconds } from "../../build/costs";
 import { isFixed, lacksPacks } from "../../build/fixed-image";
 import { buildLargeCheckpoint, hasLargeCheckpoint } from "../../build/large-checkpoints";
@@ -28,7 +27,7 @@ async function prepareCluster(kind: LargeKind, builder: Builder, building: Build
     const title = `${CLUSTERS[kind].title} cluster`;
     if (!hasLargeCheckpoint(kind, image)) {
         if (await isFixed(image)) throw await lacksPacks(image, [kind]);
-        const time = aboutTime(checkpointSeconds(kind, image, await dueToCompile(image)));
+        const time = aboutTime(checkpointSeconds(kind, image));
         building.report.note(`Building the ${title} takes ${time}. Ctrl-C stops it; finished stages are kept.`);
         await buildLargeCheckpoint(kind, builder, currentImage, building);
     } else if (!(await isFixed(image))) {

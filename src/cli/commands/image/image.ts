@@ -15,7 +15,6 @@ import { writeLock } from "../../../image/builder/pins/write-lock";
 import { createReporter, megabytes } from "../../../image/builder/stage-runner/reporter";
 import { LARGE_KINDS } from "../../../course/format/cluster-setup/registry";
 import { withBuilder } from "../../build/builder";
-import { compilable, warnOfPrebuilt } from "../../build/compiled-base";
 import { prepareCommand } from "./image-prepare";
 import { useImage } from "./image-use";
 import { pruneCommand } from "./prune";
@@ -27,8 +26,8 @@ export const image: Command = {
     help: `npm run drydock -- image <build|packs|prepare|sandbox|use|lock|prune|packages>
 
   build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
-                 named packs ("core" alone is the least). It compiles Drydock's own kernel and BusyBox if this computer can, and
-                 DRYDOCK_COMPILE allows it. A few packs need x86-64 Linux and root: for those it calls sudo and installs the tools
+                 named packs ("core" alone is the least). A few packs need x86-64 Linux and root: for those it calls sudo
+                 and installs the tools
     --all        everything: the lessons' prebuilt checkpoints too
     --force      build every stage again
     --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
@@ -99,14 +98,13 @@ async function build(argv: string[]): Promise<number> {
     });
     if (values.all && positionals.length > 0) throw usage("image", "--all builds every pack, so name none");
     const wanted = positionals.length > 0 ? positionals.map(name => packNamed(name).name) : await packsForThisSystem();
-    const request = { packs: wanted, compile: compilable(), force: values.force, locked: values.locked };
+    const request = { packs: wanted, force: values.force, locked: values.locked };
     const built = await withBuilder(async (builder, building) => {
         const built = await builder.image(request, building);
         if (!values.all) return built;
         await builder.checkpoints("all", building);
         return currentImage(); // with the bare base it is another
     });
-    await warnOfPrebuilt(built);
     console.log(values.json ? JSON.stringify({ id: built.id, folder: built.folder }) : describe(built));
     return 0;
 }

@@ -14,8 +14,6 @@ import { writeScorm, type WrittenScorm } from "../../../classroom/scorm/package/
 import type { Amount, WrittenSite } from "../../../hosting/site/site-options";
 import { listedOrigins } from "../../../hosting/server/security/embedding";
 import { checkSiteFolder, writeSite } from "../../../hosting/site/write-site";
-import { COMPILED_PARTS } from "../../../image/builder/stages/inputs";
-import { warnOfPrebuilt } from "../../build/compiled-base";
 import type { Command } from "../../command";
 import { setUpUnlessFixed } from "../../set-up";
 import { siteContent } from "./site-content";
@@ -28,8 +26,7 @@ const help = `npm run drydock -- site OUT [--course FOLDER]… [--only ID]… [-
     [--portable [--systems LIST] [--runtime FILE]…] [--page-origin URL --preview-origin URL…]
 
 Writes Drydock into the folder OUT, which any static web server can serve, under any path and without special headers. The site has
-Drydock's own course, the courses that you name, and only the packs that their lessons need. What is missing is built first, with
-Drydock's own kernel and BusyBox if this computer can compile them. Otherwise the site has Debian's, and the command says so.
+Drydock's own course, the courses that you name, and only the packs that their lessons need. What is missing is built first.
 
 Run it again, with the same options, to update the site. It copies what has changed and then switches over, so the folder can be
 served meanwhile, and an interrupted run does no harm. Earlier files stay for open tabs and for students' checkpoints.
@@ -93,11 +90,9 @@ export const site: Command = {
             await setUpUnlessFixed({
                 image: true,
                 packs: content.packs,
-                compile: COMPILED_PARTS,
                 prebuilt: ownLessons,
                 page: true,
             });
-        await warnOfPrebuilt(await currentImage());
         const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as { version: string };
         const dist = await ensurePage();
         console.error(`Writing the site to ${out} ...`);

@@ -36,8 +36,6 @@ export interface ClusterDefinition {
     setup(counts: HostCounts, images: readonly string[]): ClusterSetup;
     /** What a sandbox on a server must have to run it. */
     kernel: readonly KernelFeature[];
-    /** Typed in the first terminal to precompile their code: the kinds of commands that its lessons are made of. */
-    rehearsal: readonly string[];
     /**
      * Bash that leaves nothing behind, and succeeds if every node is up. With it, the checkpoint is compacted, which needs a VM with
      * more memory than the snapshot's. The files that it reads stay in the guest's page cache.

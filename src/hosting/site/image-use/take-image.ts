@@ -152,21 +152,10 @@ function readManifest(source: SiteSource, text: string): ImageManifest {
     return manifest;
 }
 
-const filesOf = ({
-    emulator,
-    bios,
-    vgaBios,
-    kernel,
-    initrd,
-    disk,
-    snapshot,
-    precompiled,
-    internet,
-}: ImageManifest): ImageFile[] =>
+const filesOf = ({ emulator, bios, vgaBios, kernel, initrd, disk, snapshot, internet }: ImageManifest): ImageFile[] =>
     [
         ...[emulator.module, bios, vgaBios, kernel, initrd, disk.table, disk.leftOut?.blocks, snapshot.file],
-        ...[emulator.wasm, ...(snapshot.code?.modules ?? [])].flatMap(wasm => [wasm, wasm.gzip]),
-        ...(precompiled ? [precompiled.keys, ...precompiled.modules] : []),
+        ...[emulator.wasm, emulator.wasm.gzip],
         ...Object.values(internet),
     ].filter(file => file !== undefined);
 

@@ -39,8 +39,7 @@ export async function baseFiles(
     packs: ReadonlySet<string>,
     withoutCheckpoints: readonly string[] = [],
 ): Promise<{ bases: Base & Pick<ImageManifest, "bareBase">; files: Map<string, Content> }> {
-    const { precompiled, bareBase } = manifest;
-    const code = precompiled ? [precompiled.keys, ...precompiled.modules].map(({ path }) => path) : [];
+    const { bareBase } = manifest;
     const names = [...(await filesBelow(join(folder, PREPARED_FOLDER))).keys()];
     const prebuilt = names
         .filter(name => !isLeftOut(name, packs) && !isOfCheckpoints(name, withoutCheckpoints))
@@ -51,7 +50,7 @@ export async function baseFiles(
     const main = await filesOfBase(folder, manifest, layers, onMain);
     // it has no layers to leave out, so its checkpoints pin no chunks
     const bare = bareBase && onBare.length > 0 ? await filesOfBase(folder, bareBase, layers, []) : undefined;
-    const copied = [...code, ...prebuilt].map((path): [string, Content] => [path, { file: join(folder, path) }]);
+    const copied = prebuilt.map((path): [string, Content] => [path, { file: join(folder, path) }]);
     return {
         files: new Map([...main.files, ...(bare?.files ?? []), ...copied]),
         bases: { ...main.base, bareBase: bare && { ...bareBase!, ...bare.base } },
@@ -65,7 +64,7 @@ async function filesOfBase(
     layers: ReadonlySet<string>,
     checkpoints: readonly string[],
 ): Promise<{ base: Base; files: Map<string, Content> }> {
-    const { emulator, bios, vgaBios, kernel, snapshot } = manifest;
+    const { emulator, bios, vgaBios, kernel, initrd, snapshot } = manifest;
     const files = new Map<string, Content>();
     const copy = (path: string, to = path): void => void files.set(to, { file: join(folder, path) });
     const add = (name: string, content: Uint8Array): ImageFile => {
@@ -80,8 +79,8 @@ async function filesOfBase(
         return { ...file, gzip: add("wasm-gzip", gzipSync(await readFile(join(folder, file.path)))) };
     };
 
-    for (const { path } of [bios, vgaBios, kernel, manifest.disk.table, snapshot.file]) copy(path);
-    if (manifest.initrd) copy(manifest.initrd.path);
+    // only the bases of earlier releases have a BIOS
+    for (const file of [bios, vgaBios, kernel, initrd, manifest.disk.table, snapshot.file]) if (file) copy(file.path);
     // Browsers import a script only if the host calls it one, and many hosts do not know ".mjs". Node needs the package.json.
     const module = { ...emulator.module, path: emulator.module.path.replace(/\.mjs$/, ".js") };
     copy(emulator.module.path, module.path);
@@ -101,13 +100,12 @@ async function filesOfBase(
     const leftOut =
         isUnused.size > 0 ? { ranges: rangesOf(unused.chunks), blocks: add("left-out", unused.blocks) } : undefined;
 
-    const code = snapshot.code && { ...snapshot.code, modules: await Promise.all(snapshot.code.modules.map(withGzip)) };
     return {
         files,
         base: {
             emulator: { ...emulator, module, wasm: await withGzip(emulator.wasm) },
             disk: { ...manifest.disk, prefetch, leftOut },
-            snapshot: { ...snapshot, code },
+            snapshot,
         },
     };
 }

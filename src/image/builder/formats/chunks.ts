@@ -121,17 +121,16 @@ export const pooledChunk = (hash: string, level: number): string =>
 /** Path of the chunk in an image's folder. */
 export const chunkPath = (hash: string): string => `disk/${hash.slice(0, 2)}/${hash}.zst`;
 
-/** Compresses the chunks that the pool lacks, `width` at a time. Twice the threads keep those from waiting for the disk. */
+/** Compresses the chunks that the pool lacks. Twice as many at a time as there are threads keep those from waiting for the disk. */
 export async function fillPool(
-    disk: LayeredDisk,
-    plan: ChunkPlan,
+    disk: Pick<LayeredDisk, "read">,
+    plan: Pick<ChunkPlan, "contents">,
     level: number,
     context: { signal?: AbortSignal; progress(text: string): void },
-    width = 2 * availableParallelism(),
 ): Promise<void> {
     const missing = [...plan.contents].filter(([hash]) => !existsSync(pooledChunk(hash, level)));
     let done = 0;
-    await inParallel(width, missing, async ([hash, chunk]) => {
+    await inParallel(2 * availableParallelism(), missing, async ([hash, chunk]) => {
         context.signal?.throwIfAborted();
         if (done++ % 100 === 0) context.progress(`compressing the disk, ${done - 1} of ${missing.length} chunks`);
         const to = pooledChunk(hash, level);
@@ -148,7 +147,7 @@ export async function fillPool(
 }
 
 /** Puts the chunks of a plan into an image's folder, sharing files with the pool. */
-export async function placeChunks(plan: ChunkPlan, level: number, folder: string): Promise<void> {
+export async function placeChunks(plan: Pick<ChunkPlan, "contents">, level: number, folder: string): Promise<void> {
     for (const hash of plan.contents.keys()) {
         const to = join(folder, chunkPath(hash));
         await mkdir(dirname(to), { recursive: true });

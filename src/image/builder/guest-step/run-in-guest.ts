@@ -9,7 +9,6 @@ import { writeExt4 } from "../disk/ext4-writer";
 import type { ChangedBlock } from "../formats/chunks";
 import { epochOf } from "../pins/lock";
 import type { StageContext } from "../stage-runner/stage";
-import { biosStage } from "../stages/bios";
 import { writeDraft } from "../stages/draft";
 import { emulatorStage } from "../stages/emulator";
 import { MEMORY, openDisk } from "../stages/image-parts";
@@ -54,11 +53,7 @@ export async function runInGuest(
     { script, outputs }: GuestStep,
     context: StageContext,
 ): Promise<void> {
-    const parts = {
-        emulator: emulatorStage(inputs),
-        bios: biosStage(inputs),
-        kernel: await debianKernelStage(inputs),
-    };
+    const parts = { emulator: emulatorStage(inputs), kernel: await debianKernelStage(inputs) };
     await Promise.all(Object.values(parts).map(stage => stage.make()));
     const work = await mkdtemp(join(context.out, "guest-"));
     const disk = join(work, "disk.img");

@@ -10,7 +10,6 @@ import { baseIdOf } from "../../../machine/image/base";
 import type { BaseManifest, ImageFile, ImageManifest } from "../../../machine/image/image";
 import { mergeHub } from "../bundle/images";
 import { shareFolder } from "../formats/chunks";
-import { readRehearsal } from "../precompile/record";
 import { readBase } from "../stages/base";
 import { hashOf } from "../stage-runner/stage";
 import type { PackageIndex } from "./list";
@@ -22,9 +21,12 @@ export interface ImageContent {
     bareBase?: string | undefined;
     packs: readonly string[];
     unbuilt: readonly UnbuiltPack[];
-    /** undefined: not rehearsed yet, so nothing is prefetched or precompiled. */
-    rehearsal: string | undefined;
+    /** Without it, a page prefetches nothing. */
+    prefetch?: string | undefined;
 }
+
+/** In the folder `prefetch`. */
+export const PREFETCH_LIST = "chunks.json";
 
 /** The manifest names every index, so one whose pack is not built is there, and empty. */
 export const EMPTY_INDEXES: Record<PackageIndex, object> = {
@@ -39,17 +41,17 @@ export const EMPTY_INDEXES: Record<PackageIndex, object> = {
 export async function describeImage(content: ImageContent): Promise<Omit<ImageManifest, "internet">> {
     const { manifest } = await readBase(content.base);
     const packs = await Promise.all(content.packs.map(readPack));
-    const { reads, precompiled } = content.rehearsal === undefined ? {} : await readRehearsal(content.rehearsal);
-    const prefetch = reads?.chunks ?? [];
+    const list = content.prefetch === undefined ? "[]" : await readFile(join(content.prefetch, PREFETCH_LIST), "utf8");
+    const prefetch = JSON.parse(list) as number[];
     const bareBase =
         content.bareBase === undefined ? undefined : await describeBare(content.bareBase, content.base, prefetch);
-    const bases = (bareBase ? [manifest, bareBase] : [manifest]).map(baseIdOf);
-    const id = hashOf(...bases, JSON.stringify([packs, content.unbuilt, prefetch, precompiled])).slice(0, 20);
-    const optional = { ...(precompiled && { precompiled }), ...(bareBase && { bareBase }) };
-    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...optional, packs };
+    // the snapshot's file tells a compressed base from the same one before
+    const bases = (bareBase ? [manifest, bareBase] : [manifest]).map(one => baseIdOf(one) + one.snapshot.file.sha256);
+    const id = hashOf(...bases, JSON.stringify([packs, content.unbuilt, prefetch])).slice(0, 20);
+    return { ...manifest, id, disk: { ...manifest.disk, prefetch }, ...(bareBase && { bareBase }), packs };
 }
 
-/** It has no rehearsal of its own, so it prefetches those of the main base's chunks that its disk has in the same place. */
+/** It has no list of its own, so it prefetches those of the main base's chunks that its disk has in the same place. */
 async function describeBare(folder: string, main: string, prefetch: readonly number[]): Promise<BaseManifest> {
     const { manifest } = await readBase(folder);
     if (prefetch.length === 0) return manifest;
@@ -81,10 +83,6 @@ export async function assemble(folder: string, content: ImageContent): Promise<v
         return fileInPlace(folder, path);
     };
     await write(UNBUILT_PATH, { format: INDEX_FORMAT, packs: content.unbuilt });
-    if (content.rehearsal !== undefined) {
-        await shareFolder(join(content.rehearsal, "files"), join(folder, "files"));
-        await write("reads.json", (await readRehearsal(content.rehearsal)).reads.bytes);
-    }
     const manifest: ImageManifest = {
         ...(await describeImage(content)),
         internet: {

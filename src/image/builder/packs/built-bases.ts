@@ -11,7 +11,7 @@ import { readBase, type BaseRecord } from "../stages/base";
 import { readPack } from "./pack-stage";
 
 /** Of all main bases in the cache, whatever their sources were. */
-export async function baseRecords(): Promise<BaseRecord[]> {
+async function baseRecords(): Promise<BaseRecord[]> {
     const names = await readdir(stagesFolder()).catch(() => []); // nothing built yet
     const folders = names.filter(name => /^base-[0-9a-f]+$/.test(name)).map(name => join(stagesFolder(), name));
     const records = folders.map(folder =>
@@ -23,19 +23,18 @@ export async function baseRecords(): Promise<BaseRecord[]> {
     return (await Promise.all(records)).flat();
 }
 
-/** Those with the most layers first, and a quick one last. */
-export async function* builtBases(plan: Plan): AsyncGenerator<PlannedBase> {
-    const rank = ({ layered, quick }: BaseRecord): number => (quick ? -1 : layered.length);
-    for (const { layered, quick } of (await baseRecords()).sort((one, other) => rank(other) - rank(one))) {
-        const base = await plan.base(layered, quick);
+/** Those with the most layers first. */
+async function* builtBases(plan: Plan): AsyncGenerator<PlannedBase> {
+    for (const { layered } of (await baseRecords()).sort((one, other) => other.layered.length - one.layered.length)) {
+        const base = await plan.base(layered);
         if (base.stage.isBuilt()) yield base;
     }
 }
 
-/** The one with the most layers; without any, the quick one. */
+/** The one with the most layers; if none is built, the one without layers. */
 export async function bestBase(plan: Plan): Promise<PlannedBase> {
     for await (const base of builtBases(plan)) return base;
-    return plan.base([], true);
+    return plan.base([]);
 }
 
 /** The base of `image`. Rejects with "image.outdated" unless the plan's built stages give all that the image has. */
@@ -45,11 +44,7 @@ export async function baseOfImage(plan: Plan, { manifest }: BuiltImage): Promise
         if (!stage?.isBuilt() || (await readPack(stage.folder)).id !== id) throw outdated(`the pack ${name}`);
     }
     if (manifest.bareBase && !(await gives(await plan.bareBase(), manifest.bareBase))) throw outdated("the bare base");
-    for await (const base of builtBases(plan)) {
-        if (!(await gives(base, manifest))) continue;
-        if (manifest.precompiled && !base.rehearsal.isBuilt()) throw outdated("the precompiled code");
-        return base;
-    }
+    for await (const base of builtBases(plan)) if (await gives(base, manifest)) return base;
     throw outdated("the base");
 }
 

@@ -7,7 +7,6 @@ export const checkingDownloads = (debian: Debian): Debian => ({
     ...debian,
     files: versions => debian.files(versions).catch(advise),
     download: (versions, folder) => debian.download(versions, folder).catch(advise),
-    downloadSource: (name, version, folder) => debian.downloadSource(name, version, folder).catch(advise),
 });
 
 function advise(thrown: unknown): never {

@@ -1,8 +1,8 @@
 /** What stages need to know about Debian's archive. The code that reaches it is in ./archive, and is no part of their keys. */
 export const SUITE = "trixie";
-/** The last release for which Debian builds a kernel for 32-bit x86. */
-export const KERNEL_SUITE = "bookworm";
+/** Of the guest's programs. */
 export const ARCHITECTURE = "i386";
+export const KERNEL_ARCHITECTURE = "amd64";
 
 export type Versions = Record<string, string>;
 
@@ -23,10 +23,8 @@ export interface Debian {
     files(versions: Versions): Promise<string[]>;
     /** Copies the .deb files of exactly these versions to `folder`. */
     download(versions: Versions, folder: string): Promise<void>;
-    /** Copies the files of exactly this version's source package to `folder`: the .dsc, the upstream's archive, Debian's changes. */
-    downloadSource(name: string, version: string, folder: string): Promise<void>;
-    /** The mirror's signed lists, which only pinning needs. `suite`: SUITE when left out. */
-    lists(suite?: string): Promise<SuiteLists>;
+    /** The mirror's signed lists, which only pinning needs. `architecture`: ARCHITECTURE when left out. */
+    lists(architecture?: string): Promise<SuiteLists>;
 }
 
 export interface SuiteLists {

@@ -32,12 +32,9 @@ const wishesSchema = v.object({
     npmProgram: v.pipe(v.string(), v.regex(/^npm@\d+\.\d+\.\d+$/)),
     yarnProgram: v.pipe(v.string(), v.regex(/^yarn@1\.\d+\.\d+$/)),
     corepackProgram: v.pipe(v.string(), v.regex(/^corepack@\d+\.\d+\.\d+$/)),
-    /** The source package that the busybox image is built from. */
-    busybox: v.string(),
-    kernelSource: v.string(),
-    /** The metapackage of KERNEL_SUITE that depends on its prebuilt kernel. */
+    /** The metapackage of KERNEL_ARCHITECTURE that depends on the kernel. */
     kernel: v.string(),
-    /** Packages from which the build takes files, without their dependencies: the BIOS, and what C programs link with. */
+    /** Packages from which the build takes files, without their dependencies: BusyBox, and what C programs link with. */
     tools: v.array(v.string()),
     /** What debian.lab offers. */
     archive: v.array(v.string()),
@@ -64,16 +61,13 @@ const lockSchema = v.object({
         base: versions,
         /** What each image adds to the base. */
         images: v.record(v.string(), versions),
-        busybox: versions,
-        kernelSource: versions,
-        /** Debian's prebuilt kernel: one package, of KERNEL_SUITE. */
+        /** One package, of KERNEL_ARCHITECTURE. */
         kernel: v.optional(versions, {}),
         tools: v.optional(versions, {}),
         /** What the packages wanted for debian.lab need beyond the base. */
         archive: versions,
-        /** The file of each package above, by "name=version", and the files of each source package. */
+        /** The file of each package above, by "name=version". */
         files: v.optional(v.record(v.string(), fileLine), {}),
-        sourceFiles: v.optional(v.record(v.string(), v.array(fileLine)), {}),
     }),
     wheels: v.array(wheel),
     pip: v.optional(pipPins),
@@ -139,31 +133,17 @@ export const nodePrograms = ({ npmProgram, yarnProgram, corepackProgram }: Image
 export const epochOf = (lock: ImageLock): string => String(Date.parse(lock.date) / 1000);
 
 /** The lists of packages, each with its name. */
-const sectionsOf = ({
-    guest,
-    base,
-    busybox,
-    kernelSource,
-    kernel,
-    tools,
-    archive,
-    images,
-}: ImageLock["debian"]): [string, Versions][] => [
-    ...Object.entries({ guest, base, busybox, kernelSource, kernel, tools, archive }),
+const sectionsOf = ({ guest, base, kernel, tools, archive, images }: ImageLock["debian"]): [string, Versions][] => [
+    ...Object.entries({ guest, base, kernel, tools, archive }),
     ...Object.entries(images),
 ];
 
 /**
- * All packages that the lock names, except source packages. A package has the same version in every list, because they are
+ * All packages that the lock names. A package has the same version in every list, because they are
  * resolved together.
  */
 export const pinnedPackages = (lock: Pick<ImageLock, "debian">): Versions =>
-    Object.assign(
-        {},
-        ...sectionsOf(lock.debian)
-            .filter(([section]) => section !== "busybox")
-            .map(([, pinned]) => pinned),
-    );
+    Object.assign({}, ...sectionsOf(lock.debian).map(([, pinned]) => pinned));
 
 export function differences(before: ImageLock | undefined, after: ImageLock): string[] {
     const flat = (lock: ImageLock) =>

@@ -61,7 +61,7 @@ export async function readPins(): Promise<Pins> {
 export async function renewPins(debian: Debian): Promise<string[]> {
     const [lock, wishes, bundle] = await Promise.all([readLock(), readWishes(), readBundleLock()]);
     const before = await localLock(lock, bundle);
-    const packages = await resolveDebian(debian, wishes, before.debian);
+    const packages = await resolveDebian(debian, wishes);
     refuseOlderPins(before.debian, packages);
     // the date is an input of both roots, so a new one rebuilds every container image
     const sameRoots = (["guest", "base"] as const).every(root =>

@@ -5,7 +5,7 @@ import { lineOf, pinOf } from "./archive/pinned-files";
 import { Resolver } from "./archive/resolve";
 import { fieldOf } from "./archive/stanzas";
 import type { BundleItem } from "./bundle-lock";
-import { KERNEL_SUITE, type Debian, type DebianPackage, type SuiteLists, type Versions } from "./debian";
+import { KERNEL_ARCHITECTURE, type Debian, type DebianPackage, type SuiteLists, type Versions } from "./debian";
 import { refuseOlderLists } from "./downgrades";
 import { pinnedPackages, type ImageLock, type Wishes } from "./lock";
 
@@ -20,9 +20,9 @@ function packageOf({ packages }: SuiteLists, name: string): DebianPackage {
     return found;
 }
 
-/** The package of Debian's prebuilt kernel, with its file. */
+/** The package of the kernel, with its file. */
 async function resolveKernel(debian: Debian, metapackage: string): Promise<KernelPins> {
-    const lists = await debian.lists(KERNEL_SUITE);
+    const lists = await debian.lists(KERNEL_ARCHITECTURE);
     // the package with the kernel has its ABI number in its name, so only the metapackage's name lasts
     const [needed] = parseRelations(fieldOf(packageOf(lists, metapackage).stanza, "Depends")).flat();
     if (!needed) throw noPackage(`kernel for ${metapackage}`);
@@ -30,20 +30,10 @@ async function resolveKernel(debian: Debian, metapackage: string): Promise<Kerne
     return { kernel: { [needed.name]: version }, files: { [pinOf(needed.name, version)]: lineOf(file) } };
 }
 
-/**
- * The mirror's current versions of everything wanted and of all dependencies, with their files. `earlier`: its kernel stays
- * if the mirror lacks the kernel's suite, which mirrors drop years before the guest's.
- */
-export async function resolveDebian(
-    debian: Debian,
-    wishes: Wishes,
-    earlier?: KernelPins,
-): Promise<ImageLock["debian"]> {
+/** The mirror's current versions of everything wanted and of all dependencies, with their files. */
+export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
     const lists = await debian.lists();
-    const prebuilt = await resolveKernel(debian, wishes.kernel).catch((thrown: unknown) => {
-        if (earlier && thrown instanceof DrydockError && thrown.code === "image.mirror-unreachable") return earlier;
-        throw thrown;
-    });
+    const prebuilt = await resolveKernel(debian, wishes.kernel);
     const resolver = new Resolver(lists.packages);
     const smallest = [...[...lists.packages].filter(([, found]) => found.required).map(([name]) => name), "apt"];
     const exact = (names: readonly string[]): Versions =>
@@ -61,20 +51,14 @@ export async function resolveDebian(
     const ownNeeds = Object.keys(wishes.archiveNeeds);
     const plain = wishes.archive.filter(name => !ownNeeds.includes(name));
 
-    const [busybox] = await lists.sources(wishes.busybox);
-    if (!busybox) throw noPackage(`source package ${wishes.busybox}`);
-
     const pins: ImageLock["debian"] = {
         guest: resolver.resolve([...smallest, ...wishes.guest]),
         base,
         images,
-        busybox: { [wishes.busybox]: busybox.version },
-        kernelSource: exact([wishes.kernelSource]),
         kernel: prebuilt.kernel,
         tools: exact(wishes.tools.toSorted()),
         archive: { ...beyondBase([...plain, ...Object.values(wishes.archiveNeeds).flat()]), ...exact(ownNeeds) },
         files: {},
-        sourceFiles: { [pinOf(wishes.busybox, busybox.version)]: busybox.files.map(lineOf) },
     };
     const versions = pinnedPackages({ debian: pins });
     for (const name of Object.keys(versions).sort()) {

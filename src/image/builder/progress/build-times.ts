@@ -13,14 +13,11 @@ export const BUILD_SECONDS = {
         /** With the stage "base" that follows it. */
         snapshot: 113,
     } as Readonly<Record<string, number>>,
-    /** The stages that follow it. A later base has a larger disk, and compresses it and its snapshot harder. */
+    /** The stages that follow it. A base with layers has a larger disk. */
     stages: {
-        kernel: 600,
-        busybox: 150,
         disk: 28,
-        chunks: 137,
-        snapshot: 180,
-        rehearsal: 240,
+        "compressed-base": 200,
+        prefetch: 60,
         debs: 69,
         "hub-node": 182,
         "hub-python-full": 70,
@@ -28,8 +25,6 @@ export const BUILD_SECONDS = {
     } as Readonly<Record<string, number>>,
     /** A pack that needs root. The Python image took this long when buildah built it. */
     rootPack: 140,
-    /** Precompiling a cluster's commands. */
-    clusterRehearsal: 300,
 } as const;
 
 const LONGEST_STAGES: Partial<Record<string, string>> = { kubernetes: "kubernetes-programs", apt: "debs" };
@@ -40,7 +35,6 @@ export const packSeconds = (name: string): number =>
 
 /** undefined: it was not measured. */
 export function stageSeconds(stage: string): number | undefined {
-    const { first, stages, clusterRehearsal } = BUILD_SECONDS;
-    if (stage.startsWith("rehearsal-")) return clusterRehearsal;
+    const { first, stages } = BUILD_SECONDS;
     return stages[stage] ?? first[stage];
 }

@@ -25,7 +25,7 @@ const programs: Step = {
 };
 const system: Step = {
     words: stageWords("guest-root"),
-    stages: /^(trust|base-root|guest-root|guest-git|debian-kernel|bios|emulator)$/,
+    stages: /^(trust|base-root|guest-root|guest-git|debian-kernel|emulator)$/,
     chain: ["base-root", "guest-root"],
     after: [],
 };
@@ -45,7 +45,7 @@ const disk: Step = {
 const snapshot: Step = {
     words: stageWords("snapshot"),
     // the pack "core" is built beside the snapshot, which keeps only one CPU busy
-    stages: /^(snapshot|chunks|base|wheels|images-core|pack-core)$/,
+    stages: /^(snapshot|base|wheels|images-core|pack-core)$/,
     chain: ["snapshot"],
     after: [disk],
 };

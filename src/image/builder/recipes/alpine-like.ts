@@ -6,7 +6,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readDeb } from "../formats/deb-file";
 import { explainMissingCommands, STUBS } from "../hub/missing-commands";
-import { appletsOf, busyboxStage } from "../stages/busybox";
+import { appletsOf } from "../stages/busybox";
 import { HUB } from "../stages/container-image";
 import { OPAQUE } from "../tree/layers";
 import { unpack } from "../tree/tar";
@@ -26,20 +26,11 @@ const NOT_IN_DEBIANS = [
 ].join("\n");
 
 export const alpineLike: PlanRecipe = async inputs => {
-    const code = import.meta.filename;
-    if (inputs.compiled.has("busybox")) {
-        const compiled = await busyboxStage(inputs);
-        return {
-            code,
-            needs: [compiled],
-            run: async build => addCommands(build, await readFile(join(compiled.folder, "busybox"))),
-        };
-    }
     // Not busybox-static: its shell prefers applets to PATH, so apk and maintainer scripts would get its awk and dpkg.
     const versions = { busybox: inputs.lock.debian.tools.busybox! };
     const nc = await readFile(join(HUB, "busybox/nc"), "utf8");
     return {
-        code,
+        code: import.meta.filename,
         inputs: [JSON.stringify(versions), nc],
         async run(build) {
             const [file] = await (await inputs.debian()).files(versions);
@@ -61,13 +52,11 @@ function addCommands({ root, files }: Build, busybox: Buffer): void {
     // its shell edits lines and knows what Alpine's scripts use: [[, ==, source
     root.symlink("/usr/bin/sh", "busybox");
     // before those that Debian's package adduser may bring along, which take other options
-    const scripted = ACCOUNT_COMMANDS.some(name => !applets.includes(name));
-    for (const name of ACCOUNT_COMMANDS)
-        root.symlink(`/usr/local/sbin/${name}`, scripted ? "adduser" : "../../bin/busybox");
-    if (scripted) root.copy("/adduser", "/usr/local/sbin/adduser", files);
+    for (const name of ACCOUNT_COMMANDS) root.symlink(`/usr/local/sbin/${name}`, "adduser");
+    root.copy("/adduser", "/usr/local/sbin/adduser", files);
     // what the image below declares as missing is missing from a variant on Debian: golang:alpine has no git either
     root.write(`${STUBS}/${OPAQUE}`, "");
-    if (!applets.includes("pgrep")) explainMissingCommands(root, NOT_IN_DEBIANS);
+    explainMissingCommands(root, NOT_IN_DEBIANS);
     // where Alpine has it, for ENTRYPOINT ["/sbin/tini", "--"]; `apk add tini` puts it in /usr/bin
     root.symlink("/usr/sbin/tini", "../bin/tini");
     root.symlink("/var/spool/cron/crontabs", "/etc/crontabs");

@@ -12,19 +12,15 @@ const EXPLAIN = "usr/lib/drydock/explain-missing";
 /** Of the applets that Debian's build lacks, those that people type. */
 const NOT_IN_DEBIANS =
     "adduser addgroup deluser delgroup chpasswd pgrep pkill pstree lsof fuser nohup nice flock comm split cksum tree inetd ftpd: " +
-    "this is Debian's smaller build of BusyBox, which Drydock replaces once it has compiled its own.";
+    "this is Debian's smaller build of BusyBox. The image debian has it, or can install it.";
 
 export const busybox: PlanRecipe = async inputs => {
-    const program = await busyboxStage(inputs);
-    const ORIGIN = inputs.compiled.has("busybox")
-        ? "with the applets of its upstream's defaults, built by Drydock from Debian's source package"
-        : "from Debian's package busybox-static, which lacks some applets of its upstream's defaults, such as adduser and pkill";
+    const program = busyboxStage(inputs);
     const explain = await readFile(join(HUB, "debian/files", EXPLAIN), "utf8");
     return {
         code: import.meta.filename,
         inputs: [explain],
         needs: [program],
-        args: { ORIGIN },
         async run({ root, files }) {
             for (const folder of FOLDERS) root.mkdir(folder);
             root.mkdir("/tmp", { mode: 0o1777 });
@@ -34,8 +30,7 @@ export const busybox: PlanRecipe = async inputs => {
                 root.symlink(`/bin/${applet}`, "busybox");
             root.write("/bin/busybox", await readFile(join(program.folder, "busybox")), { mode: 0o755 });
             root.symlink("/usr/bin/env", "../../bin/env");
-            if (!root.has("/bin/printenv")) root.copy("/printenv", "/bin/printenv", files);
-            if (inputs.compiled.has("busybox")) return;
+            root.copy("/printenv", "/bin/printenv", files);
             root.unlink("/bin/nc");
             root.copy("/nc", "/bin/nc", files);
             root.write(EXPLAIN, explain, { mode: 0o755 });

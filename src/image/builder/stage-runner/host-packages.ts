@@ -1,36 +1,13 @@
-/** What a build needs on the host: always Go and pip, compilers for our own kernel and BusyBox, and more for root builds. */
+/** What a build needs on the host: always Go and pip, and more for root builds. */
 import { existsSync } from "node:fs";
 import { DrydockError } from "../../../shared/errors";
-import { findProgram, hostName, installCommand, pipPython, whyNoTools } from "../../../shared/node/build-host.mjs";
+import { findProgram, installCommand, pipPython, whyNoTools } from "../../../shared/node/build-host.mjs";
 
 export { findProgram as findHostProgram, pipPython };
 export { requireRootBuild } from "./root-build";
 
 /** By a program's name, or an absolute path that must exist: the Debian package that contains it. */
 type Needs = Readonly<Record<string, string>>;
-
-const MAKE: Needs = { gcc: "gcc", "/usr/include/stdio.h": "libc6-dev", make: "make", tar: "tar" };
-
-const COMPILES = {
-    kernel: {
-        runsHere: () => process.platform === "linux" && process.arch === "x64",
-        needs: {
-            ...MAKE,
-            flex: "flex",
-            bison: "bison",
-            bc: "bc",
-            objcopy: "binutils",
-            perl: "perl",
-            xz: "xz-utils",
-            zstd: "zstd",
-            bash: "bash",
-        },
-    },
-    // gcc only compiles the tools of BusyBox's build, so the host's CPU does not matter
-    busybox: { runsHere: () => process.platform === "linux", needs: { ...MAKE, bzip2: "bzip2" } },
-} satisfies Record<string, { runsHere(): boolean; needs: Needs }>;
-
-type Compile = keyof typeof COMPILES;
 
 const ROOT_BUILDS: Needs = {
     buildah: "buildah",
@@ -75,39 +52,12 @@ export function requirePip(): string {
     );
 }
 
-/** What this computer can compile as it is. Neither needs root. */
-export const compilableHere = (): Compile[] =>
-    (Object.keys(COMPILES) as Compile[]).filter(
-        part => COMPILES[part].runsHere() && missingOf(COMPILES[part].needs).length === 0,
-    );
-
-/**
- * What keeps this computer from compiling `parts`; undefined if nothing does. `programs` is empty if installing would
- * not help.
- */
-export function missingCompilers(
-    parts: readonly Compile[] = ["kernel", "busybox"],
-): { programs: string[]; advice: string } | undefined {
-    const possible = parts.filter(part => COMPILES[part].runsHere());
-    const needs: Needs = Object.fromEntries(possible.flatMap(part => Object.entries(COMPILES[part].needs)));
-    const programs = missingOf(needs).map(([need]) => (need.startsWith("/") ? "the C library's headers" : need));
-    if (programs.length > 0) {
-        const command = installCommand(packagesFor(needs));
-        return { programs, advice: command ? `Install them: ${command}` : `Install ${programs.join(", ")}.` };
-    }
-    if (possible.length === parts.length) return undefined;
-    return {
-        programs,
-        advice: `Compiling the kernel needs x86-64 Linux, and BusyBox needs Linux. This is ${hostName()}.`,
-    };
-}
-
 /** The Debian packages that are missing for the packs that need root, and for the images of sandboxes. */
 export const rootBuildPackages = (): string[] => packagesFor(ROOT_BUILDS);
 
 /** The Debian packages that are missing for any build. `agentOnly`: only for the guest agent's native tests. */
 export function imageHostPackages(options: { agentOnly?: boolean } = {}): Promise<string[]> {
     if (options.agentOnly) return Promise.resolve(packagesFor(GO));
-    const all = packagesFor({ ...GO, ...COMPILES.kernel.needs, ...COMPILES.busybox.needs, ...ROOT_BUILDS });
+    const all = packagesFor({ ...GO, ...ROOT_BUILDS });
     return Promise.resolve(pipPython() ? all : [...all, "python3-pip"]);
 }

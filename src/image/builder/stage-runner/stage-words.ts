@@ -1,14 +1,12 @@
 /** What a stage does, for people who wait for it and know neither its name nor its key. */
 
 const WORDS: readonly (readonly [RegExp, string])[] = [
-    [/^kernel$/, "Compiling the Linux kernel"],
-    [/^busybox$/, "Compiling BusyBox"],
     [/^debian-kernel$/, "Unpacking Debian's kernel"],
     [/^debian-busybox$/, "Unpacking Debian's BusyBox"],
     [/^c-toolchain$/, "Fetching the C compiler"],
     [/^(guest-root|guest-git)$/, "Installing Debian and Docker"],
     [/^(agent|runtime)$/, "Compiling Drydock's programs for the VM"],
-    [/^(emulator|bios)$/, "Preparing the emulator"],
+    [/^emulator$/, "Preparing the emulator"],
     [/^trust$/, "Creating certificates"],
     [/^base-root$/, "Installing Debian"],
     [/^hub-(.+)$/, "Building the $1 image"],
@@ -20,17 +18,18 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^go-modules$/, "Fetching Go modules"],
     [/^jars-.+$/, "Fetching Java libraries"],
     [/^kubernetes-programs$/, "Compiling Kubernetes"],
-    [/^(disk|chunks)$/, "Writing the VM's disk"],
+    [/^disk$/, "Writing the VM's disk"],
     [/^snapshot$/, "Booting the VM for its snapshot"],
-    [/^(bare-)?base$/, "Compressing the VM image"],
-    [/^rehearsal(-.+)?$/, "Precompiling common commands"],
+    [/^(bare-)?base$/, "Assembling the VM image"],
+    [/^compressed-(bare-)?base$/, "Compressing the VM image"],
+    [/^prefetch$/, "Listing what the first commands read"],
     [/^compact-.+$/, "Compacting the cluster's checkpoint"],
     [/^lesson-cluster-.+$/, "Starting the cluster for its checkpoint"],
     [/^lesson-.+$/, "Running a lesson's setup for its checkpoint"],
     [/^.+\.download$/, "Downloading the VM image"],
 ];
 
-/** "kernel" for the folder or lock "kernel-8313f2daceaeaf46b883". */
+/** "disk" for the folder or lock "disk-8313f2daceaeaf46b883". */
 export const stageOfFolder = (folder: string): string => folder.replace(/-[0-9a-f]{20}$/, "");
 
 export function stageWords(stage: string): string {

@@ -1,20 +1,15 @@
-/** BusyBox for the image of that name: ours, or Debian's static one until ours is compiled. Output: busybox, applets. */
+/** BusyBox for the image of that name: Debian's static build. Output: busybox, applets. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import { readDeb } from "../formats/deb-file";
-import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
-import { BUSYBOX_CONFIG, compileBusybox } from "../toolchain/compile-busybox";
-import { cToolchainStage } from "../toolchain/c";
+import { defineStage, type Stage } from "../stage-runner/stage";
 import { unpack } from "../tree/tar";
 import type { Inputs } from "./inputs";
 
 const DEBIANS = "busybox-static";
 
-export const busyboxStage = async (inputs: Inputs): Promise<Stage> =>
-    inputs.compiled.has("busybox") ? compiledStage(inputs) : debiansStage(inputs);
-
-function debiansStage({ workshop, lock, debian }: Inputs): Stage {
+export function busyboxStage({ workshop, lock, debian }: Inputs): Stage {
     const versions = { [DEBIANS]: lock.debian.guest[DEBIANS]! };
     return defineStage(workshop, {
         name: "debian-busybox",
@@ -23,29 +18,11 @@ function debiansStage({ workshop, lock, debian }: Inputs): Stage {
         needs: [],
         async run({ out }) {
             const [file] = await (await debian()).files(versions);
-            await writeOutput(out, unpack((await readDeb(file!)).entries).read("/usr/bin/busybox"));
+            const program = unpack((await readDeb(file!)).entries).read("/usr/bin/busybox");
+            await writeFile(join(out, "busybox"), program, { mode: 0o755 });
+            await writeFile(join(out, "applets"), `${appletsOf(program).join("\n")}\n`);
         },
     });
-}
-
-async function compiledStage(inputs: Inputs): Promise<Stage> {
-    const toolchain = await cToolchainStage(inputs);
-    const [name, version] = Object.entries(inputs.lock.debian.busybox)[0]!;
-    return defineStage(inputs.workshop, {
-        name: "busybox",
-        code: [import.meta.filename],
-        inputs: [name, version, await hashPath(BUSYBOX_CONFIG)],
-        needs: [toolchain],
-        async run(context) {
-            const download = async (folder: string) => (await inputs.debian()).downloadSource(name, version, folder);
-            await writeOutput(context.out, await compileBusybox(download, toolchain.folder, context));
-        },
-    });
-}
-
-async function writeOutput(out: string, program: Buffer): Promise<void> {
-    await writeFile(join(out, "busybox"), program, { mode: 0o755 });
-    await writeFile(join(out, "applets"), `${appletsOf(program).join("\n")}\n`);
 }
 
 /**

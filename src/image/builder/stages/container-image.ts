@@ -20,6 +20,6 @@ export function pinnedVersionOf(image: ContainerImage, inputs: Pick<Inputs, "loc
 
 /** Versions of the packages that an image is made of. */
 function pinnedFor(folder: string, { lock }: Pick<Inputs, "lock">): Versions {
-    if (folder === "busybox") return lock.debian.busybox;
+    if (folder === "busybox") return { busybox: lock.debian.guest["busybox-static"]! };
     return folder === "debian" ? lock.debian.base : (lock.debian.images[folder] ?? {});
 }

@@ -47,8 +47,8 @@ export interface DiskParts {
     /** A hub with the images for the engine's store. */
     preloaded: Stage;
     trust: Stage;
-    /** Has modules.tar. The compiled kernel has no modules. */
-    modules?: Stage;
+    /** Has modules.tar. */
+    modules: Stage;
 }
 
 /** Root, our files and the container images in one ext4. Output: disk.img (up to its last block in use), preloaded.json. */
@@ -91,7 +91,7 @@ async function guestTree(parts: DiskParts, versions: Versions): Promise<Tree> {
     const install = async (stage: Stage, name: string, to: string, mode = 0o755): Promise<void> =>
         tree.write(to, await readFile(join(stage.folder, name)), { mode });
     installPackages(tree, [await readDeb(join(parts.git.folder, "git.deb"))]);
-    if (parts.modules) unpack(readTar(await readFile(join(parts.modules.folder, "modules.tar"))), tree);
+    unpack(readTar(await readFile(join(parts.modules.folder, "modules.tar"))), tree);
     await addHostFiles(tree, OVERLAY, "/");
     tree.mkdir("/workspace");
     tree.symlink("/etc/localtime", "/usr/share/zoneinfo/Etc/UTC");

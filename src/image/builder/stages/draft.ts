@@ -1,12 +1,11 @@
 /** An image that can only boot cold, for a build that has to run a guest. */
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { ImageManifest } from "../../../machine/image/image";
 import { fillPool, placeChunks, planChunks } from "../formats/chunks";
 import { addBytes } from "../formats/manifest-files";
 import type { StageContext } from "../stage-runner/stage";
 import { addBootParts, addTable, MEMORY, openDisk, QUICK_LEVEL, type BootParts } from "./image-parts";
-import { unpackBzImage } from "./kernel/unpack-bzimage";
 
 export interface Draft extends BootParts {
     /** Path of the disk's file. */
@@ -25,11 +24,6 @@ export async function writeDraft(folder: string, draft: Draft, context: StageCon
         await placeChunks(plan, QUICK_LEVEL, folder);
         const nothing = await addBytes(folder, new Uint8Array(1), "none");
         const boot = await addBootParts(folder, draft);
-        // the compiled kernel is in zstd, which is quick to unpack
-        if (boot.initrd) {
-            const unpacked = await unpackBzImage(await readFile(join(folder, boot.kernel.path)), context);
-            boot.kernel = await addBytes(folder, unpacked, "bzImage");
-        }
         const manifest: ImageManifest = {
             ...boot,
             commandLine: `${boot.commandLine} ${draft.options ?? ""}`,

@@ -1,10 +1,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { writePatchedEmulator } from "../../../machine/emulator/node/patch";
+import { writeEmulator } from "../../../machine/emulator/node/emulator-files";
 import { defineStage, type Stage } from "../stage-runner/stage";
 import type { Inputs } from "./inputs";
 
-/** v86 with our few constants changed, and with its ballasts. Output: libv86.mjs, v86.wasm, version.json. */
+/** v86's published files. Output: libv86.mjs, v86.wasm, version.json. */
 export function emulatorStage({ workshop }: Inputs): Stage {
     return defineStage(workshop, {
         name: "emulator",
@@ -12,7 +12,7 @@ export function emulatorStage({ workshop }: Inputs): Stage {
         inputs: [],
         needs: [],
         async run({ out }) {
-            const { version } = await writePatchedEmulator(out);
+            const { version } = await writeEmulator(out);
             await writeFile(join(out, "version.json"), JSON.stringify({ version }));
         },
     });

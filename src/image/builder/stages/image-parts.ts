@@ -1,5 +1,4 @@
 /** What a draft (for the snapshot's boot) and the final image share. */
-import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { IMAGE_FORMAT, type ImageManifest } from "../../../machine/image/image";
@@ -10,30 +9,29 @@ import type { Stage } from "../stage-runner/stage";
 
 /** Bytes in a chunk of the disk. */
 const CHUNK_BYTES = 256 * 1024;
-/** The zstd level for a draft and for a quick base, which come from this very computer. */
+/** The zstd level for a draft, and for a base until it is compressed for the network. */
 export const QUICK_LEVEL = 1;
 /** Guest memory of the snapshot in MB. */
 export const MEMORY = 512;
 
-/**
- * `tsc=reliable`, no watchdogs: a tab can sleep, and then the clock jumps. `init_on_free`: freed pages are zeros, which
- * halves the snapshot. `dummy.numdummies=0`: no network card that nobody asked for. `random.trust_cpu`: no wait for
- * entropy; the page reseeds after a restore.
- */
-export const COMMAND_LINE =
-    "console=ttyS0 root=/dev/sda rw init=/sbin/drydock-init tsc=reliable mitigations=off random.trust_cpu=on nowatchdog rcupdate.rcu_cpu_stall_suppress=1 init_on_free=1 dummy.numdummies=0";
-
-/** For Debian's kernel: turns off what kernel.config leaves out, as far as that is possible at boot. */
-const DEBIAN_OPTIONS = [
-    "acpi=off pnpbios=off nolapic nosmp nokaslr preempt=none psi=0 transparent_hugepage=never",
-    "audit=0 lsm=capability init_on_alloc=0 hardened_usercopy=off randomize_kstack_offset=off cryptomgr.notests",
+const COMMAND_LINE = [
+    "console=ttyS0 root=/dev/sda rw init=/sbin/drydock-init",
+    // the VM's hardware: one CPU whose counter runs at 1 GHz, a PIC and a PIT
+    "acpi=off nolapic noapic nosmp no_timer_check tsc_early_khz=1000000",
+    // a tab can sleep, and then the clock jumps
+    "tsc=reliable nowatchdog rcupdate.rcu_cpu_stall_suppress=1",
+    // no wait for entropy; the page reseeds after a restore
+    "random.trust_cpu=on",
+    // freed pages are zeros, which halves the snapshot
+    "init_on_free=1 init_on_alloc=0",
+    // what costs an emulated CPU instructions or memory, and serves no lesson
+    "mitigations=off nokaslr preempt=none psi=0 transparent_hugepage=never audit=0 lsm=capability",
+    "hardened_usercopy=off randomize_kstack_offset=off cryptomgr.notests",
     "cgroup_disable=cpuset,hugetlb,rdma,misc,perf_event",
 ].join(" ");
 
 export interface BootParts {
     emulator: Stage;
-    bios: Stage;
-    /** Debian's has an initrd. */
     kernel: Stage;
 }
 
@@ -45,13 +43,9 @@ export interface ImageParts extends BootParts {
 export const openDisk = (file: string, changes: readonly ChangedBlock[] = []): Promise<LayeredDisk> =>
     LayeredDisk.open(file, CHUNK_BYTES, changes, DISK_BYTES);
 
-type Boot = Pick<
-    ImageManifest,
-    "format" | "emulator" | "bios" | "vgaBios" | "kernel" | "initrd" | "commandLine" | "builtAt"
->;
+type Boot = Pick<ImageManifest, "format" | "emulator" | "kernel" | "initrd" | "commandLine" | "builtAt">;
 
 export async function addBootParts(folder: string, parts: BootParts): Promise<Boot> {
-    const initrd = join(parts.kernel.folder, "initrd");
     const identity = JSON.parse(await readFile(join(parts.emulator.folder, "version.json"), "utf8")) as {
         version: string;
     };
@@ -59,15 +53,13 @@ export async function addBootParts(folder: string, parts: BootParts): Promise<Bo
         format: IMAGE_FORMAT,
         emulator: {
             version: identity.version,
+            cpu: "x86-64",
             module: await addFile(folder, join(parts.emulator.folder, "libv86.mjs")),
             wasm: await addFile(folder, join(parts.emulator.folder, "v86.wasm")),
         },
-        bios: await addFile(folder, join(parts.bios.folder, "bios.bin")),
-        vgaBios: await addFile(folder, join(parts.bios.folder, "vgabios-stdvga.bin")),
         kernel: await addFile(folder, join(parts.kernel.folder, "bzImage")),
-        ...(existsSync(initrd)
-            ? { initrd: await addFile(folder, initrd), commandLine: `${COMMAND_LINE} ${DEBIAN_OPTIONS}` }
-            : { commandLine: COMMAND_LINE }),
+        initrd: await addFile(folder, join(parts.kernel.folder, "initrd")),
+        commandLine: COMMAND_LINE,
         builtAt: new Date().toISOString(),
     };
 }

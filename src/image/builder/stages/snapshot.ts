@@ -8,54 +8,40 @@ import type { Agent } from "../../../machine/agent/agent";
 import { until } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
 import { openGuest } from "../../../machine/guest/guest";
-import type { ImageManifest, SnapshotCode } from "../../../machine/image/image";
+import type { ImageManifest } from "../../../machine/image/image";
 import { createNodeMachine, type EmulatedMachine } from "../../../machine/emulator/node/start";
 import type { ChangedBlock } from "../formats/chunks";
 import { compressZstd } from "../formats/compression";
-import { run } from "../stage-runner/program";
 import { defineStage, type Stage } from "../stage-runner/stage";
 import { writeDraft } from "./draft";
 import { MEMORY, QUICK_LEVEL, type ImageParts } from "./image-parts";
 import type { Inputs } from "./inputs";
 
-/** These make the saved code from v86's, in the VM's thread. */
-const SAVED_CODE = ["src/machine/v86/image/compiled-code.ts", "src/machine/v86/tuning/tuned-modules.ts"];
-
-/**
- * The level and window of zstd. A window of 8 MB makes a tenth more. Browsers could decompress that themselves
- * (`Content-Encoding: zstd`), but that was no faster: passing 137 MB in pieces of 64 KB from one process to the other
- * takes as long as decompressing them here.
- */
-const PACKER = ["-19", "--long=27"];
-/** For Debian's kernel. A computer that compiles none need not have the program zstd, and our library has no such window. */
-const LEVEL = 12;
-
 /** For kernel and agent, and for the engine: 10 s each on an idle machine, far more where builds run side by side. */
 const BOOT_TIMEOUT = 900_000;
 
 /**
- * Boots the disk, waits for agent and engine, makes the memory small and saves it. Output: state.zst; the compiled code
- * (code-0.wasm and so on); state.json, which says what the state unpacks to; and the blocks that the guest wrote
- * (blocks.bin: 8 bytes offset, 4 bytes length, content; little endian). `quick`: leaves the memory large and the code cold.
+ * Boots the disk, waits for agent and engine, makes the memory small and saves it. Output: state.zst; state.json, which says
+ * what that unpacks to; and the blocks that the guest wrote (blocks.bin: 8 bytes offset, 4 bytes length, content; little
+ * endian).
  */
-export function snapshotStage({ workshop, compiled }: Inputs, parts: ImageParts, quick: boolean): Stage {
+export function snapshotStage({ workshop }: Inputs, parts: ImageParts): Stage {
     return defineStage(workshop, {
         name: "snapshot",
-        code: [import.meta.filename, ...SAVED_CODE],
-        inputs: [String(quick)],
+        code: [import.meta.filename],
+        inputs: [],
         needs: Object.values(parts),
         async run(context) {
-            const { out, log, signal, progress } = context;
+            const { out, signal, progress } = context;
             const draft = join(out, "draft");
             const disk = join(parts.disk.folder, "disk.img");
-            await writeDraft(draft, { ...parts, disk, options: quick ? "" : ONE_PAGE }, context);
+            await writeDraft(draft, { ...parts, disk, options: ONE_PAGE }, context);
             progress("booting");
             const kernelLog: string[] = [];
             const machine = createNodeMachine({
                 image: { base: pathToFileURL(`${draft}/`).href },
                 memory: MEMORY,
                 boot: "cold",
-                keepCode: true,
                 onKernelLog: line => kernelLog.push(line),
             });
             try {
@@ -64,35 +50,20 @@ export function snapshotStage({ workshop, compiled }: Inputs, parts: ImageParts,
                 progress("starting the engine");
                 await engineUp(agent, signal);
                 progress("preparing the memory");
-                if (!quick) await shell(agent, SHRINK, signal);
+                await shell(agent, SHRINK, signal);
                 agent.close();
-                await visit(machine, quick ? QUICK_VISIT : VISIT, signal);
+                await visit(machine, signal);
                 progress("saving");
-                const { state, code, disk } = await machine.save();
-                if (!code) throw new Error("the machine should have saved its code, but saved none");
-                await writeFile(join(out, "state"), state);
-                for (const [number, module] of code.modules.entries())
-                    await writeFile(join(out, codeFile(number)), module);
+                const { state, disk } = await machine.save();
+                const raw: RawState = { bytes: state.length, sha256: createHash("sha256").update(state).digest("hex") };
+                await writeFile(join(out, "state.json"), JSON.stringify(raw));
+                await writeFile(join(out, "state.zst"), await compressZstd(state, QUICK_LEVEL));
                 await writeFile(join(out, "blocks.bin"), packBlocks(disk));
-                const { guestAt, clock } = code;
-                const kept: Kept = {
-                    raw: { bytes: state.length, sha256: createHash("sha256").update(state).digest("hex") },
-                    code: { guestAt, clock },
-                    codeModules: code.modules.length,
-                };
-                await writeFile(join(out, "state.json"), JSON.stringify(kept));
             } finally {
                 await machine.stop();
                 await writeFile(join(out, "kernel.log"), kernelLog.join("\n"));
             }
             await rm(draft, { recursive: true });
-            progress("compressing the memory");
-            const state = join(out, "state");
-            if (compiled.has("kernel") && !quick)
-                await run("zstd", [...PACKER, "-q", "--no-check", "-T0", state], { log, signal });
-            else
-                await writeFile(`${state}.zst`, await compressZstd(await readFile(state), quick ? QUICK_LEVEL : LEVEL));
-            await rm(state);
         },
     });
 }
@@ -121,17 +92,8 @@ echo 3 >/proc/sys/vm/drop_caches
  */
 const ONE_PAGE = "read_ahead_kb=0";
 
-/**
- * Typed in a terminal, where none of it may remain. What is hot in the commands at the end goes into the snapshot
- * compiled: four rounds make 353 pages, 15 MB of WebAssembly, 1.5 MB to transfer. Two rounds make 223, and then a first
- * `docker run` takes 6.2 s instead of 5.5 on a return visit. Twelve rounds cost 2.5 MB more and make every visit slower.
- */
-const VISIT = [
-    "ls --color=auto / | cat",
-    "docker images",
-    ...Array.from({ length: 4 }, () => ["docker run --rm busybox true", "docker ps"]).flat(),
-];
-const QUICK_VISIT = ["docker images"];
+/** Typed in a terminal, where none of it may remain. */
+const VISIT = ["ls --color=auto / | cat", "docker images", "docker run --rm busybox true", "docker ps"];
 
 /** 128 is Linux's own. */
 const GROWN = `
@@ -140,7 +102,7 @@ sync
 `;
 
 /** Does what a page and its student do first, which also brings in the pages of the agent and of the shell. */
-async function visit(machine: EmulatedMachine, commands: readonly string[], signal: AbortSignal): Promise<void> {
+async function visit(machine: EmulatedMachine, signal: AbortSignal): Promise<void> {
     const guest = await openGuest(machine, { internet: () => new Response(null, { status: 404 }), signal });
     try {
         await guest.engineReady(signal);
@@ -155,8 +117,7 @@ async function visit(machine: EmulatedMachine, commands: readonly string[], sign
         await agent.usage();
         const terminal = await openShell(agent, { columns: 80, rows: 24 });
         const shown = terminal.output.pipeTo(new WritableStream());
-        machine.forgetCode(); // keep what is hot from here on, during a visit, and not what was hot when the engine started
-        for (const command of ["unset HISTFILE", ...commands]) {
+        for (const command of ["unset HISTFILE", ...VISIT]) {
             const { code, output } = await terminal.run(command, signal);
             if (code !== 0)
                 throw new DrydockError(
@@ -249,27 +210,15 @@ export function unpackBlocks(packed: Buffer): ChangedBlock[] {
     return blocks;
 }
 
-const codeFile = (number: number): string => `code-${number}.wasm`;
+type RawState = ImageManifest["snapshot"]["raw"];
 
-/** state.json: what the other files unpack to, and where it belongs. */
-interface Kept {
-    raw: ImageManifest["snapshot"]["raw"];
-    code: Omit<SnapshotCode, "modules">;
-    codeModules: number;
-}
-
-export interface FinishedSnapshot extends Kept {
-    /** Paths of the snapshot's files. */
-    files: { state: string; code: string[] };
-    blocks: ChangedBlock[];
-}
-
-/** The content of a finished snapshot stage. */
-export async function readSnapshot({ folder }: Stage): Promise<FinishedSnapshot> {
-    const kept = JSON.parse(await readFile(join(folder, "state.json"), "utf8")) as Kept;
-    const files = {
-        state: join(folder, "state.zst"),
-        code: Array.from({ length: kept.codeModules }, (_, number) => join(folder, codeFile(number))),
+/** The content of a finished snapshot stage. `file`: the path of the compressed state. */
+export async function readSnapshot({
+    folder,
+}: Stage): Promise<{ file: string; raw: RawState; blocks: ChangedBlock[] }> {
+    return {
+        file: join(folder, "state.zst"),
+        raw: JSON.parse(await readFile(join(folder, "state.json"), "utf8")) as RawState,
+        blocks: unpackBlocks(await readFile(join(folder, "blocks.bin"))),
     };
-    return { ...kept, files, blocks: unpackBlocks(await readFile(join(folder, "blocks.bin"))) };
 }

@@ -1,4 +1,4 @@
-/** What a VM starts from: emulator, BIOS, kernel and disk. */
+/** What a VM starts from: emulator, kernel and disk, and in earlier releases a BIOS. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileSystemOf, openDisk } from "../../store/disk/image-disk";
@@ -25,11 +25,7 @@ export async function readBase(
     const kernels = await Promise.all([...paths].map(path => readFile(join(folder, path))));
     const sections: Section[] = [
         ...kernels.map(kernel => kernelSection(kernel, pins, guest)),
-        {
-            title: "SeaBIOS and its VGA BIOS",
-            remark: "LGPL-3.0. Unchanged, from the package seabios.",
-            components: [biosOf(await readFile(join(folder, manifest.bios.path)))],
-        },
+        ...(manifest.bios ? [biosSection(await readFile(join(folder, manifest.bios.path)))] : []),
         {
             title: "The VM's disk",
             remark: "Debian's docker, dockerd and docker-proxy (Apache-2.0) are changed to load at a fixed address.",
@@ -53,6 +49,12 @@ export function runtimeSection(program: Buffer | undefined, guest: readonly Debi
         components: pinned ? linkedLibraries(guest) : [HOST_LIBRARY],
     };
 }
+
+const biosSection = (bios: Buffer): Section => ({
+    title: "SeaBIOS and its VGA BIOS",
+    remark: "LGPL-3.0. Unchanged, from the package seabios.",
+    components: [biosOf(bios)],
+});
 
 /** Debian and Ubuntu build their package's version into it: "1.16.2-debian-1.16.2-1". */
 export function biosOf(bios: Buffer): Component {

@@ -1,4 +1,4 @@
-/** The image's kernel: Debian's own build, or one that Drydock has compiled from Debian's source. */
+/** The image's kernel: Debian's own build, or one that an earlier release compiled from Debian's source. */
 import type { ImageLock } from "../../builder/pins/lock";
 import type { Component, DebianComponent, Section } from "../components";
 
@@ -21,19 +21,19 @@ export function kernelSection(bzImage: Buffer, pins: ImageLock, guest: readonly 
           }
         : {
               title: "Linux",
-              remark: "GPL-2.0. Compiled by Drydock from Debian's source, unchanged, with vm-images/kernel.config.",
+              remark: "GPL-2.0. Compiled by Drydock from Debian's source, unchanged, with vm-images/kernel.config of release 1.1.0 or earlier.",
               components: [kernelOf(bzImage, pins)],
           };
 }
 
-/** It names its package: "6.1.0-50-686 (…) #1 SMP PREEMPT_DYNAMIC Debian 6.1.176-1 (2026-07-02)". */
+/** It names its package: "6.12.117+deb13-cloud-amd64 (…) #1 SMP PREEMPT_DYNAMIC Debian 6.12.117-1 (…)". */
 function debiansKernel(bzImage: Buffer): DebianComponent | undefined {
     const [, release, version] = /^(\S+) .* Debian (\d\S+) \(/.exec(versionText(bzImage)) ?? [];
     if (release === undefined || version === undefined) return undefined;
     // the second has the signatures, and is what the package is built from
     const sources = [
         { name: "linux", version },
-        { name: "linux-signed-i386", version: version.replace("-", "+") },
+        { name: `linux-signed-${release.endsWith("-amd64") ? "amd64" : "i386"}`, version: version.replace("-", "+") },
     ];
     return { kind: "debian", name: `linux-image-${release}`, version, sources };
 }
@@ -41,7 +41,7 @@ function debiansKernel(bzImage: Buffer): DebianComponent | undefined {
 /** A compiled kernel knows its upstream version; Debian's revision is in the pins alone. */
 export function kernelOf(bzImage: Buffer, pins: ImageLock): Component {
     const version = /^[\d.]+/.exec(versionText(bzImage))?.[0] ?? "unknown";
-    const pinned = Object.values(pins.debian.kernelSource)[0] ?? "";
+    const pinned = Object.values(pins.debian.kernel)[0] ?? "";
     return pinned.startsWith(`${version}-`)
         ? { kind: "debian", name: "linux", version: pinned, sources: [{ name: "linux", version: pinned }] }
         : { kind: "other", name: "linux", version, why: "Debian's revision is known only where the image was built" };

@@ -2,7 +2,7 @@
 import { messageOf } from "../../../shared/errors";
 import { openDebian, type DebianOptions } from "../../builder/pins/archive/open";
 import { parseSources } from "../../builder/pins/archive/stanzas";
-import { KERNEL_SUITE, SUITE, type Debian } from "../../builder/pins/debian";
+import { SUITE, type Debian } from "../../builder/pins/debian";
 import type { Component, Named } from "../components";
 import { debianPackages } from "../dpkg";
 import type { Apt } from "./apt";
@@ -44,19 +44,14 @@ export class DebianSources {
     }
 
     /**
-     * Tries the guest's suite, the kernel's, and then this computer's own. Only the exact version corresponds to the
+     * Tries the guest's suite, and then this computer's own. Only the exact version corresponds to the
      * image, so it rejects if that one has been superseded.
      */
     async download({ name, version }: Named, into: string): Promise<void> {
-        const suites = name.startsWith("linux") ? [SUITE, KERNEL_SUITE] : [SUITE];
-        const onMirror: string[] = [];
-        for (const suite of suites) {
-            const lists = await this.#debian.lists(suite);
-            const offered = await lists.sources(name);
-            const found = offered.find(one => one.version === version);
-            if (found) return lists.fetch(found.files, into);
-            onMirror.push(`${suite} has ${listed(offered.map(one => one.version))}`);
-        }
+        const lists = await this.#debian.lists();
+        const onMirror = await lists.sources(name);
+        const found = onMirror.find(one => one.version === version);
+        if (found) return lists.fetch(found.files, into);
 
         const forHost = new Set<string>();
         const failures: unknown[] = [];
@@ -75,7 +70,7 @@ export class DebianSources {
         }
         if (failures.length > 0) throw failures[0];
         throw new Error(
-            `the mirror's ${onMirror.join(", its ")}, and this computer's apt sources have ${listed(forHost)}; ` +
+            `the mirror's ${SUITE} has ${listed(onMirror.map(one => one.version))}, and this computer's apt sources have ${listed(forHost)}; ` +
                 "a snapshot of the archive from the day of the build may have this version",
         );
     }

@@ -5,7 +5,7 @@ import { join, posix } from "node:path";
 import { DrydockError, messageOf } from "../../../../shared/errors";
 import { decompress } from "../../formats/compression";
 import { readDeb } from "../../formats/deb-file";
-import { ARCHITECTURE, type ArchiveFile, type SuiteLists } from "../debian";
+import type { ArchiveFile, SuiteLists } from "../debian";
 import { unreachableAdvice } from "./download-error";
 import { parseFileLine } from "./pinned-files";
 import { Pool, type PoolContext } from "./pool";
@@ -17,7 +17,6 @@ export interface ListsContext extends Omit<PoolContext, "isMirror"> {
     fingerprints?: readonly string[];
 }
 
-const PACKAGES = `main/binary-${ARCHITECTURE}/Packages`;
 const SOURCES = "main/source/Sources";
 const KEYRING = "debian-archive-keyring";
 
@@ -30,11 +29,11 @@ const MAX_SMALL_FILE_BYTES = 16 << 20;
  * Uses the first mirror whose lists carry Debian's signature. Rejects with "image.no-mirror", or with the first
  * mirror's "image.mirror-unreachable", "image.download-damaged" or "image.unknown-signature".
  */
-export async function openLists(suite: string, context: ListsContext): Promise<SuiteLists> {
+export async function openLists(suite: string, architecture: string, context: ListsContext): Promise<SuiteLists> {
     const failures: DrydockError[] = [];
     for (const mirror of await context.mirrors()) {
         try {
-            return await openMirror(mirror, suite, context);
+            return await openMirror(mirror, suite, architecture, context);
         } catch (thrown) {
             if (!(thrown instanceof DrydockError)) throw thrown;
             failures.push(thrown);
@@ -61,7 +60,12 @@ export async function fetchRelease(mirror: string, suite: string, context: Lists
     }
 }
 
-async function openMirror(mirror: string, suite: string, context: ListsContext): Promise<SuiteLists> {
+async function openMirror(
+    mirror: string,
+    suite: string,
+    architecture: string,
+    context: ListsContext,
+): Promise<SuiteLists> {
     const shown = withoutCredentials(mirror);
     const noList = (why: string) =>
         new DrydockError(
@@ -94,7 +98,8 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
     const inRelease = await fetchRelease(mirror, suite, context);
     if (typeof inRelease !== "string") throw noList(inRelease.reason);
     // The keys are in a package of the suite itself. Nothing is trusted yet, so only the pinned ones are taken from it.
-    const claimed = listIn(inRelease, PACKAGES);
+    const packageList = `main/binary-${architecture}/Packages`;
+    const claimed = listIn(inRelease, packageList);
     const packages = parsePackages(await read(claimed));
     const keyring = packages.get(KEYRING)?.file;
     const keys =
@@ -105,7 +110,7 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
     if (
         !verified ||
         fieldOf(verified.text, "Codename") !== suite ||
-        listIn(verified.text, PACKAGES).sha256 !== claimed.sha256
+        listIn(verified.text, packageList).sha256 !== claimed.sha256
     )
         throw new DrydockError(
             "image.unknown-signature",
@@ -127,7 +132,7 @@ async function openMirror(mirror: string, suite: string, context: ListsContext):
     };
 }
 
-/** The file ends in .gpg in bookworm. In trixie, that is a link to the one that ends in .pgp. */
+/** The keyring that ends in .gpg is a link to the one that ends in .pgp. */
 async function keysIn(deb: string): Promise<Buffer | undefined> {
     for (const { path, node } of (await readDeb(deb, MAX_SMALL_FILE_BYTES)).entries)
         if (node.kind === "file" && path.startsWith(`/usr/share/keyrings/${KEYRING}.`)) return node.data;

@@ -1,7 +1,7 @@
 /** Debian's archive, through the pool in the cache. Nothing is asked of a mirror before a file is missing. */
 import { constants, copyFile } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { SUITE, type ArchiveFile, type Debian, type SuiteLists, type Versions } from "../debian";
+import { ARCHITECTURE, SUITE, type ArchiveFile, type Debian, type SuiteLists, type Versions } from "../debian";
 import { today, type ImageLock } from "../lock";
 import { findMirrors } from "../mirrors";
 import { versionGone } from "./download-error";
@@ -12,7 +12,7 @@ import { hostTransport, type TransferContext, type Transport } from "./transport
 
 export interface DebianOptions extends TransferContext {
     /** Has the hashes of the files. For any other version, they come from the signed lists. */
-    lock?: Pick<ImageLock, "date"> & { debian: Pick<ImageLock["debian"], "files" | "sourceFiles"> };
+    lock?: Pick<ImageLock, "date"> & { debian: Pick<ImageLock["debian"], "files"> };
     /** Of the keys that may sign the lists; Debian's when left out. */
     fingerprints?: readonly string[];
     transport?: Transport;
@@ -25,29 +25,20 @@ export function openDebian({ lock, fingerprints, transport = hostTransport, log,
     const context: ListsContext = { log, signal, transport, fingerprints, mirrors: () => mirrors("") };
     const isMirror = remembered(async mirror => typeof (await fetchRelease(mirror, SUITE, context)) === "string");
     const pool = new Pool({ ...context, isMirror });
-    const lists = remembered((suite): Promise<SuiteLists> => openLists(suite, context));
+    const lists = remembered((architecture): Promise<SuiteLists> => openLists(SUITE, architecture, context));
 
     async function locate(versions: Versions): Promise<ArchiveFile[]> {
         const files: ArchiveFile[] = [];
         const gone: string[] = [];
         for (const [name, version] of Object.entries(versions)) {
             const line = lock?.debian.files[pinOf(name, version)];
-            const offered = line ? undefined : (await lists(SUITE)).packages.get(name);
+            const offered = line ? undefined : (await lists(ARCHITECTURE)).packages.get(name);
             if (line) files.push(parseFileLine(line));
             else if (offered?.version === version) files.push(offered.file);
             else gone.push(`${name} ${version} (the mirror has ${offered?.version ?? "none"})`);
         }
         if (gone.length > 0) throw versionGone(gone);
         return files;
-    }
-
-    async function locateSource(name: string, version: string): Promise<ArchiveFile[]> {
-        const lines = lock?.debian.sourceFiles[pinOf(name, version)];
-        if (lines) return lines.map(parseFileLine);
-        const offered = await (await lists(SUITE)).sources(name);
-        const found = offered.find(one => one.version === version);
-        if (found) return found.files;
-        throw versionGone([`${name} (source) ${version} (the mirror has ${offered[0]?.version ?? "none"})`]);
     }
 
     async function copy(files: readonly ArchiveFile[], folder: string): Promise<void> {
@@ -58,8 +49,7 @@ export function openDebian({ lock, fingerprints, transport = hostTransport, log,
     return {
         files: async versions => pool.get(await locate(versions)),
         download: async (versions, folder) => copy(await locate(versions), folder),
-        downloadSource: async (name, version, folder) => copy(await locateSource(name, version), folder),
-        lists: (suite = SUITE) => lists(suite),
+        lists: (architecture = ARCHITECTURE) => lists(architecture),
     };
 }
 

@@ -3,11 +3,8 @@ import { chmodSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/**
- * "Debian Archive Automatic Signing Key" of 13/trixie and of 12/bookworm. Change them together with SUITE and
- * KERNEL_SUITE.
- */
-export const FINGERPRINTS = ["04B54C3CDCA79751B16BC6B5225629DF75B188BD", "B8B80B5B623EAB6AD8775C45B7C5D7D6350947F8"];
+/** "Debian Archive Automatic Signing Key" of 13/trixie. Change it together with SUITE. */
+export const FINGERPRINTS = ["04B54C3CDCA79751B16BC6B5225629DF75B188BD"];
 
 export interface Verified {
     /** What was signed, and nothing else of the file. */

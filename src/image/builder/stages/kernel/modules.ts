@@ -1,5 +1,6 @@
 /** The modules of a kernel package, and the indexes that depmod would write for them. */
 import { posix } from "node:path";
+import { decompress } from "../../formats/compression";
 import type { Tree } from "../../tree/tree";
 
 export interface KernelModule {
@@ -7,13 +8,15 @@ export interface KernelModule {
     /** Below the folder of the kernel's version. */
     path: string;
     data: Buffer;
+    /** All that it needs, in the order of loading. */
+    needs: KernelModule[];
 }
 
 /** The kernel takes a hyphen and an underscore for the same. */
-const moduleName = (path: string): string => posix.basename(path, ".ko").replaceAll("-", "_");
+const moduleName = (path: string): string => posix.basename(path, ".ko.xz").replaceAll("-", "_");
 
 /** The values of `key` in the section .modinfo, which holds "key=value" strings. */
-function infoOf({ data }: KernelModule, key: string): string[] {
+function infoOf(data: Buffer, key: string): string[] {
     const values: string[] = [];
     const start = `\0${key}=`;
     for (let at = data.indexOf(start); at >= 0; at = data.indexOf(start, at + 1))
@@ -32,48 +35,47 @@ function withoutSignature(data: Buffer): Buffer {
 }
 
 export class KernelModules {
-    readonly #byName = new Map<string, KernelModule>();
+    readonly #files = new Map<string, { path: string; compressed: Buffer }>();
+    readonly #opened = new Map<string, Promise<KernelModule>>();
 
-    /** `folder`: /lib/modules/VERSION in the package's files. */
+    /** `folder`: /usr/lib/modules/VERSION in the package's files. */
     constructor(files: Tree, folder: string) {
         for (const [path, node] of files.walk(folder))
-            if (node.kind === "file" && path.endsWith(".ko")) {
-                const name = moduleName(path);
-                this.#byName.set(name, { name, path: posix.relative(folder, path), data: withoutSignature(node.data) });
-            }
+            if (node.kind === "file" && path.endsWith(".ko.xz"))
+                this.#files.set(moduleName(path), { path: posix.relative(folder, path), compressed: node.data });
     }
 
-    /** Each after those that it needs. Throws for a name that the package lacks. */
-    named(names: readonly string[]): KernelModule[] {
-        const found = names.flatMap(name => {
-            const module = this.#byName.get(moduleName(name));
-            if (!module) throw new Error(`Debian's kernel has no module ${name}`);
-            return [...this.#needs(module), module];
+    /** Decompressed, each after those that it needs. Rejects for a name that the package lacks. */
+    async named(names: readonly string[]): Promise<KernelModule[]> {
+        const modules = names.map(moduleName).map(name => {
+            if (!this.#opened.has(name)) this.#opened.set(name, this.#open(name));
+            return this.#opened.get(name)!;
         });
-        return [...new Set(found)];
+        return [...new Set((await Promise.all(modules)).flatMap(module => [...module.needs, module]))];
     }
 
     /** The names of those in these folders below kernel/. */
     namesIn(folders: readonly string[]): string[] {
-        return [...this.#byName.values()]
-            .filter(({ path }) => folders.some(folder => path.startsWith(`kernel/${folder}/`)))
-            .map(({ name }) => name);
+        return [...this.#files]
+            .filter(([, { path }]) => folders.some(folder => path.startsWith(`kernel/${folder}/`)))
+            .map(([name]) => name);
     }
 
-    /** Writes the modules to `folder`, with modules.dep and modules.alias as BusyBox's modprobe reads them. */
-    install(modules: readonly KernelModule[], tree: Tree, folder: string): void {
-        for (const { path, data } of modules) tree.write(`${folder}/${path}`, data);
-        const dependencies = modules.map(module => {
-            // modprobe loads them from right to left
-            const needs = this.#needs(module).reverse();
-            return `${module.path}:${needs.map(({ path }) => ` ${path}`).join("")}\n`;
-        });
-        const aliases = modules.flatMap(one => infoOf(one, "alias").map(alias => `alias ${alias} ${one.name}\n`));
-        tree.write(`${folder}/modules.dep`, dependencies.join(""));
-        tree.write(`${folder}/modules.alias`, aliases.join(""));
+    async #open(name: string): Promise<KernelModule> {
+        const file = this.#files.get(name);
+        if (!file) throw new Error(`Debian's kernel has no module ${name}`);
+        const data = withoutSignature(await decompress(file.compressed));
+        const needed = infoOf(data, "depends").flatMap(list => list.split(",").filter(one => one !== ""));
+        return { name, path: file.path.replace(/\.xz$/, ""), data, needs: await this.named(needed) };
     }
+}
 
-    #needs(module: KernelModule): KernelModule[] {
-        return this.named(infoOf(module, "depends").flatMap(list => list.split(",").filter(name => name !== "")));
-    }
+/** Writes the modules to `folder`, with modules.dep and modules.alias as BusyBox's modprobe reads them. */
+export function installModules(modules: readonly KernelModule[], tree: Tree, folder: string): void {
+    for (const { path, data } of modules) tree.write(`${folder}/${path}`, data);
+    // modprobe loads them from right to left
+    const dependencies = modules.map(({ path, needs }) => [`${path}:`, ...needs.toReversed().map(one => one.path)]);
+    const aliases = modules.flatMap(({ name, data }) => infoOf(data, "alias").map(alias => `alias ${alias} ${name}\n`));
+    tree.write(`${folder}/modules.dep`, dependencies.map(line => `${line.join(" ")}\n`).join(""));
+    tree.write(`${folder}/modules.alias`, aliases.join(""));
 }

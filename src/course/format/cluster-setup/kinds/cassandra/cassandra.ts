@@ -1,7 +1,7 @@
 /** A ring of three, as containers of the VM's engine. */
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import type { ClusterDefinition } from "../../definition";
-import { commandsOf, filesIn } from "../../scripts";
+import { filesIn } from "../../scripts";
 import { JDK_IMAGE } from "../jdk";
 import { cassandra } from "./roles";
 
@@ -11,7 +11,6 @@ const SCRIPTS = "/usr/local/lib/cassandra";
 /** Uses nsenter, which costs a hundredth of `docker exec`. */
 const client = embeddedText(new URL("./client.sh", import.meta.url));
 const start = embeddedText(new URL("./start.sh", import.meta.url));
-const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 /** Separate commands, because each has a time limit of its own. */
 const PHASES = [
@@ -38,7 +37,6 @@ export const cassandraCluster = {
     }),
     kernel: ["cgroups"],
     healthCheck: "nodetool status | grep -c ^UN | grep -x 3",
-    rehearsal: commandsOf(rehearsal),
     roles: cassandra,
     downloadMegabytes: 150,
     setupSeconds: 2_700,

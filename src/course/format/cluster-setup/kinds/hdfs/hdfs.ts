@@ -1,11 +1,7 @@
 /** A NameNode and three DataNodes. */
-import { embeddedText } from "../../../../../shared/text/embedded-text";
 import type { ClusterDefinition } from "../../definition";
-import { commandsOf } from "../../scripts";
 import { composeScene, HADOOP_IMAGE } from "./compose-cluster";
 import { hdfs } from "./roles";
-
-const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 export const hdfsCluster = {
     title: "HDFS",
@@ -18,7 +14,6 @@ export const hdfsCluster = {
     }),
     kernel: ["cgroups"],
     healthCheck: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
-    rehearsal: commandsOf(rehearsal),
     roles: hdfs,
     downloadMegabytes: 140,
     setupSeconds: 2_100,

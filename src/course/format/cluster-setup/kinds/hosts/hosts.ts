@@ -6,7 +6,6 @@ export const hostsCluster = {
     title: "Several Docker hosts",
     setup: swarmCluster.setup,
     kernel: ["cgroups"],
-    rehearsal: ["docker swarm init --advertise-addr 10.9.0.1 --dispatcher-heartbeat 8s", ...swarmCluster.rehearsal],
     downloadMegabytes: 100,
     setupSeconds: 150,
     longestSkipSeconds: swarmCluster.longestSkipSeconds,

@@ -12,7 +12,6 @@ const SCRIPTS = "/usr/local/lib/kafka";
 const client = embeddedText(new URL("./client.sh", import.meta.url));
 const start = embeddedText(new URL("./start.sh", import.meta.url));
 const kcatTimeouts = embeddedText(new URL("./kcat-timeouts.sh", import.meta.url));
-const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 /** Separate commands, because each has a time limit of its own. */
 const PHASES = [
@@ -44,7 +43,6 @@ export const kafkaCluster = {
     }),
     kernel: ["cgroups"],
     healthCheck: "kcat -b kafka1 -m 60 -L | grep '3 brokers'",
-    rehearsal: commandsOf(rehearsal),
     roles: kafka,
     downloadMegabytes: 130,
     setupSeconds: 2_100,

@@ -1,7 +1,7 @@
 /** Kubernetes with one node, as processes of the VM. Its install.sh comes with its image. */
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import type { ClusterDefinition } from "../../definition";
-import { commandsOf, filesIn } from "../../scripts";
+import { filesIn } from "../../scripts";
 
 const IMAGE = "kubernetes:1.34";
 const ETCD_IMAGE = "etcd:3.5";
@@ -15,7 +15,6 @@ const POD_IMAGES = ["busybox:latest", "nginx:latest"];
  */
 const unpack = embeddedText(new URL("./unpack.sh", import.meta.url));
 const onSandbox = embeddedText(new URL("./sandbox.sh", import.meta.url));
-const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 /** Separate commands, because each has a time limit of its own. */
 const installKubernetes = [
@@ -52,7 +51,6 @@ export const kubernetesCluster = {
     }),
     kernel: ["cgroups", "bridge-netfilter"],
     healthCheck,
-    rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 160,
     setupSeconds: 540,
     // The node is NotReady if the kubelet has not heard from its runtime for 30 s.

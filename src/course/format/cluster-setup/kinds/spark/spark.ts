@@ -2,7 +2,7 @@
 import { embeddedText } from "../../../../../shared/text/embedded-text";
 import { shellWord } from "../../../../../shared/text/shell-word";
 import type { ClusterDefinition } from "../../definition";
-import { commandsOf, expand } from "../../scripts";
+import { expand } from "../../scripts";
 import { composeScene, HADOOP_IMAGE, IN_WORKSPACE, service } from "../hdfs/compose-cluster";
 
 const IMAGE = "apache/spark:4.0.1";
@@ -37,7 +37,6 @@ const services = `${service("master", IMAGE, 20)}
 
 const cell = embeddedText(new URL("./cell.sh", import.meta.url));
 const start = embeddedText(new URL("./start.sh", import.meta.url));
-const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 const CONNECT = "from pyspark import SparkContext\nsc = SparkContext.getOrCreate()";
 
@@ -65,7 +64,6 @@ export const sparkCluster = {
     }),
     kernel: ["cgroups"],
     healthCheck: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
-    rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 300,
     setupSeconds: 4_980,
     builtOnRequest: true,

@@ -3,7 +3,7 @@ import { embeddedText } from "../../../../../shared/text/embedded-text";
 import { HOST_LABEL, HOST_NETWORK, runFolderOf } from "../../../../../shared/domain/hosts";
 import { shellWord } from "../../../../../shared/text/shell-word";
 import type { ClusterDefinition } from "../../definition";
-import { commandsOf, filesIn } from "../../scripts";
+import { filesIn } from "../../scripts";
 
 const SCRIPTS = "/usr/local/lib/hosts";
 
@@ -15,7 +15,6 @@ const on = embeddedText(new URL("./on.sh", import.meta.url));
 const init = embeddedText(new URL("./init.sh", import.meta.url));
 const start = embeddedText(new URL("./start.sh", import.meta.url));
 const onSandbox = embeddedText(new URL("./sandbox.sh", import.meta.url));
-const rehearsal = embeddedText(new URL("./rehearsal.sh", import.meta.url));
 
 const VALUES = {
     NETWORK: HOST_NETWORK.name,
@@ -45,7 +44,6 @@ export const swarmCluster = {
         };
     },
     kernel: ["cgroups", "ipvs", "vxlan"],
-    rehearsal: commandsOf(rehearsal),
     downloadMegabytes: 100,
     setupSeconds: 150,
     // A node waits only 5 s for a heartbeat's response, and one restarting task keeps the core busy. Skipped time has no
