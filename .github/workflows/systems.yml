@@ -14,10 +14,6 @@ concurrency:
   group: systems-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-env:
-  # as in the first start, with Debian's kernel and BusyBox
-  DRYDOCK_COMPILE: none
-
 jobs:
   core:
     name: ${{ matrix.runner }}

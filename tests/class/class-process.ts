@@ -29,9 +29,7 @@ export async function smallClass(folder: string): Promise<string[]> {
 /** Rejects with what it printed if it exits before it is ready. */
 export async function spawnClass([program, ...rest]: string[], data: string): Promise<ClassProcess> {
     const options = ["--data", data, "--host", "127.0.0.1", "--port", "0", "--json"];
-    // Vitest sets this, but a benchmark must not wait for a kernel either.
-    const env = { ...process.env, DRYDOCK_COMPILE: "none" };
-    const child = spawn(program!, [...rest, ...options], { cwd: root, env, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(program!, [...rest, ...options], { cwd: root, stdio: ["ignore", "pipe", "pipe"] });
     let errors = "";
     child.stderr.on("data", (chunk: Buffer) => (errors += chunk.toString()));
     const exited = once(child, "close") as Promise<[number | null]>;

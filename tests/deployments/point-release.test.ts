@@ -11,17 +11,16 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "../../src/shared/node/project";
 import { readLock, saveLock } from "../../src/image/builder/pins/lock";
-import { stageOfFolder } from "../../src/image/builder/stage-runner/stage-words";
 import { copyProject } from "../suites/copy-project";
 
 const LOGS = join(root, "tests/output/point-release");
 
 const earlier = (text: string): string => text.replace(/(?<=deb\d+u)\d+/, update => String(Number(update) - 1));
 
-/** A point release replaces both kernels, base-files, which has its number, and what has had a stable update. */
+/** A point release replaces the kernel, base-files, which has its number, and what has had a stable update. */
 async function moveBack(lockFile: string): Promise<void> {
     const lock = await readLock(lockFile);
-    const { images, kernel, kernelSource, tools, guest, base, archive, files } = lock.debian;
+    const { images, kernel, tools, guest, base, archive, files } = lock.debian;
     const moved = new Map<string, string>();
     function move(versions: Record<string, string>, older: (version: string) => string): void {
         for (const [name, version] of Object.entries(versions)) {
@@ -35,7 +34,7 @@ async function moveBack(lockFile: string): Promise<void> {
         }
     }
     for (const versions of [guest, base, archive, tools, ...Object.values(images)]) move(versions, earlier);
-    for (const versions of [kernel, kernelSource]) move(versions, version => `${version}~earlier`);
+    move(kernel, version => `${version}~earlier`);
     lock.debian.files = Object.fromEntries(moved);
     await saveLock(lock, lockFile);
 }
@@ -45,9 +44,7 @@ test("a fresh clone builds, selects the same jobs, and passes npm test", { timeo
     onTestFinished(() => {
         for (const folder of [clone, cache]) rmSync(folder, { recursive: true, force: true });
     });
-    const inherited = Object.entries(process.env).filter(
-        ([name]) => !/^(VITEST|NODE_ENV|TEST$|DRYDOCK_COMPILE$)/.test(name),
-    );
+    const inherited = Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV|TEST$)/.test(name));
     const env = { ...Object.fromEntries(inherited), DRYDOCK_CACHE: cache };
     mkdirSync(LOGS, { recursive: true });
     async function npm(...argv: string[]): Promise<string> {
@@ -71,7 +68,6 @@ test("a fresh clone builds, selects the same jobs, and passes npm test", { timeo
 
     expect(output).toMatch(/^\d+ passed, 0 failed$/m);
     expect(readdirSync(join(cache, "pins"))).not.toEqual([]);
-    expect(readdirSync(join(cache, "stages")).map(stageOfFolder)).not.toContain("kernel");
     expect(readFileSync(lockFile, "utf8")).toBe(lock);
     expect(await npm("test", "--", "--list")).toBe(selection);
 });

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { currentImage } from "../../src/image/store/current-image";
 import { root } from "../../src/shared/node/project";
-import { compiledIn } from "../../src/image/builder/pipeline";
 import { readPins } from "../../src/image/builder/pins/pins";
 import { licenseNotices } from "../../src/image/licenses/notices";
 import { ensurePage } from "../../src/hosting/server/page";
@@ -36,18 +35,12 @@ test.each([
 test("has every package that the build pinned for the VM and for the core, and nothing of other packs", async () => {
     const { debian, wheels } = (await readPins()).lock;
     const lines = new Set(notices.split("\n").map(line => line.replace(/ \(.*/, "").trim()));
-    const compiled = await compiledIn(await currentImage());
-    const busybox = compiled.has("busybox") ? debian.busybox : {}; // Debian's is among the guest's packages
-    const pinned = [debian.guest, debian.base, debian.images.python!, busybox].flatMap(Object.entries<string>);
+    const pinned = [debian.guest, debian.base, debian.images.python!, debian.kernel].flatMap(Object.entries<string>);
     const expected = [
         ...pinned.map(([name, version]) => `${name} ${version}`),
-        compiled.has("kernel")
-            ? `linux ${Object.values(debian.kernelSource)[0]}`
-            : Object.entries(debian.kernel!)[0]!.join(" "),
         ...wheels.map(({ filename }) => filename.toLowerCase().split("-", 2).join(" ").replaceAll("_", "-")),
         /github.com\/hashicorp\/yamux \S+/.exec(readFileSync(join(root, "vm-images/agent/go.mod"), "utf8"))![0],
     ];
     expect(expected.filter(line => !lines.has(line))).toEqual([]);
-    expect(notices).toMatch(/^ {2}seabios \d/m);
     expect(notices).not.toContain("redis-server");
 });

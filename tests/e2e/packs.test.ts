@@ -30,7 +30,10 @@ beforeAll(async () => {
     cache = mkdtempSync(join(cacheFolder(), "test-packs-"));
     mkdirSync(join(cache, "stages"));
     for (const name of readdirSync(stagesFolder()))
-        if (/^(base|rehearsal|pack|hub)-.*[0-9a-f]{20}$/.test(name) && !name.startsWith("pack-memcached-"))
+        if (
+            /^(base|compressed-base|prefetch|pack|hub)-.*[0-9a-f]{20}$/.test(name) &&
+            !name.startsWith("pack-memcached-")
+        )
             await shareFolder(join(stagesFolder(), name), join(cache, "stages", name));
     const env = { ...process.env, DRYDOCK_CACHE: cache };
     await ensurePage();

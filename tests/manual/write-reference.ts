@@ -58,7 +58,6 @@ const estimatesPage = (): string =>
                 kind.builtOnRequest ? "yes" : "no",
             ]),
         ),
-        `Precompiling a cluster's commands adds ${BUILD_SECONDS.clusterRehearsal} seconds.`,
     ].join("\n\n");
 
 const pages: Record<string, () => string | Promise<string>> = {

@@ -51,7 +51,6 @@ runs:
         # its profiles attach by path, so they would also confine the native guest's programs, such as tcpdump
         sudo aa-teardown || echo "::warning::Some AppArmor profiles are still loaded."
 
-    # A build does not install compilers, and without them a release would have Debian's kernel and BusyBox, not ours.
     - name: Install the build's tools
       shell: bash
       run: |

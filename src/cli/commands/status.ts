@@ -14,7 +14,7 @@ export const status: Command = {
 Lists the VM image, its packs and its prebuilt checkpoints: those that are ready, the stages that any process is building in this
 cache, and an estimate for the rest. It builds nothing. The estimates are for two cores.
 
-  --json   print {"version", "cache", "image", "canBuild", "site", "compiled", "whyNotCompiled", "building", "packs",
+  --json   print {"version", "cache", "image", "canBuild", "site", "building", "packs",
            "lessonCheckpoints", "clusters"} on one line; times are in seconds`,
 
     async run(argv) {

@@ -39,9 +39,6 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<Nod
     signal?: AbortSignal;
 }
 
-/** By folder of checkpoints: the prebuilt one that they began with. A resumed VM uses its code too, as in the page. */
-const preparedOf = new Map<string, string>();
-
 /**
  * Boots the current image. Rejects with "image.missing" if none has been built. The caller closes the guest and stops
  * its machine.
@@ -63,10 +60,6 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     } = options;
     const image = options.image ?? (await currentImage());
     const { folder } = image;
-    const { pointsFolder, prepared, boot } = machineOptions;
-    if (pointsFolder !== undefined && prepared !== undefined) preparedOf.set(pointsFolder, prepared);
-    else if (pointsFolder !== undefined && typeof boot === "object")
-        machineOptions.prepared = preparedOf.get(pointsFolder);
     const courses = frozenCoursesInScope();
     const architecture = sandbox && "amd64";
     const internet = createNodeInternet(image, {

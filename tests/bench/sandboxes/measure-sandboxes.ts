@@ -57,7 +57,7 @@ export async function measureSandboxes(option: string): Promise<Bar[]> {
     if (names.some(name => !known.includes(name))) throw usage("bench", `--sandboxes takes ${known.join(", ")} or all`);
     await setUp({ page: true, browser: true });
     const packs = names.flatMap(name => parts[name]!.packs);
-    // only the tab needs a rehearsed base
+    // only the tab needs a compressed base
     await withBuilder((builder, building) => builder.image({ packs, anyBase: !names.includes("builds") }, building));
     const engine = await startEngine();
     try {

@@ -27,7 +27,7 @@ function host(cache: string, project: string, command: string[], env: NodeJS.Pro
             const file = openSync(log, "w");
             const child = spawn(command[0]!, [...command.slice(1), "--import", "tsx", ...argv], {
                 cwd: project,
-                env: { ...plainEnvironment(), DRYDOCK_CACHE: cache, DRYDOCK_COMPILE: "none", ...env },
+                env: { ...plainEnvironment(), DRYDOCK_CACHE: cache, ...env },
                 stdio: ["ignore", file, file],
             });
             const [status] = (await once(child, "exit").finally(() => closeSync(file))) as [number | null];

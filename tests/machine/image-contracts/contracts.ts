@@ -27,10 +27,6 @@ export const phpHas = (names: string): string =>
 
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
-/** A VM image has Debian's BusyBox until ours is compiled. Each has a contract of its own. */
-export const byBusybox = (lines: { ours: string; debians: string }): string =>
-    `if busybox | head -n 1 | grep -qF '(Debian '; then ${lines.debians}; else ${lines.ours}; fi`;
-
 /** Of each image whose official counterpart has Debian's adduser. The options are those that `docker init` writes. */
 export const debiansAdduser: Readonly<Record<string, string>> = {
     "adduser and addgroup take Debian's options":
@@ -47,10 +43,7 @@ export const alpineCommands: Readonly<Record<string, string>> = {
     "programs that the smallest Debian lacks": has(
         "apk ash vi wget nc ping ps top free less ip ifconfig netstat nslookup unzip bzip2 xxd killall",
     ),
-    "tree and pkill, which explain themselves if BusyBox is Debian's": byBusybox({
-        ours: "tree /etc/apk && ! pkill nothing 2>&1 | grep .",
-        debians: "tree 2>&1 | grep 'apk add tree' && pkill 2>&1 | grep 'apk add procps'",
-    }),
+    "tree and pkill explain themselves": "tree 2>&1 | grep 'apk add tree' && pkill 2>&1 | grep 'apk add procps'",
     "the shell is BusyBox's, and runs Debian's programs before applets":
         "[ $(readlink -f /bin/sh) = /usr/bin/busybox ] && sh -c 'sed --version' | grep -F '(GNU sed)'",
     "adduser and addgroup take BusyBox's options":

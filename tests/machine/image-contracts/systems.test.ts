@@ -1,7 +1,7 @@
 /** The promises of the images that programs are made in: systems, languages, compilers. */
 // @tests-packs core alpine-like apt python-full node gcc golang go-modules openjdk ruby
 import { keepPromises } from "./test-contracts";
-import { alpineCommands, byBusybox, debiansAdduser, has } from "./contracts";
+import { alpineCommands, debiansAdduser, has } from "./contracts";
 
 const PROBES =
     "busybox httpd -p 8123 -h /tmp && /bin/nc -zvw2 127.0.0.1 8123 2>&1 | grep open && ! /bin/nc -z -w 2 127.0.0.1 8124";
@@ -17,24 +17,17 @@ keepPromises([
             "the applets of both builds": has(
                 "su passwd login ash ar awk base64 bc dc bunzip2 bzip2 cal cmp cpio crond crontab cttyhack dd devmem df diff dos2unix dpkg dpkg-deb du ed env expand expr factor fallocate find fold free ftpget ftpput getopt getty grep gzip head hexdump hostname httpd hwclock id install ip ipcalc kill killall less link logger logread losetup ls lzma md5sum microcom mkfifo mktemp more mount mv nc netstat nl nproc nsenter nslookup od patch pidof ping ping6 printf ps rdate readlink realpath renice reset rev rpm rpm2cpio run-parts sed seq setpriv setsid sha1sum sha256sum sha3sum shred shuf sort ssl_client start-stop-daemon stat strings stty sync sysctl syslogd tac tail tar taskset tee telnet telnetd tftp time timeout top touch tr traceroute tty tunctl ubirename udhcpc udhcpd uniq unix2dos unlzma unshare unxz unzip uptime usleep uudecode uuencode vi watch wc wget xargs xxd xz xzcat yes zcat printenv",
             ),
-            "ours has the rest of its upstream's defaults, nearly 400, and Debian's has 270": byBusybox({
-                ours: `${has("adduser addgroup deluser delgroup chpasswd hush base32 blkid chattr comm cryptpw dhcprelay flock ftpd fuser hd inetd iostat ipcs lpd lsof lspci makemime man mesg mpstat nice nmeter nohup ntpd pgrep pkill pmap pscan pstree pwdx readahead runsv runsvdir script sendmail split sum sv tftpd tree tsort volname whois zcip")} && [ $(busybox --list | wc -l) -ge 390 ]`,
-                debians: "[ $(busybox --list | wc -l) -ge 270 ]",
-            }),
+            "it has 270 applets": "[ $(busybox --list | wc -l) -ge 270 ]",
             "nc probes a port with -z": PROBES,
             "one static program": "[ ! -e /lib ]",
             "printenv prints the variables that are set": "[ $(A=1 printenv A) = 1 ] && ! printenv UNSET",
-            "in ours, adduser and addgroup write the files that names come from": byBusybox({
-                ours: "adduser -D -u 1000 me && addgroup -S crew && adduser -S -G crew -H sailor && [ $(id -u me) = 1000 ] && [ $(id -gn sailor) = crew ] && su me -s /bin/sh -c 'cd && touch mine'",
-                debians: "adduser me 2>/tmp/said; [ $? = 127 ] && grep 'smaller build of BusyBox' /tmp/said",
-            }),
+            "adduser says that it is missing":
+                "adduser me 2>/tmp/said; [ $? = 127 ] && grep 'smaller build of BusyBox' /tmp/said",
             "the users and groups that Dockerfiles name":
                 "[ $(id -u www-data) = 33 ] && [ $(id -u nobody) = 65534 ] && grep -q ^users: /etc/group && grep -q ^wheel: /etc/group",
             folders: "[ -d /root ] && [ -d /home ] && [ -d /var/www ] && [ -k /tmp ] && [ -x /usr/bin/env ]",
-            "letters of other languages are letters, in Debian's only with LANG": byBusybox({
-                ours: "[ \"$(printf 'gr\\303\\274n\\n' | wc -m)\" = 5 ]",
-                debians: "[ \"$(printf 'gr\\303\\274n\\n' | LANG=C.UTF-8 wc -m)\" = 5 ]",
-            }),
+            "letters of other languages are letters with LANG":
+                "[ \"$(printf 'gr\\303\\274n\\n' | LANG=C.UTF-8 wc -m)\" = 5 ]",
             "httpd serves, wget fetches by name":
                 'mkdir /tmp/w && echo hi >/tmp/w/index.html && httpd -p 8000 -h /tmp/w && [ "$(wget -qO- http://localhost:8000/)" = hi ]',
             "awk, sed, tar and gzip do what they are for":

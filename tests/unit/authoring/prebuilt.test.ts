@@ -152,31 +152,6 @@ test("an interrupted set-up ends", async () => {
     await expect(preparing).rejects.toThrow("interrupted");
 });
 
-test("a cluster is rehearsed after its checkpoint is made, and keeps that if the rehearsal fails", async () => {
-    const swarm = playgroundOf("playground/swarm")!;
-    const built = image("first");
-    const name = preparedName(swarm)!;
-    const said: string[] = [];
-    const make = vi.fn(async () => new Blob(["state"]));
-    const report = { ...silentReporter, note: (text: string) => void said.push(text) };
-    const preparing = { report, signal: new AbortController().signal, atOnce: 1, make };
-
-    await prepareLessons(built, [swarm], { ...preparing, rehearse: () => Promise.reject(new Error("too busy")) });
-    expect(await readdir(join(built.folder, "prepared"))).toEqual([`${name}.point`]);
-    expect(said.join()).toMatch(/no precompiled code.*too busy/);
-    expect(await linkPrebuilt(built, [swarm])).toEqual([swarm]);
-
-    await prepareLessons(built, [swarm], {
-        ...preparing,
-        rehearse: async ({ image: from, path }, { out }) =>
-            writeFile(join(out, "index.json"), `code of ${await readFile(join(from, path), "utf8")}`),
-    });
-    expect(make).toHaveBeenCalledOnce();
-    const next = image("next");
-    expect(await linkPrebuilt(next, [swarm])).toEqual([]);
-    expect(await readFile(join(next.folder, `prepared/${name}.code/index.json`), "utf8")).toBe("code of state");
-});
-
 test("a large cluster is compacted last, without its setup, and keeps its checkpoint if that fails", async () => {
     const kafka = playgroundOf("playground/kafka")!;
     const withBareBase = (id: string): BuiltImage => {
@@ -192,7 +167,6 @@ test("a large cluster is compacted last, without its setup, and keeps its checkp
             signal: new AbortController().signal,
             atOnce: 1,
             make,
-            rehearse: (_, { out }) => writeFile(join(out, "index.json"), "code"),
             compact,
         });
 

@@ -9,7 +9,6 @@ import { playgroundId } from "../../../src/course/format/lesson-address";
 import * as pipeline from "../../../src/image/builder/pipeline";
 import * as tools from "../../../src/image/builder/stage-runner/host-packages";
 import { silentReporter as report } from "../../../src/image/builder/stage-runner/reporter";
-import type { CompiledPart } from "../../../src/image/builder/stages/inputs";
 import * as store from "../../../src/image/store/current-image";
 import * as debian from "../../../src/shared/node/debian-packages";
 import { reuseOwnCourse } from "../authoring/cached-course";
@@ -18,11 +17,9 @@ reuseOwnCourse();
 
 let jobs: { job: Job; worker: Worker }[];
 let installed: string[];
-let compiled: CompiledPart[];
 
 beforeEach(() => {
-    [jobs, installed, compiled] = [[], [], []];
-    vi.stubEnv("DRYDOCK_COMPILE", "");
+    [jobs, installed] = [[], []];
     vi.spyOn(process, "platform", "get").mockReturnValue("linux");
     vi.spyOn(process, "arch", "get").mockReturnValue("x64");
     vi.stubGlobal("process", Object.create(process, { getuid: { value: () => 1000 } }));
@@ -37,16 +34,13 @@ beforeEach(() => {
     );
     vi.spyOn(pipeline, "needsRoot").mockImplementation(async ({ packs }) => packs.includes("golang"));
     vi.spyOn(pipeline, "packsNeedingRoot").mockResolvedValue(["golang", "kafka"]);
-    vi.spyOn(pipeline, "compiledIn").mockImplementation(async () => new Set(compiled));
     vi.spyOn(tools, "requireTools").mockReturnValue();
-    vi.spyOn(tools, "compilableHere").mockReturnValue(["kernel", "busybox"]);
     vi.spyOn(tools, "rootBuildPackages").mockReturnValue(["buildah"]);
     vi.spyOn(debian, "findProgram").mockReturnValue("sudo");
     vi.spyOn(debian, "installWhileServing").mockImplementation(async names => void installed.push(...names));
 });
 afterEach(() => {
     vi.unstubAllGlobals();
-    vi.unstubAllEnvs();
     vi.restoreAllMocks();
 });
 
@@ -76,34 +70,15 @@ test.each<[string, { unasked?: boolean }, () => unknown, string]>([
     expect(jobs).toHaveLength(1);
 });
 
-const ONLY_BARE_BASE = { packs: [], onlyAdd: true, bareBase: true };
-const compiling = (...compile: CompiledPart[]) => ({ packs: [], compile, bareBase: true, locked: true });
-
-test.each<[string, CompiledPart[], string, CompiledPart[] | undefined, object]>([
-    ["Debian's", [], "", undefined, compiling("kernel", "busybox")],
-    ["our BusyBox", ["busybox"], "", undefined, compiling("kernel", "busybox")],
-    ["our own", ["kernel", "busybox"], "", undefined, ONLY_BARE_BASE],
-    ["Debian's, with compiling turned off", [], "none", undefined, ONLY_BARE_BASE],
-    ["our BusyBox, for the fixed set of tests", ["busybox"], "", ["busybox"], ONLY_BARE_BASE],
-])(
-    "a cluster's checkpoint first gets its final base, in an image with %s",
-    async (_, has, setting, wanted, request) => {
-        compiled = has;
-        vi.stubEnv("DRYDOCK_COMPILE", setting);
-        await new Builder().checkpoints([playgroundId("swarm")], { report }, wanted);
-        expect(jobs.map(({ job }) => (job.kind === "image" ? job.request : job.kind))).toEqual([
-            request,
-            "checkpoints",
-        ]);
-    },
-);
-
-test("another lesson's checkpoint compiles nothing", async () => {
-    await new Builder().checkpoints(["distributed/cap"], { report });
-    expect(jobs.map(({ job }) => job.kind)).toEqual(["checkpoints"]);
+test("a cluster's checkpoint first gets the bare base", async () => {
+    await new Builder().checkpoints([playgroundId("swarm")], { report });
+    expect(jobs.map(({ job }) => (job.kind === "image" ? job.request : job.kind))).toEqual([
+        { packs: [], onlyAdd: true, bareBase: true },
+        "checkpoints",
+    ]);
 });
 
-test("a typo in DRYDOCK_COMPILE is refused", async () => {
-    vi.stubEnv("DRYDOCK_COMPILE", "kernal");
-    await expect(new Builder().checkpoints([playgroundId("swarm")], { report })).rejects.toThrow('cannot be "kernal"');
+test("another lesson's checkpoint builds no base", async () => {
+    await new Builder().checkpoints(["distributed/cap"], { report });
+    expect(jobs.map(({ job }) => job.kind)).toEqual(["checkpoints"]);
 });

@@ -14,10 +14,7 @@ import { ownLessons } from "../../../src/cli/build/own-lessons";
 import { openServedImage } from "../../../src/cli/build/served-image";
 import * as store from "../../../src/image/store/current-image";
 import type { BuiltImage } from "../../../src/image/store/current-image";
-import * as pipeline from "../../../src/image/builder/pipeline";
 import type { BuildRequest } from "../../../src/image/builder/pipeline";
-import * as host from "../../../src/image/builder/stage-runner/host-packages";
-import { COMPILED_PARTS, type CompiledPart } from "../../../src/image/builder/stages/inputs";
 import type { Reporter } from "../../../src/image/builder/stage-runner/reporter";
 import { playgroundId } from "../../../src/course/format/lesson-address";
 import { playgroundOf } from "../../../src/course/format/playground/playground";
@@ -40,22 +37,12 @@ interface Fakes {
     /** Runs at the start of each build of an image. */
     stages?: (report: Reporter, request: BuildRequest) => Promise<void>;
     buildsCore?: boolean;
-    /** What the computer can compile. Left out, the image has all of it already. */
-    compilable?: CompiledPart[];
     /** Packs that need sudo. */
     onRequest?: string[];
 }
 
 async function server(fakes: Fakes = {}) {
-    const { setUp = async () => true, others = Promise.resolve(), stages, buildsCore, compilable, onRequest } = fakes;
-    const compiled = new Set(compilable ? [] : COMPILED_PARTS);
-    vi.stubEnv("DRYDOCK_COMPILE", "");
-    vi.spyOn(pipeline, "compiledIn").mockImplementation(async () => compiled);
-    vi.spyOn(host, "compilableHere").mockReturnValue(compilable ?? []);
-    vi.spyOn(host, "missingCompilers").mockReturnValue({
-        programs: ["flex"],
-        advice: "Install them: brew install flex",
-    });
+    const { setUp = async () => true, others = Promise.resolve(), stages, buildsCore, onRequest } = fakes;
     vi.spyOn(rootBuilds, "packsOnRequest").mockResolvedValue(onRequest ?? []);
     vi.spyOn(rootBuilds, "rootBuildNeeds").mockReturnValue("root (sudo)");
     current.folder = mkdtempSync(join(tmpdir(), "drydock-served-"));
@@ -70,10 +57,6 @@ async function server(fakes: Fakes = {}) {
             async image(request, { report, ...how }) {
                 requests.push({ ...request, ...how });
                 await stages?.(report, request);
-                for (const part of request.compile ?? []) {
-                    compiled.add(part);
-                    built.push(part);
-                }
                 for (const name of request.packs.filter(name => !built.includes(name))) {
                     built.push(name);
                     current.manifest.packs.push({ name });
@@ -107,12 +90,12 @@ async function server(fakes: Fakes = {}) {
     return { served, inBackground, packs, built, requests, state, want, printed: () => printed };
 }
 
-test("the background builds the packs, then compiles, then builds the checkpoints, and Kubernetes last", async () => {
-    const { inBackground, built, state } = await server({ compilable: ["kernel", "busybox"] });
+test("the background builds the packs, then the checkpoints, and Kubernetes last", async () => {
+    const { inBackground, built, state } = await server();
     expect(await state()).toBe("idle");
     await inBackground(["alpine-like", "etcd", "nginx", "kubernetes", "apt"]);
     await expect.poll(state).toBe("built");
-    expect(built.slice(3)).toEqual(["apt", "kernel", "busybox", "other checkpoints", "kubernetes", "its checkpoint"]);
+    expect(built.slice(3)).toEqual(["apt", "other checkpoints", "kubernetes", "its checkpoint"]);
 });
 
 test("the background has the lessons' packs, but no data system", async () => {
@@ -125,18 +108,17 @@ test("the background has the lessons' packs, but no data system", async () => {
     expect([await state("kafka"), await state("kafka-checkpoint")]).toEqual(["built", "idle"]);
 });
 
-test("a requested pack is built at normal priority while the kernel compiles", async () => {
-    const kernel = deferred<void>();
+test("a requested pack is built at normal priority while the background builds a base", async () => {
+    const base = deferred<void>();
     const { inBackground, requests, built, state, want } = await server({
-        compilable: ["kernel"],
-        stages: async (_, { compile }) => compile && kernel.promise,
+        stages: async (_, { onlyAdd }) => (onlyAdd ? undefined : base.promise),
     });
     const background = inBackground([]);
-    await expect.poll(() => requests).toEqual([{ packs: [], compile: ["kernel"], background: true, unasked: true }]);
+    await expect.poll(() => requests).toEqual([{ packs: [], background: true, unasked: true }]);
     await want("redis");
     await expect.poll(() => state("redis")).toBe("built");
     expect([requests[1], built]).toEqual([{ packs: ["redis"], onlyAdd: true }, ["redis"]]);
-    kernel.resolve();
+    base.resolve();
     await background;
 });
 
@@ -145,24 +127,6 @@ test("the background leaves out the packs that need sudo, and a cluster that nee
     await inBackground(["golang", "nginx", "kubernetes"]);
     expect([built, await state()]).toEqual([["nginx", "other checkpoints"], "idle"]);
     expect(printed()).toContain("Built only on request, because that needs root (sudo): golang, kubernetes.");
-});
-
-test("a computer that cannot compile says so once, and builds the rest on Debian's kernel", async () => {
-    const { inBackground, built, state, printed } = await server({ compilable: [] });
-    await inBackground(["kubernetes"]);
-    await expect.poll(state).toBe("built");
-    expect(built.filter(name => COMPILED_PARTS.some(part => part === name))).toEqual([]);
-    expect(printed().match(/Debian's kernel.*needs flex\. Install them: brew install flex/g)).toHaveLength(1);
-});
-
-test("after a failed compile, no cluster is built on the base that is to be replaced", async () => {
-    const { inBackground, built, state, printed } = await server({
-        compilable: ["kernel"],
-        stages: async (_, { compile }) => compile && Promise.reject(new Error("make failed")),
-    });
-    await inBackground(["nginx", "labstore", "etcd", "kubernetes"]);
-    expect([built.at(-1), await state()]).toEqual(["other checkpoints", "idle"]);
-    expect(printed()).toMatch(/make failed[^]*DRYDOCK_COMPILE=none/);
 });
 
 test("a data system's checkpoint says what it costs, and is built when asked", async () => {

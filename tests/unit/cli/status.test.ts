@@ -10,25 +10,21 @@ import { makeCurrent } from "../../../src/image/store/current-image";
 import { noteOrigin } from "../../../src/image/store/image-origin";
 import * as pipeline from "../../../src/image/builder/pipeline";
 import { BUILD_SECONDS } from "../../../src/image/builder/progress/build-times";
-import * as tools from "../../../src/image/builder/stage-runner/host-packages";
-import type { CompiledPart } from "../../../src/image/builder/stages/inputs";
 import { tryBuildLock } from "../../../src/image/builder/stage-runner/build-lock";
 import { IMAGE_FORMAT } from "../../../src/machine/image/image";
 import { reuseOwnCourse } from "../authoring/cached-course";
 
 reuseOwnCourse();
 
-const host = { isUpToDate: true, needingRoot: [] as string[], compiled: [] as CompiledPart[] };
+const host = { isUpToDate: true, needingRoot: [] as string[] };
 
 let cache: string;
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-status-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
     vi.spyOn(process, "arch", "get").mockReturnValue("x64");
-    Object.assign(host, { isUpToDate: true, needingRoot: [], compiled: [] });
+    Object.assign(host, { isUpToDate: true, needingRoot: [] });
     vi.spyOn(pipeline, "packsNeedingRoot").mockImplementation(async () => host.needingRoot);
-    vi.spyOn(pipeline, "compiledIn").mockImplementation(async () => new Set(host.compiled));
-    vi.spyOn(tools, "compilableHere").mockReturnValue(["kernel", "busybox"]);
     vi.spyOn(builder, "canAddPacks").mockImplementation(async () => host.isUpToDate);
 });
 afterEach(() => {
@@ -93,17 +89,6 @@ test("what needs root is listed apart, with what this computer lacks for it", as
         true,
         { background: false, needs: "x86-64 Linux and root" },
     ]);
-});
-
-test("it says what is compiled, what will be, and why the rest is not", async () => {
-    await addImage();
-    vi.stubEnv("DRYDOCK_COMPILE", "");
-    expect(await run()).toMatch(/Second base +about .* to compile Drydock's own kernel and BusyBox/);
-    host.compiled = ["busybox"];
-    vi.stubEnv("DRYDOCK_COMPILE", "busybox");
-    const text = await run();
-    expect(text).toMatch(/Compiled +Drydock's own BusyBox[^]*Debian's kernel.*DRYDOCK_COMPILE=busybox/);
-    expect(text).not.toContain("Second base");
 });
 
 test("for a site's image, it gives no estimate but the way to more", async () => {

@@ -82,7 +82,6 @@ describe("npm test", () => {
             image: true,
             page: true,
             packs: ["redis"],
-            compile: ["busybox"],
             prebuilt: [],
         });
         const waiting = withSetup(jobs).filter(({ after }) => after?.includes("setup"));
@@ -108,7 +107,6 @@ describe("npm test", () => {
         expect(names(named)).toEqual([SWARM]);
         expect(buildNeeds(named.jobs)).toMatchObject({
             prebuilt: ["playground/swarm"],
-            compile: ["kernel", "busybox"],
         });
         expect(named.omitted).toContainEqual({ suite: "unit", why: "not in --only" });
     });

@@ -68,7 +68,7 @@ export class ContainerReader {
         const inBase = folder === "debian" ? [] : await this.#basePackages();
         const own = installed.filter(one => !inBase.includes(`${one.name} ${one.version}`));
 
-        const { images, busybox } = this.pins.debian;
+        const { images } = this.pins.debian;
         const pinned = { ...images[folder], ...(folder === "node" && images[NODE_ADDONS]) };
         const fits = (versions: Record<string, string>, packages: readonly DebianComponent[]) =>
             packages.every(({ name, version }) => (versions[name] ?? version) === version);
@@ -84,9 +84,10 @@ export class ContainerReader {
                   };
         const program = [...files].find(([path]) => BUSYBOX.test(path))?.[1];
         const prebuilt = program && debiansBusybox(program, this.guest);
-        const compiled = Object.entries(busybox).map(([name, version]) =>
-            fromPins({ kind: "debian", name, version, sources: [{ name, version }] }),
-        );
+        // releases up to 1.1.0 compiled it from the source of the guest's own
+        const compiled = (this.guest.find(({ name }) => name === "busybox-static")?.sources ?? [])
+            .filter(({ name }) => name === "busybox")
+            .map((source): Component => ({ kind: "debian", ...source, sources: [source] }));
         const npm = (folder === "node" ? nodePrograms(this.pins) : []).map(one =>
             fromPins({ kind: "npm", license: NODE_PROGRAM_LICENSES[one.name], ...one }),
         );
@@ -102,7 +103,7 @@ export class ContainerReader {
                 title: `${title}: BusyBox`,
                 remark: prebuilt
                     ? "GPL-2.0. Debian's program, unchanged."
-                    : "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config, and linked statically with these libraries.",
+                    : "GPL-2.0. Compiled by Drydock from Debian's source with vm-images/hub/busybox/config of release 1.1.0 or earlier, and linked statically with these libraries.",
                 components: prebuilt ? [prebuilt] : program ? [...compiled, ...linkedLibraries(this.guest)] : [],
             },
             {

@@ -40,7 +40,6 @@ const lock = {
                 pinned(`${name}_${version}_all.deb`, `${name} ${version}`),
             ]),
         ),
-        sourceFiles: { "busybox=7": [pinned("busybox_7.dsc", "busybox 7")] },
     },
 };
 
@@ -126,26 +125,20 @@ describe.each([
         expect(requests).toHaveLength(CONTENTS.length);
     });
 
-    test("packages and sources are copied to a folder under their own names", async () => {
+    test("packages are copied to a folder under their own names", async () => {
         const folder = mkdtempSync(join(host, "out"));
         await open().download({ "g++": "14~rc1" }, folder);
-        await open().downloadSource("busybox", "7", folder);
-        expect(readdirSync(folder).sort()).toEqual(["busybox_7.dsc", "g++_14~rc1_all.deb"]);
-        expect(requests).toHaveLength(2);
+        expect(readdirSync(folder).sort()).toEqual(["g++_14~rc1_all.deb"]);
+        expect(requests).toHaveLength(1);
     });
 
     test("a pin without a hash gets it from the signed lists", async () => {
         const debian = open({ lock: undefined });
         expect(textsOf(await debian.files(PACKAGES))).toEqual(CONTENTS);
-        await debian.downloadSource("busybox", "7", host);
-        expect(readFileSync(join(host, "busybox_7.dsc"), "utf8")).toBe("busybox 7");
         await expect(debian.files({ sed: "4.8", gone: "1" })).rejects.toMatchObject({
             code: "image.version-gone",
             message: containing("sed 4.8 (the mirror has 4.9)\n  gone 1 (the mirror has none)"),
         });
-        await expect(debian.downloadSource("busybox", "6", host)).rejects.toThrow(
-            "busybox (source) 6 (the mirror has 7)",
-        );
     });
 
     test("a pinned file that the mirror has dropped is reported as gone, only to those who need it", async () => {
@@ -245,9 +238,9 @@ test("a full disk is reported as such", async () => {
 });
 
 describe("the signed lists", () => {
-    const listsAt = (path: string, suite?: string) => {
+    const listsAt = (path: string, architecture?: string) => {
         vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/${path}`);
-        return openWith(throughNode).lists(suite);
+        return openWith(throughNode).lists(architecture);
     };
     const refused = { code: "image.unknown-signature" };
 
@@ -311,8 +304,13 @@ describe("the signed lists", () => {
     });
 
     test("the lists of one suite do not pass for another's", async () => {
-        cpSync(join(www, "debian/dists/trixie"), join(www, "debian/dists/bookworm"), { recursive: true });
-        await expect(listsAt("debian", "bookworm")).rejects.toMatchObject(refused);
+        await publish(join(www, "older"), { suite: "bookworm", key });
+        cpSync(join(www, "older/dists/bookworm"), join(www, "older/dists/trixie"), { recursive: true });
+        await expect(listsAt("older")).rejects.toMatchObject(refused);
+    });
+
+    test("the kernel's architecture has a list of its own", async () => {
+        await expect(listsAt("debian", "amd64")).rejects.toThrow("does not name main/binary-amd64/Packages");
     });
 });
 

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { KERNEL_SUITE, SUITE } from "../../../../src/image/builder/pins/debian";
+import { SUITE } from "../../../../src/image/builder/pins/debian";
 import { DebianSources } from "../../../../src/image/licenses/sources/debian";
 import { makeKey, publish, write, type TestKey } from "../builder/signed-archive";
 
@@ -18,7 +18,6 @@ const [RELEASED, SUPERSEDED, PATCHED, UPDATED] = ["2.39-8", "2.39-8.5", "2.39-8.
 /** By address and suite: the key that signs it, and its source packages. */
 const ARCHIVES: [address: string, suite: string, key: string, sources: Record<string, string>][] = [
     ["debian", SUITE, "debian", { busybox: "1.37-6", glibc: "2.41-12" }],
-    ["debian", KERNEL_SUITE, "debian", { linux: "6.1.176-1" }],
     ["ubuntu", RELEASE, "ubuntu", { glibc: RELEASED, seabios: "1.16.3-2" }],
     ["ubuntu", `${RELEASE}-updates`, "ubuntu", { glibc: UPDATED }],
     ["security", `${RELEASE}-security`, "ubuntu", { glibc: PATCHED }],
@@ -97,10 +96,6 @@ test("a package of the guest comes from the guest's mirror alone", async () => {
     configureUbuntu();
     await expectDownload("busybox", "1.37-6");
     expect(requests).toEqual(requestsTo("debian"));
-});
-
-test("the source of Debian's prebuilt kernel comes from the kernel's suite", async () => {
-    await expectDownload("linux", "6.1.176-1");
 });
 
 test("the mirror names the source of a package that the image does not record", async () => {

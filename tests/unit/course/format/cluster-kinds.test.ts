@@ -27,11 +27,8 @@ test.each(LARGE_KINDS)("%s has a pack of its name", kind => {
     expect(packNamed(kind).name).toBe(kind);
 });
 
-test("no kind's setup counts for the code that all checkpoints and rehearsals share", () => {
-    const files = stageFiles([
-        "src/authoring/prebuilt/make-checkpoint.ts",
-        "src/authoring/prebuilt/precompile/main.ts",
-    ]);
+test("no kind's setup counts for the code that all checkpoints share", () => {
+    const files = stageFiles(["src/authoring/prebuilt/make-checkpoint.ts"]);
     expect([...files.keys()].filter(path => /cluster-setup\/(kinds|registry)/.test(path))).toEqual([]);
 });
 
@@ -61,7 +58,7 @@ const bundlers: Record<string, () => Promise<string>> = {
 
 test.each(Object.entries(bundlers))("a bundle by %s has the scripts without a file system", async (_name, bundle) => {
     const sent = (clusters: typeof CLUSTERS): unknown =>
-        Object.values(clusters).map(({ setup, rehearsal }) => [setup({ hosts: 3 }, []), rehearsal]);
+        Object.values(clusters).map(({ setup }) => setup({ hosts: 3 }, []));
     const bundled = runInNewContext(`${await bundle()}; registry.CLUSTERS`, { TextEncoder, TextDecoder });
     expect(sent(bundled)).toEqual(sent(CLUSTERS));
 });

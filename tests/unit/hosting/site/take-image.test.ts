@@ -32,7 +32,7 @@ import type { SiteFile } from "../../../../src/hosting/site/site-file";
 import { openSource } from "../../../../src/hosting/site/image-use/source";
 import { takeImage } from "../../../../src/hosting/site/image-use/take-image";
 import type { ImageFile, ImageManifest } from "../../../../src/machine/image/image";
-import { KNOWN_EMULATOR } from "../../../../src/machine/image/known-emulator";
+import { PATCHED_EMULATOR } from "../../../../src/machine/image/known-emulator";
 import { reuseOwnCourse } from "../../authoring/cached-course";
 import { manifest as anyManifest } from "../../machine/v86/fake-manifest";
 
@@ -43,9 +43,9 @@ const PACKAGE = "internet/debian/pool/g++_1~2 #3%.deb";
 const HALVES = ["the first half, ", "the second half"].map(text => Buffer.from(text));
 const SECOND_HALF = partPath("vm/snapshot.zst", fingerprintOf(HALVES[1]!));
 
-const realEmulator = { ...KNOWN_EMULATOR };
-afterAll(() => void Object.assign(KNOWN_EMULATOR, realEmulator));
-Object.assign(KNOWN_EMULATOR, {
+const realEmulator = { ...PATCHED_EMULATOR };
+afterAll(() => void Object.assign(PATCHED_EMULATOR, realEmulator));
+Object.assign(PATCHED_EMULATOR, {
     module: fingerprintOf(Buffer.from("module")).sha256,
     wasm: fingerprintOf(Buffer.from("wasm")).sha256,
 });

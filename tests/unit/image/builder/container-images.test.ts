@@ -74,7 +74,7 @@ describe("the list", () => {
         expect(Object.keys(lock.debian.images).sort()).toEqual(Object.keys(wishes.images).sort());
         const pinned = {
             ...lock.debian.base,
-            ...lock.debian.busybox,
+            busybox: lock.debian.guest["busybox-static"],
             ...Object.assign({}, ...Object.values(lock.debian.images)),
         } as Record<string, string>;
         for (const image of containerImages) {

@@ -1,9 +1,7 @@
 import { basename } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
 import {
-    compilableHere,
     imageHostPackages,
-    missingCompilers,
     requireTools,
     rootBuildPackages,
 } from "../../../../src/image/builder/stage-runner/host-packages";
@@ -57,34 +55,12 @@ test("Windows has go.exe, and may have Python only as py", () => {
     expect(requireTools).toThrow("needs Go,");
 });
 
-const FOR_BUSYBOX = "gcc stdio.h make tar bzip2";
-const FOR_BOTH = `${FOR_BUSYBOX} flex bison bc objcopy perl xz zstd bash`;
-
-test.each([
-    ["linux", "x64", FOR_BOTH, ["kernel", "busybox"]],
-    ["linux", "x64", FOR_BUSYBOX, ["busybox"]],
-    ["linux", "x64", FOR_BOTH.replace("stdio.h", ""), []],
-    ["linux", "arm64", FOR_BOTH, ["busybox"]],
-    ["darwin", "x64", FOR_BOTH, []],
-] as const)("%s on %s with %s compiles %j", (platform, arch, names, parts) => {
-    host(platform, arch, names);
-    expect(compilableHere()).toEqual(parts);
-});
-
-test("missing compilers come with their install command, unless installing would not help", () => {
-    host("linux", "x64", `dnf ${FOR_BOTH.replace(" xz ", " ").replace("flex", "")}`);
-    expect(missingCompilers()).toEqual({ programs: ["flex", "xz"], advice: "Install them: sudo dnf install flex xz" });
-    expect(missingCompilers(["busybox"])).toBeUndefined();
-    host("darwin", "arm64", "");
-    expect(missingCompilers()).toEqual({ programs: [], advice: expect.stringContaining("macOS on arm64") as string });
-});
-
 test("the lists of Debian packages name each missing one once", async () => {
     host("linux", "x64", "go unshare mount");
     expect(rootBuildPackages()).toEqual(expect.arrayContaining(["buildah", "mmdebstrap"]));
     expect(rootBuildPackages()).not.toContain("util-linux");
     const all = await imageHostPackages();
-    expect(all).toEqual(expect.arrayContaining([...rootBuildPackages(), "bison", "bzip2", "python3-pip"]));
+    expect(all).toEqual(expect.arrayContaining([...rootBuildPackages(), "python3-pip"]));
     expect(all).toEqual([...new Set(all)]);
     expect(await imageHostPackages({ agentOnly: true })).toEqual(["ca-certificates"]);
 });

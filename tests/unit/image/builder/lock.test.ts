@@ -18,13 +18,10 @@ const small = (changes: Partial<ImageLock["debian"]> = {}): ImageLock => ({
         guest: { bash: "1" },
         base: {},
         images: {},
-        busybox: {},
-        kernelSource: {},
         archive: {},
         kernel: {},
         tools: {},
         files: {},
-        sourceFiles: {},
         ...changes,
     },
     wheels: [{ filename: "flask-3.1.3-py3-none-any.whl", sha256: "0".repeat(64) }],
@@ -40,7 +37,6 @@ describe("lock file", () => {
         for (const [image, names] of Object.entries(wishes.images))
             for (const name of names)
                 expect({ ...lock.debian.base, ...lock.debian.images[image] }).toHaveProperty([name]);
-        expect(Object.keys(lock.debian.kernelSource)).toEqual([wishes.kernelSource]);
         const pinned = lock.wheels.map(wheel => normalize(wheel.filename.split("-")[0]!));
         for (const requirement of wishes.wheels.requirements) expect(pinned).toContain(normalize(requirement));
         for (const name of [...wishes.archive, ...Object.values(wishes.archiveNeeds).flat()])
@@ -58,9 +54,8 @@ describe("lock file", () => {
         const [lock, wishes] = await Promise.all([readLock(), readWishes()]);
         const pinsOf = (versions: Record<string, string>) => Object.entries(versions).map(entry => pinOf(...entry));
         expect(Object.keys(lock.debian.files).sort()).toEqual(pinsOf(pinnedPackages(lock)).sort());
-        expect(Object.keys(lock.debian.sourceFiles)).toEqual(pinsOf(lock.debian.busybox));
         expect(Object.keys(lock.debian.tools)).toEqual(wishes.tools.toSorted());
-        expect(Object.keys(lock.debian.kernel)).toEqual([expect.stringMatching(/^linux-image-\d.*-686$/)]);
+        expect(Object.keys(lock.debian.kernel)).toEqual([expect.stringMatching(/^linux-image-\d.*-cloud-amd64$/)]);
     });
 
     test("changes are told", () => {

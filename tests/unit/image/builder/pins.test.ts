@@ -6,11 +6,10 @@ import * as bundleLock from "../../../../src/image/builder/pins/bundle-lock";
 import { checkingDownloads } from "../../../../src/image/builder/pins/check-downloads";
 import { versionGone } from "../../../../src/image/builder/pins/archive/download-error";
 import { parsePackages } from "../../../../src/image/builder/pins/archive/stanzas";
-import { KERNEL_SUITE, type Debian, type SuiteLists } from "../../../../src/image/builder/pins/debian";
+import { KERNEL_ARCHITECTURE, type Debian, type SuiteLists } from "../../../../src/image/builder/pins/debian";
 import { readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
 import { readPins, renewPins } from "../../../../src/image/builder/pins/pins";
 import { resolveDebItem } from "../../../../src/image/builder/pins/resolve-debian";
-import { DrydockError } from "../../../../src/shared/errors";
 
 /** Stands in for vm-images/bundle.lock.json. */
 const bundle: bundleLock.BundleLock = { format: 1, items: [] };
@@ -34,16 +33,14 @@ afterEach(() => {
 const HASH = "9".repeat(64);
 
 /** A mirror after the next point release: each package has one version, "99:1", and no dependencies. */
-async function laterMirror(sourceVersion = "99:1"): Promise<Debian> {
-    const { guest, base, archive, tools, kernel, kernelSource, archiveNeeds, images } = await readWishes();
-    const wanted = [guest, base, archive, tools, kernelSource, Object.entries(archiveNeeds), Object.values(images)];
+async function laterMirror(): Promise<Debian> {
+    const { guest, base, archive, tools, kernel, archiveNeeds, images } = await readWishes();
+    const wanted = [guest, base, archive, tools, Object.entries(archiveNeeds), Object.values(images)];
     const stanza = (name: string, more = "") =>
         `Package: ${name}\nVersion: 99:1\nFilename: pool/${name}.deb\nSize: 1\nSHA256: ${HASH}\n${more}`;
     const listsOf = (stanzas: string[]): SuiteLists => ({
         packages: parsePackages(stanzas.join("\n")),
-        sources: async name => [
-            { version: sourceVersion, files: [{ path: `pool/${name}.dsc`, bytes: 2, sha256: HASH }] },
-        ],
+        sources: async () => [],
         fetch: async () => undefined,
         sourceLine: () => "deb nowhere trixie main",
     });
@@ -51,11 +48,10 @@ async function laterMirror(sourceVersion = "99:1"): Promise<Debian> {
     return {
         files: gone,
         download: gone,
-        downloadSource: gone,
-        lists: async suite =>
+        lists: async architecture =>
             listsOf(
-                suite === KERNEL_SUITE
-                    ? [stanza(kernel, "Depends: linux-image-9-686 (= 99:1)\n"), stanza("linux-image-9-686")]
+                architecture === KERNEL_ARCHITECTURE
+                    ? [stanza(kernel, "Depends: linux-image-9-amd64 (= 99:1)\n"), stanza("linux-image-9-amd64")]
                     : [
                           ...[...wanted.flat(3), "apt", "added-before"].map(name => stanza(name)),
                           stanza("bash", "Essential: yes\n"),
@@ -86,8 +82,8 @@ test("the mirror's current versions replace the lock on this machine, and the ch
 /** `laterMirror`, but for one package. */
 async function mirrorWith(name: string, version: string): Promise<Debian> {
     const mirror = await laterMirror();
-    async function lists(suite?: string): Promise<SuiteLists> {
-        const current = await mirror.lists(suite);
+    async function lists(architecture?: string): Promise<SuiteLists> {
+        const current = await mirror.lists(architecture);
         const packages = new Map(current.packages);
         if (packages.has(name)) packages.set(name, { ...packages.get(name)!, version });
         return { ...current, packages };
@@ -97,7 +93,7 @@ async function mirrorWith(name: string, version: string): Promise<Debian> {
 
 const outdated = { code: "image.mirror-outdated" };
 
-test.each(["bash", "docker.io", "linux-image-9-686"])("a mirror with an older %s changes no pin", async name => {
+test.each(["bash", "docker.io", "linux-image-9-amd64"])("a mirror with an older %s changes no pin", async name => {
     await expect(renewPins(await mirrorWith(name, "1"))).rejects.toMatchObject(outdated);
     expect((await readPins()).lock).toEqual(await readLock());
 });
@@ -120,34 +116,23 @@ test("a damaged file of pins counts as none", async () => {
     expect((await readPins()).lock).toEqual(await readLock());
 });
 
-test("new pins have the files of the packages, of BusyBox's source and of the metapackage's kernel", async () => {
+test("new pins have the files of the packages and of the metapackage's kernel", async () => {
     await renewPins(await laterMirror());
     const { debian } = (await readPins()).lock;
-    expect(debian).toMatchObject({ busybox: { busybox: "99:1" }, kernel: { "linux-image-9-686": "99:1" } });
+    expect(debian).toMatchObject({ kernel: { "linux-image-9-amd64": "99:1" } });
     expect(debian.files["bash=99:1"]).toBe(`${HASH} 1 pool/bash.deb`);
-    expect(debian.files["linux-image-9-686=99:1"]).toBe(`${HASH} 1 pool/linux-image-9-686.deb`);
-    expect(debian.sourceFiles).toEqual({ "busybox=99:1": [`${HASH} 2 pool/busybox.dsc`] });
-});
-
-test("a mirror that has dropped the kernel's suite leaves the kernel's pin as it is", async () => {
-    const mirror = await laterMirror();
-    const dropped = new DrydockError("image.mirror-unreachable", "No list.", "Wait.");
-    await renewPins({ ...mirror, lists: suite => (suite === KERNEL_SUITE ? Promise.reject(dropped) : mirror.lists()) });
-    const [before, after] = [(await readLock()).debian, (await readPins()).lock.debian];
-    const pin = Object.entries(before.kernel)[0]!.join("=");
-    expect(after).toMatchObject({ base: { bash: "99:1" }, kernel: before.kernel, files: { [pin]: before.files[pin] } });
+    expect(debian.files["linux-image-9-amd64=99:1"]).toBe(`${HASH} 1 pool/linux-image-9-amd64.deb`);
 });
 
 test("a lock of an earlier release, which pins no files, is still read", async () => {
     const lock = await readLock();
-    const earlier = { ...lock.debian, kernel: undefined, tools: undefined, files: undefined, sourceFiles: undefined };
+    const earlier = { ...lock.debian, kernel: undefined, tools: undefined, files: undefined };
     writeFileSync(join(cache, "lock.json"), JSON.stringify({ ...lock, debian: earlier }));
     expect((await readLock(join(cache, "lock.json"))).debian).toEqual({
         ...earlier,
         kernel: {},
         tools: {},
         files: {},
-        sourceFiles: {},
     });
 });
 
@@ -156,15 +141,17 @@ test("a build that only adds is told what to do on the server when a version is 
     const gone = { code: "image.version-gone", advice: expect.stringContaining("image build --all") as string };
     await expect(mirror.files({ bash: "5" })).rejects.toMatchObject(gone);
     await expect(mirror.download({ bash: "5" }, cache)).rejects.toMatchObject(gone);
-    await expect(mirror.downloadSource("busybox", "1", cache)).rejects.toMatchObject(gone);
 });
 
-test("a new source version alone leaves the date, on which every container image depends", async () => {
+test("a new kernel alone leaves the date, on which every container image depends", async () => {
     vi.setSystemTime("2040-01-01");
     await renewPins(await laterMirror());
     vi.setSystemTime("2040-02-01");
-    await renewPins(await laterMirror("100"));
-    expect((await readPins()).lock).toMatchObject({ date: "2040-01-01", debian: { busybox: { busybox: "100" } } });
+    await renewPins(await mirrorWith("linux-image-9-amd64", "100:1"));
+    expect((await readPins()).lock).toMatchObject({
+        date: "2040-01-01",
+        debian: { kernel: { "linux-image-9-amd64": "100:1" } },
+    });
 });
 
 test("local pins stay in force when the bundle changes", async () => {

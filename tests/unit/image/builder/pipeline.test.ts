@@ -15,9 +15,10 @@ import { packStage } from "../../../../src/image/builder/packs/pack-stage";
 import { versionGone } from "../../../../src/image/builder/pins/archive/download-error";
 import type { Debian } from "../../../../src/image/builder/pins/debian";
 import * as pins from "../../../../src/image/builder/pins/pins";
-import { buildImage, compiledIn, isBuilt, needsRoot, type BuildRequest } from "../../../../src/image/builder/pipeline";
+import { buildImage, isBuilt, needsRoot, type BuildRequest } from "../../../../src/image/builder/pipeline";
 import * as planner from "../../../../src/image/builder/plan";
 import { planImage, type BaseStages, type Plan, type Planning } from "../../../../src/image/builder/plan";
+import type { BaseRecord } from "../../../../src/image/builder/stages/base";
 import { repositoryOf, type ContainerImage } from "../../../../src/image/builder/stages/container-images";
 import { silentReporter } from "../../../../src/image/builder/stage-runner/reporter";
 import { defineStage, hashOf, type Stage } from "../../../../src/image/builder/stage-runner/stage";
@@ -58,7 +59,6 @@ afterEach(() => {
 });
 
 async function plan(workshop: Planning): Promise<Plan> {
-    const { compiled = new Set() } = workshop;
     const stage = (name: string, inputs: string[], needs: Stage[], files: () => Record<string, unknown>) =>
         defineStage(workshop, {
             name,
@@ -78,10 +78,8 @@ async function plan(workshop: Planning): Promise<Plan> {
             },
         });
     const versionOf = ({ below, folder }: ContainerImage): string => versions[`image ${below ?? folder}`] ?? "";
-    const compiledStages = Object.fromEntries([...compiled].map(part => [part, stage(part, [], [], () => ({}))]));
-    const busybox = compiledStages.busybox ? [compiledStages.busybox] : [];
     const content = ({ name, index, images }: Pack) =>
-        stage(name, images.map(versionOf), ["core", "alpine-like"].includes(name) ? busybox : [], () => {
+        stage(name, images.map(versionOf), [], () => {
             const digests = images.map(image => `sha256:${hashOf(image.ref, versionOf(image))}`);
             const repositories = images.map((image, at) => ({
                 name: repositoryOf(image),
@@ -100,9 +98,9 @@ async function plan(workshop: Planning): Promise<Plan> {
             };
         });
     /** The disks of two bases differ in their last four chunks. */
-    function baseStages(prefix: string, inputs: string[], layered: string[], quick = false): BaseStages {
-        const disk = stage(`${prefix}disk`, inputs, Object.values(compiledStages), () => ({}));
-        const snapshot = stage(`${prefix}snapshot`, [String(quick)], [disk], () => ({}));
+    function baseStages(prefix: string, inputs: string[], layered: string[]): BaseStages {
+        const disk = stage(`${prefix}disk`, inputs, [], () => ({}));
+        const snapshot = stage(`${prefix}snapshot`, [], [disk], () => ({}));
         const base = stage(`${prefix}base`, [], [disk, snapshot], () => {
             // as in a real build, no two snapshots are the same
             const sha256 = randomBytes(32).toString("hex");
@@ -110,17 +108,27 @@ async function plan(workshop: Planning): Promise<Plan> {
             plain.snapshot.raw = { bytes: 1, sha256 };
             plain.disk = { ...plain.disk, table: { ...plain.disk.table, path: `files/${sha256}.bin` }, prefetch: [] };
             return {
-                "base.json": { manifest: plain, layered, quick, compiled: [...compiled] },
+                "base.json": { manifest: plain, layered },
                 [plain.disk.table.path]: "same".repeat(16) + sha256,
                 [`files/${sha256.slice(0, 16)}-state.zst`]: "x".repeat(1e6),
                 "disk/ab/ab.zst": "chunk",
             };
         });
-        return { stage: base, disk, snapshot };
+        const compressed = stage(`compressed-${prefix}base`, [], [base], () => {
+            const read = (path: string): unknown => JSON.parse(readFileSync(join(base.folder, path), "utf8"));
+            const record = read("base.json") as BaseRecord;
+            const { disk, snapshot } = record.manifest;
+            snapshot.file = { path: "files/small-state.zst", bytes: 3, sha256: "5".repeat(64) };
+            return {
+                "base.json": record,
+                [disk.table.path]: read(disk.table.path),
+                [snapshot.file.path]: "x",
+                "disk/ab/ab.zst": "small",
+            };
+        });
+        return { stage: base, disk, snapshot, compressed };
     }
     return {
-        compiled,
-        compiledStages,
         images: new Map(),
         indexes: {} as Plan["indexes"],
         packs: new Map(
@@ -130,15 +138,10 @@ async function plan(workshop: Planning): Promise<Plan> {
                 return [name, { stage: packStage(workshop, name, [content(pack)]), unbuilt }];
             }),
         ),
-        async base(withPacks, quick) {
+        async base(withPacks) {
             const layered = ["node", "postgres"].filter(name => withPacks.includes(name));
-            const stages = baseStages("", [versions["image python"] ?? "", ...layered], layered, quick);
-            const keys = { path: "files/0123456789abcdef-code-keys.json", bytes: 2, sha256: "0".repeat(64) };
-            const rehearsal = stage("rehearsal", [], [stages.stage], () => ({
-                "rehearsal.json": { reads: { chunks: [3, 6], bytes: [] }, precompiled: { keys, modules: [] } },
-                [keys.path]: [],
-            }));
-            return { ...stages, rehearsal };
+            const stages = baseStages("", [versions["image python"] ?? "", ...layered], layered);
+            return { ...stages, prefetch: stage("prefetch", [], [stages.stage], () => ({ "chunks.json": [3, 6] })) };
         },
         bareBase: async () => baseStages("bare-", [], []),
     };
@@ -188,7 +191,6 @@ test("a base with the layers of large images replaces the core's, which stays in
     const layered = await build({ packs: [] });
     expect(baseOf(layered)).not.toBe(baseOf(first));
     expect(layered.manifest.disk.prefetch).toEqual([3, 6]);
-    expect(existsSync(join(layered.folder, layered.manifest.precompiled!.keys.path))).toBe(true);
     expect(baseOf(await quickly("postgres"))).toBe(baseOf(layered));
     expect(await storedIds()).toContain(first.id);
 });
@@ -205,7 +207,7 @@ test("--force builds everything again over an existing image, and keeps the earl
     const first = await build({ packs: ["apt"] });
     ran = [];
     const forced = await build({ packs: [], force: true });
-    expect(ran.sort()).toEqual(["apt", "base", "core", "disk", "rehearsal", "snapshot"]);
+    expect(ran.sort()).toEqual(["apt", "base", "compressed-base", "core", "disk", "prefetch", "snapshot"]);
     expect(baseOf(forced)).not.toBe(baseOf(first));
     expect(await storedIds()).toEqual([forced.id, first.id]);
 });
@@ -248,11 +250,24 @@ test("an empty lock file of an earlier version stops no build", async () => {
     expect(packsOf(await quickly())).toEqual(["core"]);
 });
 
-test("the quick base gives way to a full one, and never comes back", async () => {
+test("the first start's base is compressed later, and stays the same base", async () => {
+    const chunkOf = ({ folder }: BuiltImage) => readFileSync(join(folder, "disk/ab/ab.zst"), "utf8");
     const first = await quickly();
+    ran = [];
     const second = await build({ packs: [] });
+    expect(ran.sort()).toEqual(["compressed-base", "prefetch"]);
+    expect(baseOf(second)).toBe(baseOf(first));
+    expect([first, second, await quickly("redis")].map(chunkOf)).toEqual(['"chunk"', '"small"', '"small"']);
+});
+
+test("a base that is built again does not get the earlier one's compressed files", async () => {
+    const first = await build({ packs: [] });
+    await (
+        await (await plan({ report: silentReporter, signal: new AbortController().signal })).base([])
+    ).stage.discard();
+    const second = await quickly();
     expect(baseOf(second)).not.toBe(baseOf(first));
-    expect(baseOf(await quickly("redis"))).toBe(baseOf(second));
+    expect(baseOf(await build({ packs: ["redis"], onlyAdd: true }))).toBe(baseOf(second));
 });
 
 test("root is needed only for a stage that asks for it and is not built", async () => {
@@ -263,55 +278,19 @@ test("root is needed only for a stage that asks for it and is not built", async 
     expect(await needsRoot({ packs: [], force: true, plan })).toBe(true);
 });
 
-describe("the compiled kernel and BusyBox", () => {
-    const tune = () => build({ packs: [], compile: ["kernel", "busybox"] });
-
-    test("replace Debian's with all packs, and the earlier base stays for students' checkpoints", async () => {
-        const first = await quickly("redis");
-        expect(await compiledIn(first)).toEqual(new Set());
-        const tuned = await tune();
-        expect(await compiledIn(tuned)).toEqual(new Set(["kernel", "busybox"]));
-        expect(packsOf(tuned)).toEqual(packsOf(first));
-        expect(ran.filter(name => name === "redis")).toHaveLength(1);
-        expect(await storedIds()).toContain(first.id);
-    });
-
-    test("stay when a later build asks for less", async () => {
-        const tuned = await tune();
-        expect(baseOf(await quickly("redis"))).toBe(baseOf(tuned));
-        expect(baseOf(await build({ packs: [], compile: ["busybox"] }))).toBe(baseOf(tuned));
-        expect(baseOf(await build({ packs: ["nginx"], onlyAdd: true }))).toBe(baseOf(tuned));
-    });
-
-    test("are taken from the cache for the base of changed sources", async () => {
-        await tune();
-        versions["image python"] = "2";
-        expect(await compiledIn(await quickly())).toEqual(new Set(["kernel", "busybox"]));
-        expect(ran.filter(name => name === "kernel")).toHaveLength(1);
-    });
-
-    test("hold up no student's request while their base is being built", async () => {
-        const first = await quickly();
-        let added: BuiltImage | undefined;
-        during.snapshot = async () => (added = await build({ packs: ["redis"], onlyAdd: true }));
-        const tuned = await tune();
-        expect(baseOf(added!)).toBe(baseOf(first));
-        expect(packsOf(tuned)).toEqual(packsOf(added!));
-    });
-
-    test("are also in a pack whose build began before they were there", async () => {
-        await quickly();
-        during.redis = tune;
-        const image = await build({ packs: ["redis"], onlyAdd: true });
-        expect(await compiledIn(image)).toEqual(new Set(["kernel", "busybox"]));
-        expect(packsOf(image)).toEqual(["core", "alpine-like", "redis"]);
-    });
+test("a base that is being built holds up no student's request", async () => {
+    const first = await quickly("node");
+    let added: BuiltImage | undefined;
+    during.snapshot = async () => (added = await build({ packs: ["redis"], onlyAdd: true }));
+    const layered = await build({ packs: [] });
+    expect(baseOf(added!)).toBe(baseOf(first));
+    expect(packsOf(layered)).toEqual(packsOf(added!));
 });
 
 describe("a student's request", () => {
     const request = (...packs: string[]) => build({ packs, onlyAdd: true });
 
-    test("adds a large image's pack, and keeps the base, its code and the prebuilt checkpoints", async () => {
+    test("adds a large image's pack, and keeps the base, its prefetch list and the prebuilt checkpoints", async () => {
         const before = await build({ packs: ["apt"] });
         mkdirSync(join(before.folder, "prepared"));
         writeFileSync(join(before.folder, "prepared/lesson.point"), "state");
@@ -320,7 +299,7 @@ describe("a student's request", () => {
         expect(ran.sort()).toEqual(["alpine-like", "postgres"]);
         expect(packsOf(after)).toEqual(["core", "apt", "alpine-like", "postgres"]);
         expect(baseOf(after)).toBe(baseOf(before));
-        expect(after.manifest.precompiled).toEqual(before.manifest.precompiled);
+        expect(after.manifest.disk.prefetch).toEqual([3, 6]);
         expect(readFileSync(join(after.folder, "prepared/lesson.point"), "utf8")).toBe("state");
     });
 
@@ -350,7 +329,7 @@ describe("a student's request", () => {
         expect(packsOf(await quickly("postgres"))).toContain("postgres");
     });
 
-    test.each(["apt", "core", "disk", "rehearsal"])("builds nothing once the inputs of %s have changed", async name => {
+    test.each(["apt", "core", "disk"])("builds nothing once the inputs of %s have changed", async name => {
         const before = await build({ packs: ["apt"] });
         [ran, versions[name]] = [[], "changed"];
         await expect(request("npm")).rejects.toMatchObject({ code: "image.outdated" });
@@ -378,7 +357,7 @@ describe("the bare base", () => {
         expect(bareBaseOf(without)).toBeUndefined();
         ran = [];
         const image = await addIt();
-        expect(ran).toEqual(["bare-disk", "bare-snapshot", "bare-base"]);
+        expect(ran).toEqual(["bare-disk", "bare-snapshot", "bare-base", "compressed-bare-base"]);
         expect(baseOf(image)).toBe(baseOf(without));
         expect(parseManifest(readFileSync(join(image.folder, "image.json"), "utf8"))).toEqual(image.manifest);
         expect(existsSync(join(image.folder, image.manifest.bareBase!.disk.table.path))).toBe(true);
@@ -429,7 +408,6 @@ describe("prebuilt checkpoints", () => {
                 built.push(`${id} on ${options?.bareBase ? "bare" : "main"}`),
                 new Blob([id])
             ),
-            rehearse: async (_, { out }) => writeFileSync(join(out, "index.json"), ""),
         });
         return built;
     }

@@ -11,7 +11,8 @@ async function keysWith(change: (lock: Pins["lock"]) => unknown = () => undefine
     const own = structuredClone(pins);
     change(own.lock);
     const plan = await planImage({ report: silentReporter, signal: new AbortController().signal }, own);
-    const stages = new Set([(await plan.base([])).rehearsal, ...[...plan.packs.values()].map(({ stage }) => stage)]);
+    const { compressed, prefetch } = await plan.base([]);
+    const stages = new Set([compressed, prefetch, ...[...plan.packs.values()].map(({ stage }) => stage)]);
     for (const { needs } of stages) for (const need of needs) stages.add(need);
     return Object.fromEntries([...stages].map(({ name, key }) => [name, key]));
 }
@@ -36,16 +37,16 @@ test("the CA is the one that releases made, because their bases trust no other",
 });
 
 test.each([
-    ["kernel/kernel", "src/image/builder/stages/kernel/kernel-source.ts", true],
-    ["emulator", "src/machine/v86/image/patch-emulator.ts", true],
+    ["kernel/debian-kernel", "src/image/builder/stages/kernel/modules.ts", true],
+    ["emulator", "src/machine/emulator/node/emulator-files.ts", true],
     ["../hub/recipe-stage", "src/image/builder/formats/oci-folder.ts", true],
     ["../hub/recipe-stage", "src/image/builder/stages/container-images.ts", false],
     ["../hub/recipe-stage", "src/image/builder/recipes/redis.ts", false],
     ["../hub/buildah-stage", "src/image/builder/stages/kubernetes.ts", false],
     ["../recipes/redis", "src/image/builder/dpkg/effects/redis.ts", true],
     ["../recipes/redis", "src/image/builder/dpkg/effects/nginx.ts", false],
-    ["kernel/kernel", "src/image/builder/stage-runner/reporter.ts", false],
-    ["kernel/kernel", "src/image/builder/stage-runner/program.ts", true],
+    ["kernel/debian-kernel", "src/image/builder/stage-runner/reporter.ts", false],
+    ["programs", "src/image/builder/stage-runner/program.ts", true],
     ["debian-root", "src/image/builder/pins/debian.ts", true],
     ["snapshot", "src/machine/agent/connect.ts", true],
     ["snapshot", "src/course/checks/registry.ts", false],

@@ -44,7 +44,7 @@ describe("stage", () => {
         expect(stage({ inputs: ["a", "b"] }).key).toBe(key);
         const others = [
             stage({ inputs: ["ab"] }),
-            stage({ inputs: ["a", "b"], code: ["src/image/builder/stages/kernel/kernel.ts"] }),
+            stage({ inputs: ["a", "b"], code: ["src/image/builder/stages/kernel/debian-kernel.ts"] }),
             stage({ inputs: ["a", "b"], name: "t" }),
             stage({ inputs: ["a", "b"], needs: [stage({})] }),
         ];

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { appletsOf } from "../../../../src/image/builder/stages/busybox";
-import { checkTaken, withSettings } from "../../../../src/image/builder/toolchain/compile-busybox";
 import { sysrootFiles } from "../../../../src/image/builder/toolchain/sysroot";
 import { Tree } from "../../../../src/image/builder/tree/tree";
 
@@ -35,15 +34,3 @@ test.each(["no table", "[\0[[\0ash\0\0sh\0\0", "[\0[[\0sh\0other\0\0", "[\0[[\0s
     "%j is not taken for BusyBox's table",
     bytes => expect(() => appletsOf(Buffer.from(bytes))).toThrow("table of applets"),
 );
-
-test("our settings replace BusyBox's defaults of the same names", () => {
-    const defaults = "# CONFIG_AR is not set\nCONFIG_ARP=y\nCONFIG_TC=y";
-    const wanted = "# why\nCONFIG_AR=y\n# CONFIG_TC is not set\n";
-    expect(withSettings(defaults, wanted)).toBe(`CONFIG_ARP=y\n${wanted}`);
-});
-
-test("a setting that BusyBox's configuration drops stops the build", () => {
-    const wanted = "CONFIG_AR=y\nCONFIG_STATIC=y\n";
-    expect(() => checkTaken("CONFIG_STATIC=y\nCONFIG_AR=y\n", wanted)).not.toThrow();
-    expect(() => checkTaken("CONFIG_STATIC=y\n# CONFIG_AR is not set\n", wanted)).toThrow("did not take CONFIG_AR=y.");
-});

@@ -24,7 +24,7 @@ test("a kernel that is not the pinned one is not given the pinned version", asyn
     bzImage.writeUInt16LE(0x100, 0x20e);
     bzImage.write("6.12.1-v86 (drydock@drydock)", 0x300);
     const lock = await readLock();
-    const pinned = (version: string) => ({ ...lock, debian: { ...lock.debian, kernelSource: { linux: version } } });
+    const pinned = (version: string) => ({ ...lock, debian: { ...lock.debian, kernel: { linux: version } } });
     expect(kernelOf(bzImage, pinned("6.12.1-2"))).toMatchObject({ kind: "debian", version: "6.12.1-2" });
     expect(kernelOf(bzImage, pinned("6.12.11-1"))).toMatchObject({ kind: "other", version: "6.12.1" });
 });
@@ -40,6 +40,15 @@ const sourcesOf = (components: readonly (Component | undefined)[]): string[] =>
     components.flatMap(one =>
         one?.kind === "debian" ? one.sources.map(({ name, version }) => `${name} ${version}`) : [],
     );
+
+test("the amd64 kernel's sources include its own signed package", async () => {
+    const bzImage = Buffer.alloc(0x400);
+    bzImage.writeUInt16LE(0x100, 0x20e);
+    bzImage.write("6.12.9+deb13-cloud-amd64 (somebody@example.org) #1 SMP Debian 6.12.9-1 (2025-01-10)", 0x300);
+    const [kernel] = kernelSection(bzImage, await readLock(), guest).components;
+    expect(kernel?.name).toBe("linux-image-6.12.9+deb13-cloud-amd64");
+    expect(sourcesOf([kernel])).toEqual(["linux 6.12.9-1", "linux-signed-amd64 6.12.9+1"]);
+});
 
 test("Debian's kernel is known by its own words, whatever is pinned, and brings its BusyBox along", async () => {
     const bzImage = Buffer.alloc(0x400);
