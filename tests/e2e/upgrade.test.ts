@@ -1,5 +1,5 @@
 /** One browser profile with a running container, while its site gets new images. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, test } from "vitest";
 import { currentImage } from "../../src/image/store/current-image";
 import { step } from "../browser/step";
 import { imageVariants, otherDisk, otherId } from "../machine/image-variants";

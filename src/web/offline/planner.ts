@@ -41,7 +41,7 @@ const GENERAL_REPOSITORIES = ["library/alpine-like", "docker/dockerfile"];
 
 const IMAGE_FILE = "vm/image.json";
 const VM_GROUP = "vm";
-const PREBUILT = /^vm\/prepared\/(.+)-[0-9a-f]+\.(point$|code\/|parts\/)/;
+const PREBUILT = /^vm\/prepared\/(.+)-[0-9a-f]+\.(point$|parts\/)/;
 
 export const manifestPath = (base: string): string => `vm/${basePath(base)}`;
 

@@ -5,13 +5,11 @@ import { join } from "node:path";
 import * as v from "valibot";
 import { buildGo } from "../../../src/image/builder/stage-runner/go";
 import type { Agent } from "../../../src/machine/agent/agent";
+import { SLICE_INSTRUCTIONS } from "../../../src/machine/v86/pc/x86-64-processor";
 import { decodeText, readAll } from "../../../src/shared/bytes/bytes";
 import { DrydockError } from "../../../src/shared/errors";
 
 const IN_GUEST = "/run/drydock-sampler";
-
-/** See `period` in sampler/main.go. */
-const INSTRUCTIONS_PER_SAMPLE = 100_000;
 
 const printed = v.array(
     v.object({
@@ -60,7 +58,7 @@ export async function startSampling(agent: Agent, sampler: Uint8Array): Promise<
         process.stderr.write(errors);
         return v.parse(printed, JSON.parse(decodeText(output))).map(({ samples, nanoseconds, ...names }) => ({
             ...names,
-            instructions: samples * INSTRUCTIONS_PER_SAMPLE,
+            instructions: samples * SLICE_INSTRUCTIONS, // see `period` in sampler/main.go
             seconds: nanoseconds / 1e9,
         }));
     };

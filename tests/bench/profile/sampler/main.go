@@ -15,12 +15,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// v86 delivers a timer's interrupt only once in 100,000 instructions. With a period shorter than those take, each
+// The VM looks at its timers only between slices of SLICE_INSTRUCTIONS. With a period shorter than a slice takes, each
 // sample stands for that many, however fast or busy the host is.
-const period = 300 * time.Microsecond
+const period = 100 * time.Microsecond
 
 // Room for ten seconds of samples. It is emptied every second.
-const ringBytes = 1 << 20
+const ringBytes = 4 << 20
 
 func check(what string, err error) {
 	if err != nil {

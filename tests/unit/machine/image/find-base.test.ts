@@ -44,7 +44,7 @@ test.each([
     [
         "has an unknown emulator",
         earlier.id,
-        serves({ ...earlier, emulator: { ...earlier.emulator, module: earlier.bios } }),
+        serves({ ...earlier, emulator: { ...earlier.emulator, module: earlier.kernel } }),
     ],
     ["has a path as its id", "../image", serves({ ...earlier, id: "../image" })],
 ])("a base that %s is gone", async (_, id, answer) => {

@@ -177,10 +177,10 @@ describe("a download", () => {
 
     test("has the lesson's prebuilt checkpoint, and no other", async () => {
         const [own, other] = ["prepared/cluster-swarm-0a1b.point", "prepared/cluster-kubernetes-0a1b.point"];
-        const code = "prepared/cluster-swarm-0a1b.code/files/2c3d-code.zst";
-        for (const path of [own, other, code]) writeIn(image, path, path);
+        const part = "prepared/cluster-swarm-0a1b.parts/2c3d.zst";
+        for (const path of [own, other, part]) writeIn(image, path, path);
         await visit().add(["part/redis"]);
-        expect(await offline(`vm/${code}`)).toBe(code);
+        expect(await offline(`vm/${part}`)).toBe(part);
         expect(await offline(`vm/${own}`)).toBe(own);
         expect(await offline(`vm/${other}`)).toBeUndefined();
     });
