@@ -13,7 +13,8 @@ import { openBrowser, type Browser } from "../browser/chromium";
 import { ensurePage } from "../../src/hosting/server/page";
 import { startServer, type RunningServer } from "../../src/hosting/server/server";
 import type { ImageManifest } from "../../src/machine/image/image";
-import { writePatchedEmulator } from "../../src/machine/v86/node/patch-emulator";
+import { PUBLISHED_EMULATOR } from "../../src/machine/image/known-emulator";
+import { writeEmulator } from "../../src/machine/emulator/node/emulator-files";
 import { manifest } from "../unit/machine/v86/fake-manifest";
 
 /** Shows that it ran: the request that it makes can be seen. */
@@ -28,8 +29,8 @@ let known: { module: Buffer; wasm: Buffer };
 
 beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "drydock-foreign-"));
-    const patched = await writePatchedEmulator(join(folder, "patched"));
-    known = { module: await readFile(patched.module), wasm: await readFile(patched.wasm) };
+    const published = await writeEmulator(join(folder, "published"));
+    known = { module: await readFile(published.module), wasm: await readFile(published.wasm) };
     server = await startServer({ port: 0, dist: await ensurePage(), image: join(folder, "image") });
 });
 afterAll(async () => {
@@ -60,8 +61,9 @@ async function image(module: string | Buffer, wasm: Buffer, said?: Partial<Image
         disk: { ...disk, table: { ...disk.table, sha256: createHash("sha256").update(table).digest("hex") } },
         emulator: {
             version: emulator.version,
-            module: { ...emulator.module, bytes: module.length },
-            wasm: { ...emulator.wasm, bytes: wasm.length },
+            cpu: "x86-64",
+            module: { ...emulator.module, bytes: module.length, sha256: PUBLISHED_EMULATOR.module },
+            wasm: { ...emulator.wasm, bytes: wasm.length, sha256: PUBLISHED_EMULATOR.wasm },
             ...said,
         },
     };
