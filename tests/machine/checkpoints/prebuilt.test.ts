@@ -1,19 +1,25 @@
 /** The state of a lesson whose scene is set ahead: made, and gone on from in another machine. */
 // @module-tag slow
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import { compactCluster } from "../../../src/authoring/prebuilt/compact/compact";
+import { linkCompacted } from "../../../src/authoring/prebuilt/compact/link";
 import { makeState } from "../../../src/authoring/prebuilt/make-checkpoint";
 import { LESSON_SCENE, sceneMark } from "../../../src/course/runner/lesson-setups";
 import { parseCourse } from "../../../src/course/format/parse/parse";
+import { currentImage } from "../../../src/image/store/current-image";
 import { course, kinds } from "../../unit/course/format/fixture";
+import { imageVariants } from "../image-variants";
 import { startMachine, type StartedVm } from "../machine";
 
 const folder = await mkdtemp(join(tmpdir(), "drydock-prepared-"));
 afterAll(() => rm(folder, { recursive: true, force: true }));
 const prepared = pathToFileURL(join(folder, "small.point")).href;
+
+const variant = imageVariants();
 
 const lesson = {
     ...parseCourse(course(), kinds).course.parts[0]!.lessons[0]!,
@@ -45,6 +51,25 @@ test("a machine starts with the scene set, and can be kept", async () => {
     expect(again.machine.state).toEqual({ kind: "running", from: "point" });
     expect(await shell(again, "curl -sf localhost:8080/more.txt")).toBe("more");
     await again.stop();
+});
+
+test("a compacted checkpoint resumes with its container, and reads its files from a disk of its own", async () => {
+    // as for a cluster, more memory than the snapshot has
+    const [memory, path] = [640, "small.point"];
+    const image = { ...(await currentImage()), folder: await variant(async manifest => manifest) };
+    const state = await makeState({ ...lesson, requires: { ...lesson.requires, memory } });
+    await writeFile(join(image.folder, path), state.stream());
+    const out = join(image.folder, "compacted");
+    await mkdir(out);
+    const context = { out, log: join(folder, "log"), signal: new AbortController().signal, progress: () => undefined };
+    await compactCluster({ image, path, memory, healthCheck: "curl -sf localhost:8080/hello.txt" }, context);
+    await linkCompacted(out, image, path);
+
+    const base = pathToFileURL(`${image.folder}/`).href;
+    const started = await startMachine({ image: { base }, prepared: path, leastMemory: memory });
+    onTestFinished(() => started.stop());
+    expect(started.machine.state).toEqual({ kind: "running", from: "prepared" });
+    expect(await shell(started, "echo 3 >/proc/sys/vm/drop_caches; curl -sf localhost:8080/hello.txt")).toBe("hello");
 });
 
 test("a machine whose state is gone starts without it", async () => {
