@@ -64,9 +64,10 @@ export class Cpu {
         const host: Host = {
             memory: this.memory,
             bus,
-            handlerOf: form => handlers.numberOf(form),
-            profileOf: (page, mode) => this.#code.profileOf(page, mode),
-            invalidate: (address, count) => this.#code.invalidate(address, count),
+            // each can take as long as thousands of instructions, so a slice of them would last for seconds
+            handlerOf: form => (this.endSlice(), handlers.numberOf(form)),
+            profileOf: (page, mode) => (this.endSlice(), this.#code.profileOf(page, mode)),
+            invalidate: (address, count) => (this.endSlice(), this.#code.invalidate(address, count)),
         };
         this.#linker = new Linker(memory, table, host);
         const handlers = new Handlers(this.#linker, table, host);
@@ -82,7 +83,7 @@ export class Cpu {
         this.#run = this.#linker.link(run.source);
     }
 
-    /** Runs about this many instructions, or fewer if it halts or translates. */
+    /** Runs a slice of about this many instructions, or fewer if it halts or has slow work to do. */
     run(instructions: number): Activity {
         const { memory } = this;
         memory.write(budget, instructions);
@@ -95,6 +96,12 @@ export class Cpu {
             this.#code.translateQueue();
         }
         return this.activity;
+    }
+
+    /** Makes `run` return after the present instruction, or region. */
+    endSlice(): void {
+        this.instructions -= this.memory.read(budget) | 0;
+        this.memory.write(budget, 0);
     }
 
     get activity(): Activity {

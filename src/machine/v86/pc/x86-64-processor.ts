@@ -6,7 +6,6 @@ import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
 import { Cpu } from "../../cpu/cpu";
 import type { Bus } from "../../cpu/host";
 import { TABLE_AREA } from "../../cpu/layout";
-import { budget } from "../../cpu/state";
 import type { V86Cpu } from "../v86";
 import { Devices } from "./devices";
 import { configurePci, loadLinux, type Kernel } from "./firmware";
@@ -141,13 +140,7 @@ export class X86_64Processor implements Processor {
     #writePort(port: number, size: number, value: number): void {
         if (isPicPort(port)) return this.#pic.write(port, value & 0xff);
         this.#devices.write(port, size, value);
-        if (performance.now() - this.#turnStart > LONGEST_TURN_MILLISECONDS) this.#endSlice();
-    }
-
-    #endSlice(): void {
-        const { cpu } = this;
-        cpu.instructions -= cpu.memory.read(budget) | 0;
-        cpu.memory.write(budget, 0);
+        if (performance.now() - this.#turnStart > LONGEST_TURN_MILLISECONDS) this.cpu.endSlice();
     }
 
     #connectInterrupts(): void {
