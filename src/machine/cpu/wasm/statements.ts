@@ -119,9 +119,12 @@ export abstract class Place extends Value {
     abstract set(value: Operand): void;
 }
 
+/** Marks a local that is assigned only once. */
+const PINNED = Symbol();
+
 class Local extends Place {
-    constructor(type: Type, index: number) {
-        super(type, Op.LocalGet, undefined, Immediate.Index, index);
+    constructor(type: Type, index: number, mark?: typeof PINNED) {
+        super(type, Op.LocalGet, undefined, Immediate.Index, index, mark);
     }
 
     set(value: Operand): void {
@@ -130,9 +133,6 @@ class Local extends Place {
         code.unsigned(this.immediate);
     }
 }
-
-/** A local that is assigned only once. */
-class Pinned extends Local {}
 
 /** `size` bytes of linear memory. A store takes the low bytes of its value. */
 export class Cell extends Place {
@@ -178,8 +178,8 @@ export function variable(initial: Value): Place {
 
 /** Evaluates `value` now. The result lasts until `releaseTemporaries`. */
 export function pin(value: Value): Value {
-    if (value.isConstant || value instanceof Pinned) return value;
-    const local = new Pinned(value.type, temporary(value.type));
+    if (value.isConstant || value.extra === PINNED) return value;
+    const local = new Local(value.type, temporary(value.type), PINNED);
     local.set(value);
     return local;
 }

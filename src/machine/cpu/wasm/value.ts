@@ -68,6 +68,10 @@ const SIGN_EXTENSIONS = { [I32]: [0xc0, 0xc1], [I64]: [0xc2, 0xc3, 0xc4] };
 
 const NO_OPERANDS: readonly Value[] = [];
 
+/**
+ * The translator makes millions of these. Engines specialise code for at most four classes, so keep to few subclasses,
+ * and avoid `#private` methods, which add a field.
+ */
 export class Value {
     constructor(
         readonly type: Type,
@@ -90,43 +94,43 @@ export class Value {
         if (right.isConstant) {
             if (this.isConstant) return constant(this.type, this.immediate + right.immediate);
             const [base, addend] = this.operands;
-            if (this.opcode === this.#opcode(Op.Add) && addend!.isConstant) return base!.add(addend!.add(right));
+            if (this.opcode === this.sized(Op.Add) && addend!.isConstant) return base!.add(addend!.add(right));
         }
-        return this.#arithmetic(Op.Add, right);
+        return this.arithmetic(Op.Add, right);
     }
 
     sub(other: Operand): Value {
         const right = coerce(this.type, other);
-        return right.isConstant ? this.add(-right.immediate) : this.#arithmetic(Op.Sub, right);
+        return right.isConstant ? this.add(-right.immediate) : this.arithmetic(Op.Sub, right);
     }
 
     mul(other: Operand): Value {
-        return this.#arithmetic(Op.Mul, other);
+        return this.arithmetic(Op.Mul, other);
     }
 
     /** Traps on a zero divisor, as do the next two. */
     div(other: Operand): Value {
-        return this.#arithmetic(Op.DivU, other);
+        return this.arithmetic(Op.DivU, other);
     }
 
     divSigned(other: Operand): Value {
-        return this.#arithmetic(Op.DivS, other);
+        return this.arithmetic(Op.DivS, other);
     }
 
     rem(other: Operand): Value {
-        return this.#arithmetic(Op.RemU, other);
+        return this.arithmetic(Op.RemU, other);
     }
 
     and(other: Operand): Value {
-        return this.#arithmetic(Op.And, other);
+        return this.arithmetic(Op.And, other);
     }
 
     or(other: Operand): Value {
-        return this.#arithmetic(Op.Or, other);
+        return this.arithmetic(Op.Or, other);
     }
 
     xor(other: Operand): Value {
-        return this.#arithmetic(Op.Xor, other);
+        return this.arithmetic(Op.Xor, other);
     }
 
     not(): Value {
@@ -139,35 +143,35 @@ export class Value {
 
     /** Counts of either type are taken modulo this value's width. */
     shl(count: Operand): Value {
-        return this.#shift(Op.Shl, count);
+        return this.shift(Op.Shl, count);
     }
 
     shr(count: Operand): Value {
-        return this.#shift(Op.ShrU, count);
+        return this.shift(Op.ShrU, count);
     }
 
     sar(count: Operand): Value {
-        return this.#shift(Op.ShrS, count);
+        return this.shift(Op.ShrS, count);
     }
 
     rotl(count: Operand): Value {
-        return this.#shift(Op.Rotl, count);
+        return this.shift(Op.Rotl, count);
     }
 
     rotr(count: Operand): Value {
-        return this.#shift(Op.Rotr, count);
+        return this.shift(Op.Rotr, count);
     }
 
     clz(): Value {
-        return new Value(this.type, this.#opcode(Op.Clz), [this]);
+        return new Value(this.type, this.sized(Op.Clz), [this]);
     }
 
     ctz(): Value {
-        return new Value(this.type, this.#opcode(Op.Ctz), [this]);
+        return new Value(this.type, this.sized(Op.Ctz), [this]);
     }
 
     popcnt(): Value {
-        return new Value(this.type, this.#opcode(Op.Popcnt), [this]);
+        return new Value(this.type, this.sized(Op.Popcnt), [this]);
     }
 
     isZero(): Value {
@@ -176,40 +180,40 @@ export class Value {
     }
 
     eq(other: Operand): Value {
-        return this.#compare(Op.Eq, other);
+        return this.compare(Op.Eq, other);
     }
 
     ne(other: Operand): Value {
-        return this.#compare(Op.Ne, other);
+        return this.compare(Op.Ne, other);
     }
 
     /** Comparisons are named as in x86: below and above are unsigned, less and greater signed. */
     below(other: Operand): Value {
-        return this.#compare(Op.LtU, other);
+        return this.compare(Op.LtU, other);
     }
 
     belowOrEqual(other: Operand): Value {
-        return this.#compare(Op.LeU, other);
+        return this.compare(Op.LeU, other);
     }
 
     above(other: Operand): Value {
-        return this.#compare(Op.GtU, other);
+        return this.compare(Op.GtU, other);
     }
 
     aboveOrEqual(other: Operand): Value {
-        return this.#compare(Op.GeU, other);
+        return this.compare(Op.GeU, other);
     }
 
     less(other: Operand): Value {
-        return this.#compare(Op.LtS, other);
+        return this.compare(Op.LtS, other);
     }
 
     lessOrEqual(other: Operand): Value {
-        return this.#compare(Op.LeS, other);
+        return this.compare(Op.LeS, other);
     }
 
     greater(other: Operand): Value {
-        return this.#compare(Op.GtS, other);
+        return this.compare(Op.GtS, other);
     }
 
     /** An i32 that is 0 or 1. */
@@ -241,15 +245,15 @@ export class Value {
         return new Value(type, SIGN_EXTENSIONS[type as typeof I32][size >> 1]!, [this.to(type)]);
     }
 
-    #opcode(op: Op): number {
+    private sized(op: Op): number {
         return this.type === I64 ? op + WIDE_ARITHMETIC : op;
     }
 
-    #shift(op: Op, count: Operand): Value {
-        return this.#arithmetic(op, count instanceof Value ? count.to(this.type) : count);
+    private shift(op: Op, count: Operand): Value {
+        return this.arithmetic(op, count instanceof Value ? count.to(this.type) : count);
     }
 
-    #arithmetic(op: Op, other: Operand): Value {
+    private arithmetic(op: Op, other: Operand): Value {
         const right = coerce(this.type, other);
         if (right.isConstant) {
             const folded = this.isConstant && this.type === I32 ? fold(op, this.immediate, right.immediate) : undefined;
@@ -259,10 +263,10 @@ export class Value {
         }
         if (this.isConstant && this.immediate === 0 && op >= Op.And)
             return op === Op.Or || op === Op.Xor ? right : this;
-        return new Value(this.type, this.#opcode(op), [this, right]);
+        return new Value(this.type, this.sized(op), [this, right]);
     }
 
-    #compare(op: Op, other: Operand): Value {
+    private compare(op: Op, other: Operand): Value {
         const right = coerce(this.type, other);
         const folded =
             this.isConstant && right.isConstant && this.type === I32
