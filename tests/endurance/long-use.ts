@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { delay } from "../../src/shared/async/abort";
 import { freezeTab } from "../machine/frozen-tab";
+import { enduranceMinutes } from "./duration";
 import { survives, TEN_MINUTES } from "./frozen-tab";
 import { answers, WEB, type Orchestrator } from "./orchestrator";
 import type { PlaygroundMachine } from "./playground-machine";
@@ -14,14 +15,6 @@ const LAST_ROUND = 3_600_000;
 
 /** MB of MemAvailable. With less, the kernel keeps dropping the code of the programs that run. */
 const MEMORY_FLOOR = 50;
-
-function enduranceMinutes(): number {
-    const text = process.env.DRYDOCK_ENDURANCE_MINUTES ?? "60";
-    const minutes = Number(text);
-    if (!Number.isFinite(minutes) || minutes <= 0)
-        throw new Error(`DRYDOCK_ENDURANCE_MINUTES is "${text}". Set it to a number above 0.`);
-    return minutes;
-}
 
 export function testLongUse(machine: PlaygroundMachine, cluster: Orchestrator): void {
     const minutes = enduranceMinutes();

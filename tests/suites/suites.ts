@@ -14,7 +14,7 @@ export const suites = {
         "whole lessons from a static site, offline, the portable folder and the package; WebKit; a point release (slow)",
     promises: "each image's contract, checked in the running image (slow)",
     courses: "documents of courses, typed line by line; prints what works and what cannot (slow)",
-    endurance: "Swarm and Kubernetes through an hour of use, a frozen tab and faults (slow)",
+    endurance: "builds, Swarm and Kubernetes through an hour of use, a frozen tab and faults (slow)",
 } as const;
 
 export type SuiteName = keyof typeof suites;
