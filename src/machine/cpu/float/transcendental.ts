@@ -31,6 +31,8 @@ export const ONE = fromInteger(1n);
 
 const FRACTION_BITS = 80;
 const FRACTION = BigInt(FRACTION_BITS);
+/** The terms after such a one are summed as doubles, which is much faster. That is still exact to 70 bits. */
+const SMALL_TERM = 1n << 62n;
 
 /** For steps whose exceptions do not count. */
 const inner: Environment = { rounding: Rounding.Nearest, masks: Exception.All, exceptions: 0 };
@@ -53,14 +55,21 @@ const isLess = (a: Float, b: Float): boolean => compare(inner, a, b, false) === 
 /** The series 1 + c₁x + c₂x² + …, for |x| up to 1. `step` makes a term from the last one times x, or gives its weight. */
 function series(x: Float, step: { divisor: (k: number) => number } | { weight: (k: number) => number }): Float {
     const value = x.significand << BigInt(Math.max(x.exponent + FRACTION_BITS, -200));
-    let [sum, term] = [1n << FRACTION, 1n << FRACTION];
-    for (let k = 1; term !== 0n; k++) {
+    let [sum, term, k] = [1n << FRACTION, 1n << FRACTION, 1];
+    for (; term > SMALL_TERM; k++) {
         term = (term * value) >> FRACTION;
         if ("divisor" in step) term /= BigInt(step.divisor(k));
         const addend = "weight" in step ? term / BigInt(step.weight(k)) : term;
         sum += x.negative && k % 2 === 1 ? -addend : addend;
     }
-    return fromInteger(sum | 1n, -FRACTION_BITS);
+    const factor = Number(value) / 2 ** FRACTION_BITS;
+    let rest = 0;
+    for (let small = Number(term); small > 1; k++) {
+        small *= "divisor" in step ? factor / step.divisor(k) : factor;
+        const addend = "weight" in step ? small / step.weight(k) : small;
+        rest += x.negative && k % 2 === 1 ? -addend : addend;
+    }
+    return fromInteger((sum + BigInt(Math.round(rest))) | 1n, -FRACTION_BITS);
 }
 
 /** atanh(z), or atan(z) if `alternates`. */
