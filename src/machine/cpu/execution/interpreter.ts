@@ -80,8 +80,12 @@ export class Handlers {
         // real programs use a fraction of the limit
         if (this.#numbers.size === HANDLER_LIMIT) this.#clear();
         number = this.#numbers.size;
-        this.table.set(number, this.linker.compile([{ ...HANDLER, body: () => emitHandler(form) }]).functions[0]);
         this.#numbers.set(form, number);
+        // Each module has pages of its own, and hundreds would overflow the host's TLB. So merge them now and then.
+        const first = Number.isInteger(Math.log2(number)) ? 0 : number;
+        const forms = first === 0 ? [...this.#numbers.keys()] : [form];
+        const { functions } = this.linker.compile(forms.map(form => ({ ...HANDLER, body: () => emitHandler(form) })));
+        functions.forEach((handler, index) => this.table.set(first + index, handler));
         return number;
     }
 
