@@ -12,7 +12,7 @@ import type { WarmUpKit, WarmUpStep } from "./kit";
 const REFUSED = 125;
 
 /**
- * Each runs once: with precompiled code, a repeat gains little. And a command that interrupts the warm-up shares the CPU
+ * Each runs once: a command that interrupts the warm-up shares the CPU
  * with its clearing, so the warm-up should end before the student has finished reading.
  */
 export const warmUpSteps = (usesCompose = false): readonly WarmUpStep[] => [

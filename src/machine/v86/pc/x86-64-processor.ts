@@ -16,7 +16,7 @@ const WASM_PAGE_BYTES = 65_536;
 
 /**
  * Call it before v86 allocates anything. Its allocator takes only what it grows the memory by, and its own data leaves the
- * CPU's state area free.
+ * CPU's state area free. Our general registers take the place of its CPU's, which its devices do not use.
  */
 export function reserveCpuMemory(memory: WebAssembly.Memory): void {
     if (memory.buffer.byteLength > TABLE_AREA.start) throw new RangeError("v86's data reaches into the CPU's tables");
@@ -36,12 +36,14 @@ interface SavedProcessor {
     timestamp: string;
 }
 
-/** Between two looks at the timers: about a tenth of a millisecond of translated code. */
-export const SLICE_INSTRUCTIONS = 50_000;
+/** Between two looks at the timers: about half a millisecond of translated code. */
+export const SLICE_INSTRUCTIONS = 200_000;
 /** As long as one turn of v86's own CPU. */
 const TURN_MILLISECONDS = 1;
 /** One port access can move megabytes, so a slice of them could last for minutes. */
 const LONGEST_TURN_MILLISECONDS = 20;
+/** Nanoseconds: the least that a reading adds to the time stamp counter, until that is this far ahead of the clock. */
+const [TIMESTAMP_STEP, TIMESTAMP_LEAD] = [250, 100_000];
 /** For a CPU that has stopped for good. */
 const NEVER_MILLISECONDS = 1000;
 
@@ -131,9 +133,11 @@ export class X86_64Processor implements Processor {
         return 0;
     }
 
-    /** Browsers' clocks are coarse, and programs expect each reading to differ. */
+    /** Browsers' clocks are coarse, but programs expect each reading to differ, and drivers spin for a microsecond. */
     #timestamp(): bigint {
-        this.#elapsed = Math.max(this.#elapsed + 1, Math.floor((performance.now() - this.#epochAt) * 1e6));
+        const clock = Math.floor((performance.now() - this.#epochAt) * 1e6);
+        const step = this.#elapsed < clock + TIMESTAMP_LEAD ? TIMESTAMP_STEP : 1;
+        this.#elapsed = Math.max(this.#elapsed + step, clock);
         return this.#epoch + BigInt(this.#elapsed);
     }
 
