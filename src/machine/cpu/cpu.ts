@@ -2,19 +2,19 @@
 import { LOOKAHEAD } from "./decoder/record";
 import { writeDecoderTables } from "./decoder/tables";
 import { CodeCache, FULL_BUDGET, type CodeBudget } from "./execution/code-cache";
-import { profiling, run } from "./execution/dispatcher";
+import { NO_RETURN, profiling, run } from "./execution/dispatcher";
 import { Handlers } from "./execution/interpreter";
 import { statusFlags, storedFlags } from "./flags";
 import { MemoryViews, type Bus, type Host } from "./host";
 import { ENCODINGS } from "./instructions/all";
-import { HANDLER_LIMIT, OPEN_BUS, PAGE_BYTES, QUEUE_LIMIT, STATE_AREA, TABLE_AREA } from "./layout";
+import { HANDLER_LIMIT, OPEN_BUS, OWNED_AREAS, PAGE_BYTES, QUEUE_LIMIT, TABLE_AREA } from "./layout";
 import { flushAll } from "./memory/tlb";
-import { budget, controlFlags, Flag, halted, interruptRequest, ram, savedRegisters } from "./state";
+import { budget, controlFlags, Flag, halted, interruptRequest, ram, savedRegisters, unspent } from "./state";
 import { Halt } from "./system/interrupts";
 import { Linker } from "./wasm/linker";
 
 export interface CpuOptions {
-    /** The CPU owns STATE_AREA and TABLE_AREA of it, which must be zero. */
+    /** The CPU owns OWNED_AREAS of it, which must be zero. */
     memory: WebAssembly.Memory;
     /** Where the guest's RAM lies in it: whole pages, with some memory after them. */
     ram: { start: number; bytes: number };
@@ -44,7 +44,7 @@ export class Cpu {
     readonly memory: MemoryViews;
     readonly #linker: Linker;
     readonly #code: CodeCache;
-    readonly #run: () => unknown;
+    readonly #run: (returnKey: number) => unknown;
     readonly #ramStart: number;
     readonly #tuning: Tuning;
     /** Approximate: where paths through translated code merge, the first one's count stands for all. */
@@ -52,8 +52,8 @@ export class Cpu {
     interpreted = 0;
 
     constructor({ memory, ram: { start, bytes }, bus, tuning = TUNING, budget = FULL_BUDGET }: CpuOptions) {
-        const overlaps = (area: typeof STATE_AREA): boolean => start < area.end && start + bytes > area.start;
-        if ((start | bytes) % PAGE_BYTES !== 0 || overlaps(STATE_AREA) || overlaps(TABLE_AREA))
+        const overlaps = (area: typeof TABLE_AREA): boolean => start < area.end && start + bytes > area.start;
+        if ((start | bytes) % PAGE_BYTES !== 0 || OWNED_AREAS.some(overlaps))
             throw new RangeError(`RAM cannot lie at ${start}, with ${bytes} bytes`);
         if (memory.buffer.byteLength < Math.max(start + bytes + LOOKAHEAD, TABLE_AREA.end))
             throw new RangeError("the memory is too small for RAM and the CPU's tables");
@@ -80,15 +80,16 @@ export class Cpu {
         this.memory.write(profiling.threshold, Math.min(tuning.threshold, 0xff));
         this.memory.write(profiling.delay, tuning.delay);
         this.#linker.link(flushAll.source)();
-        this.#run = this.#linker.link(run.source);
+        this.#run = this.#linker.link(run.source) as (returnKey: number) => unknown;
     }
 
     /** Runs a slice of about this many instructions, or fewer if it halts or has slow work to do. */
     run(instructions: number): Activity {
         const { memory } = this;
         memory.write(budget, instructions);
-        this.#run();
-        this.instructions += instructions - (memory.read(budget) | 0);
+        memory.write(unspent, 0);
+        this.#run(NO_RETURN);
+        this.instructions += instructions - ((memory.read(budget) + memory.read(unspent)) | 0);
         this.interpreted += memory.read(profiling.interpreted);
         memory.write(profiling.interpreted, 0);
         if ((memory.read(profiling.delay) | 0) < 0 || memory.read(profiling.queued) === QUEUE_LIMIT) {
@@ -100,8 +101,9 @@ export class Cpu {
 
     /** Makes `run` return after the present instruction, or region. */
     endSlice(): void {
-        this.instructions -= this.memory.read(budget) | 0;
-        this.memory.write(budget, 0);
+        const { memory } = this;
+        memory.write(unspent, memory.read(unspent) + memory.read(budget));
+        memory.write(budget, 0);
     }
 
     get activity(): Activity {
@@ -124,7 +126,7 @@ export class Cpu {
 
     /** Call it when anything but the CPU writes to RAM. `address` is physical. */
     invalidate(address: number, bytes: number): void {
-        this.#code.invalidate(this.#ramStart + address, bytes);
+        if (this.#code.invalidate(this.#ramStart + address, bytes)) this.endSlice();
     }
 
     /** Drops all translations and profiles. */

@@ -23,6 +23,8 @@ export const enum Flow {
     Repeat,
     /** The definition calls `jump`. */
     Indirect,
+    /** So does this one, and control usually comes back to the next instruction. */
+    Call,
 }
 
 export type Semantics = (x: Instruction) => Value | void;

@@ -6,7 +6,10 @@
 export const PAGE_BYTES = 4096;
 export const PAGE_SHIFT = 12;
 
-/** Registers and other hot data. Low addresses take two bytes in WebAssembly, and nearly every instruction has some. */
+/** The general registers, and two more words. Here they take one byte to address, in machine code too. */
+export const GPR_AREA = { start: 0, end: 18 * 8 };
+
+/** Other registers and hot data. Low addresses take two bytes in WebAssembly. */
 export const STATE_AREA = { start: 2048, end: 4096 };
 
 const TABLES_START = 32 << 20;
@@ -68,6 +71,10 @@ export const ENTRY_TABLE_BITS = 18;
 export const ENTRY_TABLE_SLOTS = (1 << ENTRY_TABLE_BITS) + REGION_LIMIT + 1;
 export const ENTRY_TABLE = allocateTable(8 * ENTRY_TABLE_SLOTS);
 
+/** The same pairs for recent lookups, directly mapped. It is small enough for the host's caches. */
+export const ENTRY_CACHE_BITS = 15;
+export const ENTRY_CACHE = allocateTable(8 << ENTRY_CACHE_BITS);
+
 /** The keys of hot instructions that wait for the translator. */
 export const QUEUE_LIMIT = 1024;
 export const QUEUE = allocateTable(4 * QUEUE_LIMIT);
@@ -79,6 +86,8 @@ export const PROFILE_LIMIT = 12_288;
 export const PROFILES = allocateTable(PROFILE_LIMIT * PAGE_BYTES);
 
 export const TABLE_AREA = { start: TABLES_START, end: tablesEnd };
+
+export const OWNED_AREAS = [GPR_AREA, STATE_AREA, TABLE_AREA];
 
 /** Fibonacci hashing: the top bits of a key's product with this are its hash. */
 export const HASH_FACTOR = 0x9e3779b1;

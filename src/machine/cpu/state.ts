@@ -1,5 +1,5 @@
 /** The registers, as cells of linear memory. Generated code reads and writes them there, so they are always current. */
-import { allocateState } from "./layout";
+import { allocateState, GPR_AREA } from "./layout";
 import { cell, type Cell } from "./wasm/statements";
 import type { Value } from "./wasm/value";
 
@@ -58,8 +58,8 @@ export const enum Flag {
 /** What a snapshot holds, by name. The names and sizes are a stored format; the addresses are not. */
 export const savedRegisters = new Map<string, { address: number; bytes: number }>();
 
-function registerFile(name: string, bytes: number, spare = 0): number {
-    const address = allocateState(bytes + spare);
+function registerFile(name: string, bytes: number): number {
+    const address = allocateState(bytes);
     savedRegisters.set(name, { address, bytes });
     return address;
 }
@@ -72,7 +72,8 @@ export const scratch = (size: number): Cell => cell(size, allocateState(size));
 const element = (base: number, size: number, index: Value | number): Cell =>
     typeof index === "number" ? cell(size, base + size * index) : cell(size, index.shl(Math.log2(size)), base);
 
-export const GPRS = registerFile("gprs", 16 * 8, 2 * 8);
+export const GPRS = GPR_AREA.start;
+savedRegisters.set("gprs", { address: GPRS, bytes: 16 * 8 });
 export const gpr = (index: Value | number): Cell => element(GPRS, 8, index);
 export const rip = register("rip", 8);
 export const mode = register("mode", 4);
@@ -151,3 +152,5 @@ export const ram = { start: scratch(4), bytes: scratch(4) };
 
 /** How many instructions may still run before the dispatcher returns. */
 export const budget = scratch(4);
+/** What was left of it when the slice was ended early. */
+export const unspent = scratch(4);

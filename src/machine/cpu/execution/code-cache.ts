@@ -28,14 +28,17 @@ export interface CodeBudget {
     pages: number;
     /** Up to REGION_LIMIT. */
     regions: number;
-    /** Of WebAssembly. The engine's machine code takes about four times as much. */
+    /** Of WebAssembly. The engine's machine code takes about twice as much. */
     bytes: number;
 }
 
-export const FULL_BUDGET: CodeBudget = { pages: PROFILE_LIMIT, regions: REGION_LIMIT, bytes: 80 << 20 };
+export const FULL_BUDGET: CodeBudget = { pages: PROFILE_LIMIT, regions: REGION_LIMIT, bytes: 96 << 20 };
 
 /** The share of the profiles that is evicted at once, because each eviction flushes TLBs. */
 const EVICTED_SHARE = 1 / 32;
+
+/** Of the threshold: an instruction that has run less often is left out of a region. */
+const COLD_SHARE = 1 / 20;
 
 interface CodePage {
     /** The number of the page in linear memory. */
@@ -97,8 +100,9 @@ export class CodeCache {
         return profile;
     }
 
-    /** `address` is in linear memory. */
-    invalidate(address: number, bytes: number): void {
+    /** `address` is in linear memory. Returns whether a region was dropped. */
+    invalidate(address: number, bytes: number): boolean {
+        const regions = this.#regions;
         for (let number = address >>> PAGE_SHIFT; number * PAGE_BYTES < address + bytes; number++) {
             const page = this.#pages.get(number);
             if (!page) continue;
@@ -111,6 +115,7 @@ export class CodeCache {
                 page.profile + Math.min(start + bytes, PAGE_BYTES),
             );
         }
+        return this.#regions < regions;
     }
 
     clear(): void {
@@ -178,8 +183,12 @@ export class CodeCache {
             };
             return { definition, form, fields, length };
         };
+        const leastRuns = Math.max(1, COLD_SHARE * this.memory.read(profiling.threshold));
         return {
+            profile,
             decode: decodeOffset,
+            isCold: offset => (bytes[profile + offset]! & COUNT) < leastRuns,
+            isTranslated: offset => (bytes[profile + offset]! & TRANSLATED) !== 0,
             // another page's code may well be hot
             runs: offset => (offset >= 0 && offset < PAGE_BYTES ? bytes[profile + offset]! & COUNT : 1),
             isEntry: offset => this.#entries.has(profile + offset),

@@ -2,9 +2,9 @@
 import { decode } from "../decoder/decoder";
 import { decoded, LOOKAHEAD } from "../decoder/record";
 import type { Host } from "../host";
-import { PAGE_BYTES, QUEUE, QUEUE_LIMIT, allocateState } from "../layout";
+import { HASH_FACTOR, PAGE_BYTES, QUEUE, QUEUE_LIMIT, allocateState } from "../layout";
 import { bytesLeftInPage, commitWrite } from "../memory/access";
-import { COUNT } from "../memory/code-pages";
+import { COUNT, TRANSLATED } from "../memory/code-pages";
 import { translateAddress } from "../memory/paging";
 import { Access, fetchTlb, misses, slotAt, slotOffset } from "../memory/tlb";
 import {
@@ -20,12 +20,14 @@ import {
     mode,
     rip,
     scratch,
+    unspent,
 } from "../state";
 import { debugTraps, hasBreakpoints, isDebugging, matchBreakpoints, SINGLE_STEP, Watch } from "../system/debug";
 import { fault, Vector } from "../system/faults";
 import { Cause, deliver, deliverFault, Halt } from "../system/interrupts";
 import { helper, hostFunction, type Callable } from "../wasm/linker";
 import {
+    block,
     branch,
     branchIf,
     callIndirect,
@@ -38,6 +40,7 @@ import {
     variable,
     when,
     type Label,
+    type Place,
 } from "../wasm/statements";
 import { i32, I32, I64, select, type Value } from "../wasm/value";
 import { lookUpEntry } from "./entry-table";
@@ -48,6 +51,9 @@ export const REGION = { params: [I64], result: I64 } as const;
 
 /** A region takes this from the budget to have the next instruction interpreted, which spares the usual exit a check. */
 export const INTERPRET_NEXT = 2 ** 30;
+
+/** No instruction has this key. */
+export const NO_RETURN = 0;
 
 export const profiling = {
     /** How often an instruction is interpreted before it is queued. Below COUNT, or nothing is translated. */
@@ -69,31 +75,73 @@ const withTable = (callable: Callable): Callable => {
     return callable;
 };
 
-/** Runs regions while there are any for `rip`, and budget. Apart from `run`, so that engines keep its values in registers. */
+/** Each takes a few frames of the engine's stack. */
+const CALL_DEPTH_LIMIT = 128;
+const callDepth = scratch(4);
+
+function endSlice(): void {
+    unspent.set(unspent.add(budget));
+    budget.set(0);
+}
+
+/** Runs regions while there are any for `address`, and budget. Emits `arrive` for the instruction with `returnKey`. */
+function followRegions(address: Place, returnKey: Value, arrive: () => void): void {
+    block(stop =>
+        loop(next => {
+            branchIf(budget.lessOrEqual(0), stop, "unlikely");
+            const slot = slotAt(pin(slotOffset(address, fetchTlb(mode))));
+            branchIf(misses(slot, address, 1), stop, "unlikely");
+            const key = pin(address.to(I32).add(slot.toProfile));
+            when(key.eq(returnKey), arrive);
+            lookUpEntry(key, region => {
+                address.set(callIndirect(REGION, region, address));
+                branch(next);
+            });
+        }),
+    );
+    rip.set(address);
+}
+
+/** Apart from `run`, so that engines keep its values in registers. */
 const runRegions = withTable(
-    helper("runRegions", [], undefined, () => {
-        const address = variable(rip);
-        const tlb = pin(fetchTlb(mode));
-        const stop = (): void => {
+    helper("runRegions", [I64, I32], undefined, (address, returnKey) =>
+        followRegions(address, returnKey, () => {
             rip.set(address);
             leave();
-        };
-        loop(next => {
-            const slot = slotAt(pin(slotOffset(address, tlb)));
-            when(misses(slot, address, 1), stop, "unlikely");
-            lookUpEntry(pin(address.to(I32).add(slot.toProfile)), region => {
-                address.set(callIndirect(REGION, region, address));
-                branchIf(budget.greater(0), next, "likely");
-                stop();
-            });
+        }),
+    ),
+);
+
+/**
+ * Runs a guest's call within the region that makes it, which saves looking up a region for the return. Returns the address
+ * at which to continue: that of the instruction with `returnKey`, unless the budget is spent. A key names a physical page
+ * and a mode, and dropping a region ends the slice, so the caller is then still valid whatever has run meanwhile.
+ */
+export const runCall = withTable(
+    helper("runCall", [I64, I32], I64, (address, returnKey) => {
+        const depth = pin(callDepth);
+        when(depth.eq(CALL_DEPTH_LIMIT), endSlice, "unlikely");
+        callDepth.set(depth.add(1));
+        block(arrived => {
+            followRegions(address, returnKey, () => branch(arrived));
+            run(returnKey);
+            address.set(rip);
         });
-        stop();
+        callDepth.set(depth);
+        return address;
     }),
 );
 
-/** Returns when the budget is spent, the CPU has halted, or the translator should run. */
+/**
+ * Returns at the instruction with `returnKey`, or with the budget spent. It ends the slice when the CPU has halted, or the
+ * translator should run.
+ */
 export const run = withTable(
-    helper("run", [], undefined, () => {
+    helper("run", [I32], undefined, returnKey => {
+        const stop = (): void => {
+            endSlice();
+            leave();
+        };
         /** Whether a region could start at `rip`: control has not simply fallen through to it. */
         const isEntry = variable(i32(1));
         loop(next => {
@@ -108,13 +156,13 @@ export const run = withTable(
             };
 
             const attend = (): void => {
-                leaveIf(halted.eq(Halt.TripleFault));
+                when(halted.eq(Halt.TripleFault), stop);
                 const isInterrupted = pin(interruptRequest.and(controlFlags.and(Flag.Interrupt).ne(0)));
                 when(isInterrupted.and(rip.ne(interruptShadow).or(halted)), () => {
                     deliver(acknowledgeInterrupt(), Cause.External, rip);
                     deliverAndContinue();
                 });
-                leaveIf(halted);
+                when(halted, stop);
                 interruptShadow.set(0);
                 mustInterpret.set(mustInterpret.or(isInterrupted).or(isDebugging().ne(0)));
                 when(isDebugging(), () => beginDebugging(deliverAndContinue));
@@ -130,12 +178,14 @@ export const run = withTable(
             };
             when(misses(slot, address, 1), fetchPage, "unlikely");
             const key = pin(address.to(I32).add(slot.toProfile));
-            when(isEntry.and(mustInterpret.isZero()), () =>
-                lookUpEntry(key, () => {
-                    runRegions();
+            when(isEntry.and(mustInterpret.isZero()), () => {
+                leaveIf(key.eq(returnKey));
+                const enter = (): void => {
+                    runRegions(address, returnKey);
                     branch(next);
-                }),
-            );
+                };
+                when(cell(1, key).and(TRANSLATED), () => lookUpEntry(key, enter));
+            });
 
             const bytes = pin(address.to(I32).add(slot.toLinear));
             decode(bytes, mode);
@@ -170,13 +220,19 @@ export const run = withTable(
             );
             continueUnlessTranslatorIsDue(isEntry, next);
         });
+        endSlice();
     }),
 );
+
+/** An instruction that a region has already is counted less often, because another region would repeat that code. */
+const RECOUNT = { beyond: 4, every: 8 };
 
 function count(key: Value, isEntry: Value): void {
     const profile = cell(1, key);
     const runs = pin(profile.and(COUNT));
-    profile.set(profile.add(runs.below(COUNT - 1)));
+    const isSampled = profiling.interpreted.mul(HASH_FACTOR).below(2 ** 32 / RECOUNT.every);
+    const counts = profile.and(TRANSLATED).isZero().or(isSampled);
+    profile.set(profile.add(runs.below(select(counts, COUNT - 1, RECOUNT.beyond))));
     profiling.interpreted.set(profiling.interpreted.add(1));
     when(isEntry.and(runs.aboveOrEqual(profiling.threshold)), () => {
         profiling.delay.set(profiling.delay.sub(1));

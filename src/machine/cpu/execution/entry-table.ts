@@ -1,22 +1,24 @@
 /** Finds the region that starts at an instruction: a hash table with linear probing. A key is an address in a profile. */
 import type { MemoryViews } from "../host";
-import { ENTRY_TABLE, ENTRY_TABLE_BITS, HASH_FACTOR } from "../layout";
-import { branchIf, cell, loop, variable, when } from "../wasm/statements";
+import { ENTRY_CACHE, ENTRY_CACHE_BITS, ENTRY_TABLE, ENTRY_TABLE_BITS, HASH_FACTOR } from "../layout";
+import { block, branchIf, cell, pin, repeatWhile, variable, when } from "../wasm/statements";
 import type { Value } from "../wasm/value";
 
 /** `found` gets the region's number in the table of functions, and must not fall through. */
 export function lookUpEntry(key: Value, found: (region: Value) => void): void {
-    const slot = variable(
-        key
-            .mul(HASH_FACTOR)
-            .shr(32 - ENTRY_TABLE_BITS)
-            .shl(3),
-    );
-    loop(probe => {
-        const stored = variable(cell(4, slot, ENTRY_TABLE));
-        when(stored.eq(key), () => found(cell(4, slot, ENTRY_TABLE + 4)), "likely");
-        slot.set(slot.add(8));
-        branchIf(stored, probe);
+    const hash = pin(key.mul(HASH_FACTOR));
+    const cached = pin(hash.shr(32 - ENTRY_CACHE_BITS).shl(3));
+    block(absent => {
+        const probe = (): void => {
+            const slot = variable(hash.shr(32 - ENTRY_TABLE_BITS).shl(3));
+            repeatWhile(cell(4, slot, ENTRY_TABLE).ne(key), () => {
+                branchIf(cell(4, slot, ENTRY_TABLE).isZero(), absent);
+                slot.set(slot.add(8));
+            });
+            cell(8, cached, ENTRY_CACHE).set(cell(8, slot, ENTRY_TABLE));
+        };
+        when(cell(4, cached, ENTRY_CACHE).ne(key), probe, "unlikely");
+        found(cell(4, cached, ENTRY_CACHE + 4));
     });
 }
 
@@ -39,6 +41,7 @@ export class EntryTable {
 
     delete(key: number): void {
         const { words } = this.memory;
+        words[ENTRY_CACHE / 4 + 2 * (Math.imul(key, HASH_FACTOR) >>> (32 - ENTRY_CACHE_BITS))] = 0;
         let gap = this.#find(key);
         // a gap would end the probing for the keys after it, so move those into it that may stand there
         for (let slot = gap + 2; words[slot] !== 0; slot += 2) {

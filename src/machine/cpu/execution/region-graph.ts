@@ -1,6 +1,7 @@
 /**
- * Chooses the instructions of a region: those that have run and that its entry reaches within its page, up to calls,
- * returns and other regions. Orders them for WebAssembly's structured control flow.
+ * Chooses the instructions of a region: those that are not cold and that its entry reaches within its page, up to
+ * indirect jumps, returns and other regions.
+ * Orders them for WebAssembly's structured control flow.
  */
 import type { Fields } from "../decoder/record";
 import { Flow, type Definition } from "../instruction";
@@ -22,7 +23,11 @@ export interface PageReader {
     decode(offset: number): Decoded | undefined;
     /** How often it has been interpreted, up to a limit. */
     runs(offset: number): number;
+    isCold(offset: number): boolean;
     isEntry(offset: number): boolean;
+    isTranslated(offset: number): boolean;
+    /** The address of the profile. With an offset added, it is a key. */
+    profile: number;
 }
 
 export interface Edge {
@@ -49,6 +54,7 @@ function successors({ definition, fields, length }: Decoded, offset: number): nu
     const next = offset + length;
     switch (definition.flow) {
         case Flow.Next:
+        case Flow.Call:
             return [next];
         case Flow.Jump:
             return [next + fields.immediate.immediate];
@@ -68,7 +74,7 @@ export function buildRegion(page: PageReader, entry: number): Node[] {
     function visit(offset: number): Node | undefined {
         const known = nodes.get(offset);
         if (known || offset < 0 || offset >= PAGE_BYTES || nodes.size >= REGION_SIZE_LIMIT) return known;
-        if (offset !== entry && (page.runs(offset) === 0 || page.isEntry(offset))) return undefined;
+        if (offset !== entry && (page.isCold(offset) || page.isEntry(offset))) return undefined;
         const instruction = page.decode(offset);
         if (!instruction) return undefined;
         const { definition, form, fields, length } = instruction;

@@ -3,7 +3,7 @@
  * Relooper" (2022). The code does not depend on its virtual address.
  */
 import { commonFlags, Flags, storedFlags, UNKNOWN_FLAGS, type FlagRecord, type KnownFlags } from "../flags";
-import { Instruction, type Backend } from "../instruction";
+import { Flow, Instruction, type Backend } from "../instruction";
 import { bytesLeftInPage, whenOverwritingCode } from "../memory/access";
 import { translateAddress } from "../memory/paging";
 import { misses, slotAt, slotOffset, type Access } from "../memory/tlb";
@@ -15,6 +15,7 @@ import {
     branch,
     branchIf,
     declare,
+    exitIf,
     leave,
     loop,
     pin,
@@ -25,7 +26,7 @@ import {
     type Place,
 } from "../wasm/statements";
 import { i32, I32, I64, type Operand, type Value } from "../wasm/value";
-import { INTERPRET_NEXT } from "./dispatcher";
+import { INTERPRET_NEXT, runCall } from "./dispatcher";
 import type { Edge, Node, PageReader } from "./region-graph";
 
 /** After a miss in the TLB. Returns the address in linear memory, or zero if the access needs the interpreter. */
@@ -45,7 +46,13 @@ interface PathState {
     uncharged: number;
 }
 
-export function translate(page: PageReader, nodes: readonly Node[], mode: Mode, entry: Value): Value {
+function copyFlags(to: FlagRecord, from: FlagRecord): void {
+    to.operation.set(from.operation);
+    to.a.set(from.a.to(to.a.type));
+    to.b.set(from.b.to(to.b.type));
+}
+
+export function translate(page: PageReader, nodes: readonly Node[], mode: Mode, entry: Place): Value {
     return new RegionEmitter(page, nodes[0]!, mode, entry).emitFunction();
 }
 
@@ -56,9 +63,11 @@ class RegionEmitter implements Backend {
     /** For the shared exit: where to continue, and what to take from the budget. */
     readonly #target = declare(I64);
     readonly #charge = declare(I32);
-    /** For the lookup in the TLB. */
-    readonly #address = declare(I64);
-    readonly #slot = declare(I32);
+    /**
+     * Whether a miss in the TLB is handled in place, which takes far more code than leaving it to the interpreter. A region
+     * that starts inside another usually exists because that one misses often.
+     */
+    readonly #refills: boolean;
     readonly #loops = new Map<Node, Label>();
     readonly #merges = new Map<Node, { label: Label; state?: PathState }>();
     #exit!: Label;
@@ -70,17 +79,15 @@ class RegionEmitter implements Backend {
         private readonly page: PageReader,
         private readonly first: Node,
         private readonly mode: Mode,
-        private readonly entry: Value,
+        private readonly entry: Place,
     ) {
         const word = mode === Mode.Compatibility ? I32 : I64;
         this.#record = { operation: declare(I32), a: declare(word), b: declare(word) };
         this.flags = new Flags(this.#record);
+        this.#refills = page.isTranslated(first.offset);
     }
 
     emitFunction(): Value {
-        const copyFlags = (to: FlagRecord, from: FlagRecord): void => {
-            for (const field of ["operation", "a", "b"] as const) to[field].set(from[field].to(to[field].type));
-        };
         copyFlags(this.#record, storedFlags);
         block(exit => {
             this.#exit = exit;
@@ -98,16 +105,21 @@ class RegionEmitter implements Backend {
     }
 
     access(address: Value, size: Operand, access: Access): Value {
-        this.#address.set(address);
-        this.#slot.set(slotOffset(this.#address));
-        const slot = slotAt(this.#slot, access);
-        const linear: Place = variable(this.#address.to(I32).add(slot.toLinear));
+        // Baseline compilers move every local at every exit, so this borrows the two that are free until then.
+        const [virtual, offset] = [this.#target, this.#charge];
+        virtual.set(address);
+        offset.set(slotOffset(virtual));
+        const slot = slotAt(offset, access);
+        if (!this.#refills) {
+            this.interpretIf(misses(slot, virtual, size));
+            return pin(virtual.to(I32).add(slot.toLinear));
+        }
+        const linear = variable(virtual.to(I32).add(slot.toLinear));
         const slowPath = (): void => {
-            linear.set(refill(this.#address, i32(0).add(size).shl(2).or(access)));
-            this.#noteOffset();
-            branchIf(linear.isZero(), this.#interpret, "unlikely");
+            linear.set(refill(virtual, i32(0).add(size).shl(2).or(access)));
+            this.interpretIf(linear.isZero());
         };
-        when(misses(slot, this.#address, size), slowPath, "unlikely");
+        when(misses(slot, virtual, size), slowPath, "unlikely");
         return linear;
     }
 
@@ -116,21 +128,31 @@ class RegionEmitter implements Backend {
     }
 
     interpretIf(condition: Value): void {
-        const interpret = (): void => {
-            this.#noteOffset();
+        const distance = this.#node.offset - this.first.offset;
+        exitIf(condition, () => {
+            this.#charge.set(distance);
             branch(this.#interpret);
-        };
-        when(condition, interpret, "unlikely");
+        });
     }
 
     jump(target: Value): void {
+        const back = this.#node.definition.flow === Flow.Call ? this.#node.edges[0]?.node : undefined;
+        if (!back) return this.#leave(target);
+        this.#target.set(target);
+        copyFlags(storedFlags, this.#record);
+        this.#chargeBudget();
+        this.#target.set(runCall(this.#target, this.page.profile + back.offset));
+        exitIf(budget.lessOrEqual(0), () => leave(this.#target));
+        // another process may have arrived here, with the page at another address
+        this.entry.set(this.#target.sub(back.offset - this.first.offset));
+        copyFlags(this.#record, storedFlags);
+        this.flags.forget();
+    }
+
+    #leave(target: Value): void {
         this.#target.set(target);
         this.#charge.set(this.#uncharged);
         branch(this.#exit);
-    }
-
-    #noteOffset(): void {
-        this.#charge.set(this.#node.offset - this.first.offset);
     }
 
     /** The virtual address at a distance from the entry. */
@@ -168,7 +190,7 @@ class RegionEmitter implements Backend {
         this.next = this.entry.add(node.offset + node.length - this.first.offset);
         const condition = new Instruction(node.definition, node.form, node.fields, this).emit();
         const [taken, other] = node.edges;
-        if (!taken) return;
+        if (!taken || (node.definition.flow === Flow.Call && !taken.node)) return;
         if (!other) return this.#follow(node, taken);
 
         // A baseline compiler puts the inner path first, without a jump.
@@ -185,7 +207,7 @@ class RegionEmitter implements Backend {
     }
 
     #follow(from: Node, { node, offset }: Edge): void {
-        const exit = (): void => this.jump(this.#at(offset - this.first.offset));
+        const exit = (): void => this.#leave(this.#at(offset - this.first.offset));
         if (!node) return exit();
         if (node.position <= from.position) {
             this.#chargeBudget();

@@ -34,7 +34,10 @@ const LARGE_PAGE_SHIFT = 21;
 export const fetchTlb = (mode: Value): Value => mode.add(Access.Fetch);
 
 export interface Slot {
-    /** The virtual page. In an empty slot, it is a page that belongs in another slot. */
+    /**
+     * The virtual page, negated: V8 loads it twice for a subtraction. In an empty slot, it is a page that belongs in
+     * another slot.
+     */
     tag: Cell;
     /** Added to the low half of a virtual address, it gives the address in linear memory. */
     toLinear: Cell;
@@ -62,11 +65,16 @@ export function slotAt(offset: Value, tlb = 0): Slot {
 
 /** Also true if the access would run into the next page. */
 export const misses = ({ tag }: Slot, address: Value, size: Operand): Value =>
-    address.sub(tag).above(typeof size === "number" ? PAGE_BYTES - size : i32(PAGE_BYTES).sub(size).to(I64));
+    tag.add(address).above(typeof size === "number" ? PAGE_BYTES - size : i32(PAGE_BYTES).sub(size).to(I64));
 
 function empty(offset: Value): void {
     const otherSlot = offset.and(TLB_BYTES - TLB_SLOT_BYTES).xor(TLB_SLOT_BYTES);
-    slotAt(offset).tag.set(otherSlot.shl(PAGE_SHIFT - Math.log2(TLB_SLOT_BYTES)));
+    slotAt(offset).tag.set(
+        otherSlot
+            .shl(PAGE_SHIFT - Math.log2(TLB_SLOT_BYTES))
+            .to(I64)
+            .neg(),
+    );
 }
 
 function forEachSlot(start: Value, count: number, action: (offset: Value) => void): void {
@@ -105,7 +113,7 @@ export function flushWrites(isProtected: (page: Value) => Value): void {
     for (const tlb of [Access.Write, Access.Write | Access.User])
         forEachSlot(i32(tlb * TLB_BYTES), TLB_SLOTS, offset => {
             const { tag, toLinear } = slotAt(offset);
-            when(isProtected(tag.to(I32).add(toLinear)), () => empty(offset));
+            when(isProtected(toLinear.sub(tag.to(I32))), () => empty(offset));
         });
 }
 
@@ -141,7 +149,7 @@ export function fill(tlb: Value, address: Value, linear: Value, isGlobal: Value)
         localSlots.set(localSlots.add(4));
     });
     const slot = slotAt(offset);
-    slot.tag.set(address.and(-PAGE_BYTES));
+    slot.tag.set(address.and(-PAGE_BYTES).neg());
     slot.toLinear.set(linear.sub(address.to(I32)));
     return slot;
 }

@@ -40,6 +40,7 @@ const enum Op {
     CallIndirect,
     LocalGet = 0x20,
     LocalSet,
+    LocalTee,
 }
 
 const NO_RESULT = 0x40;
@@ -58,6 +59,10 @@ let depth: number;
 let hints: number[];
 /** In pairs: the start and end of what `provisionally` has written since the last `keepProvisional`. */
 let provisional: number[] = [];
+/** Where the last assignment to a local has its opcode and its end. Reading that local there needs no code. */
+const assignment = { local: 0, at: 0, end: -1 };
+/** The exits of `exitIf` that are still to be written. */
+const exits: (() => void)[] = [];
 
 export function buildFunction(
     { params, result }: Signature,
@@ -67,7 +72,7 @@ export function buildFunction(
     indexes = moduleIndexes;
     localTypes = [...params];
     temporaries = Array.from({ length: I32 - V128 + 1 }, () => ({ locals: [], used: 0 }));
-    [code.length, header.length, depth, hints, provisional] = [0, 0, 0, [], []];
+    [code.length, header.length, depth, hints, provisional, assignment.end] = [0, 0, 0, [], [], -1];
     const value = body(...params.map((type, index) => new Local(type, index)));
     if (value) emit(value);
     else if (result) code.byte(Op.Unreachable);
@@ -93,6 +98,11 @@ function emitOffset(offset: number): void {
 }
 
 function emit(value: Value): void {
+    if (value.opcode === Op.LocalGet && assignment.end === code.length && assignment.local === value.immediate) {
+        code.bytes[assignment.at] = Op.LocalTee;
+        assignment.end = -1;
+        return;
+    }
     const { operands } = value;
     for (let index = 0; index < operands.length; index++) emit(operands[index]!);
     emitOpcode(value.opcode);
@@ -129,8 +139,11 @@ class Local extends Place {
 
     set(value: Operand): void {
         emit(coerce(this.type, value));
+        assignment.local = this.immediate;
+        assignment.at = code.length;
         code.byte(Op.LocalSet);
         code.unsigned(this.immediate);
+        assignment.end = code.length;
     }
 }
 
@@ -195,7 +208,9 @@ export function releaseTemporaries(): void {
  */
 export function provisionally(statements: () => void): void {
     const start = code.length;
+    assignment.end = -1;
     statements();
+    assignment.end = -1;
     provisional.push(start, code.length);
 }
 
@@ -203,6 +218,7 @@ export function dropProvisional(): void {
     while (provisional.length > 0) {
         const end = provisional.pop()!;
         code.cut(provisional.pop()!, end);
+        assignment.end = -1;
     }
 }
 
@@ -219,9 +235,21 @@ function control(opcode: Op, likelihood?: Likelihood): void {
 function nested(opcode: Op, body: (label: Label) => void, likelihood?: Likelihood): void {
     control(opcode, likelihood);
     code.byte(NO_RESULT);
-    body({ depth: ++depth });
+    const label = { depth: ++depth };
+    withExits(() => body(label));
     depth--;
     control(Op.End);
+}
+
+function withExits(body: () => void): void {
+    const outer = exits.length;
+    body();
+    while (exits.length > outer) {
+        control(Op.Else);
+        exits.pop()!();
+        depth--;
+        control(Op.End);
+    }
 }
 
 /** A branch to its label continues after it. */
@@ -241,11 +269,24 @@ export function either(condition: Value, then: () => void, otherwise: () => void
     if (condition.isConstant) return condition.immediate ? then() : otherwise();
     emit(condition);
     const branches = (): void => {
-        then();
+        withExits(then);
         control(Op.Else);
         otherwise();
     };
     nested(Op.If, branches, likelihood);
+}
+
+/**
+ * Like an unlikely `when` whose body ends in a branch, but `exit` is written at the end of the enclosing block. Baseline
+ * compilers keep the order of the code, so this keeps the usual path dense.
+ */
+export function exitIf(condition: Value, exit: () => void): void {
+    if (condition.isConstant) return when(condition, exit);
+    emit(condition.isZero());
+    control(Op.If, "likely");
+    code.byte(NO_RESULT);
+    depth++;
+    exits.push(exit);
 }
 
 export function branch(label: Label): void {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import type { Activity, CpuState, Tuning } from "../../../../src/machine/cpu/cpu";
-import { STATE_AREA, TABLE_AREA } from "../../../../src/machine/cpu/layout";
+import { OWNED_AREAS } from "../../../../src/machine/cpu/layout";
 import { PAGE } from "./case";
 import { GUEST_RAM_BYTES, hostileGuest, type Guest, type Start } from "./hostile-guest";
 import { Random, SEEDS } from "./random";
@@ -80,7 +80,9 @@ class FuzzedMachine {
 
     #foreignAreas(): Buffer[] {
         const all = Buffer.from(this.machine.memory.buffer);
-        const owned = [STATE_AREA, { start: RAM.start, end: RAM.start + RAM.bytes }, TABLE_AREA];
+        const owned = [...OWNED_AREAS, { start: RAM.start, end: RAM.start + RAM.bytes }].sort(
+            (a, b) => a.start - b.start,
+        );
         return [0, ...owned.map(area => area.end)]
             .map((start, index) => all.subarray(start, owned[index]?.start))
             .filter(area => area.length > 0);
