@@ -168,8 +168,8 @@ export class Instruction {
         const { base, index, scale, displacement } = this.fields;
         const type = typeOfSize(this.addressSize);
         const part = (number: Value): Value => {
-            if (number.isConstant && number.immediate >= Gpr.None)
-                return (number.immediate === Gpr.Ip ? this.next : i32(0)).to(type);
+            const register: Gpr = number.immediate;
+            if (number.isConstant && register >= Gpr.None) return (register === Gpr.Ip ? this.next : i32(0)).to(type);
             return gpr(number).to(type);
         };
         return part(base).add(part(index).shl(scale)).add(displacement.signed(4, type)).low(this.addressSize);

@@ -8,6 +8,6 @@ const withAllNeeds = (stage: Stage): Stage[] => [...stage.needs.flatMap(withAllN
 /** The stages of the first image up to its snapshot and its pack, each after those that it needs. */
 export async function firstStages(report: Reporter): Promise<Stage[]> {
     const plan = await planImage({ report, signal: new AbortController().signal });
-    const last = [(await plan.base([], true)).snapshot, plan.packs.get(CORE)!.stage];
+    const last = [(await plan.base([])).snapshot, plan.packs.get(CORE)!.stage];
     return [...new Set(last.flatMap(withAllNeeds))];
 }

@@ -98,7 +98,7 @@ function emitOffset(offset: number): void {
 }
 
 function emit(value: Value): void {
-    if (value.opcode === Op.LocalGet && assignment.end === code.length && assignment.local === value.immediate) {
+    if (assignment.end === code.length && value instanceof Local && assignment.local === value.immediate) {
         code.bytes[assignment.at] = Op.LocalTee;
         assignment.end = -1;
         return;

@@ -22,7 +22,7 @@ let toolchain: Stage;
 beforeAll(async () => {
     const { lock, wishes } = await readPins();
     const workshop = { report: silentReporter, signal: new AbortController().signal };
-    inputs = { workshop, lock, wishes, compiled: new Set(), debian: () => openAptIn("apt.log", undefined, lock) };
+    inputs = { workshop, lock, wishes, debian: () => openAptIn("apt.log", undefined, lock) };
     toolchain = await cToolchainStage(inputs);
     await toolchain.make();
 });

@@ -247,7 +247,7 @@ describe("refuses, by name, and leaves the current image alone:", () => {
 
     test("a file that only the bare base needs and the list lacks", () => {
         const addBareBase = (manifest: ImageManifest) =>
-            void (manifest.bareBase = { ...manifest, bios: { ...manifest.bios, path: "bare-bios" } });
+            void (manifest.bareBase = { ...manifest, bios: { ...manifest.bios!, path: "bare-bios" } });
         return refuses(publish(SECOND, { manifest: addBareBase }), "image.site-unusable", "vm/bare-bios");
     });
 
@@ -273,7 +273,7 @@ describe("refuses, by name, and leaves the current image alone:", () => {
         refuses(publish(FIRST, { manifest: one => (one.commandLine = "other") }), "image.site-unusable", FIRST));
 
     test("an unknown emulator", () =>
-        refuses(publish(SECOND, { manifest: one => (one.emulator.module = one.bios) }), "image.other-version", top));
+        refuses(publish(SECOND, { manifest: one => (one.emulator.module = one.bios!) }), "image.other-version", top));
 
     test("a newer site", () =>
         refuses(publish(SECOND, { list: site => Object.assign(site, { format: 2 }) }), "site.newer", "format 2"));

@@ -68,7 +68,7 @@ describe.runIf(process.getuid?.() === 0 && process.arch === "x64")("as root", ()
     const roots = {} as Record<"base" | "guest", Tree>;
     beforeAll(async () => {
         const workshop = { report: createReporter(process.stderr), signal: new AbortController().signal };
-        const inputs: Inputs = { workshop, lock, wishes, compiled: new Set(), debian: () => Promise.resolve(debian) };
+        const inputs: Inputs = { workshop, lock, wishes, debian: () => Promise.resolve(debian) };
         const trust = trustStage(inputs);
         const base = await debianRootStage(inputs, trust, "base-root", lock.debian.base);
         const guest = await debianRootStage(inputs, trust, "guest-root", lock.debian.guest, base);
