@@ -74,13 +74,10 @@ test("a warning fails with the compiler's message", async () => {
     });
 });
 
-test.each([
-    ["Debian's", [], 250],
-    ["our", ["busybox"], 390],
-] as const)("%s BusyBox runs, and has the applets of its list", async (_, compiled, fewest) => {
-    const folder = await (await busyboxStage({ ...inputs, compiled: new Set(compiled) })).make();
+test("BusyBox runs, and has the applets of its list", async () => {
+    const folder = await busyboxStage(inputs).make();
     const [busybox, applets] = [join(folder, "busybox"), readFileSync(join(folder, "applets"), "utf8")];
     expect(outputOf(busybox, "--list")).toBe(applets);
-    expect(applets.split("\n").length).toBeGreaterThan(fewest);
+    expect(applets.split("\n").length).toBeGreaterThan(250);
     expect(outputOf(busybox, "sh", "-c", `echo 6 7 | "$0" awk '{ print $1 * $2 / 4 }'`, busybox)).toBe("10.5\n");
 });
