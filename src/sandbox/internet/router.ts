@@ -14,7 +14,8 @@ import { installerHost, installerScript } from "./docker-installer";
 import { goLab } from "./package-indexes/go-lab";
 import type { BlobSource } from "./hub/blob-source";
 import { bundledSource } from "./hub/bundled-source";
-import { blobHost, createHub, hubHosts, type HubOptions } from "./hub/hub";
+import { blobHost, hubHosts } from "./hub/hosts";
+import type { HubOptions } from "./hub/hub";
 import { asHubPull } from "./hub/other-registries";
 import { memoryStorage, type HubStorage } from "./hub/storage/storage";
 import type { Bundle, IndexEnv, Internet } from "./internet";
@@ -110,12 +111,12 @@ export function routeInternet({ indexes, images }: BundledSites, options: RouteO
     };
 }
 
-/** If the storage fails to open, the next request tries again. */
+/** Opening a lesson does not wait for its code. If the storage fails to open, the next request tries again. */
 function lazyHub(source: BlobSource, { hubStorage = async () => memoryStorage(), ...options }: RouteOptions): Internet {
     let opened: Promise<Internet> | undefined;
     return async (request, tell) => {
         try {
-            opened ??= hubStorage().then(storage =>
+            opened ??= Promise.all([import("./hub/hub"), hubStorage()]).then(([{ createHub }, storage]) =>
                 createHub({ ...options, source, storage, blobOrigin: `http://${blobHost}` }),
             );
             return await (

@@ -19,6 +19,7 @@ import { blob, sendBlob } from "./api/blob-calls";
 import { tellAct } from "./act";
 import { digestIn, type Call } from "./api/call";
 import { Gate } from "./gate";
+import { blobHost, mirrorHost } from "./hosts";
 import { catalogue, referrers, tagsList } from "./api/list-calls";
 import { manifest } from "./api/manifest-calls";
 import { isRepositoryName, ownerOf } from "./names";
@@ -29,29 +30,6 @@ import { StandIns } from "./stand-ins";
 import type { HubStorage } from "./storage/storage";
 import { continueUpload, startUpload } from "./api/upload-calls";
 import { Uploads } from "./uploads";
-
-/** Where Docker Hub keeps its blobs; anyone who knows a digest may fetch the blob. */
-export const blobHost = "production.cloudflare.docker.com";
-
-/**
- * Docker Hub's mirror, for pulling without a token and without TLS. Until moby/moby#52198, which the guest's engine
- * lacks, an engine closes its connection to a registry after each request, and so needs a TLS handshake for each; that
- * alone took a third of a pull's instructions.
- */
-export const mirrorHost = "hub.lab";
-
-/** Every name under which clients look for Docker Hub. */
-export const hubHosts: readonly string[] = [
-    mirrorHost,
-    "registry-1.docker.io",
-    "auth.docker.io",
-    "index.docker.io",
-    "registry.hub.docker.com",
-    "hub.docker.com",
-    "docker.io",
-    "www.docker.io",
-    blobHost,
-];
 
 const webHosts: readonly string[] = ["hub.docker.com", "docker.io", "www.docker.io"];
 

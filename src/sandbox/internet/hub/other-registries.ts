@@ -1,4 +1,4 @@
-import { mirrorHost } from "./hub";
+import { mirrorHost } from "./hosts";
 import { hasFamily } from "./image-families";
 
 /**

@@ -3,7 +3,7 @@ import { readAll } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { tellAct } from "../hub/act";
 import { algorithmOf, digestOf, parseDigest } from "../hub/digest";
-import { hubHosts, mirrorHost } from "../hub/hub";
+import { hubHosts, mirrorHost } from "../hub/hosts";
 import { contentOf, imageTypes, indexTypes, longestManifest } from "../hub/manifest";
 import { OciError } from "../hub/oci-error";
 import type { Architecture, Internet } from "../internet";
