@@ -23,10 +23,7 @@ const NATIVE_GUEST = ["e2fsprogs", "iproute2", "mount", "util-linux"];
 /** Before the queue starts, because apt-get cannot run twice at the same time. */
 export async function installTools(jobs: readonly Job[]): Promise<void> {
     const hasImage = needed(jobs, "packs");
-    const asked = [
-        ...jobs.flatMap(({ needs }) => needs?.debian ?? []),
-        ...(hasImage && isRoot() ? NATIVE_GUEST : []),
-    ];
+    const asked = [...jobs.flatMap(({ needs }) => needs?.debian ?? []), ...(hasImage && isRoot() ? NATIVE_GUEST : [])];
     // an interrupted run finds its jobs' processes with ps, and slim containers lack it
     const needsPs = jobs.some(({ suite }) => suite !== "unit") && process.platform === "linux";
     const missing = [

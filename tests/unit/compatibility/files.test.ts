@@ -46,15 +46,26 @@ test.each(releasesWith("practice.drydock-backup"))("a backup of %s restores the 
     expect(merge).toHaveBeenCalledWith([expect.objectContaining({ item: "cache", outcome: "failed" })]);
 });
 
+/** A file's JSON without the fields of what Drydock no longer builds: docs/reference/formats.md lists them. */
+const jsonWithout = (path: string, ignored: Record<string, string[]>) =>
+    JSON.parse(readFileSync(path, "utf8"), (key, value) => {
+        for (const field of ignored[key] ?? []) delete value[field];
+        return value;
+    });
+
 test.each(releasesWith("image.lock.json"))("the lock files of %s are read whole", async release => {
     const [image, bundle] = [fixture(release, "image.lock.json"), fixture(release, "bundle.lock.json")];
-    expect(await readLock(image)).toMatchObject(json(image));
+    expect(await readLock(image)).toMatchObject(
+        jsonWithout(image, { debian: ["busybox", "kernelSource", "sourceFiles"] }),
+    );
     expect(await readBundleLock(bundle)).toMatchObject(json(bundle));
 });
 
 test.each(releasesWith("image.json"))("the image.json of %s is read whole", release => {
     const path = fixture(release, "image.json");
-    expect(parseManifest(readFileSync(path, "utf8"))).toMatchObject(json(path));
+    expect(parseManifest(readFileSync(path, "utf8"))).toMatchObject(
+        jsonWithout(path, { "": ["precompiled"], snapshot: ["code"] }),
+    );
 });
 
 test("a newer lock file needs a newer Drydock", async () => {

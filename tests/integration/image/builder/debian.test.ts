@@ -310,7 +310,8 @@ describe("the signed lists", () => {
     });
 
     test("the kernel's architecture has a list of its own", async () => {
-        await expect(listsAt("debian", "amd64")).rejects.toThrow("does not name main/binary-amd64/Packages");
+        await listsAt("debian", "amd64");
+        expect(new Set(requests.join().match(/binary-\w+/g))).toEqual(new Set(["binary-amd64"]));
     });
 });
 

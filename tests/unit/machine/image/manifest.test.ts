@@ -30,7 +30,10 @@ describe("manifest", () => {
     test.each([
         ["another format", { ...manifest(), format: 1 }],
         ["a path out of the folder", { ...manifest(), kernel: { ...manifest().kernel, path: "../secret" } }],
-        ["an absolute address", { ...manifest(), kernel: { ...manifest().kernel, path: "https://elsewhere.test/bios" } }],
+        [
+            "an absolute address",
+            { ...manifest(), kernel: { ...manifest().kernel, path: "https://elsewhere.test/bios" } },
+        ],
         ["an absolute path", { ...manifest(), kernel: { ...manifest().kernel, path: "/etc/passwd" } }],
         ["a disk that is no whole number of chunks", { ...manifest(), disk: { ...manifest().disk, bytes: 12345 } }],
         [
