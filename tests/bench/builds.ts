@@ -35,8 +35,8 @@ type Note = (what: string, figure: number) => void;
 
 const BUILDS = ["flask", "express", ...Object.keys(programs)];
 const LESSON = "images/flask";
-/** Milliseconds: for the checkpoint after the last command to be saved, and then for measuring the idle CPU. */
-const [SETTLING, IDLING] = [15_000, 15_000];
+/** The checkpoint after the last command takes a varying time to save, so the quietest of these intervals is the idle one. */
+const IDLE = { intervals: 8, milliseconds: 5_000 };
 const NODE = "docker run --rm -v /root/express:/app -w /app node:20-slim";
 
 /** Prints the medians. */
@@ -144,7 +144,8 @@ async function measure(runner: Runner, builds: readonly string[], note: Note): P
 }
 
 async function measureProcess(pid: number, note: Note): Promise<void> {
-    await delay(SETTLING);
-    note("idle CPU, %", 100 * (await cpuShare(pid, IDLING)));
+    const shares: number[] = [];
+    while (shares.length < IDLE.intervals) shares.push(await cpuShare(pid, IDLE.milliseconds));
+    note("idle CPU, %", 100 * Math.min(...shares));
     note("peak memory, MB", peakMemory(pid));
 }
