@@ -17,7 +17,7 @@ export interface Architecture {
 }
 
 const PACKAGES =
-    "base-files,coreutils,dash,gdb-minimal,libpython3.13-testsuite,openssl,openssl-provider-fips,python3,strace,stress-ng";
+    "base-files,coreutils,dash,gdb-minimal,libpython3.13-testsuite,openssl,openssl-provider-fips,python3,strace,stress-ng,util-linux";
 
 /** Half of the root's size. Only stress-ng's GPU stressor would load the libraries. */
 const UNUSED = ["libLLVM*", "libgallium*", "libz3*", "usr/share/doc", "usr/share/locale", "usr/share/man"];
