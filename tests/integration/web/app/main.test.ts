@@ -4,6 +4,7 @@ import { IDBFactory } from "fake-indexeddb";
 import "fake-indexeddb/auto";
 import { screen, waitFor } from "@testing-library/svelte";
 import { openDB } from "idb";
+import { unmount } from "svelte";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { FakePoints } from "../../../unit/machine/v86/fake-checkpoints";
 import { checkKinds } from "../../../../src/course/checks/registry";
@@ -22,6 +23,18 @@ vi.mock("../../../../src/web/ui/terminal/screen", async () => {
 });
 for (const layer of ["platform", "common", "core", "features", "extras"])
     vi.doMock(`../../../../src/web/ui/editor/monaco-${layer}`, () => ({}));
+
+/** A page never unmounts itself, and its timers would still render after the document is gone. */
+const mounted = vi.hoisted((): object[] => []);
+vi.mock("svelte", async original => {
+    const svelte = await original<typeof import("svelte")>();
+    const mount = (...args: Parameters<typeof svelte.mount>) => {
+        const component = svelte.mount(...args);
+        mounted.push(component);
+        return component;
+    };
+    return { ...svelte, mount };
+});
 
 const FIRST_LESSON = "containers/why";
 
@@ -84,7 +97,8 @@ beforeEach(() => {
     vi.spyOn(console, "warn").mockImplementation(() => undefined);
     vi.spyOn(console, "error").mockImplementation(() => undefined);
 });
-afterEach(() => {
+afterEach(async () => {
+    for (const component of mounted.splice(0)) await unmount(component);
     vi.unstubAllGlobals();
     vi.restoreAllMocks();
 });
