@@ -55,7 +55,7 @@ export const sandboxHelp = `Sandboxes on a server, at native speed (docs/guides/
 
   --sandboxes DRIVER       docker (Podman too; the engine in DOCKER_HOST) or kubernetes (the cluster and namespace in KUBECONFIG)
   --sandbox-image REF      default: drydock/sandbox with Drydock's version, which \`image sandbox\` builds
-  --sandbox-runtime NAME   a runtime of the engine or a RuntimeClass, such as Kata's with 32-bit support
+  --sandbox-runtime NAME   a runtime of the engine or a RuntimeClass, such as Kata's
   --sandbox-memory MB      the limit for each sandbox (default ${NUMBERS.memory.usual})
   --sandbox-cpus N         likewise (${NUMBERS.cpus.usual})
   --sandbox-processes N    likewise, including threads (${NUMBERS.processes.usual})

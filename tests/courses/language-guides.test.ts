@@ -254,7 +254,7 @@ ENTRYPOINT ["/server"]
         beforehand("express-yarn", "node:22-alpine", "corepack yarn install"),
         ...responds("express-yarn"),
 
-        refused("go", /base-debian11 is not in this sandbox \(no 32-bit image of it exists\)\. Use FROM scratch/),
+        refused("go", /base-debian11 is not in this sandbox\. Use FROM scratch/),
         { in: "go", type: "sed -i 's|gcr.io/.*|scratch|; s/nonroot:nonroot/65532/' Dockerfile" },
         ...responds("go"),
     ],

@@ -66,7 +66,7 @@ describe("checks on the real engine", () => {
                 ref: "docker-flask:1.0",
                 entrypoint: ["httpd"],
                 exposes: 5000,
-                architecture: "386",
+                architecture: "amd64",
             }),
         ).toMatchObject({
             status: "pass",

@@ -5,7 +5,6 @@
  *   when the process starts   the container's own process, still crun, cannot become the program ("no such file or directory" of a
  *                             script's interpreter). It says so as runc does, where the program would have written */
 #define _GNU_SOURCE
-#define _FILE_OFFSET_BITS 64 /* of limits, too */
 #include <errno.h>
 #include <ctype.h>
 #include <signal.h>

@@ -1,19 +1,16 @@
 #!/bin/bash
-# Makes a sandbox's read-only disk: the VM's, with a 64-bit engine in place of its own.
-#   unshare --mount make-disk.sh VM_DISK AMD64_ROOT FINGERPRINT OUTPUT     (root, in an empty folder)
+# Makes a sandbox's read-only disk: the VM's, with the sandbox's scripts and the mke2fs that formats its other disk.
+#   unshare --mount make-disk.sh VM_DISK PACKAGES_FOLDER FINGERPRINT OUTPUT     (root, in an empty folder)
 set -euo pipefail
-disk=$1 amd64=$2 fingerprint=$3 output=$4
+disk=$1 packages=$2 fingerprint=$3 output=$4
 here=$(dirname "$(realpath "$0")")
 mkdir vm
 mount -o loop,ro "$disk" vm
 cp -a vm root
 umount vm
 
-# Debian keeps each architecture's libraries apart, so the VM's other programs and its apt work as before.
-tar -C "$amd64" -c usr/lib/x86_64-linux-gnu usr/lib64 usr/libexec/docker etc/mke2fs.conf usr/share/doc/e2fsprogs/copyright \
-    usr/bin/{docker,containerd,containerd-shim-runc-v2,ctr,crun} usr/sbin/{dockerd,runc,mke2fs,xtables-nft-multi} | tar -C root -x --no-same-owner
-ln -s usr/lib64 root/lib64
-gcc -shared -fPIC -O2 -s -o root/usr/libexec/drydock/crun-errors.so "$here/../runtime/crun-errors.c"
+for package in "$packages"/*.deb; do dpkg-deb --extract "$package" unpacked; done
+tar -C unpacked -c usr/lib/x86_64-linux-gnu usr/sbin/mke2fs etc/mke2fs.conf usr/share/doc/e2fsprogs/copyright | tar -C root -x --no-same-owner
 
 install -D -m 755 -t root/usr/libexec/drydock/sandbox "$here"/guest/*
 sed -i 's|/usr/libexec/drydock/runtime|/usr/libexec/drydock/sandbox/runtime|' root/etc/docker/daemon.json

@@ -5,7 +5,7 @@ one-each:
     - image: { ref: "tide:1", history: tides.py }
   observe:
     size:
-      prints: "tide 1 ... 130MB"
+      prints: "tide 1 ... 128MB"
   wrong:
     - name: a second name for the base image instead of a build
       run: ["docker tag python:3.13-slim tide:1"]
@@ -56,7 +56,7 @@ one-run:
     history:
       prints: ["gunzip gauge.log.gz ... MB", "apt-get update", "rm gauge.log ... 0B"]
     one-run:
-      prints: ["tide 1 ... 130MB", "tide 2 ... 125MB"]
+      prints: ["tide 1 ... 128MB", "tide 2 ... 124MB"]
       proves: { saves: few }
   wrong:
     - name: a second name for the first image instead of a build
@@ -71,7 +71,7 @@ one-run:
       docker build -t tide:2 .
       ```
 
-      For the question: a few per cent, from 130 to 125 MB. The base image is unchanged.
+      For the question: a few per cent, from 128 to 124 MB. The base image is unchanged.
 
 stages:
   goal: build tide:3 in two stages, and find out why it doesn't start
@@ -195,7 +195,7 @@ compare:
     - container: { image: "tide:4", count: 0 }
   observe:
     all:
-      prints: ["tide 1 ... 130MB", "tide 2 ... 125MB", "tide 3 ... ago 2...MB", "tide 4 ... ago 2...MB"]
+      prints: ["tide 1 ... 128MB", "tide 2 ... 124MB", "tide 3 ... ago 2...MB", "tide 4 ... ago 2...MB"]
     running:
       prints: "tide:4 ... :8000->"
   wrong:

@@ -256,7 +256,7 @@ reshard:
       code: script.failed
   observe:
     before: { prints: ["redis-1:6379 ... 32 keys | 5461 slots | 1 slaves", "100 keys in 3 masters"] }
-    # A 32-bit redis-cli prints the int in "N additional replica(s)" as 64 bits, half of them garbage. The block's grep drops that line.
+    # The block's grep drops the table of nodes and the plan, which are indented.
     one-dot: { prints: ["Moving slot 95 from ...: .", "Moving slot 99 from"], lacks: "additional replica" }
     after:
       prints: ["redis-1:6379 ... 31 keys | 5361 slots", "MOVED 95 redis-2:6379"]

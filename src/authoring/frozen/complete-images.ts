@@ -2,6 +2,7 @@
  * Records the rest of each recorded image. The engine skips a layer that it has from another image, and a student may pull
  * the two in the other order, or only one of them.
  */
+import { entryForGuest } from "../../shared/domain/platform";
 import { readAll } from "../../shared/bytes/bytes";
 import { digestOf } from "../../sandbox/internet/hub/digest";
 import { parseManifest } from "../../sandbox/internet/hub/manifest";
@@ -18,8 +19,7 @@ export async function completeImages(recording: Recording): Promise<void> {
         const { blobs, manifests } = parseManifest(bytes, typeOf(bytes));
         await recording.put(`${repository}/manifests/${digestOf(bytes)}`, [bytes]);
         for (const digest of blobs) await (await recording.open(`${repository}/blobs/${digest}`)).body.cancel();
-        for (const { digest, platform } of manifests)
-            if (platform?.os === "linux" && platform.architecture === "386")
-                paths.add(`${repository}/manifests/${digest}`);
+        const entry = entryForGuest(manifests);
+        if (entry) paths.add(`${repository}/manifests/${entry.digest}`);
     }
 }

@@ -63,6 +63,7 @@ export async function freeze(source: Project, options: FreezeOptions): Promise<F
         signal.throwIfAborted();
         const project: FrozenProject = {
             name,
+            architecture: "amd64",
             catalogue: { images: [...requests.images].sort(), indexes: [...requests.indexes].sort() },
             files: Object.fromEntries([...recording.files].sort(([one], [other]) => (one < other ? -1 : 1))),
         };

@@ -23,7 +23,7 @@ export async function refuseImpossible(images: readonly ProjectImage[], sources:
     if (lines.size > 0)
         throw new DrydockError(
             "frozen.impossible-image",
-            `The VM, a 32-bit PC, cannot get these images:\n${[...lines].join("\n")}`,
+            `The VM cannot get these images:\n${[...lines].join("\n")}`,
             "Nothing was built, and the course is unchanged. docs/reference/catalogue.md lists the images that are always there.",
         );
 }
@@ -31,8 +31,6 @@ export async function refuseImpossible(images: readonly ProjectImage[], sources:
 async function problemOf(ref: string, { catalogue, mirror, standIns }: ImageSources): Promise<string | undefined> {
     if (catalogue.some(image => sameImage(image.ref, ref))) return undefined;
     const { registry, repository, tag, digest } = parseImage(ref);
-    if (/^(dotnet\/|microsoft\/(dotnet|aspnet))/.test(repository)) return ".NET has no 32-bit x86 version for Linux.";
-    if (repository.startsWith("mssql/")) return "SQL Server has no 32-bit x86 version for Linux.";
     if (registry !== "docker.io" && !isOtherRegistry(registry))
         return `Only Docker Hub and ${OTHER_REGISTRIES.join(", ")} are mirrored, not ${registry}.`;
     const name = registry === "docker.io" ? repository : `${registry}/${repository}`;

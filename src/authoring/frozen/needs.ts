@@ -14,5 +14,5 @@ export const packsOfFrozen = (projects: readonly FrozenProject[]): string[] =>
 /** The images that the course's lessons can count on. Rejects as `readFrozen` does. */
 export async function withFrozenImages(bundled: readonly BundledImage[], course: CoursePlace): Promise<BundledImage[]> {
     const { projects } = await readFrozen(course);
-    return [...bundled, ...frozenImages(projects).map(ref => ({ ref, architecture: "386" }))];
+    return [...bundled, ...frozenImages(projects).map(ref => ({ ref, architecture: "amd64" }))];
 }

@@ -1,4 +1,5 @@
 /** The container images that a source uses, and what the sandbox has of them. */
+import { GUEST_ARCHITECTURES } from "../../shared/domain/platform";
 import { canonicalImage, parseImage, repositoryOf } from "../../shared/domain/image-reference";
 import { adviceOn, spelled } from "../../sandbox/internet/hub/image-families";
 import { isRepositoryName } from "../../sandbox/internet/hub/names";
@@ -73,7 +74,7 @@ export function available(
     let standIns = false;
     for (const { ref, place } of found) {
         const same = bundled.filter(image => canonicalImage(image.ref) === canonicalImage(ref));
-        if (same.some(image => image.architecture === "386")) {
+        if (same.some(image => GUEST_ARCHITECTURES.includes(image.architecture))) {
             images.push(ref);
             continue;
         }

@@ -1,4 +1,5 @@
 /** The linter: reports what the parser finds, and images that lessons require but the bundle lacks. */
+import { GUEST_ARCHITECTURES } from "../../shared/domain/platform";
 import type { ExpectationParser } from "../../course/format/parse/kinds";
 import { closest } from "../../shared/text/closest";
 import { textOf, type FileContent } from "../../course/format/file-tree";
@@ -22,7 +23,7 @@ import { lessonFolders } from "../../course/format/read/lesson-folders";
 /** A container image that lessons can count on. */
 export interface BundledImage {
     ref: string;
-    /** As Docker spells it: "386", "amd64". */ architecture: string;
+    /** As Docker spells it: "amd64", "arm64". */ architecture: string;
 }
 
 export interface LintResult {
@@ -134,11 +135,11 @@ function imageProblems(
             advice.join(" "),
         );
     }
-    if (found.some(image => image.architecture === "386")) return [];
+    if (found.some(image => GUEST_ARCHITECTURES.includes(image.architecture))) return [];
     return problem(
-        "lesson.image-not-386",
-        `The image ${ref} was built for ${found.map(image => image.architecture).join(", ")}, but the guest runs only linux/386.`,
-        "Use an image built for linux/386.",
+        "lesson.image-other-platform",
+        `The image ${ref} was built for ${found.map(image => image.architecture).join(", ")}, but the guest runs only linux/amd64 and linux/386.`,
+        "Use an image built for linux/amd64.",
     );
 }
 
@@ -177,13 +178,13 @@ export function parseImageList(text: string): BundledImage[] {
             .split(/[\s,]+/)
             .filter(word => word !== "")
             .map(word => {
-                const [ref = "", architecture = "386"] = word.split("=");
+                const [ref = "", architecture = "amd64"] = word.split("=");
                 return { ref, architecture };
             });
     }
     const list: unknown = JSON.parse(text);
     return (list as unknown[]).map((entry, index) => {
-        if (typeof entry === "string") return { ref: entry, architecture: "386" };
+        if (typeof entry === "string") return { ref: entry, architecture: "amd64" };
         const { ref, architecture } = (entry ?? {}) as Partial<BundledImage>;
         if (typeof ref !== "string" || typeof architecture !== "string")
             throw new RangeError(`entry ${index + 1} is not {"ref", "architecture"}`);

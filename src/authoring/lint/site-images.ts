@@ -4,9 +4,9 @@ import { familiar } from "../../sandbox/internet/hub/names";
 import type { Bundle } from "../../sandbox/internet/internet";
 import type { BundledImage } from "./lint";
 
-/** Everything that the image build makes is for linux/386. */
+/** Everything that the image build makes is for linux/amd64. */
 export const builtImages = (refs: readonly string[]): BundledImage[] =>
-    [...new Set(refs)].map(ref => ({ ref, architecture: "386" }));
+    [...new Set(refs)].map(ref => ({ ref, architecture: "amd64" }));
 
 /** What a VM image's engine and its Docker Hub have. */
 export async function imagesIn(bundle: Bundle, preloaded: readonly { ref: string }[]): Promise<BundledImage[]> {

@@ -22,8 +22,8 @@ Exits with status 0 if there are no problems (notes do not count), and with 1 if
 called with wrong arguments.
 
   --course FOLDER check the course in this folder (anywhere, laid out like lessons/) instead of Drydock's own; may be repeated
-  --images LIST   the available container images, instead of those in the built VM image: "busybox:latest,nginx:1.29=amd64",
-                  or a file with such a list, or with JSON: [{"ref": "busybox:latest", "architecture": "386"}]
+  --images LIST   the available container images, instead of those in the built VM image: "busybox:latest,nginx:1.29=arm64",
+                  or a file with such a list, or with JSON: [{"ref": "busybox:latest", "architecture": "amd64"}]
   --strict        count notes as problems
   --json          print {lessons, problems: [{file, line, column, code, message, advice, note}]} for editors and CI. Lines and
                   columns count from 1; "column" is there where it is known, "note" where nothing is wrong. Use

@@ -3,13 +3,7 @@ import { setMaxListeners } from "node:events";
 import { open } from "node:fs/promises";
 import { asDrydockError, messageOf } from "../../shared/errors";
 import { webStream } from "../../shared/node/file-serving/web-stream";
-import {
-    AMD64_PREFIX,
-    isMissing,
-    isOtherRegistry,
-    notMirrored,
-    type Mirror,
-} from "../../sandbox/internet/mirror/mirror";
+import { isMissing, isOtherRegistry, notMirrored, type Mirror } from "../../sandbox/internet/mirror/mirror";
 import { debian } from "./kinds/debian";
 import { go } from "./kinds/go";
 import { images } from "./kinds/images";
@@ -63,15 +57,14 @@ export async function openPullThrough(options: PullThroughOptions): Promise<Pull
     }
 
     const file = async (path: string): Promise<string> => {
-        const isAmd64 = path.startsWith(AMD64_PREFIX);
-        const all = path.slice(isAmd64 ? AMD64_PREFIX.length : 0).split("/");
+        const all = path.split("/");
         const [kind = "", ...parts] = all[0] === "images" && isOtherRegistry(all[1]) ? all.slice(1) : all;
         const resolve = resolvers.get(kind);
         // no path may leave the upstream's folder, whatever its kind accepts
         const isPlain = parts.every(part => /^[\w@:!.+~-]+$/.test(part) && !/^\.+$/.test(part));
         if (!resolve || !isPlain || path.length > LONGEST_PATH) throw noSuchFile();
         try {
-            return await resolve(parts.join("/"), isAmd64 ? "amd64" : "386");
+            return await resolve(parts.join("/"));
         } catch (thrown) {
             const error = asDrydockError(
                 thrown,

@@ -4,13 +4,12 @@ import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import * as v from "valibot";
 import { DrydockError } from "../../shared/errors";
-import type { Architecture } from "../../sandbox/internet/internet";
 import { notMirrored } from "../../sandbox/internet/mirror/mirror";
 import type { Content, FileStore, MakeContent } from "./store";
 import type { RequestOptions, UpstreamClient } from "./upstream";
 
 /** From a path below the kind's name to a file in the store. */
-export type Resolver = (path: string, architecture: Architecture) => Promise<string>;
+export type Resolver = (path: string) => Promise<string>;
 
 /** Milliseconds for which a list of versions or a tag is reused: a room asks for the same ones within minutes. */
 const FRESH = 5 * 60_000;

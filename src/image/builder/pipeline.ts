@@ -70,7 +70,10 @@ export async function buildImage(options: BuildOptions): Promise<BuiltImage> {
         report.note(
             "Debian has replaced packages since this version of Drydock. Pinning the current ones for this computer ...",
         );
-        const changes = await renewPins(await openAptIn("pins.log", signal));
+        const changes = await renewPins(await openAptIn("pins.log", signal), {
+            log: join(cacheFolder(), "logs/pins.log"),
+            signal,
+        });
         for (const change of changes.slice(0, SHOWN_CHANGES)) report.note(`  ${change}`);
         if (changes.length > SHOWN_CHANGES) report.note(`  and ${changes.length - SHOWN_CHANGES} more`);
         return await buildPinned(options);

@@ -91,7 +91,7 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
     const wheels = wheelsStage(inputs);
     const indexes = {
         python: wheels,
-        pip: await pipStage(inputs, baseRoot, wheels),
+        pip: pipStage(inputs, wheels),
         debian: debsStage(inputs, trust, await imageDebsStage(inputs, images)),
         node: npmPackagesStage(inputs),
         go: goModulesStage(inputs),

@@ -4,7 +4,7 @@ import type { Readable } from "../../shared/state/store";
 import type { FrozenCourse } from "../../sandbox/internet/frozen/files";
 import { withFrozen } from "../../sandbox/internet/frozen/with-frozen";
 import type { HubStorage } from "../../sandbox/internet/hub/storage/storage";
-import type { Architecture, Bundle, Internet } from "../../sandbox/internet/internet";
+import type { Bundle, Internet } from "../../sandbox/internet/internet";
 import { cannotBuild, type BuildPack, type UnbuiltPack } from "../../sandbox/internet/packs/unbuilt";
 import { createInternet } from "../../sandbox/internet/router";
 import type { BuiltImage } from "../store/current-image";
@@ -12,8 +12,8 @@ import { createFileBundle } from "../store/file-bundle";
 
 export interface NodeInternetOptions {
     standIns: Readable<boolean>;
-    /** "386" when left out. */
-    architecture?: Architecture | undefined;
+    /** The guest is a sandbox on a server. */
+    onServer?: boolean | undefined;
     /** Where pushed images are. */
     hub: HubStorage;
     /** Those whose frozen projects answer. */
@@ -37,8 +37,8 @@ export function imageBundle(
 }
 
 export function createNodeInternet({ folder }: BuiltImage, options: NodeInternetOptions): Internet {
-    const { standIns, architecture, hub, courses } = options;
+    const { standIns, onServer, hub, courses } = options;
     const { bundle, buildPack } = imageBundle(folder, options.buildPack);
-    const internet = createInternet(bundle, { standIns, architecture, report, buildPack, hubStorage: async () => hub });
-    return withFrozen(internet, { standIns, architecture, report, bundle, courses });
+    const internet = createInternet(bundle, { standIns, onServer, report, buildPack, hubStorage: async () => hub });
+    return withFrozen(internet, { standIns, report, bundle, courses });
 }

@@ -61,12 +61,12 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     const image = options.image ?? (await currentImage());
     const { folder } = image;
     const courses = frozenCoursesInScope();
-    const architecture = sandbox && "amd64";
+    const onServer = sandbox !== undefined;
     const internet = createNodeInternet(image, {
         standIns: new Store(standIns),
         hub,
         buildPack,
-        architecture,
+        onServer,
         courses: async () => courses,
     });
     const machine =
@@ -77,7 +77,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
     try {
         return await openGuest(machine, {
             internet: withDefaultIndexes(
-                watch(withMirror(internet, mirror, { architecture, standIns: new Store(standIns && !mirrorFirst) })),
+                watch(withMirror(internet, mirror, { onServer, standIns: new Store(standIns && !mirrorFirst) })),
             ),
             signal,
             page,

@@ -1,5 +1,5 @@
 #!/bin/bash
-# The guest's own programs (i386), run by this computer's processor instead of the emulated one: agent, containerd, dockerd.
+# The guest's own programs, run by this computer's processor instead of the emulated one: agent, containerd, dockerd.
 #   unshare --mount --net --pid --uts --ipc --fork --kill-child native-guest.sh DISK FD     (root)
 # DISK is the image's disk as one file. It is only read: writes go to memory, which goes with the namespaces. The agent serves file
 # descriptor 3; when its other end closes, the guest ends. FD carries the requests to the sandbox's internet: 3, or 4 for a second agent.

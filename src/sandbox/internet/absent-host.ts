@@ -1,19 +1,10 @@
 /** What the page answers in the name of a host that is not in it, in the form that each client shows to its user. */
 import { OciError } from "./hub/oci-error";
-import type { Architecture } from "./internet";
 
 /** Where scripts come from that people pipe into a shell: setup_20.x of Node.js, get.helm.sh */
 const SCRIPT = /^https?:\/\/(get|install|sh)\.|\/(setup|install|get)[^/]*$|\.sh$/i;
 
-/** What to do in the place of asking a host whose name contains the word. */
-const INSTEAD: readonly (readonly [word: string, advice: string, only?: Architecture])[] = [
-    ["nodesource", "Node.js and npm are in an image of Docker Hub: begin the Dockerfile with FROM node:20-slim."],
-    [
-        "microsoft",
-        "Its programs, .NET among them, have no 32-bit version for Linux: run this one on your own computer.",
-        "386",
-    ],
-];
+const NODESOURCE = "Node.js and npm are in an image of Docker Hub: begin the Dockerfile with FROM node:20-slim.";
 
 /** The engine does not say whether FROM, `COPY --from` or a pull asks. */
 function otherRegistryAdvice(pathname: string): string {
@@ -23,15 +14,9 @@ function otherRegistryAdvice(pathname: string): string {
 }
 
 /** `offer`: which hosts there are, in lines. */
-export function absentHost(
-    { method, url }: Pick<Request, "method" | "url">,
-    offer: string,
-    architecture: Architecture = "386",
-): Response {
+export function absentHost({ method, url }: Pick<Request, "method" | "url">, offer: string): Response {
     const { hostname, origin, pathname } = new URL(url);
-    const instead = INSTEAD.find(
-        ([word, , only = architecture]) => hostname.includes(word) && only === architecture,
-    )?.[1];
+    const instead = hostname.includes("nodesource") ? NODESOURCE : undefined;
     // wget, git, pip and BuildKit show nothing but the status line
     const reason = `${hostname} is not in this sandbox, which has no internet`;
     if (pathname.startsWith("/v2/")) {

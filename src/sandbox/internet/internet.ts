@@ -1,9 +1,6 @@
 /** The sandbox's internet: what the guest reaches outside itself, answered by a fetch handler. */
 import type { Tell } from "./request-events";
 
-/** Of the guest's engine. An amd64 engine, as in a sandbox on a server, also runs 386 images. */
-export type Architecture = "386" | "amd64";
-
 /** What a package index gets with each request, because several guests may share it. */
 export interface IndexEnv {
     Bindings: { tell: Tell; standIns: boolean };

@@ -20,7 +20,7 @@ export interface ToldPart {
 
 export type ToldManifest =
     | { kind: "image"; config: ToldPart; layers: readonly ToldPart[] }
-    /** `platforms`: "linux/386" and the like. */
+    /** `platforms`: "linux/amd64" and the like. */
     | { kind: "index"; platforms: readonly string[] };
 
 /** One thing that a registry was asked for. `repository` includes its owner: "library/nginx". */

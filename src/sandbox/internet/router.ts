@@ -51,7 +51,7 @@ export interface SiteOptions {
     report?: (error: DrydockError) => void;
 }
 
-export interface RouteOptions extends Pick<HubOptions, "architecture" | "beforeHashing" | "report"> {
+export interface RouteOptions extends Pick<HubOptions, "onServer" | "beforeHashing" | "report"> {
     /** Where pushed images are stored; called on the first request to Docker Hub. In memory unless given. */
     hubStorage?: () => Promise<HubStorage>;
     /** Whether images and versions of packages may answer in the place of those that are not here. Off unless given. */
@@ -82,7 +82,7 @@ export function bundledSites(bundle: Bundle, { buildPack = cannotBuild, report }
 
 /** Answers by host, http and https alike. */
 export function routeInternet({ indexes, images }: BundledSites, options: RouteOptions): Internet {
-    const { standIns, architecture } = options;
+    const { standIns } = options;
     const sites = new Map<string, Internet>();
     for (const [host, app] of indexes)
         sites.set(host, async (request, tell = untold) =>
@@ -107,7 +107,7 @@ export function routeInternet({ indexes, images }: BundledSites, options: RouteO
         const tarball = /(\/@[^/]+)?\/[^/@]+\/-\/[^/]+\.tgz$/.exec(pathname)?.[0];
         if (tarball && /^(npm|yarn|pnpm)\//.test(request.headers.get("User-Agent") ?? ""))
             return Response.redirect(`http://node.lab${tarball}`, 302);
-        return absentHost(request, offer(), architecture);
+        return absentHost(request, offer());
     };
 }
 

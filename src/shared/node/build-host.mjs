@@ -94,7 +94,7 @@ export function whyNoTools() {
 }
 
 export function whyNoBuild() {
-    // the guest's 32-bit x86 programs run natively during such a build
+    // the guest's programs run natively during such a build
     if (process.platform === "linux" && process.arch === "x64") return undefined;
     return {
         code: "image.needs-linux",

@@ -3,11 +3,10 @@
 import { spawn } from "node:child_process";
 import { findProgram } from "./build-host.mjs";
 
-// 386 with SSE2, which v86 has; its x87 is slow software
 export const GUEST_TARGET = {
     GOOS: "linux",
-    GOARCH: "386",
-    GO386: "sse2",
+    GOARCH: "amd64",
+    GOAMD64: "v2",
     CGO_ENABLED: "0",
     GOROOT: "",
     GOWORK: "off",

@@ -37,7 +37,7 @@ const EXPRESS = `mkdir /tmp/express && cd /tmp/express && echo '{"dependencies":
 
 export const buildTimes = (place: "sandbox" | "tab", url: string) =>
     visit(url, "images/flask", async ({ runner, student }) => {
-        await succeed(runner, `[ $(uname -m) = ${place === "tab" ? "i686" : "x86_64"} ]`);
+        await succeed(runner, `[ ${place === "tab" ? "!" : ""} -e /etc/drydock/sandbox ]`);
         await layInFlask(runner, flaskFiles());
         await delay(place === "tab" ? 60_000 : 5_000); // the tab's warm-up
         const build = await buildFlask(runner, `docker build -t bench-flask ${flask.folder}`, "bench-flask");

@@ -37,7 +37,7 @@ test("a student switches both ways with files and progress, and the choice is re
 
     await press(ada.page, "On the server");
     await reloadsBy(ada, "Run in this tab");
-    await ada.succeeds("uname -m | grep i686 && grep Flask app.py && echo tab > from-tab");
+    await ada.succeeds("test ! -e /etc/drydock/sandbox && grep Flask app.py && echo tab > from-tab");
     await ada.page.getByRole("treeitem", { name: "from-tab" }).waitFor();
     await expect.poll(() => server.containers(), PATIENCE).toEqual([]);
 

@@ -12,7 +12,7 @@ describe("docs/reference/images.md", () => {
     test("has a section for each image that students pull", () => {
         // one for all images of a name
         const pulled = new Set(containerImages.filter(({ ref }) => !ref.startsWith("docker/")).map(nameOf));
-        expect([...sections.keys()].sort()).toEqual([...pulled, "Images that cannot exist here"].sort());
+        expect([...sections.keys()].sort()).toEqual([...pulled].sort());
     });
 
     test("names tags in the form that the packs' tests look for", () => {

@@ -26,7 +26,7 @@ export const DEBIAN_VARIABLES = {
 
 const HADOOP = {
     PATH: `${USUAL_PATH}:/opt/hadoop/bin`,
-    JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386",
+    JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-amd64",
     HADOOP_HOME: "/opt/hadoop",
     HADOOP_CONF_DIR: "/etc/hadoop",
     LANG: "C.UTF-8",
@@ -64,7 +64,7 @@ export const configurations: readonly PromisedConfiguration[] = [
         ref: "maven:3.9",
         command: ["mvn"],
         variables: {
-            JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386",
+            JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-amd64",
             JAVA_VERSION: "$JAVA_VERSION",
             LANG: "C.UTF-8",
             MAVEN_HOME: "/usr/share/maven",
@@ -77,7 +77,7 @@ export const configurations: readonly PromisedConfiguration[] = [
         user: "appuser",
         ports: tcp(9092),
         volumes: ["/etc/kafka/secrets", "/mnt/shared/config", "/var/lib/kafka/data"],
-        variables: { JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386", JAVA_VERSION: "$JAVA_VERSION", LANG: "C.UTF-8" },
+        variables: { JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-amd64", JAVA_VERSION: "$JAVA_VERSION", LANG: "C.UTF-8" },
     },
     {
         ref: "cassandra:5.0",
@@ -87,7 +87,7 @@ export const configurations: readonly PromisedConfiguration[] = [
         volumes: ["/var/lib/cassandra"],
         variables: {
             PATH: `/opt/cassandra/bin:${USUAL_PATH}`,
-            JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386",
+            JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-amd64",
             JAVA_VERSION: "$JAVA_VERSION",
             LANG: "C.UTF-8",
             CASSANDRA_HOME: "/opt/cassandra",
@@ -204,7 +204,7 @@ export const configurations: readonly PromisedConfiguration[] = [
     {
         ref: "openjdk:21",
         command: ["jshell"],
-        variables: { JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-i386", JAVA_VERSION: "$VERSION", LANG: "C.UTF-8" },
+        variables: { JAVA_HOME: "/usr/lib/jvm/java-21-openjdk-amd64", JAVA_VERSION: "$VERSION", LANG: "C.UTF-8" },
     },
     {
         ref: "httpd:2.4",
@@ -331,7 +331,7 @@ export const configurations: readonly PromisedConfiguration[] = [
         command: ["etcd"],
         ports: tcp(2379, 2380),
         volumes: ["/etcd-data"],
-        variables: { ETCD_VERSION: "$VERSION", ETCD_UNSUPPORTED_ARCH: "386", ETCD_DATA_DIR: "/etcd-data" },
+        variables: { ETCD_VERSION: "$VERSION", ETCD_DATA_DIR: "/etcd-data" },
     },
     {
         ref: "nats:2.10",

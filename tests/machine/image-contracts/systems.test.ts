@@ -131,7 +131,7 @@ keepPromises([
             "a web server: nothing but the program is compiled":
                 'mkdir /tmp/web && cd /tmp/web && go mod init web && printf \'package main\\nimport "net/http"\\nfunc main() { println(http.StatusOK) }\\n\' >main.go && [ "$(go build -v -o web . 2>&1)" = web ] && ./web 2>&1 | grep 200',
             "flags for another processor are left out, and that is said":
-                "cd /tmp/web && GOARCH=amd64 go build -a -installsuffix cgo -o web . 2>/tmp/said && ./web && grep 'Building for 386' /tmp/said && grep 'leaving out -a' /tmp/said",
+                "cd /tmp/web && GOARCH=arm64 go build -a -installsuffix cgo -o web . 2>/tmp/said && ./web && grep 'Building for amd64' /tmp/said && grep 'leaving out -a' /tmp/said",
             ...debiansAdduser,
             "a build in a repository does not ask the missing git": "cd /tmp/web && mkdir .git && go build -o web .",
             "go test":

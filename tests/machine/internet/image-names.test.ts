@@ -48,8 +48,7 @@ const build = (dockerfile: string, options = "", before = "") =>
         `rm -rf /tmp/build; mkdir /tmp/build; cd /tmp/build; printf '${dockerfile.replaceAll("\n", "\\n")}' > Dockerfile; ${before} docker build ${options} .`,
     );
 
-const words =
-    "ubuntu:20.04 is not in this sandbox (Ubuntu has had no 32-bit images since 20.04). Nearest: debian:trixie-slim";
+const words = "ubuntu:20.04 is not in this sandbox. Nearest: debian:trixie-slim";
 
 describe("an image that is not here", { timeout: 300_000 }, () => {
     test.each([

@@ -32,7 +32,7 @@ export function describeFiles({ name, images }: Pack): void {
 
         test.each(own)("$ref has labels that say what it is and who made it", async ({ ref }) => {
             const { labels, architecture } = await hub.read(ref);
-            expect(architecture).toBe("386");
+            expect(architecture).toBe("amd64");
             expect(labels["org.opencontainers.image.title"]).toBe(nameOf({ ref }));
             expect(labels["org.opencontainers.image.description"]).toMatch(/\bDrydock\b/);
         });

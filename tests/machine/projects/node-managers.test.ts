@@ -41,7 +41,7 @@ ${project({ packageManager: "pnpm@12.0.0" })} && ! pnpm --version
 ${project({ packageManager: `pnpm@${version}+sha512.${sha512}` })} && pnpm --version`);
     expect(said).toContain("Mismatch hashes");
     expect(said).toMatch(/pnpm@9\.0\.0 is not in this sandbox\. Ask for pnpm@9\.\d+/);
-    expect(said).toMatch(/pnpm@12\.0\.0 cannot run on this sandbox's 32-bit Node\.js 20\. Ask for pnpm@10\./);
+    expect(said).toMatch(/pnpm@12\.0\.0 cannot run on this sandbox's Node\.js 20\. Ask for pnpm@10\./);
     expect(said.split("\n").at(-1)).toBe(version);
 });
 

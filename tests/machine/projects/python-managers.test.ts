@@ -10,7 +10,7 @@ const inImage = (image: string, lines: string) =>
     sh(`docker run -q --rm -i -w /tide ${image} bash -eo pipefail <<'END'\n${lines}\nEND`);
 const withUv = (lines: string) => inImage("astral/uv:python3.13-trixie-slim", lines);
 
-/** MarkupSafe has a published wheel for 32-bit x86, PyYAML has ours, and Django's is large. */
+/** MarkupSafe and PyYAML have a wheel for each platform, and Django's is large. */
 const PROJECT = `printf '%s\\n' '[project]' 'name = "tide"' 'version = "1"' 'requires-python = ">=3.12,<4"' \\
     'dependencies = ["django", "markupsafe", "pyyaml"]' '[tool.poetry]' 'package-mode = false' >pyproject.toml`;
 

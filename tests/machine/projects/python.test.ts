@@ -19,13 +19,22 @@ test("every group of the pack resolves in the guest, without a stand-in", async 
 
 test("compiled packages work in the slim image, which lacks their libraries", async () => {
     expect(
-        await inSlim(`pip install -q psycopg2 mysqlclient PyYAML greenlet 'uvicorn[standard]' 'psycopg[binary]' grpcio-tools
+        await inSlim(`pip install -q psycopg2-binary PyYAML greenlet 'uvicorn[standard]' 'psycopg[binary]' grpcio-tools
 echo 'syntax = "proto3"; message A { int32 n = 1; } service S { rpc Ask(A) returns (A); }' >a.proto
 python -m grpc_tools.protoc -I. --python_out=. --grpc_python_out=. a.proto
 python -c '
-import a_pb2, a_pb2_grpc, asyncio, greenlet, httptools, MySQLdb, psycopg, psycopg2, uvloop, yaml
+import a_pb2, a_pb2_grpc, asyncio, greenlet, httptools, psycopg, psycopg2, uvloop, yaml
 print(a_pb2.A(n=1).n, yaml.load("2", yaml.CLoader), uvloop.run(asyncio.sleep(0, 3)), psycopg.pq.__impl__)'`),
     ).toBe("1 2 3 binary");
+});
+
+test("packages without a wheel are built from source, which needs the full image if they compile", async () => {
+    const said = await inImage(
+        "python:3.13",
+        `pip install -q mysqlclient hdfs; python -c 'import MySQLdb, hdfs; print("built")'`,
+    );
+    expect(said).toBe("built");
+    expect(await inSlim("! pip install psycopg2 2>&1")).toContain("pg_config executable not found");
 });
 
 test.each([

@@ -68,7 +68,7 @@ describe.runIf(canRunNatively())("a sandbox's internet", { timeout: 10 * 60_000 
         const overTls = `fetch("https://node.lab/-/ping").then(({ status }) => console.log(status))`;
         expect(await ada.sh(`docker exec idle node -e '${overTls}'`)).toBe("200");
 
-        // the catalogue's image is still the 32-bit one, and its environment is untouched
+        // the catalogue's image still comes first, and its environment is untouched
         const line = `pip install -q outside && python -c "import outside; print(outside.version)" && echo $GOPROXY`;
         await bob.sh("docker pull python:3.13-slim");
         expect(await bob.sh(`docker run --rm python:3.13-slim sh -c '${line}'`)).toBe("1.0");

@@ -56,7 +56,7 @@ const jsonWithout = (path: string, ignored: Record<string, string[]>) =>
 test.each(releasesWith("image.lock.json"))("the lock files of %s are read whole", async release => {
     const [image, bundle] = [fixture(release, "image.lock.json"), fixture(release, "bundle.lock.json")];
     expect(await readLock(image)).toMatchObject(
-        jsonWithout(image, { debian: ["busybox", "kernelSource", "sourceFiles"] }),
+        jsonWithout(image, { debian: ["busybox", "kernelSource", "sourceFiles"], pip: ["buildTools"] }),
     );
     expect(await readBundleLock(bundle)).toMatchObject(json(bundle));
 });

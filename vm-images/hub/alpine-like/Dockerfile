@@ -1,7 +1,7 @@
 FROM debian:trixie-slim
 ARG VERSION
 LABEL org.opencontainers.image.title="alpine-like" \
-      org.opencontainers.image.description="Debian 13 (trixie) for linux/386 with Alpine's commands: BusyBox's shell and small programs, adduser, addgroup and an apk that asks debian.lab; built by Drydock, not Alpine Linux and not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="Debian 13 (trixie) for linux/amd64 with Alpine's commands: BusyBox's shell and small programs, adduser, addgroup and an apk that asks debian.lab; built by Drydock, not Alpine Linux and not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
 COPY --chmod=755 apk /usr/sbin/apk

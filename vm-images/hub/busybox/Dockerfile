@@ -1,7 +1,7 @@
 FROM scratch
 ARG VERSION
 LABEL org.opencontainers.image.title="busybox" \
-      org.opencontainers.image.description="BusyBox for linux/386 from Debian's package busybox-static, which lacks some applets of its upstream's defaults, such as adduser and pkill; not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="BusyBox for linux/amd64 from Debian's package busybox-static, which lacks some applets of its upstream's defaults, such as adduser and pkill; not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="scratch" \
       org.opencontainers.image.licenses="GPL-2.0-only"

@@ -1,7 +1,7 @@
 FROM openjdk:21
 ARG VERSION
 LABEL org.opencontainers.image.title="cassandra" \
-      org.opencontainers.image.description="Apache Cassandra's released jars and cqlsh, with OpenJDK and Python from Debian 13 (trixie) for linux/386; built by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="Apache Cassandra's released jars and cqlsh, with OpenJDK and Python from Debian 13 (trixie) for linux/amd64; built by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="openjdk:21"
 ENV CASSANDRA_HOME=/opt/cassandra \

@@ -29,7 +29,6 @@ chmod 644 lib/drydock.jar
 touch -r /etc/debian_version lib/*
 printf -- '-cp %s\n' "$(printf '%s\n' /opt/cassandra/lib/*.jar | paste -sd:)" >classpath
 bash /context/list-classes.sh /tmp/classes.list
-# The default address is the kernel's in the guest, where each JVM would relocate a copy of its own.
-java @classpath -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
+java @classpath -Xshare:dump -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
 rm -rf /root/.cassandra
 finish

@@ -43,6 +43,11 @@ trust_only_the_sandbox_in_java() {
         -keystore /etc/ssl/certs/java/cacerts -storetype JKS -storepass changeit
 }
 
+# jlink, for a JVM that uses only its quick compiler: an emulated processor has to translate all that a compiler writes once more.
+link_java() {
+    jlink --add-options=-XX:+NeverActAsServerClassMachine "$@"
+}
+
 # gosu USER[:GROUP] COMMAND...: becomes another user, as entrypoints and scripts written for containers do it; setpriv is in the base.
 add_gosu() {
     cat >/usr/local/bin/gosu <<'SCRIPT'

@@ -1,7 +1,7 @@
 FROM debian:trixie-slim
 ARG VERSION
 LABEL org.opencontainers.image.title="golang" \
-      org.opencontainers.image.description="Go from Debian 13 (trixie) for linux/386: its compiler, linker and go command built for this processor alone, with the standard library compiled; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="Go from Debian 13 (trixie) for linux/amd64: its compiler, linker and go command built for this processor alone, with the standard library compiled; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
 ENV GOLANG_VERSION=${VERSION} GOTOOLCHAIN=local GOPATH=/go CGO_ENABLED=0

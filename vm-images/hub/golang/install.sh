@@ -1,6 +1,6 @@
 # Makes /usr/local/go out of Debian's packages. Runs in the build, on the host's CPU.
 . /common/packages.sh
-export HOME=/tmp/home GOCACHE=/tmp/cache GOFLAGS=-buildvcs=false GO386=sse2
+export HOME=/tmp/home GOCACHE=/tmp/cache GOFLAGS=-buildvcs=false
 mkdir -p /tmp/build/pkg "$HOME"
 for file in /packages/*.deb; do dpkg-deb -x "$file" /tmp/files; done
 shared=/tmp/files/usr/share/go-1.24
@@ -9,13 +9,12 @@ cp -r "$shared/src" "$own/bin" "$own/VERSION" /tmp/build
 cp -r "$shared/pkg/include" "$own/pkg/tool" /tmp/build/pkg
 
 # Compiler and linker for one processor are a quarter smaller. What they make has no debug information: it doubles the linker's
-# work. Debian's Go calculates without SSE2, which the emulated processor has.
+# work.
 cd /tmp/build/src
-others='amd64|arm|arm64|loong64|mips|mips64|ppc64|riscv64|s390x|wasm'
-sed -i 's/DefaultGO386 = `softfloat`/DefaultGO386 = `sse2`/' internal/buildcfg/zbootstrap.go
+others='386|x86|arm|arm64|loong64|mips|mips64|ppc64|riscv64|s390x|wasm'
 sed -i -E "/^\t\"cmd\/compile\/internal\/($others)\"/d; /^\t\"($others|mipsle|mips64le|ppc64le)\": /d" cmd/compile/main.go
 sed -i -E "/^\t\"cmd\/link\/internal\/($others)\"/d; /^\tcase \"($others)\"/,/Init\(\)/d" cmd/link/main.go
-perl -0pi -e 's/(\n\tswitch arch \{).*?(\n\tcase "386":.*?)\n\tcase .*?(\n\tdefault:\n\t\tctxt\.Diag\("arch )/$1$2$3/s' cmd/compile/internal/ssa/config.go
+perl -0pi -e 's/(\n\tswitch arch \{).*?(\n\tcase "amd64":.*?)\n\tcase .*?(\n\tdefault:\n\t\tctxt\.Diag\("arch )/$1$2$3/s' cmd/compile/internal/ssa/config.go
 sed -i 's/Flag.Dwarf = buildcfg.GOARCH != "wasm"/Flag.Dwarf = false/' cmd/compile/internal/base/flag.go
 sed -i 's|\*FlagW = \*FlagS // -s implies.*|*FlagW = true|' cmd/link/internal/ld/main.go
 # git is a missing command here, and a build in a copied repository would fail when it asks git for the commit
@@ -25,10 +24,10 @@ cp /sandbox.go cmd/go/
 
 # installgoroot: the compiled library lies beside its source, not in the build cache, which a Dockerfile may cover with a mount
 go=/usr/local/go
-mkdir -p "$go/bin" "$go/pkg/tool/linux_386"
+mkdir -p "$go/bin" "$go/pkg/tool/linux_amd64"
 build() { GOROOT=/tmp/build /tmp/build/bin/go build -trimpath -pgo=off -ldflags='-s -w -X=runtime.godebugDefault=installgoroot=all' -o "$@"; }
 build "$go/bin/" cmd/go cmd/gofmt
-build "$go/pkg/tool/linux_386/" cmd/compile cmd/link cmd/asm
+build "$go/pkg/tool/linux_amd64/" cmd/compile cmd/link cmd/asm
 
 # go.lab has no checksum database, and go.sum is checked all the same
 printf 'GOPROXY=http://go.lab\nGOSUMDB=off\nGOTOOLCHAIN=local\n' >"$go/go.env"
@@ -36,7 +35,6 @@ cp "$own/VERSION" "$go"
 cp -r "$shared/pkg/include" "$go/pkg"
 cp -r "$shared/src" "$go"
 cd "$go/src"
-sed -i 's/DefaultGO386 = `softfloat`/DefaultGO386 = `sse2`/' internal/buildcfg/zbootstrap.go
 rm -r cmd internal/trace runtime/race
 find . -name '*_test.go' -delete
 find . -name '*.syso' -delete

@@ -18,9 +18,9 @@ func init() {
 	if len(os.Args) > 1 {
 		os.Args = usualArguments(os.Args)
 	}
-	if processor := os.Getenv("GOARCH"); processor != "" && processor != "386" {
-		fmt.Fprintf(os.Stderr, "go: GOARCH=%s is not in this sandbox, whose processor is a 386. Building for 386 in its place.\n", processor)
-		os.Setenv("GOARCH", "386")
+	if processor := os.Getenv("GOARCH"); processor != "" && processor != "amd64" {
+		fmt.Fprintf(os.Stderr, "go: GOARCH=%s is not in this sandbox, whose compiler is for amd64 only. Building for amd64 in its place.\n", processor)
+		os.Setenv("GOARCH", "amd64")
 		// other packages have read the variable already
 		program, err := os.Executable()
 		if err == nil {

@@ -1,10 +1,10 @@
 FROM debian:trixie-slim
 ARG VERSION
 LABEL org.opencontainers.image.title="apache/hadoop" \
-      org.opencontainers.image.description="Apache Hadoop's released jars of HDFS, with OpenJDK from Debian 13 (trixie) for linux/386; built by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="Apache Hadoop's released jars of HDFS, with OpenJDK from Debian 13 (trixie) for linux/amd64; built by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
-ENV JAVA_HOME=/usr/lib/jvm/java-21-openjdk-i386 \
+ENV JAVA_HOME=/usr/lib/jvm/java-21-openjdk-amd64 \
     HADOOP_HOME=/opt/hadoop \
     HADOOP_CONF_DIR=/etc/hadoop \
     LANG=C.UTF-8 \

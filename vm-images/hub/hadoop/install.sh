@@ -29,10 +29,9 @@ jar --create --file lib/drydock.jar -C /tmp/classes .
 chmod 644 lib/drydock.jar
 
 # Not the runtime of the image openjdk: Hadoop's login needs jdk.security.auth, and nothing here needs a compiler.
-jlink --add-modules java.se,jdk.crypto.ec,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs \
-    --vm=client --no-man-pages --no-header-files --output /tmp/jre
+link_java --add-modules java.se,jdk.crypto.ec,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs \
+    --no-man-pages --no-header-files --output /tmp/jre
 rm -rf /tmp/jre/legal
-install -m 644 /common/libjvm.so /tmp/jre/lib/client/ # prelinked by src/image/builder/java
 perl /context/archive-lambdas.pl /tmp/jre/lib/modules
 ln -sf /etc/ssl/certs/java/cacerts /tmp/jre/lib/security/cacerts
 drop_packages openjdk-21-jdk-headless libnss3 libnspr4 libpcsclite1
@@ -43,8 +42,7 @@ mv /tmp/jre "$JAVA_HOME"
 touch -r /etc/debian_version lib/*
 printf '%s\n' /opt/hadoop/lib/*.jar | paste -sd: >classpath
 bash /context/list-classes.sh /tmp/classes.list
-# The default address is the kernel's in the guest, where each JVM would relocate a copy of its own.
-java -cp "$(cat classpath)" -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
+java -cp "$(cat classpath)" -Xshare:dump -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
 HADOOP_OPTS=-Xshare:on hdfs version
 explain_missing_commands
 # Tutorials call these by their paths.

@@ -9,26 +9,25 @@ static const char text[] =
     " 3. containerd had the runtime (crun) start the container's only program;\n"
     " 4. the engine passed the program's output back to the client, and so to your terminal.\n"
     "\n"
-    "All of it happened inside this browser tab. This image is Drydock's own, made for 32-bit x86;\n"
+    "All of it happened inside this browser tab. This image is Drydock's own;\n"
     "it is not the image of the same name on Docker Hub.\n"
     "\n"
     "Something larger to try:\n"
     " $ docker run -it python:3.13-slim bash\n"
     "\n";
 
-static int call(int number, int a, const void *b, int c) {
-    int result;
-    __asm__ volatile("int $0x80" : "=a"(result) : "a"(number), "b"(a), "c"(b), "d"(c) : "memory");
-    return result;
+static long call(long number, long a, const void *b, long c) {
+    __asm__ volatile("syscall" : "+a"(number) : "D"(a), "S"(b), "d"(c) : "rcx", "r11", "memory");
+    return number;
 }
 
 void _start(void) {
     int left = sizeof text - 1, done = 0;
     while (left > 0) {
-        int n = call(4 /* write */, 1, text + done, left);
+        int n = call(1 /* write */, 1, text + done, left);
         if (n <= 0) break;
         done += n;
         left -= n;
     }
-    for (;;) call(1 /* exit */, left != 0, 0, 0);
+    for (;;) call(60 /* exit */, left != 0, 0, 0);
 }

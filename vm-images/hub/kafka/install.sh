@@ -45,7 +45,6 @@ chmod 644 libs/drydock.jar
 touch -r /etc/debian_version libs/*
 printf -- '-cp %s\n' "$(printf '%s\n' /opt/kafka/libs/*.jar | paste -sd:)" >classpath
 bash /context/list-classes.sh /tmp/classes.list
-# The default address is the kernel's in the guest, where each JVM would relocate a copy of its own.
-java @classpath -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
+java @classpath -Xshare:dump -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
 KAFKA_OPTS=-Xshare:on bin/kafka-topics.sh --version
 finish

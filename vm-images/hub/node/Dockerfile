@@ -2,7 +2,7 @@ FROM debian:trixie-slim
 ARG VERSION
 ARG YARN
 LABEL org.opencontainers.image.title="node" \
-      org.opencontainers.image.description="Node.js from Debian 13 (trixie) for linux/386 with npm, yarn and Corepack; of languages' data English and German; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="Node.js from Debian 13 (trixie) for linux/amd64 with npm, yarn and Corepack; of languages' data English and German; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
 # Drydock's builder runs this file of src/image/builder.

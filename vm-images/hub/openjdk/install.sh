@@ -2,19 +2,17 @@
 . /common/packages.sh
 install_packages
 trust_only_the_sandbox_in_java
-home=/usr/lib/jvm/java-21-openjdk-i386
+home=/usr/lib/jvm/java-21-openjdk-amd64
 modules=java.base,java.compiler,java.datatransfer,java.desktop,java.instrument,java.logging,java.management,java.naming,java.net.http,java.prefs,java.rmi,java.scripting,java.security.jgss,java.sql,java.transaction.xa,java.xml,jdk.attach,jdk.charsets,jdk.compiler,jdk.crypto.ec,jdk.httpserver,jdk.jartool,jdk.jcmd,jdk.jdeps,jdk.jdi,jdk.jdwp.agent,jdk.jshell,jdk.jstatd,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
-# The client machine compiles quickly and little: an emulated processor has to translate all that a compiler writes once more.
-# Classes that every start loads are kept parsed (CDS).
-$home/bin/jlink --add-modules $modules --vm=client --no-man-pages --output /tmp/jdk
+link_java --add-modules $modules --no-man-pages --output /tmp/jdk
 # signatures of older Javas' classes, a tenth of the image, for `javac --release` only
 rm -rf /tmp/jdk/legal /tmp/jdk/lib/ct.sym
-install -m 644 /common/libjvm.so /tmp/jdk/lib/client/ # prelinked by src/image/builder/java
 ln -sf /etc/ssl/certs/java/cacerts /tmp/jdk/lib/security/cacerts
 drop_packages libnss3 libnspr4 libpcsclite1
 rm -rf $home /etc/java-21-openjdk /etc/.java
 mv /tmp/jdk $home
-$home/bin/java -Xshare:dump >/dev/null
+# Classes that every start loads are kept parsed (CDS). Only G1 can archive their objects too; any collector loads them.
+$home/bin/java -XX:+UseG1GC -Xmx128m -Xshare:dump >/dev/null
 # The links to the tools that jlink left out lead nowhere. Dockerfiles call those tools by either path.
 for tool in javadoc jconsole jfr jhsdb jimage jlink jmod jpackage; do
     rm -f /usr/bin/$tool

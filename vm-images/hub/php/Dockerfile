@@ -1,7 +1,7 @@
 FROM debian:trixie-slim
 ARG VERSION
 LABEL org.opencontainers.image.title="php" \
-      org.opencontainers.image.description="PHP in the Apache HTTP Server from Debian 13 (trixie) for linux/386, laid out as containers expect it; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="PHP in the Apache HTTP Server from Debian 13 (trixie) for linux/amd64, laid out as containers expect it; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
 # Drydock's builder runs this file of src/image/builder.

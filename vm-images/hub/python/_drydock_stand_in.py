@@ -64,7 +64,7 @@ def explain_pip(errors: str) -> None:
     signs = ("exited with", "metadata generation failed", "failed to build", "different python", "backendunavailable")
     if MINOR is not None and any(sign in errors.lower() for sign in signs):
         print(
-            f"{STAND_IN} That may be the cause: a release made for Python 3.{MINOR} may have no wheel for this version on 32-bit x86, "
+            f"{STAND_IN} That may be the cause: a release made for Python 3.{MINOR} may have no wheel for this version, "
             "and then often fails to build. Remove the package's pin, or choose a newer release.",
             file=sys.stderr,
         )

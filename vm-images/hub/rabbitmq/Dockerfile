@@ -1,7 +1,7 @@
 FROM debian:trixie-slim
 ARG VERSION
 LABEL org.opencontainers.image.title="rabbitmq" \
-      org.opencontainers.image.description="RabbitMQ from Debian 13 (trixie) for linux/386 with its management plugin, laid out as containers expect it; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="RabbitMQ from Debian 13 (trixie) for linux/amd64 with its management plugin, laid out as containers expect it; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="debian:trixie-slim"
 RUN --mount=type=bind,source=packages,target=/packages --mount=type=bind,source=common,target=/common --mount=type=bind,source=missing-commands,target=/missing-commands --mount=type=bind,source=install.sh,target=/install.sh sh -eu /install.sh

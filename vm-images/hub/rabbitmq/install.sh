@@ -28,7 +28,7 @@ add_gosu
 # the official image is Ubuntu, which has ps and its like
 for name in free kill pgrep pmap ps top uptime vmstat; do ln -s /usr/lib/drydock/procps/$name /usr/bin/; done
 ln -s /usr/lib/drydock/procps/pgrep /usr/bin/pkill
-ln -s /usr/lib/drydock/procps/libproc2.so.0 /usr/lib/i386-linux-gnu/
+ln -s /usr/lib/drydock/procps/libproc2.so.0 /usr/lib/x86_64-linux-gnu/
 explain_missing_commands
 finish
 erl -noshell -eval '{ok, _} = application:ensure_all_started(crypto), {ok, _} = application:ensure_all_started(ssl), halt().'

@@ -22,7 +22,7 @@ mv /tmp/pyspark-*/deps/{bin,sbin,jars,licenses} .
 mv /tmp/pyspark-*/pyspark "$modules"
 ln -s "$modules" python
 rm -r bin/{*.cmd,beeline,docker-image-tool.sh,run-example,spark-connect-shell,spark-shell,spark-sql,sparkR} python/pyspark/{ml,mllib,pandas,sql/connect/proto}
-# Hive's server and clients, MLlib, Connect, the Scala shell, other cluster managers, RocksDB and 64-bit libraries. Hadoop is in the image below.
+# Hive's server and clients, MLlib, Connect, the Scala shell, other cluster managers, RocksDB and native libraries. Hadoop is in the image below.
 rm -r jars/{algebra,arpack,bcprov,blas,breeze,cats-,connect-repl,curator,hadoop-,JTransforms,jline,kubernetes,lapack}* \
     jars/{leveldb,netty-tcnative-boringssl,rocksdb,scala-compiler,spire,vertx,zookeeper}* \
     jars/hive-{beeline,cli,jdbc,service}* jars/spark-{connect,hive-thriftserver,kubernetes,mllib,repl,yarn}*
@@ -64,7 +64,7 @@ bash /context/list-classes.sh /tmp/classes.list
 # Only an archive that a running JVM writes can hold Scala's lambdas. Its base has just Java's own classes, because that
 # JVM crashes on a class in the base whose superclass is older than Java 6.
 grep -E '^(@lambda-form|(@lambda-proxy )?(java|javax|jdk|sun|com/sun)/)' /tmp/classes.list >/tmp/java.list
-java -Xshare:dump -XX:SharedBaseAddress=0x10000000 -XX:SharedClassListFile=/tmp/java.list -XX:SharedArchiveFile=java.jsa >/dev/null
+java -Xshare:dump -XX:SharedClassListFile=/tmp/java.list -XX:SharedArchiveFile=java.jsa >/dev/null
 (cd /tmp && SPARK_LOCAL_IP=127.0.0.1 SPARK_SUBMIT_OPTS="-XX:SharedArchiveFile=/opt/spark/java.jsa -XX:ArchiveClassesAtExit=/opt/spark/spark.jsa \
     -Xlog:cds=error -Djdk.net.hosts.file=/tmp/hosts" spark-submit --master 'local[1]' /context/load-classes.py classes.list)
 SPARK_SUBMIT_OPTS="-Xshare:on -Djdk.net.hosts.file=/tmp/hosts" spark-submit --version

@@ -1,7 +1,7 @@
 FROM php:8.4-apache
 ARG VERSION
 LABEL org.opencontainers.image.title="wordpress" \
-      org.opencontainers.image.description="WordPress from Debian 13 (trixie) on Drydock's php image for linux/386, with one theme and one language; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
+      org.opencontainers.image.description="WordPress from Debian 13 (trixie) on Drydock's php image for linux/amd64, with one theme and one language; built from Debian's packages by Drydock, not the image of that name on Docker Hub" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.base.name="php:8.4-apache"
 # Drydock's builder runs this file of src/image/builder.

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"bytes"
-	"debug/elf"
 	"os"
 	"os/exec"
 	"strings"
@@ -55,16 +53,4 @@ func TestUserNamespacesMustBeBuiltInAndAllowed(t *testing.T) {
 	expectProblem(t, "allowed", checkUserNamespaces(proc("63350\n")), "")
 	expectProblem(t, "turned off", checkUserNamespaces(proc("0\n")), "user.max_user_namespaces")
 	expectProblem(t, "not built in", checkUserNamespaces(fstest.MapFS{}), "CONFIG_USER_NS")
-}
-
-func TestAKernelThatRefusesTheProbeLacks32BitSupport(t *testing.T) {
-	program := program32()
-	file, err := elf.NewFile(bytes.NewReader(program))
-	if err != nil || file.Class != elf.ELFCLASS32 || file.Machine != elf.EM_386 {
-		t.Fatalf("the probe is no i386 program: %v", err)
-	}
-	expectProblem(t, "a program that runs", checkRuns([]byte("#!/bin/sh\n"), t.TempDir()), "")
-	const machineAt = 18
-	program[machineAt] = byte(elf.EM_NONE)
-	expectProblem(t, "a program for no machine", checkRuns(program, t.TempDir()), "CONFIG_IA32_EMULATION")
 }

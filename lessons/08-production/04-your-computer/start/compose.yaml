@@ -1,7 +1,7 @@
 services:
   web:
     build: .
-    platform: linux/386
+    platform: linux/amd64
     ports:
       - "127.0.0.1:8000:80"
     volumes:

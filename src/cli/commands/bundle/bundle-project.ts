@@ -11,7 +11,7 @@ import { DrydockError } from "../../../shared/errors";
 import { readFrozen, writeFrozen, type CoursePlace } from "../../../image/headless/frozen/folder";
 import { interrupted } from "../../../shared/node/interrupted";
 import { usage } from "../../../shared/node/usage";
-import type { FrozenProject } from "../../../sandbox/internet/frozen/lock";
+import { freezeAgain, has32BitFiles, type FrozenProject } from "../../../sandbox/internet/frozen/lock";
 import { inUnits } from "../../../course/format/read/limits";
 import { buildPack } from "../../build/on-demand";
 import type { ProjectValues } from "./bundle-options";
@@ -90,6 +90,8 @@ export async function listProjects(values: ProjectValues): Promise<void> {
     const course = await courseOf(values.course);
     const { projects } = await readFrozen(course);
     const [items, bytes] = [projects.map(itemOf), bytesOfProjects(projects)];
+    for (const { message, advice } of projects.filter(has32BitFiles).map(freezeAgain))
+        console.error(`Warning: ${message} ${advice}`);
     if (values.json) return console.log(JSON.stringify({ items, bytes }));
     for (const item of items) console.log(`  ${inUnits(item.bytes).padStart(9)}  ${item.name}`);
     console.log(

@@ -25,9 +25,9 @@ const help = `npm run drydock -- bundle <add|list|remove>
 
 Adds images and packages to the sandbox's internet, for lessons that need them. This needs a network; using the page afterwards does not.
 
-  add image <name>...    container images for linux/386, named as students will pull them: alpine:3.20, bitnami/redis:7.4 (uses skopeo)
+  add image <name>...    container images for linux/amd64, named as students will pull them: alpine:3.20, bitnami/redis:7.4 (uses skopeo)
     --registry HOST      the registry to use (default docker.io; http://HOST without TLS)
-  add wheel <name>...    Python packages with their dependencies: humanize, "django==5.2" (uses pip; pure Python or 32-bit x86)
+  add wheel <name>...    Python packages with their dependencies: humanize, "django==5.2" (uses pip)
   add deb <name>...      Debian packages with their dependencies: jq (uses apt)
   add npm <name>...      JavaScript packages with their dependencies: lodash, express@4 (uses npm)
   list                   list the bundle, with sizes

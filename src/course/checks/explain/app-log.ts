@@ -41,7 +41,7 @@ const known: [pattern: RegExp, advice: (found: RegExpExecArray) => string][] = [
     [
         /exec .*: exec format error/,
         () =>
-            "The program was built for a different CPU than this VM's (386), or it is a script without a #! in its first line.",
+            "The program was built for a different CPU than this VM's (amd64), or it is a script without a #! in its first line.",
     ],
     [
         /(?:^|\n)(?:[\w/]+: )?(?:sh|bash): (?:\d+: |line \d+: )?(\S+): (?:command )?not found/,

@@ -60,7 +60,7 @@ export function debian(source: Source): Resolver {
         return undefined;
     };
 
-    return async (path, architecture) => {
+    return async path => {
         if (!/^[\w.+~/-]+$/.test(path)) throw noSuchFile();
         const [, suite, name] = /^(debian(?:-security)?\/dists\/[a-z-]+)\/(.+)$/.exec(path) ?? [];
         if (suite && name === "InRelease") {
@@ -79,7 +79,7 @@ export function debian(source: Source): Resolver {
             /^(debian(?:-security)?)\/(pool\/(?:updates\/)?([a-z-]+)\/.+\.deb)$/.exec(path) ?? [];
         if (!file || !component) throw noSuchFile();
         // a package for "all" is in the list of each architecture
-        const port = architecture === "amd64" && !file.endsWith(`_${ARCHITECTURE}.deb`) ? "amd64" : ARCHITECTURE;
+        const port = file.endsWith("_i386.deb") ? "i386" : ARCHITECTURE;
         return source.fixed(path, async () => {
             for (const one of [...suites].reverse().filter(one => one.startsWith(`${archive}/`))) {
                 const table = await unlessMissing(packagesOf(one, component, port));

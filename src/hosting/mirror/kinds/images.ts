@@ -1,6 +1,7 @@
 /** "<repository>/manifests/<tag or digest>" and "<repository>/blobs/<digest>", of images that the guest can run. */
 import { readFile, stat } from "node:fs/promises";
 import * as v from "valibot";
+import { GUEST_ARCHITECTURES } from "../../../shared/domain/platform";
 import { DrydockError } from "../../../shared/errors";
 import { algorithmOf, digestOf, parseDigest, type Digest } from "../../../sandbox/internet/hub/digest";
 import { imageTypes, indexTypes, longestManifest } from "../../../sandbox/internet/hub/manifest";
@@ -74,7 +75,7 @@ export function images(source: Source): Resolver {
         },
     });
 
-    return async (path, architecture) => {
+    return async path => {
         const [, name = "", verb, reference = ""] = /^(.+)\/(manifests|blobs)\/([^/]+)$/.exec(path) ?? [];
         const digest = parseDigest(reference);
         if (!isRepositoryName(name)) throw noSuchFile();
@@ -89,14 +90,13 @@ export function images(source: Source): Resolver {
             await source.fixed(`${name}/manifests/${digestOf(bytes)}`, async () => ({ body: [bytes] }));
         }
 
-        // for each request, because guests of both architectures share the stored file
         const platforms = (await platformsOf(name, file)).map(one => `${one.os}/${one.architecture}`);
-        if (platforms.includes("linux/386") || platforms.includes(`linux/${architecture}`)) return file;
+        if (GUEST_ARCHITECTURES.some(one => platforms.includes(`linux/${one}`))) return file;
         const others = [...new Set(platforms)].filter(one => /^\w+\/\w+$/.test(one) && !/^un/.test(one));
         throw new DrydockError(
             "mirror.other-platform",
-            `${isOtherRegistry(client.kind) ? `${client.kind}/${name}` : familiar(name)}${digest ? "@" : ":"}${reference} exists for ${others.join(", ") || "other platforms"}, but not for linux/${architecture}.`,
-            `This machine is a ${architecture === "386" ? 32 : 64}-bit PC.`,
+            `${isOtherRegistry(client.kind) ? `${client.kind}/${name}` : familiar(name)}${digest ? "@" : ":"}${reference} exists for ${others.join(", ") || "other platforms"}, but not for linux/amd64.`,
+            "This machine is an x86-64 PC.",
         );
     };
 }

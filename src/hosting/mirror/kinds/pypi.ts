@@ -1,7 +1,6 @@
 /** "<name>/index.json", the files of a project that can run in the guest, and "<name>/<file>[.metadata]". */
 import { Parser } from "htmlparser2";
 import * as v from "valibot";
-import type { Architecture } from "../../../sandbox/internet/internet";
 import type { MirroredPythonFile } from "../../../sandbox/internet/mirror/mirror";
 import { noSuchFile, type Resolver, type Source } from "../source";
 
@@ -29,7 +28,7 @@ const projectSchema = v.object({
 type Listed = MirroredPythonFile & { url: string };
 
 export function pypi(source: Source): Resolver {
-    const allFilesOf = (name: string) =>
+    const filesOf = (name: string) =>
         source.readList(`files ${name}`, async () => {
             const { url, text } = await source.client.text(`${name}/`, ACCEPT);
             return (text.trimStart().startsWith("{") ? fromJson(source, text) : fromHtml(text))
@@ -38,18 +37,13 @@ export function pypi(source: Source): Resolver {
                 .map(file => ({ ...file, url: new URL(file.url, url).href.replace(/#.*/, "") }));
         });
 
-    const filesOf = async (name: string, architecture: Architecture) =>
-        (await allFilesOf(name)).filter(({ filename }) => architecture === "amd64" || !filename.endsWith("x86_64.whl"));
-
-    return async (path, architecture) => {
+    return async path => {
         const [, name, filename, metadata] = /^([a-z0-9][a-z0-9-]*)\/([^/]+?)(\.metadata)?$/.exec(path) ?? [];
         if (!name) throw noSuchFile();
         if (path === `${name}/index.json`)
-            return source.list(architecture === "386" ? path : `${architecture} ${path}`, async () =>
-                (await filesOf(name, architecture)).map(file => ({ ...file, url: undefined })),
-            );
+            return source.list(path, async () => (await filesOf(name)).map(file => ({ ...file, url: undefined })));
         return source.fixed(path, async () => {
-            const file = (await allFilesOf(name)).find(one => one.filename === filename);
+            const file = (await filesOf(name)).find(one => one.filename === filename);
             const sha256 = metadata ? file?.metadataSha256 : file?.sha256;
             if (!file || !sha256) throw noSuchFile();
             const url = new URL(file.url);

@@ -127,7 +127,7 @@ function internetOf(
     const courses = async (): Promise<FrozenCourse[]> =>
         (await sources.frozenFor(network.lesson)).map(course => ({ ...course, files: metered(course.files) }));
 
-    const guest = { standIns: network.standIns, architecture: "amd64", report } as const;
+    const guest = { standIns: network.standIns, onServer: true, report };
     const bundled = routeInternet(
         { indexes, images },
         { ...guest, hubStorage: () => sandboxStorage(agent.files), beforeHashing: () => budget.turn(CPU.password) },

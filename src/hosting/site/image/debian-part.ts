@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { stagesFolder } from "../../../shared/node/cache";
 import { fieldsOf, releaseFile, sha256 } from "../../../image/builder/formats/deb-repository";
 import { isSignedBy, SIGNED_AT, signRelease } from "../../../image/builder/formats/openpgp";
-import { ARCHITECTURE, SUITE } from "../../../image/builder/pins/debian";
+import { SUITE } from "../../../image/builder/pins/debian";
+import { aptArchitecture } from "../../../image/store/apt-architecture";
 import type { Content } from "../site-options";
 import { withDependencies } from "./debian-dependencies";
 
 const PLACE = `dists/${SUITE}`;
-const PACKAGES = `${PLACE}/main/binary-${ARCHITECTURE}/Packages`;
 
 /** As src/sandbox/internet/package-indexes/debian-lab.ts reads it. */
 interface Index {
@@ -23,7 +23,9 @@ interface Index {
  * it, and so does not have the key that the guest trusts.
  */
 export async function debianPart(folder: string, wanted: readonly string[]): Promise<Map<string, Content> | undefined> {
-    const paragraphs = (await readFile(join(folder, PACKAGES), "utf8")).split("\n\n").filter(text => text.trim());
+    const architecture = await aptArchitecture(join(folder, PLACE));
+    const list = `${PLACE}/main/binary-${architecture}/Packages`;
+    const paragraphs = (await readFile(join(folder, list), "utf8")).split("\n\n").filter(text => text.trim());
     const all = paragraphs.map(fieldsOf);
     const names = withDependencies(all, wanted);
     const isKept = (fields: Map<string, string>): boolean => names.has(fields.get("Package")!);
@@ -32,11 +34,11 @@ export async function debianPart(folder: string, wanted: readonly string[]): Pro
     index.leftOut = [...(index.leftOut ?? []), ...leftOut];
     const kept = paragraphs.filter((_text, at) => isKept(all[at]!));
     const packages = packageList(kept, index.leftOut);
-    const release = releaseFile({ codename: SUITE, suite: "stable", architecture: ARCHITECTURE, packages }, SIGNED_AT);
+    const release = releaseFile({ codename: SUITE, suite: "stable", architecture, packages }, SIGNED_AT);
     const signed = await sign(folder, release);
     if (!signed) return undefined;
 
-    const lists = new Map([[PACKAGES, packages], [`${PLACE}/Release`, release], ...signed]);
+    const lists = new Map([[list, packages], [`${PLACE}/Release`, release], ...signed]);
     for (const fields of all) if (!isKept(fields)) delete index.files[fields.get("Filename")!];
     for (const [path, text] of lists) index.files[path] = { bytes: Buffer.byteLength(text), sha256: sha256(text) };
     index.packages = index.packages.filter(({ name }) => names.has(name));

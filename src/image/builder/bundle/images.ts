@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
+import { entryForGuest, GUEST_ARCHITECTURES } from "../../../shared/domain/platform";
 import { DrydockError } from "../../../shared/errors";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { parseCatalogue, type Catalogue } from "../../../sandbox/internet/hub/catalogue";
@@ -73,8 +74,8 @@ function skopeo(registry: string) {
 }
 
 /**
- * Finds the image for linux/386 and pins it; fetches only its manifest and configuration. Rejects with
- * "bundle.no-image", "bundle.no-386".
+ * Finds the image for the guest and pins it; fetches only its manifest and configuration. Rejects with
+ * "bundle.no-image", "bundle.other-platform".
  */
 export async function resolveImage(name: string, registry: string, context: Context): Promise<BundledImage> {
     const { repository, tag } = parseImageName(name);
@@ -97,9 +98,9 @@ export async function resolveImage(name: string, registry: string, context: Cont
     let digest = sha256(top);
     if (index.success) {
         const real = index.output.manifests.filter(({ platform }) => platform && platform.os !== "unknown");
-        const found = real.find(({ platform }) => platform?.os === "linux" && platform.architecture === "386");
+        const found = entryForGuest(real);
         if (!found)
-            throw no386(
+            throw otherPlatform(
                 name,
                 real.map(
                     ({ platform }) =>
@@ -122,7 +123,8 @@ export async function resolveImage(name: string, registry: string, context: Cont
             configSchema,
             JSON.parse(await raw(`${repository}@${digest}`, "--config")),
         );
-        if (os !== "linux" || architecture !== "386") throw no386(name, [`${os}/${architecture}`]);
+        if (os !== "linux" || !GUEST_ARCHITECTURES.includes(architecture))
+            throw otherPlatform(name, [`${os}/${architecture}`]);
     }
     const blobs = Object.fromEntries(
         [image.output.config, ...image.output.layers].map(blob => [blob.digest, blob.size]),
@@ -136,12 +138,12 @@ export async function resolveImage(name: string, registry: string, context: Cont
     };
 }
 
-function no386(name: string, platforms: readonly string[]): DrydockError {
+function otherPlatform(name: string, platforms: readonly string[]): DrydockError {
     const there = platforms.length > 0 ? `it has ${[...new Set(platforms)].sort().join(", ")}` : "it names no platform";
     return new DrydockError(
-        "bundle.no-386",
-        `${name} has no image for linux/386, which the machine in the page needs; ${there}.`,
-        "Choose another tag or image. Debian and Alpine, and many images built on them, support linux/386.",
+        "bundle.other-platform",
+        `${name} has no image for linux/amd64, which the machine in the page needs; ${there}.`,
+        "Choose another tag or image.",
     );
 }
 

@@ -1,12 +1,12 @@
-/** /etc/ld.so.cache in the format of glibc 2.32 and later, for 32-bit x86. */
+/** /etc/ld.so.cache in the format of glibc 2.32 and later, for x86-64. */
 import type { Tree } from "../tree/tree";
 import { readLines } from "./lines";
 
 const MAGIC = "glibc-ld.so.cache1.1";
 const BYTES = { header: 48, entry: 24 };
 const LITTLE_ENDIAN = 2;
-/** An entry's flags: an ELF library for glibc. */
-const ELF_LIBC6 = 3;
+/** An entry's flags: an ELF library for glibc on x86-64. */
+const ELF_LIBC6_X86_64 = 0x303;
 /** ldconfig searches these after the configured ones. */
 const SYSTEM_FOLDERS = ["/lib", "/usr/lib"];
 
@@ -29,7 +29,7 @@ export function ldconfig(tree: Tree): void {
     let offset = table.length;
     libraries.forEach(({ name, path }, index) => {
         const [at, end] = [BYTES.header + index * BYTES.entry, offset + Buffer.byteLength(path)];
-        table.writeUInt32LE(ELF_LIBC6, at);
+        table.writeUInt32LE(ELF_LIBC6_X86_64, at);
         // the name is the end of the path
         table.writeUInt32LE(end - Buffer.byteLength(name), at + 4);
         table.writeUInt32LE(offset, at + 8);
@@ -73,23 +73,23 @@ export function compareLibraries(one: string, other: string): number {
     return at < 0 ? left.length - right.length : left[at]! - (right[at] ?? 0);
 }
 
-const ELF32 = "\x7fELF\x01";
+const ELF64 = "\x7fELF\x02";
 const ET_DYN = 3;
 const SEGMENT = { load: 1, dynamic: 2 };
 const TAG = { strings: 5, soname: 14 };
 
 /** `fallback` for a shared library without a soname; undefined for any other file. */
 function sonameOf(elf: Buffer, fallback: string): string | undefined {
-    if (elf.toString("latin1", 0, ELF32.length) !== ELF32 || elf.readUInt16LE(16) !== ET_DYN) return undefined;
-    const segments = Array.from({ length: elf.readUInt16LE(44) }, (_, index) => {
-        const word = (at: number) => elf.readUInt32LE(elf.readUInt32LE(28) + index * elf.readUInt16LE(42) + at);
-        return { type: word(0), offset: word(4), address: word(8), size: word(16) };
+    if (elf.toString("latin1", 0, ELF64.length) !== ELF64 || elf.readUInt16LE(16) !== ET_DYN) return undefined;
+    const word = (at: number): number => Number(elf.readBigUInt64LE(at));
+    const segments = Array.from({ length: elf.readUInt16LE(56) }, (_, index) => {
+        const at = word(32) + index * elf.readUInt16LE(54);
+        return { type: elf.readUInt32LE(at), offset: word(at + 8), address: word(at + 16), size: word(at + 32) };
     });
     const dynamic = segments.find(({ type }) => type === SEGMENT.dynamic);
     if (!dynamic) return undefined;
     const tags = new Map<number, number>();
-    for (let at = dynamic.offset; at < dynamic.offset + dynamic.size; at += 8)
-        tags.set(elf.readUInt32LE(at), elf.readUInt32LE(at + 4));
+    for (let at = dynamic.offset; at < dynamic.offset + dynamic.size; at += 16) tags.set(word(at), word(at + 8));
     const [strings = 0, soname] = [tags.get(TAG.strings), tags.get(TAG.soname)];
     const holder = segments.find(
         ({ type, address, size }) => type === SEGMENT.load && address <= strings && strings < address + size,

@@ -41,7 +41,7 @@ export function fieldsOf(paragraph: string): Map<string, string> {
     return fields;
 }
 
-/** "openssh-client_10.0p1-7_i386.deb": as in Debian's pool, without the epoch. */
+/** "openssh-client_10.0p1-7_amd64.deb": as in Debian's pool, without the epoch. */
 export function fileNameOf(control: string): string {
     const fields = fieldsOf(control);
     return `${fields.get("Package")}_${fields.get("Version")!.replace(/^\d+:/, "")}_${fields.get("Architecture")}.deb`;

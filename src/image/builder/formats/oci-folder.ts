@@ -176,7 +176,7 @@ export async function writeIndex(
     );
     const manifests = refs.map((ref): LayoutEntry => ({
         ...manifest,
-        platform: { os: "linux", architecture: "386" },
+        platform: { os: "linux", architecture: "amd64" },
         annotations: { [REF_NAME]: ref },
     }));
     await writeFile(join(folder, "oci-layout"), JSON.stringify({ imageLayoutVersion: "1.0.0" }));

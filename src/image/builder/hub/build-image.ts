@@ -78,7 +78,7 @@ export async function buildImage(recipe: Recipe, { out, refs, below, epoch, leve
     const created = new Date(epoch * 1000).toISOString().replace(".000", "");
     const configuration: Configuration = {
         created,
-        architecture: "386",
+        architecture: "amd64",
         os: "linux",
         config: settings,
         rootfs: { type: "layers", diff_ids: [...(parent?.configuration.rootfs.diff_ids ?? []), digestOf(tar)] },

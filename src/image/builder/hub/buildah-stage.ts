@@ -1,7 +1,6 @@
 /** Builds an image that has no recipe, because its install.sh must run the guest's programs. buildah needs Linux and root. */
 import { cp, mkdir, rm } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import { addPrelinkedJvm } from "../java/prelinked-jvm";
 import type { Versions } from "../pins/debian";
 import { epochOf } from "../pins/lock";
 import { run } from "../stage-runner/program";
@@ -59,7 +58,7 @@ export function buildahStage(inputs: Inputs, planned: PlannedImage, parts: Build
                 "--isolation",
                 "chroot",
                 "--platform",
-                "linux/386",
+                "linux/amd64",
                 "--pull-never",
                 "--format",
                 "oci",
@@ -94,5 +93,4 @@ async function addFolder(source: string, name: string, fill: (folder: string) =>
 async function addPackages(source: string, versions: Versions, { debian }: Inputs): Promise<void> {
     await cp(join(HUB, "common"), join(source, "common"), { recursive: true });
     await addFolder(source, "packages", async folder => (await debian()).download(versions, folder));
-    await addPrelinkedJvm(join(source, "packages"), join(source, "common"));
 }

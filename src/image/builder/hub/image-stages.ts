@@ -27,7 +27,7 @@ export async function containerImageStages(
     needs: Pick<RecipeInputs, "base" | "trust">,
 ): Promise<Map<ContainerImage, Stage>> {
     const common = await hashPath(join(HUB, "common"));
-    const icu = icuStage(inputs);
+    const icu = await icuStage(inputs);
     const stages = new Map<ContainerImage, Stage>();
     const byFolder = new Map<string, Stage>();
     /** By an image's name: its stage, after those of the images below it. */

@@ -108,7 +108,7 @@ export function addCorepack(tree: Tree, tarball: Tree): void {
 }
 
 /**
- * sqlite3 downloads its addon, and has none for 32-bit x86. Its installer looks in this folder first. `debian` has the
+ * sqlite3 downloads its addon from GitHub. Its installer looks in this folder first. `debian` has the
  * files of Debian's node-sqlite3.
  */
 export function addSqliteAddon(tree: Tree, debian: Tree): void {
@@ -116,7 +116,7 @@ export function addSqliteAddon(tree: Tree, debian: Tree): void {
     if (!node) throw changed("Debian's node-sqlite3 has no node_sqlite3.node.");
     const archive = writeTar([{ path: "/build/Release/node_sqlite3.node", node: node[1] }]);
     tree.write(
-        "/usr/local/share/prebuilds/sqlite3-v5.1.7-napi-v6-linux-ia32.tar.gz",
+        "/usr/local/share/prebuilds/sqlite3-v5.1.7-napi-v6-linux-x64.tar.gz",
         Buffer.from(gzipSync(archive, { mtime: 0 })),
     );
 }

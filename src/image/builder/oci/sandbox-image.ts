@@ -4,42 +4,39 @@ import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { baseIdOf } from "../../../machine/image/base";
 import { diskOf } from "../../../machine/native/disk-file";
+import { DrydockError } from "../../../shared/errors";
 import { handBack } from "../../../shared/node/as-root";
 import { stagesFolder } from "../../../shared/node/cache";
+import { GUEST_TARGET } from "../../../shared/node/guest-go.mjs";
 import { root } from "../../../shared/node/project";
 import type { BuiltImage } from "../../store/current-image";
 import { sandboxFingerprint } from "../../store/sandbox-fingerprint";
+import { openDebian } from "../pins/archive/open";
+import { readPins } from "../pins/pins";
 import { buildFlags, GO_TESTS } from "../stage-runner/go";
 import { ensureGo } from "../stage-runner/go-toolchain";
 import { run } from "../stage-runner/program";
 import { defineStage, hashPath, type Stage, type Workshop } from "../stage-runner/stage";
 import { writeImageArchive } from "./archive";
-import { unpackedDebianStage } from "./unpacked-debian";
 
 const SOURCE = join(root, "vm-images/sandbox");
 
-const ENGINE = [
-    "docker.io",
-    "docker-cli",
-    "docker-buildx",
-    "docker-compose",
-    "containerd",
-    "crun",
-    "runc",
-    "iptables",
-    "e2fsprogs",
-];
-
 /** Needs root. Output: image.tar. */
 export async function sandboxImageStage(workshop: Workshop, image: BuiltImage, ref: string): Promise<Stage> {
+    if (image.manifest.emulator.cpu === undefined)
+        throw new DrydockError(
+            "image.32-bit",
+            "The current VM image is an earlier release's, and a sandbox cannot be made of its 32-bit programs.",
+            "Build the image first: npm run drydock -- image build",
+        );
     const fingerprint = sandboxFingerprint(image.manifest);
-    // not the lock's versions: Debian numbers its rebuilds for each architecture
-    const engine = unpackedDebianStage(workshop, "sandbox-engine", ENGINE, [fingerprint]);
+    const { lock } = await readPins();
+    const packages = lock.debian.images.sandbox ?? {};
     return defineStage(workshop, {
         name: "sandbox-image",
         code: [import.meta.filename],
-        inputs: [ref, baseIdOf(image.manifest), await hashPath(SOURCE, GO_TESTS)],
-        needs: [engine],
+        inputs: [ref, baseIdOf(image.manifest), JSON.stringify(packages), await hashPath(SOURCE, GO_TESTS)],
+        needs: [],
         async run({ out, log, signal }) {
             const work = join(out, "work");
             const context = { log, signal, cwd: work };
@@ -47,11 +44,13 @@ export async function sandboxImageStage(workshop: Workshop, image: BuiltImage, r
             await run(await ensureGo({ log, signal }), ["build", ...buildFlags(), "-o", join(work, "launcher")], {
                 ...context,
                 cwd: join(SOURCE, "launcher"),
-                env: { GOOS: "linux", GOARCH: "amd64", CGO_ENABLED: "0", GOROOT: "" },
+                env: GUEST_TARGET,
             });
             const disk = await diskOf(image, stagesFolder());
             await handBack(dirname(disk));
-            const argv = [disk, join(engine.folder, "root"), fingerprint, "guest.ext4"];
+            await mkdir(join(work, "packages"));
+            await openDebian({ lock, log, signal }).download(packages, join(work, "packages"));
+            const argv = [disk, "packages", fingerprint, "guest.ext4"];
             await run("unshare", ["--mount", join(SOURCE, "make-disk.sh"), ...argv], context);
             await writeFile(join(work, "guest.id"), randomUUID());
             await run("tar", ["-cf", "layer.tar", "--mode=a+rX", "launcher", "guest.id", "guest.ext4"], context);

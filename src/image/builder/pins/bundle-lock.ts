@@ -10,6 +10,7 @@ import { DrydockError } from "../../../shared/errors";
 import { fileLine, pinOf } from "./archive/pinned-files";
 import type { ImageLock } from "./lock";
 import { refuseNewerLock } from "./lock-format";
+import { platformOf } from "./npm-packages";
 import { npmPackage } from "./pinned";
 import { root } from "../../../shared/node/project";
 
@@ -24,7 +25,7 @@ const item = v.variant("kind", [
         name,
         /** The host that it comes from, preceded by "http://" if it has no TLS. */
         registry: v.string(),
-        /** Digest of the manifest for linux/386. */
+        /** Digest of the manifest for the guest's platform. */
         digest,
         /** Compressed bytes of the manifest, the configuration and each layer. */
         blobs: v.record(digest, bytes),
@@ -112,7 +113,7 @@ export function bytesOf(items: readonly BundleItem[]): number {
 
 /**
  * The image's lock with the bundle's packages added: the stages that fetch, index and sign them need not know of two
- * lists.
+ * lists. Releases up to 1.1 pinned for a 32-bit guest, so what they say of platforms and of Debian's files may not hold.
  */
 export function withBundle(lock: ImageLock, { items }: BundleLock): ImageLock {
     const wheels = new Map(lock.wheels.map(wheel => [wheel.filename, wheel]));
@@ -124,11 +125,11 @@ export function withBundle(lock: ImageLock, { items }: BundleLock): ImageLock {
             for (const { filename, sha256 } of item.wheels) wheels.set(filename, { filename, sha256 });
         if (item.kind === "npm")
             for (const { name, version, integrity, otherPlatform } of item.packages)
-                npm.set(`${name}@${version}`, { name, version, integrity, ...(otherPlatform && { otherPlatform }) });
+                npm.set(`${name}@${version}`, { name, version, integrity, ...platformOf(otherPlatform) });
         if (item.kind === "deb")
             for (const [name, { version, file }] of Object.entries(item.packages)) {
                 archive[name] = version;
-                if (file) files[pinOf(name, version)] = file;
+                if (file && !file.endsWith("_i386.deb")) files[pinOf(name, version)] = file;
             }
     }
     // a package that the image pins too keeps the image's version: a suite has one version of each

@@ -1,14 +1,12 @@
 /** What stages need to know about Debian's archive. The code that reaches it is in ./archive, and is no part of their keys. */
 export const SUITE = "trixie";
-/** Of the guest's programs. */
-export const ARCHITECTURE = "i386";
-export const KERNEL_ARCHITECTURE = "amd64";
+export const ARCHITECTURE = "amd64";
 
 export type Versions = Record<string, string>;
 
 /** A file of the archive. */
 export interface ArchiveFile {
-    /** From the mirror's root: "pool/main/a/apt/apt_3.0.4_i386.deb". */
+    /** From the mirror's root: "pool/main/a/apt/apt_3.0.4_amd64.deb". */
     path: string;
     bytes: number;
     sha256: string;
@@ -23,8 +21,8 @@ export interface Debian {
     files(versions: Versions): Promise<string[]>;
     /** Copies the .deb files of exactly these versions to `folder`. */
     download(versions: Versions, folder: string): Promise<void>;
-    /** The mirror's signed lists, which only pinning needs. `architecture`: ARCHITECTURE when left out. */
-    lists(architecture?: string): Promise<SuiteLists>;
+    /** The mirror's signed lists, which only pinning needs. */
+    lists(): Promise<SuiteLists>;
 }
 
 export interface SuiteLists {

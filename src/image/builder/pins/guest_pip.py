@@ -13,7 +13,7 @@ GUEST = {
     "implementation_name": "cpython",
     "implementation_version": f"{version}.0",
     "os_name": "posix",
-    "platform_machine": "i686",
+    "platform_machine": "x86_64",
     "platform_python_implementation": "CPython",
     "platform_release": "0",
     "platform_system": "Linux",

@@ -32,7 +32,7 @@ const wishesSchema = v.object({
     npmProgram: v.pipe(v.string(), v.regex(/^npm@\d+\.\d+\.\d+$/)),
     yarnProgram: v.pipe(v.string(), v.regex(/^yarn@1\.\d+\.\d+$/)),
     corepackProgram: v.pipe(v.string(), v.regex(/^corepack@\d+\.\d+\.\d+$/)),
-    /** The metapackage of KERNEL_ARCHITECTURE that depends on the kernel. */
+    /** The metapackage that depends on the kernel. */
     kernel: v.string(),
     /** Packages from which the build takes files, without their dependencies: BusyBox, and what C programs link with. */
     tools: v.array(v.string()),
@@ -61,7 +61,7 @@ const lockSchema = v.object({
         base: versions,
         /** What each image adds to the base. */
         images: v.record(v.string(), versions),
-        /** One package, of KERNEL_ARCHITECTURE. */
+        /** One package. */
         kernel: v.optional(versions, {}),
         tools: v.optional(versions, {}),
         /** What the packages wanted for debian.lab need beyond the base. */
@@ -123,9 +123,6 @@ export const saveLock = (lock: ImageLock, path: string): Promise<void> =>
 /** The list under `images` with the Debian packages from which the node image takes compiled addons. */
 export const NODE_ADDONS = "node-addons";
 
-/** The list under `images` with the Debian packages of which the pack `pip` makes wheels. */
-export const DEBIAN_WHEELS = "debian-wheels";
-
 export const nodePrograms = ({ npmProgram, yarnProgram, corepackProgram }: ImageLock): PinnedNpmPackage[] =>
     [npmProgram, yarnProgram, corepackProgram].filter(program => program !== undefined);
 
@@ -156,7 +153,7 @@ export function differences(before: ImageLock | undefined, after: ImageLock): st
                 pinned => [`wheel: ${pinned.filename.split("-")[0]!}`, pinned.filename] as [string, string],
             ),
             // several versions of one package may exist side by side
-            ...(lock.pip ? [...lock.pip.wheels, ...lock.pip.sources, ...lock.pip.buildTools] : []).map(
+            ...(lock.pip ? [...lock.pip.wheels, ...lock.pip.sources] : []).map(
                 ({ filename }) => [`pip: ${filename}`, "pinned"] as [string, string],
             ),
             ...lock.npm.map(({ name, version }) => [`npm: ${name}@${version}`, version] as [string, string]),

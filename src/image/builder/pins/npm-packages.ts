@@ -32,6 +32,7 @@ const SERVED = [
     "engines",
     "os",
     "cpu",
+    "libc",
 ] as const;
 
 /** One version in the index, as src/sandbox/internet/package-indexes/node-index.ts reads it. */
@@ -100,8 +101,9 @@ interface LockedPackage {
 const allows = (list: readonly string[] = [], value: string): boolean =>
     list.includes(value) || list.every(one => one.startsWith("!") && one !== `!${value}`);
 
-const platformOf = ({ os, cpu }: LockedPackage): Pick<PinnedNpmPackage, "otherPlatform"> =>
-    allows(os, "linux") && allows(cpu, "ia32") ? {} : { otherPlatform: { os, cpu } };
+/** Empty for a package that the guest can run. */
+export const platformOf = ({ os, cpu }: LockedPackage = {}): Pick<PinnedNpmPackage, "otherPlatform"> =>
+    allows(os, "linux") && allows(cpu, "x64") ? {} : { otherPlatform: { os, cpu } };
 
 /** Each package of a package-lock.json once, by name and version. */
 export function pinnedIn(packageLock: string): PinnedNpmPackage[] {

@@ -15,16 +15,14 @@ export const npmPackage = v.object({
 export const pipWishes = v.object({
     /** Requirements. Each group is resolved by itself, so groups may have different versions of a package. */
     groups: v.array(v.array(v.string())),
-    /** Built from source, for lack of a wheel for 32-bit x86. What they depend on must be in a group or in the core. */
-    compiled: v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+==[\d.]+$/))),
-    buildTools: v.array(v.string()),
+    /** Releases without a wheel for the guest, which pip builds. What they depend on must be in a group or in the core. */
+    sources: v.array(v.pipe(v.string(), v.regex(/^[a-z0-9-]+==[\d.]+$/))),
 });
 
 export const pipPins = v.object({
     wheels: v.array(wheel),
     sources: v.array(wheel),
-    buildTools: v.array(wheel),
-    /** SHA-256 by file name: what other computers install in place of a wheel for 32-bit x86. Listed for lockfiles, not fetched. */
+    /** SHA-256 by file name: what other computers install in place of the guest's wheel. Listed for lockfiles, not fetched. */
     otherPlatforms: v.optional(v.record(v.string(), wheel.entries.sha256)),
 });
 

@@ -14,6 +14,9 @@ import type { Debian } from "./debian";
 import { refuseOlderPins } from "./downgrades";
 import { differences, readLock, readWishes, saveLock, today, type ImageLock, type Wishes } from "./lock";
 import { resolveDebian, resolveDebItem } from "./resolve-debian";
+import { releaseOf } from "./pip";
+import { is32BitWheel, resolveSizedWheels } from "./wheels";
+import type { RunOptions } from "../stage-runner/program";
 import { hashOf } from "../stage-runner/stage";
 
 export interface Pins {
@@ -43,7 +46,6 @@ async function localLock(lock: ImageLock, bundle: BundleLock): Promise<ImageLock
 }
 
 async function localItem(item: BundleItem): Promise<BundleItem> {
-    if (item.kind !== "deb") return item;
     return (await readBundleLock(fileOf(item)).catch(() => NO_BUNDLE)).items[0] ?? item;
 }
 
@@ -58,7 +60,7 @@ export async function readPins(): Promise<Pins> {
  * Pins the current versions of `debian` for this machine. Resolves to the lines that say what differs from the lock.
  * Rejects with "image.mirror-outdated" if any of them is older than its pin.
  */
-export async function renewPins(debian: Debian): Promise<string[]> {
+export async function renewPins(debian: Debian, context: RunOptions): Promise<string[]> {
     const [lock, wishes, bundle] = await Promise.all([readLock(), readWishes(), readBundleLock()]);
     const before = await localLock(lock, bundle);
     const packages = await resolveDebian(debian, wishes);
@@ -70,13 +72,23 @@ export async function renewPins(debian: Debian): Promise<string[]> {
     const present: ImageLock = { ...lock, date: sameRoots ? before.date : today(), debian: packages };
     const items: BundleItem[] = [];
     for (const item of bundle.items) {
-        const renewed = item.kind === "deb" ? await resolveDebItem(debian, packages.base, item.name) : item;
+        const renewed =
+            item.kind === "deb"
+                ? await resolveDebItem(debian, packages.base, item.name)
+                : await with64BitWheels(item, wishes.wheels.python, context);
         if (renewed !== item)
             await replace(fileOf(item), path => writeBundleLock({ format: 1, items: [renewed] }, path));
         items.push(renewed);
     }
     await replace(fileOf([lock, NO_BUNDLE]), path => saveLock(present, path));
     return differences(withBundle(lock, bundle), withBundle(present, { ...bundle, items }));
+}
+
+/** Releases up to 1.1 pinned wheels for a 32-bit guest. Their versions stay. */
+async function with64BitWheels(item: BundleItem, python: string, context: RunOptions): Promise<BundleItem> {
+    if (item.kind !== "wheel" || !item.wheels.some(is32BitWheel)) return item;
+    const requirements = ["--no-deps", ...item.wheels.map(releaseOf)];
+    return { ...item, wheels: await resolveSizedWheels({ python, requirements }, context) };
 }
 
 async function replace(file: string, write: (path: string) => Promise<void>): Promise<void> {

@@ -5,35 +5,20 @@ import { join } from "node:path";
 import { strToU8, zipSync } from "fflate";
 import { DrydockError } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
-import { versionOf } from "../../../sandbox/internet/package-indexes/python-index";
+import { projectOfFile, versionOf } from "../../../sandbox/internet/package-indexes/python-index";
 import { sha256 } from "../formats/deb-repository";
 import { requirePip } from "../stage-runner/host-packages";
 import { run, type RunOptions } from "../stage-runner/program";
 import type { PinnedWheel, PipPins, PipWishes } from "./pinned";
-import { normalize, resolveWheels } from "./wheels";
-
-/**
- * What from-debian.sh makes, with Debian's packages. PyPI has no wheels of them for 32-bit x86, and they need Rust, other
- * libraries or much time to compile.
- */
-export const FROM_DEBIAN: Readonly<Record<string, string>> = {
-    asyncpg: "python3-asyncpg",
-    bcrypt: "python3-bcrypt",
-    "cassandra-driver": "python3-cassandra",
-    "confluent-kafka": "python3-confluent-kafka",
-    cryptography: "python3-cryptography",
-    etcd3: "python3-etcd3",
-    numpy: "python3-numpy",
-    pandas: "python3-pandas",
-};
+import { resolveWheels } from "./wheels";
 
 /** Source archives, and wheels for CPython 3.12 or later on Linux, macOS and Windows with the usual 64-bit CPUs. */
 const FOR_OTHER_COMPUTERS =
     /\.tar\.gz$|-(cp3(1[2-9])-cp3\2|\w+-abi3|[\w.]+-none)-(any|win_amd64|macosx.*|.*linux.*_(x86_64|aarch64))\.whl$/;
 
-export const projectOf = ({ filename }: PinnedWheel): string => normalize(filename.split("-")[0]!);
+export const projectOf = ({ filename }: PinnedWheel): string => projectOfFile(filename);
 
-const releaseOf = (file: PinnedWheel): string => `${projectOf(file)}==${versionOf(file.filename)}`;
+export const releaseOf = (file: PinnedWheel): string => `${projectOf(file)}==${versionOf(file.filename)}`;
 
 const nameAndVersion = (release: string): [string, string] => release.split("==") as [string, string];
 
@@ -51,21 +36,15 @@ export async function resolveSources(releases: readonly string[], context: RunOp
     }
 }
 
-/** `fromDebian`: the releases of `FROM_DEBIAN`, as "name==version". */
 export async function resolvePip(
-    { groups, compiled, buildTools }: PipWishes,
-    {
-        python,
-        wheels: core,
-        fromDebian,
-    }: { python: string; wheels: readonly PinnedWheel[]; fromDebian: readonly string[] },
+    { groups, sources: withoutWheel }: PipWishes,
+    { python, wheels: core }: { python: string; wheels: readonly PinnedWheel[] },
     context: RunOptions,
 ): Promise<PipPins> {
     const work = await mkdtemp(join(tmpdir(), "drydock-pip-"));
     try {
-        const sources = await resolveSources(compiled, context);
-        const own = [...compiled, ...fromDebian];
-        for (const release of own) await writePlaceholder(...nameAndVersion(release), work);
+        const sources = await resolveSources(withoutWheel, context);
+        for (const release of withoutWheel) await writePlaceholder(...nameAndVersion(release), work);
 
         // Nothing newer than the core has: a lesson must install the same versions with and without this pack.
         const constraints = join(work, "constraints.txt");
@@ -75,13 +54,12 @@ export async function resolvePip(
             const requirements = ["--constraint", constraints, "--find-links", work, ...group];
             for (const one of await resolveWheels({ python, requirements }, context)) wheels.set(releaseOf(one), one);
         }
-        for (const release of [...core.map(releaseOf), ...own]) wheels.delete(release);
+        for (const release of [...core.map(releaseOf), ...withoutWheel]) wheels.delete(release);
         const native = [...core, ...wheels.values()].filter(({ filename }) => !filename.endsWith("-any.whl"));
         return {
             wheels: [...wheels.keys()].sort().map(release => wheels.get(release)!),
             sources,
-            buildTools: await resolveWheels({ python, requirements: buildTools }, context),
-            otherPlatforms: await resolveOtherPlatforms([...native.map(releaseOf), ...own], context),
+            otherPlatforms: await resolveOtherPlatforms([...native.map(releaseOf), ...withoutWheel], context),
         };
     } finally {
         await rm(work, { recursive: true, force: true });
@@ -97,7 +75,7 @@ async function resolveOtherPlatforms(
     return Object.fromEntries(Object.entries(files).filter(([filename]) => FOR_OTHER_COMPUTERS.test(filename)));
 }
 
-/** A wheel of metadata alone, so that pip can resolve a dependency on a package that is not compiled yet. */
+/** A wheel of metadata alone, so that pip can resolve a dependency on a package that has none. */
 async function writePlaceholder(name: string, version: string, folder: string): Promise<void> {
     const stem = `${name.replaceAll("-", "_")}-${version}`;
     const files = {

@@ -5,11 +5,9 @@ import { lineOf, pinOf } from "./archive/pinned-files";
 import { Resolver } from "./archive/resolve";
 import { fieldOf } from "./archive/stanzas";
 import type { BundleItem } from "./bundle-lock";
-import { KERNEL_ARCHITECTURE, type Debian, type DebianPackage, type SuiteLists, type Versions } from "./debian";
+import type { Debian, DebianPackage, SuiteLists, Versions } from "./debian";
 import { refuseOlderLists } from "./downgrades";
 import { pinnedPackages, type ImageLock, type Wishes } from "./lock";
-
-type KernelPins = Pick<ImageLock["debian"], "kernel" | "files">;
 
 const noPackage = (what: string): DrydockError =>
     new DrydockError("image.no-package", `The Debian mirror has no ${what}.`, "Correct vm-images/packages.json.");
@@ -20,20 +18,16 @@ function packageOf({ packages }: SuiteLists, name: string): DebianPackage {
     return found;
 }
 
-/** The package of the kernel, with its file. */
-async function resolveKernel(debian: Debian, metapackage: string): Promise<KernelPins> {
-    const lists = await debian.lists(KERNEL_ARCHITECTURE);
-    // the package with the kernel has its ABI number in its name, so only the metapackage's name lasts
+/** The package with the kernel has its ABI number in its name, so only the metapackage's name lasts. */
+function kernelOf(lists: SuiteLists, metapackage: string): string {
     const [needed] = parseRelations(fieldOf(packageOf(lists, metapackage).stanza, "Depends")).flat();
     if (!needed) throw noPackage(`kernel for ${metapackage}`);
-    const { version, file } = packageOf(lists, needed.name);
-    return { kernel: { [needed.name]: version }, files: { [pinOf(needed.name, version)]: lineOf(file) } };
+    return needed.name;
 }
 
 /** The mirror's current versions of everything wanted and of all dependencies, with their files. */
 export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<ImageLock["debian"]> {
     const lists = await debian.lists();
-    const prebuilt = await resolveKernel(debian, wishes.kernel);
     const resolver = new Resolver(lists.packages);
     const smallest = [...[...lists.packages].filter(([, found]) => found.required).map(([name]) => name), "apt"];
     const exact = (names: readonly string[]): Versions =>
@@ -55,16 +49,14 @@ export async function resolveDebian(debian: Debian, wishes: Wishes): Promise<Ima
         guest: resolver.resolve([...smallest, ...wishes.guest]),
         base,
         images,
-        kernel: prebuilt.kernel,
+        kernel: exact([kernelOf(lists, wishes.kernel)]),
         tools: exact(wishes.tools.toSorted()),
         archive: { ...beyondBase([...plain, ...Object.values(wishes.archiveNeeds).flat()]), ...exact(ownNeeds) },
         files: {},
     };
     const versions = pinnedPackages({ debian: pins });
-    for (const name of Object.keys(versions).sort()) {
-        const pin = pinOf(name, versions[name]!);
-        pins.files[pin] = name in pins.kernel ? prebuilt.files[pin]! : lineOf(packageOf(lists, name).file);
-    }
+    for (const name of Object.keys(versions).sort())
+        pins.files[pinOf(name, versions[name]!)] = lineOf(packageOf(lists, name).file);
     return pins;
 }
 

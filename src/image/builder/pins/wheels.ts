@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { projectOfFile } from "../../../sandbox/internet/package-indexes/python-index";
 import { DrydockError } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
 import type { PinnedWheel } from "./pinned";
@@ -10,17 +11,17 @@ import { metadataOf } from "../python/wheel";
 import { requirePip } from "../stage-runner/host-packages";
 import { run } from "../stage-runner/program";
 
-/** Wheels that a 32-bit Debian accepts, best first. */
+/** The minor version of the guest's glibc. */
+const GLIBC = 41;
+
+/** Wheels that the guest accepts, best first. From manylinux2014, pip derives the two older names by itself. */
 const PLATFORMS = [
-    "manylinux_2_41_i686",
-    "manylinux_2_28_i686",
-    "manylinux_2_17_i686",
-    "manylinux2014_i686",
-    "manylinux_2_12_i686",
-    "manylinux2010_i686",
-    "manylinux_2_5_i686",
-    "manylinux1_i686",
+    ...Array.from({ length: GLIBC - 4 }, (_, older) => `manylinux_2_${GLIBC - older}_x86_64`),
+    "manylinux2014_x86_64",
 ];
+
+/** Releases up to 1.1 pinned these. */
+export const is32BitWheel = ({ filename }: PinnedWheel): boolean => filename.endsWith("_i686.whl");
 
 /** One file of the index, as the page serves it. */
 export interface IndexFile {
@@ -29,7 +30,7 @@ export interface IndexFile {
     bytes: number;
     requiresPython?: string;
     /** sha256 of `<filename>.metadata`, stored beside the wheel (PEP 658). */
-    metadataSha256: string;
+    metadataSha256?: string;
 }
 
 export interface PythonIndex {
@@ -45,7 +46,7 @@ interface Context {
  * Downloads the wheels that fit the guest to `folder`. Requirements are written as on pip's command line. Rejects with
  * "image.wheels".
  */
-export async function downloadWheels(
+async function downloadWheels(
     requirements: readonly string[],
     python: string,
     folder: string,
@@ -90,30 +91,47 @@ export async function downloadWheels(
 
 const sha256 = (bytes: Uint8Array): string => createHash("sha256").update(bytes).digest("hex");
 
-/** The index's current versions for these requirements and all that they need. */
-export async function resolveWheels(
-    wishes: { python: string; requirements: readonly string[] },
+interface WheelWishes {
+    python: string;
+    requirements: readonly string[];
+}
+
+/** The index's current versions for these requirements and all that they need. Rejects with "image.wheels". */
+export async function resolveSizedWheels(
+    { python, requirements }: WheelWishes,
     context: Context,
-): Promise<PinnedWheel[]> {
+): Promise<(PinnedWheel & { bytes: number })[]> {
     const folder = await mkdtemp(join(tmpdir(), "drydock-wheels-"));
     try {
-        await downloadWheels(wishes.requirements, wishes.python, folder, context);
-        const files = (await readdir(folder)).sort();
+        await downloadWheels(requirements, python, folder, context);
         return await Promise.all(
-            files.map(async filename => ({ filename, sha256: sha256(await readFile(join(folder, filename))) })),
+            (await readdir(folder)).sort().map(async filename => {
+                const content = await readFile(join(folder, filename));
+                return { filename, sha256: sha256(content), bytes: content.length };
+            }),
         );
     } finally {
         await rm(folder, { recursive: true, force: true });
     }
 }
 
-/** Fetches the pinned wheels into `folder`. */
+export const resolveWheels = async (wishes: WheelWishes, context: Context): Promise<PinnedWheel[]> =>
+    (await resolveSizedWheels(wishes, context)).map(({ filename, sha256 }) => ({ filename, sha256 }));
+
+/** Fetches the pinned wheels into `folder`. Rejects with "image.version-gone" for a 32-bit one. */
 export async function fetchWheels(
     pinned: readonly PinnedWheel[],
     python: string,
     folder: string,
     context: Context,
 ): Promise<void> {
+    const outdated = pinned.find(is32BitWheel);
+    if (outdated)
+        throw new DrydockError(
+            "image.version-gone",
+            `${outdated.filename} is pinned, but the VM no longer runs a 32-bit Python.`,
+            "Build without --locked to use the same version for amd64. To pin that for everybody, run `npm run drydock -- bundle add wheel <name>`.",
+        );
     await mkdir(folder, { recursive: true });
     const list = join(folder, "requirements.txt");
     for (const round of oneVersionEach(pinned)) {
@@ -134,20 +152,19 @@ export async function fetchWheels(
             );
 }
 
-/** Writes `index.json` for the wheels in `folder`, and each wheel's metadata beside it. */
+/** Writes `index.json` for the wheels and source archives in `folder`, and each wheel's metadata beside it. */
 export async function writeWheelIndex(folder: string): Promise<void> {
     const packages: PythonIndex["packages"] = {};
-    for (const filename of (await readdir(folder)).filter(name => name.endsWith(".whl")).sort()) {
+    for (const filename of (await readdir(folder)).filter(name => /\.(whl|tar\.gz)$/.test(name)).sort()) {
         const bytes = await readFile(join(folder, filename));
-        const metadata = await metadataOf(filename, bytes);
-        await writeFile(join(folder, `${filename}.metadata`), metadata);
-        const requiresPython = /^Requires-Python: (.+)$/m.exec(metadata.toString())?.[1];
-        (packages[normalize(filename.split("-")[0]!)] ??= []).push({
+        const metadata = filename.endsWith(".whl") ? await metadataOf(filename, bytes) : undefined;
+        if (metadata) await writeFile(join(folder, `${filename}.metadata`), metadata);
+        (packages[projectOfFile(filename)] ??= []).push({
             filename,
             sha256: sha256(bytes),
             bytes: bytes.length,
-            requiresPython,
-            metadataSha256: sha256(metadata),
+            requiresPython: metadata && /^Requires-Python: (.+)$/m.exec(metadata.toString())?.[1],
+            metadataSha256: metadata && sha256(metadata),
         });
     }
     await writeFile(
@@ -161,13 +178,10 @@ function oneVersionEach(pinned: readonly PinnedWheel[]): PinnedWheel[][] {
     const rounds: PinnedWheel[][] = [];
     const seen = new Map<string, number>();
     for (const wheel of pinned) {
-        const project = normalize(wheel.filename.split("-")[0]!);
+        const project = projectOfFile(wheel.filename);
         const round = seen.get(project) ?? 0;
         seen.set(project, round + 1);
         (rounds[round] ??= []).push(wheel);
     }
     return rounds;
 }
-
-/** The name under which an index lists a project (PEP 503). */
-export const normalize = (name: string): string => name.replace(/[-_.]+/g, "-").toLowerCase();

@@ -2,16 +2,15 @@
 import { isDeepStrictEqual } from "node:util";
 import satisfies from "semver/functions/satisfies";
 import { DrydockError } from "../../../shared/errors";
-import { upstreamVersion } from "../stages/container-images";
 import { openDebian } from "./archive/open";
 import { refuseOlderPins } from "./downgrades";
 import { resolveGoModules } from "./go-modules";
 import { resolveJars } from "./jars";
-import { DEBIAN_WHEELS, differences, lockPath, readLock, readWishes, saveLock, today, type ImageLock } from "./lock";
+import { differences, lockPath, readLock, readWishes, saveLock, today, type ImageLock } from "./lock";
 import { resolveNpmPackages, type NpmContext } from "./npm-packages";
 import { resolveNpmProgram } from "./npm-program";
 import type { PinnedNpmPackage } from "./pinned";
-import { FROM_DEBIAN, resolvePip, resolveSources } from "./pip";
+import { resolvePip, resolveSources } from "./pip";
 import { resolveDebian } from "./resolve-debian";
 import { resolveWheels } from "./wheels";
 
@@ -34,10 +33,7 @@ export async function writeLock(
     if (before) refuseOlderPins(before.debian, debian);
     context.progress("resolving wheels");
     const wheels = kept?.wheels ?? (await resolveWheels(wishes.wheels, context));
-    const fromDebian = Object.entries(FROM_DEBIAN).map(
-        ([name, deb]) => `${name}==${upstreamVersion(debian.images[DEBIAN_WHEELS]![deb]!)}`,
-    );
-    const pip = await resolvePip(wishes.pip, { python: wishes.wheels.python, wheels, fromDebian }, context);
+    const pip = await resolvePip(wishes.pip, { python: wishes.wheels.python, wheels }, context);
     const imageWheels: ImageLock["imageWheels"] = {};
     for (const [folder, wanted] of Object.entries(wishes.imageWheels))
         imageWheels[folder] = await resolveWheels(

@@ -1,6 +1,6 @@
 /**
  * The guest's Python cannot run on every host, so Pyodide does its work in the build. It is CPython compiled to
- * WebAssembly, 32-bit like the guest, and all releases of one minor version share a bytecode format. It runs in a
+ * WebAssembly, and all releases of one minor version share a bytecode format on every CPU. It runs in a
  * child process, which leaves the other stages their thread and returns its memory at the end.
  */
 import { fork } from "node:child_process";

@@ -75,6 +75,6 @@ function keepProcps(root: Tree, debs: Tree): void {
     const folder = "/usr/lib/drydock/procps";
     for (const name of ["free", "kill", "pgrep", "pmap", "ps", "top", "uptime", "vmstat"])
         root.copy(`/usr/bin/${name}`, `${folder}/${name}`, debs);
-    root.copy(debs.resolve("/usr/lib/i386-linux-gnu/libproc2.so.0"), `${folder}/libproc2.so.0`, debs);
+    root.copy(debs.resolve("/usr/lib/x86_64-linux-gnu/libproc2.so.0"), `${folder}/libproc2.so.0`, debs);
     root.copy("/usr/share/doc/procps/copyright", `${folder}/copyright`, debs);
 }

@@ -1,17 +1,18 @@
 import { holdPackages } from "../dpkg/database";
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
+import { GCC_EXTRAS } from "./left-out";
 import type { PlanRecipe } from "./recipe";
 
-export const LEFT_OUT = ["libasan8", "libubsan1", "libitm1", "libcc1-0", "libgprofng0", "rpcsvc-proto", "libquadmath0"];
+export const LEFT_OUT = [...GCC_EXTRAS, "rpcsvc-proto", "libquadmath0"];
 
 /** The names to remove in each folder. */
 const UNUSED = {
-    "/usr/lib/gcc/i686-linux-gnu/14":
+    "/usr/lib/gcc/x86_64-linux-gnu/14":
         "lib*san*.a libitm.a libgomp.a libquadmath.a libgcov.a libcaf_single.a plugin finclude",
-    "/usr/libexec/gcc/i686-linux-gnu/14": "lto1 plugin",
+    "/usr/libexec/gcc/x86_64-linux-gnu/14": "lto1 plugin",
     "/usr/bin": "*lto-dump* *gcov* *gprof* *-gp-* *dwp* *ld.gold gold",
-    "/usr/lib/i386-linux-gnu": "gprofng",
+    "/usr/lib/x86_64-linux-gnu": "gprofng",
     "/usr/share": "gcc gdb",
 };
 

@@ -3,6 +3,18 @@
 /** As large as the base itself. */
 export const PERL = ["perl", "perl-modules-5.40", "libperl5.40", "libgdbm6t64", "libgdbm-compat4t64"];
 
+/** What GCC depends on for its sanitizers, its debugger's plugin, its profiler and transactional memory. */
+export const GCC_EXTRAS = [
+    "libasan8",
+    "libhwasan0",
+    "liblsan0",
+    "libtsan2",
+    "libubsan1",
+    "libitm1",
+    "libcc1-0",
+    "libgprofng0",
+];
+
 /** For maintaining a host. */
 export const HOST_TOOLS = [
     "procps",

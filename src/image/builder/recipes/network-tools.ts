@@ -12,7 +12,7 @@ export const networkTools: PlanRecipe = () => ({
         // above 10 MB, the layer would have to be preloaded on the VM's disk
         for (const name of ["arpd", "dcb", "devlink", "genl", "nstat", "rdma", "rtacct", "rtmon", "tipc", "vdpa"])
             root.remove(`/usr/bin/${name}`, `/usr/sbin/${name}`);
-        root.remove("/usr/lib/i386-linux-gnu/libbrotlienc.*");
+        root.remove("/usr/lib/x86_64-linux-gnu/libbrotlienc.*");
         finish(root);
     },
 });

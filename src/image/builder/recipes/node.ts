@@ -6,9 +6,7 @@ import { divert } from "../dpkg/diversions";
 import { nodeEffects } from "../dpkg/effects/node";
 import { installWithout } from "../dpkg/remove";
 import { runInGuest } from "../guest-step/run-in-guest";
-import { ElfFile } from "../formats/elf-file";
 import { removeDocuments, YARN } from "../node/npm-programs";
-import { relink } from "../node/relink";
 import { nodePrograms } from "../pins/lock";
 import type { Stage } from "../stage-runner/stage";
 import { HUB } from "../stages/container-image";
@@ -22,7 +20,7 @@ import type { Build, PlanRecipe } from "./recipe";
 
 export const LEFT_OUT = ["node-corepack"];
 
-const LIBRARIES = "/usr/lib/i386-linux-gnu";
+const LIBRARIES = "/usr/lib/x86_64-linux-gnu";
 const OWN = "/usr/local/libexec/drydock";
 /** What only the step in the VM needs. */
 const START = "/start";
@@ -52,7 +50,6 @@ export const node: PlanRecipe = async inputs => {
             addAdduser(root);
             addNodeUser(root);
 
-            progress("relinking");
             root.copy("/start", START, files);
             await replaceProgram(build, toolchain);
             progress("making the snapshot and npm's bytecode in a VM");
@@ -73,12 +70,10 @@ function addNodeUser(root: Tree): void {
     root.chown(home, uid, gid, { recursive: true });
 }
 
-/** Replaces Debian's `node` with node.c, which has a relinked libnode to itself. The original goes to `START`. */
+/** Replaces Debian's `node` with node.c. */
 async function replaceProgram(build: Build, toolchain: Stage): Promise<void> {
     const { root, work } = build;
     const path = root.glob(`${LIBRARIES}/libnode.so.*`)[0]!;
-    const [name, original] = [posix.basename(path), root.read(path)];
-    root.move(path, `${START}/${name}`);
     // An upgrade of Debian's packages leaves the program alone. ":" is dpkg's name for a local diversion.
     divert(root, "/usr/bin/node", "/usr/bin/node.distrib", ":");
 
@@ -91,16 +86,11 @@ async function replaceProgram(build: Build, toolchain: Stage): Promise<void> {
             sources: source("node.c"),
             output: program,
             flags: [`-DSNAPSHOT="${OWN}/node.snapshot"`],
-            linkFlags: [`-rpath=${OWN}`, "--enable-new-dtags", "--export-dynamic-symbol=libnode_got"],
-            libraries: new Map([[name, original]]),
+            libraries: new Map([[posix.basename(path), root.read(path)]]),
         },
         build,
     );
     await compileC(toolchain, { kind: "shared", sources: source("default-snapshot.c"), output: preload }, build);
     root.write("/usr/bin/node", await readFile(program), { mode: 0o755 });
     root.write(`${START}/default-snapshot.so`, await readFile(preload));
-
-    const library = Buffer.from(original);
-    relink(library, new ElfFile(root.read("/usr/bin/node")).addressOf("libnode_got"));
-    root.write(`${OWN}/${name}`, library);
 }

@@ -9,7 +9,7 @@ export function recordOwnPackage(root: Tree, name: string, version: string, prov
         `Package: ${name}`,
         "Status: install ok installed",
         "Maintainer: Drydock",
-        "Architecture: i386",
+        "Architecture: amd64",
         `Version: 1:${version}`,
         ...(provides === undefined ? [] : [`Provides: ${provides}`]),
         "Description: part of this image",

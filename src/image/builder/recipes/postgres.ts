@@ -58,7 +58,7 @@ export const postgres: PlanRecipe = inputs => ({
         const packages = await debs();
         installWithout(root, packages, LEFT_OUT, postgresEffects);
         const icu = await readFile(join(inputs.icu.folder, "libicudata.so"));
-        root.write(root.glob("/usr/lib/i386-linux-gnu/libicudata.so.*.*")[0]!, icu);
+        root.write(root.glob("/usr/lib/x86_64-linux-gnu/libicudata.so.*.*")[0]!, icu);
         root.remove(...["bitcode", "llvmjit*", "pgxs", "pgxml.so"].map(name => `${PROGRAMS}/lib/${name}`));
         root.remove(
             `${SHARED}/extension/xml2*`,

@@ -8,5 +8,5 @@ export function addProcps(root: Tree): void {
     for (const name of ["free", "kill", "pgrep", "pmap", "ps", "top", "uptime", "vmstat"])
         root.symlink(`/usr/bin/${name}`, `${PROCPS}/${name}`);
     root.symlink("/usr/bin/pkill", `${PROCPS}/pgrep`);
-    root.symlink("/usr/lib/i386-linux-gnu/libproc2.so.0", `${PROCPS}/libproc2.so.0`);
+    root.symlink("/usr/lib/x86_64-linux-gnu/libproc2.so.0", `${PROCPS}/libproc2.so.0`);
 }

@@ -2,9 +2,10 @@
 import { pythonFullEffects } from "../dpkg/effects/python-full";
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
+import { GCC_EXTRAS } from "./left-out";
 import type { PlanRecipe } from "./recipe";
 
-export const LEFT_OUT = ["libasan8", "libubsan1", "libitm1", "libcc1-0", "libgprofng0", "git-man"];
+export const LEFT_OUT = [...GCC_EXTRAS, "git-man"];
 
 export const pythonFull: PlanRecipe = () => ({
     code: import.meta.filename,

@@ -1,4 +1,4 @@
-/** The images of uv: the two programs of its wheel, which its makers build for 32-bit x86 too. */
+/** The images of uv: the two programs of its wheel. */
 import { readFile } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { DrydockError } from "../../../shared/errors";

@@ -26,12 +26,12 @@ export async function requireRootBuild({ overlay = false }: { overlay?: boolean 
     await mkdir(cacheFolder(), { recursive: true });
     const work = await mkdtemp(join(cacheFolder(), "probe-"));
     try {
-        await writeFile(join(work, "true"), trueForI386(), { mode: 0o755 });
-        const noI386 = failureOf(join(work, "true"), []);
-        if (noI386)
+        await writeFile(join(work, "true"), "#!/bin/sh\n", { mode: 0o755 });
+        const noExec = failureOf(join(work, "true"), []);
+        if (noExec)
             throw refusal(
-                `to run 32-bit x86 programs in ${cacheFolder()}, which failed (${noI386})`,
-                "Use a kernel with CONFIG_IA32_EMULATION turned on (WSL 2 has it, WSL 1 does not), and set DRYDOCK_CACHE to a folder that is not mounted with noexec.",
+                `to run programs in ${cacheFolder()}, which failed (${noExec})`,
+                "Set DRYDOCK_CACHE to a folder that is not mounted with noexec.",
             );
         if (overlay) await requireOverlay(unshare, work);
     } finally {
@@ -76,22 +76,4 @@ function failureOf(program: string, argv: readonly string[], cwd?: string): stri
     const { status, signal, error, stderr } = spawnSync(program, argv, { cwd, encoding: "utf8" });
     if (status === 0) return undefined;
     return error?.message ?? (stderr.trim().split("\n")[0] || (signal ?? `status ${status}`));
-}
-
-/** The smallest regular ELF program that exits with status 0. */
-function trueForI386(): Buffer {
-    // mov eax, 1 (exit); xor ebx, ebx; int 0x80
-    const code = Buffer.from("b80100000031dbcd80", "hex");
-    const [address, headerBytes, segmentBytes] = [0x8048000, 52, 32];
-    const start = headerBytes + segmentBytes;
-    const size = start + code.length;
-    return Buffer.concat([
-        Buffer.from("\x7fELF\x01\x01\x01".padEnd(16, "\0"), "latin1"),
-        Buffer.from(Uint16Array.of(2, 3).buffer), // an executable, for i386
-        Buffer.from(Uint32Array.of(1, address + start, headerBytes, 0, 0).buffer),
-        Buffer.from(Uint16Array.of(headerBytes, segmentBytes, 1, 0, 0, 0).buffer),
-        // one segment with the whole file, readable and executable
-        Buffer.from(Uint32Array.of(1, 0, address, address, size, size, 5, 0x1000).buffer),
-        code,
-    ]);
 }

@@ -11,7 +11,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^base-root$/, "Installing Debian"],
     [/^hub-(.+)$/, "Building the $1 image"],
     [/^(bundle-images|images-.+|pack-.+|preloaded)$/, "Packing images and packages"],
-    [/^(wheels|wheels-.+|pip-wheels|compiled-wheels)$/, "Fetching Python packages"],
+    [/^(wheels|wheels-.+|pip-wheels)$/, "Fetching Python packages"],
     [/^(debs|image-debs|icu)$/, "Fetching Debian packages"],
     [/^npm-packages$/, "Fetching npm packages"],
     [/^npm-programs$/, "Fetching npm and yarn"],

@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import { readDeb } from "../formats/deb-file";
+import { ARCHITECTURE } from "../pins/debian";
 import { defineStage, type Stage } from "../stage-runner/stage";
 import { unpack } from "../tree/tar";
 import type { Inputs } from "./inputs";
@@ -14,7 +15,7 @@ export function busyboxStage({ workshop, lock, debian }: Inputs): Stage {
     return defineStage(workshop, {
         name: "debian-busybox",
         code: [import.meta.filename],
-        inputs: [JSON.stringify(versions)],
+        inputs: [ARCHITECTURE, JSON.stringify(versions)],
         needs: [],
         async run({ out }) {
             const [file] = await (await debian()).files(versions);

@@ -42,7 +42,7 @@ export const containerImages: readonly ContainerImage[] = [
         folder: "debian",
         versionOf: "base-files",
         tags: ["13-slim"],
-        contents: "Debian 13 for 32-bit x86",
+        contents: "Debian 13",
         preloaded: "image",
     },
     {

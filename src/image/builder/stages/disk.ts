@@ -7,7 +7,6 @@ import { writeExt4 } from "../disk/ext4-writer";
 import { trustOnlySandbox } from "../dpkg/authorities";
 import { installPackages } from "../dpkg/install";
 import { readDeb } from "../formats/deb-file";
-import { fixAddress } from "../formats/fixed-address";
 import { blobOf, readImageAt } from "../formats/oci-folder";
 import type { Versions } from "../pins/debian";
 import { epochOf } from "../pins/lock";
@@ -21,13 +20,10 @@ import type { Inputs } from "./inputs";
 const OVERLAY = join(root, "vm-images/rootfs");
 const OWN = "/usr/libexec/drydock";
 
-/** Debian's other Go programs have a fixed address already. */
-const FIXED_ADDRESS = ["/usr/bin/docker", "/usr/sbin/dockerd", "/usr/sbin/docker-proxy"];
-
 /** What nothing in the guest uses. */
 const UNUSED = [
     ...["/var/cache/apt/*", "/var/lib/apt/lists/*", "/var/log/*", "/run/*", "/tmp/*"],
-    ...["/etc/machine-id", "/var/lib/dbus/machine-id", "/usr/lib/i386-linux-gnu/libcrun.a"],
+    ...["/etc/machine-id", "/var/lib/dbus/machine-id", "/usr/lib/x86_64-linux-gnu/libcrun.a"],
     ...["/usr/bin/containerd-shim", "/usr/bin/containerd-shim-runc-v1", "/usr/bin/containerd-stress"],
     ...["/usr/share/zoneinfo/right", "/usr/share/zoneinfo/posix"],
 ];
@@ -112,11 +108,6 @@ async function guestTree(parts: DiskParts, versions: Versions): Promise<Tree> {
     tree.symlink("/usr/local/share/ca-certificates/drydock.crt", "/etc/drydock/authority/ca.crt");
     trustOnlySandbox(tree);
 
-    for (const path of FIXED_ADDRESS) {
-        const program = Buffer.from(tree.read(path));
-        fixAddress(program);
-        tree.write(path, program, { mode: 0o755 });
-    }
     tree.remove(...UNUSED);
     return tree;
 }

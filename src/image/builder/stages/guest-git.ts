@@ -2,6 +2,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readDeb, writeDeb } from "../formats/deb-file";
 import { changedDeb } from "../formats/deb-repack";
+import { ARCHITECTURE } from "../pins/debian";
 import { defineStage, type Stage } from "../stage-runner/stage";
 import type { Inputs } from "./inputs";
 
@@ -15,7 +16,7 @@ export function guestGitStage({ workshop, lock, wishes, debian }: Inputs): Stage
     return defineStage(workshop, {
         name: "guest-git",
         code: [import.meta.filename],
-        inputs: [git, JSON.stringify(changes)],
+        inputs: [ARCHITECTURE, git, JSON.stringify(changes)],
         needs: [],
         async run({ out }) {
             const [file] = await (await debian()).files({ git });

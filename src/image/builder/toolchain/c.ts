@@ -11,7 +11,7 @@ import { defineStage, type Stage } from "../stage-runner/stage";
 import type { Inputs } from "../stages/inputs";
 import { unpack } from "../tree/tar";
 import { Tree } from "../tree/tree";
-import { sysrootFiles, writeFiles } from "./sysroot";
+import { LOADER, sysrootFiles, writeFiles } from "./sysroot";
 import { ensureZig, ZIG_VERSION } from "./zig";
 
 export interface CProgram {
@@ -69,8 +69,7 @@ export function cToolchainStage({ workshop, lock, debian }: Inputs): Promise<Sta
 
 /** Flags that make clang compile for the guest, with no header of the host. */
 export const targetFlags = (compilerHeaders: string, sysroot: string): string[] => [
-    "--target=i686-linux-gnu",
-    "-march=i686",
+    "--target=x86_64-linux-gnu",
     "--no-default-config",
     "-nostdinc",
     ...["-isystem", compilerHeaders, "-isystem", join(sysroot, "include")],
@@ -80,7 +79,7 @@ export const targetFlags = (compilerHeaders: string, sysroot: string): string[] 
 export const NO_HOST_HEADERS = { CPATH: "", C_INCLUDE_PATH: "" };
 
 const STATIC_LIBC = ["--start-group", "libgcc.a", "libgcc_eh.a", "libc.a", "--end-group"];
-const SHARED_LIBC = ["libgcc.a", "--as-needed", "libc.so.6", "libc_nonshared.a", "ld-linux.so.2"];
+const SHARED_LIBC = ["libgcc.a", "--as-needed", "libc.so.6", "libc_nonshared.a", LOADER];
 
 /** What gcc would tell the linker: `before` and `after` the program's own files. A file is one of the sysroot's lib/. */
 const KINDS: Record<CProgram["kind"], { code: string[]; before: string[]; after: string[] }> = {
@@ -102,7 +101,7 @@ const KINDS: Record<CProgram["kind"], { code: string[]; before: string[]; after:
     dynamic: {
         code: ["-fPIE"],
         // the caller's libraries may need others, which are only in the guest
-        before: ["--dynamic-linker=/lib/ld-linux.so.2", "--allow-shlib-undefined", "--eh-frame-hdr"].concat(
+        before: [`--dynamic-linker=/lib64/${LOADER}`, "--allow-shlib-undefined", "--eh-frame-hdr"].concat(
             "crt1.o",
             "crti.o",
             "crtbegin.o",
@@ -115,7 +114,7 @@ const KINDS: Record<CProgram["kind"], { code: string[]; before: string[]; after:
 export function linkArguments(kind: CProgram["kind"], sysroot: string, files: readonly string[]): string[] {
     const located = (word: string): string => (word.startsWith("-") ? word : join(sysroot, "lib", word));
     const { before, after } = KINDS[kind];
-    return ["ld.lld", "-m", "elf_i386", "--hash-style=gnu", ...before.map(located), ...files, ...after.map(located)];
+    return ["ld.lld", "-m", "elf_x86_64", "--hash-style=gnu", ...before.map(located), ...files, ...after.map(located)];
 }
 
 /** `toolchain` must have been made. Rejects with "image.program-failed", which shows the compiler's messages. */

@@ -3,15 +3,14 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import type { Tree } from "../tree/tree";
 
-const TRIPLE = "i386-linux-gnu";
+const TRIPLE = "x86_64-linux-gnu";
+export const LOADER = "ld-linux-x86-64.so.2";
 
 /** Not libc.so, which is a linker script with the guest's paths. */
 const LIBRARIES = [
     `/usr/lib/${TRIPLE}/crt*.o`,
-    ...["libc.a", "libm.a", "libresolv.a", "libc_nonshared.a", "libc.so.6", "ld-linux.so.2"].map(
-        name => `/usr/lib/${TRIPLE}/${name}`,
-    ),
-    ...["crtbegin*.o", "crtend*.o", "libgcc.a", "libgcc_eh.a"].map(name => `/usr/lib/gcc/i686-linux-gnu/*/${name}`),
+    ...["libc.a", "libc_nonshared.a", "libc.so.6", LOADER].map(name => `/usr/lib/${TRIPLE}/${name}`),
+    ...["crtbegin*.o", "crtend*.o", "libgcc.a", "libgcc_eh.a"].map(name => `/usr/lib/gcc/x86_64-linux-gnu/*/${name}`),
 ];
 
 /** By their paths in the sysroot. Links are replaced by their targets' content, since the host may have no links. */

@@ -25,7 +25,7 @@ export const isFromToolchain = (program: Buffer): boolean => program.includes("L
 export function debiansBusybox(program: Buffer, guest: readonly DebianComponent[]): DebianComponent | undefined {
     const version = /BusyBox v[\d.]+ \(Debian ([^)\0]+)\)/.exec(program.toString("latin1"))?.[1];
     if (version === undefined) return undefined;
-    const name = program.includes("/lib/ld-linux.so.2\0") ? "busybox" : "busybox-static";
+    const name = program.includes("/ld-linux") ? "busybox" : "busybox-static";
     // dpkg's record also names the C library that is compiled into the static one
     const recorded = guest.find(one => one.name === name && one.version === version);
     const source = { name: "busybox", version: version.replace(/\+b\d+$/, "") };

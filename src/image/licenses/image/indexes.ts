@@ -1,10 +1,11 @@
 /** The packages that the sandbox's own package indexes offer. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { aptArchitecture } from "../../store/apt-architecture";
 import { createFileBundle } from "../../store/file-bundle";
 import type { PackageIndex } from "../../builder/packs/list";
-import { ARCHITECTURE, SUITE } from "../../builder/pins/debian";
-import { DEBIAN_WHEELS, type ImageLock } from "../../builder/pins/lock";
+import { SUITE } from "../../builder/pins/debian";
+import type { ImageLock } from "../../builder/pins/lock";
 import { readGoIndex } from "../../../sandbox/internet/package-indexes/go-index";
 import { NODE_FOLDER, readNodeIndex } from "../../../sandbox/internet/package-indexes/node-index";
 import {
@@ -21,17 +22,11 @@ export const readIndexSection = (index: PackageIndex, folder: string, pins: Imag
 
 const python = (folder: string): Promise<Section> => wheels(folder, PYTHON_FOLDER);
 
-async function pip(folder: string, { debian }: ImageLock): Promise<Section> {
+async function pip(folder: string): Promise<Section> {
     const { remark, components } = await wheels(folder, PIP_FOLDER);
-    const libraries = Object.entries(debian.images["python-full"] ?? {})
-        .filter(([name]) => name.startsWith("lib") && !name.endsWith("-dev"))
-        .concat(Object.entries(debian.images[DEBIAN_WHEELS] ?? {}))
-        .map(([name, version]): Component => ({ kind: "debian", name, version, sources: [] }));
-    return {
-        title: "More packages for pip",
-        remark: `${remark} Wheels that Drydock compiles contain some of the Debian libraries listed here. The python3 packages are Debian's builds, repacked as wheels.`,
-        components: [...components, ...libraries],
-    };
+    const isEarlier = components.some(one => one.kind === "python" && one.wheel?.path.endsWith("i686.whl"));
+    const libraries = " Some wheels for i686 contain Debian's libraries, which the release that built them lists.";
+    return { title: "More packages for pip", remark: remark + (isEarlier ? libraries : ""), components };
 }
 
 async function wheels(folder: string, index: string): Promise<Section> {
@@ -39,7 +34,8 @@ async function wheels(folder: string, index: string): Promise<Section> {
     for (const [name, files] of await readPythonIndex(createFileBundle(folder), index))
         for (const [version, file] of new Map(files.map(one => [versionOf(one.filename), one]))) {
             const path = index + file.filename;
-            const license = licenseIn(await readFile(join(folder, `${path}.metadata`), "utf8"));
+            // a source archive has no metadata beside it
+            const license = file.metadataSha256 && licenseIn(await readFile(join(folder, `${path}.metadata`), "utf8"));
             components.push({ kind: "python", name, version, license, wheel: { path, sha256: file.sha256 } });
         }
     const remark = 'From PyPI. Drydock adds Python\'s bytecode to the wheels that have "1drydock" in their names.';
@@ -56,7 +52,8 @@ export function licenseIn(metadata: string): string | undefined {
 }
 
 async function debian(folder: string): Promise<Section> {
-    const list = join(folder, `internet/debian/dists/${SUITE}/main/binary-${ARCHITECTURE}/Packages`);
+    const suite = join(folder, `internet/debian/dists/${SUITE}`);
+    const list = join(suite, `main/binary-${await aptArchitecture(suite)}/Packages`);
     const remark = "Debian's, compressed again with zstd. Their content is unchanged.";
     return { title: "Packages for apt", remark, components: debianPackages(await readFile(list, "utf8")) };
 }

@@ -10,7 +10,7 @@ set -eu
 folder=\${UV_INSTALL_DIR:-\${UV_UNMANAGED_INSTALL:-\${XDG_BIN_HOME:-$HOME/.local/bin}}}
 mkdir -p "$folder"
 for program in uv uvx; do
-    address="${origin}/uv/programs/$program?version=${version}&bits=$(getconf LONG_BIT)"
+    address="${origin}/uv/programs/$program?version=${version}"
     if command -v curl >/dev/null; then curl -fsS -o "$folder/$program" "$address"; else wget -q -O "$folder/$program" "$address"; fi
     chmod 755 "$folder/$program"
 done
@@ -42,7 +42,7 @@ print(f"Installed Poetry as {link}. Add {link.parent} to PATH.")
 `;
 
 const PNPM_SCRIPT = `#!/bin/sh
-echo "pnpm's standalone program is not in this sandbox, and has no 32-bit build. In a node image, run: npm install -g pnpm" >&2
+echo "pnpm's standalone program is not in this sandbox. In a node image, run: npm install -g pnpm" >&2
 exit 1
 `;
 
@@ -67,9 +67,8 @@ async function uvProgram(call: Call, program: string): Promise<Response> {
     const files = await filesOf(call, "uv");
     if (files instanceof Response) return files;
     const { searchParams } = call.url;
-    const platform = searchParams.get("bits") === "64" ? /musllinux.*x86_64\.whl$/ : /manylinux.*i686\.whl$/;
     const wheels = files
-        .filter(({ filename }) => platform.test(filename))
+        .filter(({ filename }) => /manylinux.*x86_64\.whl$/.test(filename))
         .sort((a, b) => byNumber.compare(a.filename, b.filename));
     const wheel = wheels.find(({ filename }) => versionOf(filename) === searchParams.get("version")) ?? wheels.at(-1);
     if (!wheel) return refusal("uv is not in this sandbox.");

@@ -2,11 +2,12 @@
 import compare from "semver/functions/compare";
 import satisfies from "semver/functions/satisfies";
 import valid from "semver/functions/valid";
+import { isCatalogueNode } from "../mirror/substitutes";
 import { forward, refusal, type Call, type Handler } from "./call";
 
 export const REGISTRY = "http://node.lab";
 
-/** Later releases need Node.js 22, or have no build for 32-bit x86. Only a mirror has them. */
+/** Later releases need Node.js 22. Only a mirror has them. */
 const FOR_THE_NODE_IMAGE = new Map([
     ["pnpm", "<11"],
     ["corepack", "<0.35"],
@@ -57,7 +58,7 @@ async function list(call: Call, name: string, version: string | undefined): Prom
     const packument = await packumentOf(call, name);
     if (packument instanceof Response) return packument;
     const { versions, "dist-tags": tags } = packument;
-    const range = call.client.includes(" x64") ? undefined : FOR_THE_NODE_IMAGE.get(name);
+    const range = isCatalogueNode(call.client) ? FOR_THE_NODE_IMAGE.get(name) : undefined;
     const latest = range && releasesOf(packument).findLast(number => satisfies(number, range));
     if (latest) tags.latest = latest;
     // pnpm and yarn write a tarball's address into the lockfile unless it is on the registry that they asked

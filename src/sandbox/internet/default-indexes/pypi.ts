@@ -108,7 +108,7 @@ function notLockedHere(
     if (files.length === 0) return unknownProject(call, name);
     const versions = [...new Set(files.map(({ filename }) => versionOf(filename)))];
     const lacks = versions.includes(versionOf(what))
-        ? "has only a wheel of it for 32-bit x86, which the lockfile does not list"
+        ? "has only other files of that release"
         : `has ${name} ${versions.slice(-5).join(", ")}`;
     call.tell({ kind: "unknown-host" });
     return refusal(

@@ -18,6 +18,8 @@ const partSchema = v.object({
 
 const projectSchema = v.object({
     name: v.string(),
+    /** Of the VM in which it was frozen. Releases up to 1.1 wrote none, and theirs was 386. */
+    architecture: v.exactOptional(v.literal("amd64")),
     /** What it takes from the catalogue: images, stand-ins' real names included, and package indexes by their folders. */
     catalogue: v.object({ images: v.array(v.string()), indexes: v.array(v.pipe(v.string(), v.regex(/^\w+$/))) }),
     files: v.record(v.string(), v.array(partSchema)),
@@ -55,6 +57,18 @@ export function partsOf(projects: readonly Pick<FrozenProject, "files">[]): Froz
 }
 
 export const sizeOf = (parts: readonly FrozenPart[]): number => parts.reduce((sum, { bytes }) => sum + bytes, 0);
+
+/** Its images for 386 still run, but none of these files fits the catalogue's images. */
+export const has32BitFiles = ({ architecture, files }: FrozenProject): boolean =>
+    architecture === undefined &&
+    Object.keys(files).some(path => /_i686\.whl$|_i386\.deb$|\/binary-i386\/|linux-ia32|^images\//.test(path));
+
+export const freezeAgain = ({ name }: FrozenProject): DrydockError =>
+    new DrydockError(
+        "frozen.32-bit",
+        `The project ${name} was frozen with 32-bit programs. The VM is now 64-bit, so the project may fail to build.`,
+        `The course's author can freeze it again: drydock bundle add project FOLDER --name ${name} --course COURSE`,
+    );
 
 /** Those with a tag: "alpine:3.20". */
 export const frozenImages = (projects: readonly FrozenProject[]): string[] =>

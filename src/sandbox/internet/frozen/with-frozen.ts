@@ -4,7 +4,7 @@ import { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
 import { parseDigest } from "../hub/digest";
 import type { Descriptor } from "../hub/manifest";
-import type { Architecture, Bundle, Internet } from "../internet";
+import type { Bundle, Internet } from "../internet";
 import { attempt } from "../mirror/answers";
 import { pulledPath } from "../mirror/images";
 import { notMirrored, type Mirror, type MirroredPythonFile, type MirrorFile } from "../mirror/mirror";
@@ -14,6 +14,7 @@ import { INSTALL_TYPE, nodeLab } from "../package-indexes/node-lab";
 import { cannotBuild, waitingForIndexes } from "../packs/unbuilt";
 import { untold } from "../request-events";
 import { openParts, type FrozenCourse } from "./files";
+import { freezeAgain, has32BitFiles } from "./lock";
 import { isNpmList, isPythonList, joinNpmLists, joinPythonLists, type NpmList } from "./lists";
 
 export interface FrozenOptions {
@@ -22,9 +23,7 @@ export interface FrozenOptions {
     /** The catalogue's files. */
     bundle: Bundle;
     standIns?: Readable<boolean>;
-    /** "386" unless given. */
-    architecture?: Architecture | undefined;
-    /** Gets what some clients would not show: a damaged or missing file. */
+    /** Gets what some clients would not show: a damaged or missing file, or an outdated project. */
     report(error: DrydockError): void;
 }
 
@@ -34,10 +33,7 @@ const catalogues = new WeakMap<Bundle, ReturnType<typeof nodeLab>>();
 const noList = (): Response => new Response(null, { status: 404 });
 
 /** A request for which nothing is frozen goes to `internet` untouched. */
-export function withFrozen(
-    internet: Internet,
-    { courses, bundle, standIns, architecture, report }: FrozenOptions,
-): Internet {
+export function withFrozen(internet: Internet, { courses, bundle, standIns, report }: FrozenOptions): Internet {
     // Not through `internet`: a frozen project must not wait for the pack npm, nor miss it on a site.
     const catalogue = catalogues.get(bundle) ?? nodeLab(waitingForIndexes(bundle, cannotBuild)).onError(noList);
     catalogues.set(bundle, catalogue);
@@ -45,7 +41,7 @@ export function withFrozen(
     const copiesOf = async (path: string) =>
         (await courses()).flatMap(({ projects, files }) =>
             projects.flatMap(project =>
-                Object.hasOwn(project.files, path) ? [{ files, parts: project.files[path]! }] : [],
+                Object.hasOwn(project.files, path) ? [{ files, project, parts: project.files[path]! }] : [],
             ),
         );
 
@@ -61,8 +57,8 @@ export function withFrozen(
                 ),
             );
         if (isPythonList(path)) return jsonFile(joinPythonLists(await lists<MirroredPythonFile[]>()));
-        if (architecture === "amd64" && /^images\/.+\/manifests\/[^/:]+$/.test(path)) {
-            // From an index, this engine would choose the image for amd64, which is not frozen.
+        if (first.project.architecture === undefined && /^images\/.+\/manifests\/[^/:]+$/.test(path)) {
+            // From an index, the engine would choose the image for amd64, which such a project lacks.
             const [index] = await lists<{ manifests?: Descriptor[] }>();
             const entry = index?.manifests?.find(
                 ({ platform }) => platform?.os === "linux" && platform.architecture === "386",
@@ -88,12 +84,18 @@ export function withFrozen(
             }),
     };
     const frozen = withMirror(internet, mirror);
+    const reported = new Set<string>();
 
     return async (request, tell = untold) => {
         const path = mirrorPathOf(request);
         const copies = path === undefined ? [] : await attempt(copiesOf(path));
         if (copies instanceof DrydockError) report(copies);
         if (copies instanceof DrydockError || copies.length === 0) return internet(request, tell);
+        const { project } = copies[0]!;
+        if (!reported.has(project.name)) {
+            reported.add(project.name);
+            if (has32BitFiles(project)) report(freezeAgain(project));
+        }
         return frozen(request, told => tell(told.kind === "mirrored" ? { kind: "frozen" } : told));
     };
 }

@@ -9,7 +9,7 @@ import { adviceFor, RUN_AGAIN } from "../../../shared/advice";
 import { Hono } from "hono";
 import { DrydockError, asDrydockError } from "../../../shared/errors";
 import { Store, type Readable } from "../../../shared/state/store";
-import type { Architecture, Internet } from "../internet";
+import type { Internet } from "../internet";
 import { untold, type Tell } from "../request-events";
 import { Tokens } from "./access";
 import { Accounts } from "./accounts";
@@ -42,8 +42,8 @@ export interface HubOptions {
     blobOrigin?: string;
     /** Whether an image may answer in the place of one that the hub lacks. Off unless given. */
     standIns?: Readable<boolean>;
-    /** Decides why an image is said to be missing. "386" unless given. */
-    architecture?: Architecture | undefined;
+    /** The guest is a sandbox on a server. That changes why an image is said to be missing. */
+    onServer?: boolean | undefined;
     /** Awaited before a password is hashed, which is slow on purpose. */
     beforeHashing?: () => Promise<void>;
     /** Milliseconds since 1970. */
@@ -59,7 +59,7 @@ type Telling = { Bindings: { tell: Tell } };
 const longestPath = 2000;
 
 export function createHub(options: HubOptions): Internet {
-    const { source, storage, architecture = "386", now = Date.now, report = () => undefined } = options;
+    const { source, storage, onServer = false, now = Date.now, report = () => undefined } = options;
     const registry = new Registry(source, storage, report);
     const isTaken = async (name: string) =>
         name === "library" || [...(await source.repositories()).keys()].some(bundled => ownerOf(bundled) === name);
@@ -72,7 +72,7 @@ export function createHub(options: HubOptions): Internet {
         options.realm ?? "https://auth.docker.io/token",
     );
     const uploads = new Uploads(now);
-    const parts = { registry, uploads, gate, standIns, architecture, mirror: false, askedAgain: new AskedAgain() };
+    const parts = { registry, uploads, gate, standIns, onServer, mirror: false, askedAgain: new AskedAgain() };
     const secureParts = { ...parts, blobOrigin: options.blobOrigin };
     const mirrorParts = { ...parts, gate: readersOnly, mirror: true };
 

@@ -1,5 +1,4 @@
 import type { MissingImage } from "../../../shared/domain/missing-image";
-import type { Architecture } from "../internet";
 import { adviceOn, spelled, type Advice, type Shelf } from "./image-families";
 import { familiar } from "./names";
 
@@ -12,12 +11,11 @@ export function missingImage(
     tag: string,
     shelf: Shelf,
     standInsOn: boolean,
-    architecture: Architecture = "386",
+    onServer = false,
 ): MissingImage {
     const asked = spelled({ name, tag });
     const advice = adviceOn(name, tag, shelf);
-    const { because, instead, standIn, nearest, meant, tags, unknown } =
-        architecture === "386" ? advice : onServer(advice);
+    const { because, instead, standIn, nearest, meant, tags, unknown } = onServer ? forServer(advice) : advice;
     const sentences = [`${asked} is not in this sandbox${inBrackets(because)}.`];
     if (tags.length > 0)
         sentences.push(
@@ -38,8 +36,8 @@ export function missingImage(
     return { asked, words: sentences.join(" "), standIn: standIn && !standInsOn ? spelled(standIn) : undefined };
 }
 
-/** The families' reasons are those of a small 32-bit machine. */
-function onServer(advice: Advice): Advice {
+/** The families' reasons are those of a small VM. */
+function forServer(advice: Advice): Advice {
     const because = advice.unknown ? undefined : "the server's mirror is off or cannot supply it";
     return { ...advice, because, instead: undefined, meant: advice.meant && { ...advice.meant, because: undefined } };
 }

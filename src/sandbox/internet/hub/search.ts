@@ -105,7 +105,7 @@ export async function webApi(request: Request, registry: Registry): Promise<Resp
                 name: tag,
                 digest: found.digest,
                 media_type: found.mediaType,
-                images: [{ architecture: "386", os: "linux" }],
+                images: [{ architecture: "amd64", os: "linux" }],
             });
     }
     return Response.json({ count: results.length, next: null, previous: null, results });

@@ -5,13 +5,14 @@
  * an image of another distribution gets a small layer on top (distributions/changes.ts).
  */
 import * as v from "valibot";
+import { entryForGuest } from "../../../shared/domain/platform";
 import { decodeText, encodeText, readAll, type Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import type { StandIn } from "../../../shared/domain/missing-image";
 import type { Readable } from "../../../shared/state/store";
 import { isNotBuilt } from "../packs/unbuilt";
 import { digestOf, parseDigest, type Digest } from "./digest";
-import { changesFor } from "./distributions/changes";
+import { changesFor, for386 } from "./distributions/changes";
 import { LAYER_TYPE, writeLayer, type Change } from "./distributions/layer";
 import { adviceOn, spelled, type Shelf, type ShelvedImage } from "./image-families";
 import { isIndexType, longestManifest, parseManifest } from "./manifest";
@@ -92,7 +93,7 @@ export class StandIns {
         const { standIn, always } = adviceOn(name, tag, shelf);
         if (!standIn || !(always || this.on.state)) return undefined;
         try {
-            const image = await this.#imageFor386(standIn);
+            const image = await this.#imageForGuest(standIn);
             // a pushed image's configuration may be large, and `#served` would keep a copy for each name
             return image?.origin === "bundle" ? { standIn, image } : undefined;
         } catch (thrown) {
@@ -130,12 +131,10 @@ export class StandIns {
         return [...this.#served].filter(([key]) => key.startsWith(`${name}@`)).map(([, served]) => served);
     }
 
-    async #imageFor386({ name, tag }: ShelvedImage): Promise<FoundManifest | undefined> {
+    async #imageForGuest({ name, tag }: ShelvedImage): Promise<FoundManifest | undefined> {
         const found = await this.registry.manifest(name, tag);
         if (!found || !isIndexType(found.mediaType)) return found;
-        const entry = parseManifest(found.bytes, found.mediaType).manifests.find(
-            ({ platform }) => platform?.os === "linux" && platform.architecture === "386",
-        );
+        const entry = entryForGuest(parseManifest(found.bytes, found.mediaType).manifests);
         return entry && this.registry.manifest(name, entry.digest);
     }
 
@@ -152,7 +151,7 @@ export class StandIns {
         };
         const variables = [...(config.config?.Env ?? []), `${ASKED_VARIABLE}=${told.asked}`];
         variables.push(...uvVariables(told));
-        const top = topLayer(config, changes, told);
+        const top = topLayer(config, config.architecture === "386" ? changes.map(for386) : changes, told);
         const configBytes = encodeText(
             JSON.stringify({ ...config, ...top?.config, config: { ...config.config, Labels: labels, Env: variables } }),
         );

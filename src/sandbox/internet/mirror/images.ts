@@ -6,7 +6,7 @@ import { algorithmOf, digestOf, parseDigest } from "../hub/digest";
 import { hubHosts, mirrorHost } from "../hub/hosts";
 import { contentOf, imageTypes, indexTypes, longestManifest } from "../hub/manifest";
 import { OciError } from "../hub/oci-error";
-import type { Architecture, Internet } from "../internet";
+import type { Internet } from "../internet";
 import { untold } from "../request-events";
 import { attempt, fileResponse, statusLine, wordsOf } from "./answers";
 import { isMissing, isOtherRegistry, RATE_LIMITED, type Mirror } from "./mirror";
@@ -29,7 +29,7 @@ export function pulledPath(hostname: string, path: string): string | undefined {
 export function mirroredImages(
     internet: Internet,
     mirror: Mirror,
-    architecture: Architecture,
+    onServer: boolean,
     standInsFirst: () => boolean,
 ): Internet {
     /** Why the mirror gave no such image. The engine shows only the response to its second request, to Docker Hub. */
@@ -40,8 +40,8 @@ export function mirroredImages(
         const { ok, status } = await internet(new Request(url, { method: "HEAD", signal }), ({ kind }) => {
             if (kind === "stand-in") standsIn = true;
         });
-        // Nearly every name exists for amd64. A lesson must still get its stand-in, or the reason why its pack is missing.
-        if (architecture === "amd64") return status !== 403 && status !== 404;
+        // A lesson must still get its stand-in, or the reason why its pack is missing.
+        if (onServer) return status !== 403 && status !== 404;
         // A mirrored image lacks the sandbox's settings, so its pip, npm or apk fails where the stand-in's works.
         return ok && (!standsIn || standInsFirst());
     };

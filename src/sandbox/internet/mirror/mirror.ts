@@ -5,9 +5,6 @@ import { DrydockError } from "../../../shared/errors";
 /** Below the page's address. */
 export const MIRROR_PATH = "mirror/";
 
-/** Before a path, it asks for the files of amd64 as well as those of 386. */
-export const AMD64_PREFIX = "amd64/";
-
 /** Container registries besides Docker Hub. Their files are below "images/<host>/": no account on Docker Hub has a dot. */
 export const OTHER_REGISTRIES = ["ghcr.io", "quay.io", "registry.k8s.io"] as const;
 export type OtherRegistry = (typeof OTHER_REGISTRIES)[number];

@@ -51,12 +51,11 @@ export async function pythonList(
 }
 
 /**
- * The bundle has wheels that were compiled for it, since few projects publish any for 32-bit x86. pip would pass them
- * over for a newer source archive, and fail for lack of a compiler. It takes a yanked version only if that is pinned.
- * A wheel for amd64 does not count: the bundle's images are 32-bit on every engine.
+ * pip would pass over the bundle's wheel for a newer release that has only a source archive, and fail for lack of a
+ * compiler. It takes a yanked version only if that is pinned.
  */
 function merged(name: string, bundled: readonly Listed[], upstream: readonly MirroredPythonFile[]): Listed[] {
-    const wheels = [...bundled, ...upstream].filter(({ filename }) => /(?<!x86_64)\.whl$/.test(filename));
+    const wheels = [...bundled, ...upstream].filter(({ filename }) => /(?<!i686)\.whl$/.test(filename));
     const withWheel = new Set(wheels.map(({ filename }) => versionOf(filename)));
     const known = new Set(bundled.map(({ hashes }) => hashes.sha256));
     const needsCompiler = (filename: string) =>

@@ -31,8 +31,8 @@ const OLDEST_USABLE = new Map(
     }),
 );
 
-/** Other versions of these need native code that does not exist for 32-bit x86. */
-const NATIVE_NPM = /^npm\/(vite|@vitejs\/plugin-react|sqlite3)\//;
+/** Other versions download an addon from GitHub, which is not mirrored. The node image has that of the catalogue's. */
+const NATIVE_NPM = /^npm\/sqlite3\//;
 
 const { compare } = new Intl.Collator("en", { numeric: true });
 
@@ -42,9 +42,12 @@ const clientOf = ({ headers }: Request): string => headers.get("User-Agent") ?? 
 export const isCataloguePip = (request: Request): boolean =>
     clientOf(request).includes(`"python":"${CATALOGUE_PYTHON}.`);
 
+/** Another Node.js comes from a mirrored or frozen image. */
+export const isCatalogueNode = (userAgent: string): boolean => !/ node\/v?(?!20\.)\d/.test(userAgent);
+
 /** `path`: the mirror's. */
 export const isWithheldNpm = (request: Request, path: string): boolean =>
-    NATIVE_NPM.test(path) && !clientOf(request).includes(" x64");
+    NATIVE_NPM.test(path) && isCatalogueNode(clientOf(request));
 
 /** `own`: the catalogue's versions. A source archive needs compilers and headers, and an old one fails even with them. */
 export function usableWheels(

@@ -1,19 +1,19 @@
 /** The sandbox's internet with a mirror behind it. Where the mirror has no answer, the bundle still has its own. */
 import { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
-import type { Architecture, Internet } from "../internet";
+import type { Internet } from "../internet";
 import { normalizedName } from "../package-indexes/python-index";
 import { untold, type Tell } from "../request-events";
 import { attempt, errorResponse, fileResponse } from "./answers";
 import { mirroredImages, pulledPath } from "./images";
-import { AMD64_PREFIX, isMissing, type Mirror } from "./mirror";
+import { isMissing, type Mirror } from "./mirror";
 import { wantedOfAnyHost, wantedOfIndex, type Wanted } from "./paths";
 import { pythonList } from "./python-list";
 import { isWithheldNpm } from "./substitutes";
 
 export interface MirrorOptions {
-    /** "386" unless given. */
-    architecture?: Architecture | undefined;
+    /** The guest is a sandbox on a server, whose lessons always get their stand-ins. */
+    onServer?: boolean | undefined;
     /** While they are on, the mirror does not displace them with something that may fail. Left out for exact versions. */
     standIns?: Readable<boolean> | undefined;
 }
@@ -21,14 +21,12 @@ export interface MirrorOptions {
 /** Without a mirror, `internet` itself. */
 export function withMirror(
     internet: Internet,
-    source: Mirror | undefined,
-    { architecture = "386", standIns }: MirrorOptions = {},
+    mirror: Mirror | undefined,
+    { onServer = false, standIns }: MirrorOptions = {},
 ): Internet {
-    if (!source) return internet;
-    const prefix = architecture === "amd64" ? AMD64_PREFIX : "";
-    const mirror: Mirror = { open: (path, signal) => source.open(prefix + path, signal) };
+    if (!mirror) return internet;
     const standInsOn = (): boolean => standIns?.state ?? false;
-    const images = mirroredImages(internet, mirror, architecture, standInsOn);
+    const images = mirroredImages(internet, mirror, onServer, standInsOn);
 
     const fetched = async (request: Request, { path, type }: Wanted, tell: Tell): Promise<Response | DrydockError> => {
         const found = await attempt(mirror.open(path, request.signal));

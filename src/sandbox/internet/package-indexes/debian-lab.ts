@@ -1,5 +1,5 @@
 /**
- * `http://debian.lab/debian`: a Debian repository for apt, with packages of trixie for i386, signed by the image's own
+ * `http://debian.lab/debian`: a Debian repository for apt, with packages of trixie for amd64, signed by the image's own
  * key.
  *
  * The suites trixie-updates and trixie-security of a usual sources.list exist and are empty. The signature is ours, not

@@ -200,7 +200,7 @@ function packument(
     });
 }
 
-const NEEDS_ADDON = "its addon has no build for 32-bit x86";
+const NEEDS_ADDON = "its addon must be compiled or downloaded";
 
 /** Why a well-known package is not here, and what to use instead. */
 const INSTEAD = new Map(

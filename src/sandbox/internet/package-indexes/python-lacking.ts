@@ -7,17 +7,15 @@ export interface LackingPython {
     standIns?: Record<string, string[]>;
 }
 
-const ONLY_64_BITS = "it has no build for 32-bit x86";
-
 /** Why a well-known package is not here, and what to use instead. */
 const INSTEAD = new Map(
     Object.entries({
-        aiokafka: `${ONLY_64_BITS}. Use kafka-python or confluent-kafka.`,
+        aiokafka: "use kafka-python or confluent-kafka.",
         pip: `the python image has its own, which cannot be replaced. pipx needs no other once uv is there: pip install "pipx[uv]"`,
-        pyarrow: `${ONLY_64_BITS}. For HDFS, use the package hdfs.`,
+        pyarrow: "it is too large. For HDFS, use the package hdfs.",
         pyspark: "it is too large. Run your program in the image apache/spark, which has PySpark.",
         pywin32: `it is for Windows. For uv, add environments = ["sys_platform == 'linux'"] to [tool.uv] in pyproject.toml.`,
-        "scylla-driver": `${ONLY_64_BITS}. Use cassandra-driver.`,
+        "scylla-driver": "use cassandra-driver.",
     }),
 );
 

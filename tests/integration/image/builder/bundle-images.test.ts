@@ -65,8 +65,10 @@ function content(): Bundle {
             "library/tool",
             {
                 "1": index("amd64", "386", "arm64"),
-                large: index("amd64", "arm64"),
-                single: image("386"),
+                old: index("386", "arm64"),
+                arm: index("arm64"),
+                single: image("amd64"),
+                single386: image("386"),
                 other: image("riscv64"),
             },
             ["amd64", "386", "arm64"].map(image),
@@ -125,7 +127,7 @@ describe("images from a registry", () => {
         rmSync(folder, { recursive: true });
     });
 
-    test("from an index, the image for linux/386 is pinned, with the sizes of all its parts", async () => {
+    test("from an index, the image for linux/amd64 is pinned, with the sizes of all its parts", async () => {
         const found = await resolveImage("tool:1", address, context());
         expect(found).toMatchObject({ kind: "image", name: "tool:1", registry: address });
         expect(Object.keys(found.blobs)).toHaveLength(3);
@@ -134,13 +136,21 @@ describe("images from a registry", () => {
         expect((await resolveImage("tool:single", address, context())).digest).toBe(found.digest);
     });
 
+    test("an image that exists only for linux/386 is pinned too", async () => {
+        const [old, single, current] = await Promise.all(
+            ["old", "single386", "1"].map(async tag => (await resolveImage(`tool:${tag}`, address, context())).digest),
+        );
+        expect(old).toBe(single);
+        expect(old).not.toBe(current);
+    });
+
     test("an image for other platforms is refused, and they are named", async () => {
-        await expect(resolveImage("tool:large", address, context())).rejects.toMatchObject({
-            code: "bundle.no-386",
-            message: expect.stringContaining("linux/amd64, linux/arm64") as string,
+        await expect(resolveImage("tool:arm", address, context())).rejects.toMatchObject({
+            code: "bundle.other-platform",
+            message: expect.stringContaining("it has linux/arm64") as string,
         });
         await expect(resolveImage("tool:other", address, context())).rejects.toMatchObject({
-            code: "bundle.no-386",
+            code: "bundle.other-platform",
             message: expect.stringContaining("linux/riscv64") as string,
         });
         await expect(resolveImage("tool:nosuch", address, context())).rejects.toMatchObject({

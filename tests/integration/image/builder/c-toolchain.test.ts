@@ -1,5 +1,5 @@
 // @module-tag slow
-/** Compiles with the pinned compiler and runs the results, which needs a host that runs 32-bit x86 programs. */
+/** Compiles with the pinned compiler and runs the results, which needs a host that runs x86-64 programs. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -44,11 +44,11 @@ test("a static program has the guest's C library, and libgcc's arithmetic", asyn
             return printf("%s %zu %lld", gnu_get_libc_version(), sizeof words, (1LL << 40) / (count + 2)) < 0;
         }`;
     const version = inputs.lock.debian.guest.libc6!.split("-")[0];
-    expect(outputOf(await compile("static", text, { kind: "static" }))).toBe(`${version} 4 366503875925`);
+    expect(outputOf(await compile("static", text, { kind: "static" }))).toBe(`${version} 8 366503875925`);
 });
 
 test("a freestanding program has no C library", async () => {
-    const text = 'void _start(void) { __asm__ volatile("int $0x80" : : "a"(1), "b"(42)); }';
+    const text = 'void _start(void) { __asm__ volatile("syscall" : : "a"(60), "D"(42)); }';
     const program = await compile("bare", text, { kind: "freestanding" });
     expect(spawnSync(program).status).toBe(42);
     expect(readFileSync(program).length).toBeLessThan(2048);
@@ -63,7 +63,7 @@ test("a dynamic program uses the caller's headers and shared objects", async () 
         libraries: new Map([["libgreet.so", readFileSync(library)]]),
     });
     const loader = join(top, "loader");
-    writeFileSync(loader, readFileSync(join(toolchain.folder, "lib/ld-linux.so.2")), { mode: 0o755 });
+    writeFileSync(loader, readFileSync(join(toolchain.folder, "lib/ld-linux-x86-64.so.2")), { mode: 0o755 });
     expect(outputOf(loader, "--library-path", `${top}:${toolchain.folder}/lib`, program)).toBe("hello\n");
 });
 

@@ -238,9 +238,9 @@ test("a full disk is reported as such", async () => {
 });
 
 describe("the signed lists", () => {
-    const listsAt = (path: string, architecture?: string) => {
+    const listsAt = (path: string) => {
         vi.stubEnv("DRYDOCK_DEBIAN_MIRROR", `${origin}/${path}`);
-        return openWith(throughNode).lists(architecture);
+        return openWith(throughNode).lists();
     };
     const refused = { code: "image.unknown-signature" };
 
@@ -257,7 +257,7 @@ describe("the signed lists", () => {
 
     test("a list that was changed after signing is refused, with or without its hash in InRelease", async () => {
         cpSync(join(www, "debian"), join(www, "changed"), { recursive: true });
-        const [list, release] = ["main/binary-i386/Packages", "InRelease"].map(name =>
+        const [list, release] = ["main/binary-amd64/Packages", "InRelease"].map(name =>
             join(www, "changed/dists/trixie", name),
         ) as [string, string];
         const before = readFileSync(list, "utf8");
@@ -270,7 +270,7 @@ describe("the signed lists", () => {
 
     describe("a mirror cannot fill the memory before its signature is checked", () => {
         function publishUnsigned(list: Buffer, bytes = list.length): void {
-            const name = "main/binary-i386/Packages.gz";
+            const name = "main/binary-amd64/Packages.gz";
             write(join(www, "unsigned/dists/trixie", name), list);
             write(join(www, "unsigned/dists/trixie/InRelease"), `SHA256:\n ${sha256(list)} ${bytes} ${name}\n`);
         }
@@ -307,11 +307,6 @@ describe("the signed lists", () => {
         await publish(join(www, "older"), { suite: "bookworm", key });
         cpSync(join(www, "older/dists/bookworm"), join(www, "older/dists/trixie"), { recursive: true });
         await expect(listsAt("older")).rejects.toMatchObject(refused);
-    });
-
-    test("the kernel's architecture has a list of its own", async () => {
-        await listsAt("debian", "amd64");
-        expect(new Set(requests.join().match(/binary-\w+/g))).toEqual(new Set(["binary-amd64"]));
     });
 });
 

@@ -27,7 +27,7 @@ async function pushed(name: string, layers: readonly string[]): Promise<string> 
     const config = await put(
         JSON.stringify({
             os: "linux",
-            architecture: "386",
+            architecture: "amd64",
             author: name,
             rootfs: { type: "layers", diff_ids: digests },
         }),
@@ -127,7 +127,7 @@ test("an image with another's layer on top names the layers of both, stores none
     ) as unknown;
     expect(config).toMatchObject({
         author: "nginx",
-        architecture: "386",
+        architecture: "amd64",
         rootfs: { diff_ids: ["the base's files", "nginx's files", "apk"].map(text => `sha256:${sha256(text)}`) },
         config: { Labels: { "org.opencontainers.image.base.name": "nginx:latest" } },
     });

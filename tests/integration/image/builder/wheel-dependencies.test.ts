@@ -13,8 +13,8 @@ test("pip chooses dependencies for the guest's Python and CPU, not for the host'
     const markers = {
         for_new_python: 'python_version >= "3.99"',
         for_old_python: 'python_full_version < "3.99"',
-        for_32_bits: 'sys_platform == "linux" and platform_machine == "i686"',
-        for_64_bits: 'platform_machine != "i686"',
+        for_x86_64: 'sys_platform == "linux" and platform_machine == "x86_64"',
+        for_others: 'platform_machine != "x86_64"',
     };
     const requires = Object.entries(markers).map(([name, marker]) => `${name}; ${marker}`);
     const wheels = [wheel("tool", "1", { requires }), ...Object.keys(markers).map(name => wheel(name, "1"))];
@@ -22,5 +22,5 @@ test("pip chooses dependencies for the guest's Python and CPU, not for the host'
 
     const requirements = ["--no-index", "--find-links", folder, "tool"];
     const pinned = await resolveWheels({ python: "3.99", requirements }, { log: join(folder, "log") });
-    expect(pinned.map(({ filename }) => filename.split("-")[0])).toEqual(["for_32_bits", "for_new_python", "tool"]);
+    expect(pinned.map(({ filename }) => filename.split("-")[0])).toEqual(["for_new_python", "for_x86_64", "tool"]);
 });

@@ -46,7 +46,7 @@ export async function freezeRequests(
     await completeImages(recording);
     await shortenLists(recording, manifests);
     const catalogue = { images: [...requests.images], indexes: [...requests.indexes] };
-    const project = { name, catalogue, files: Object.fromEntries(recording.files) };
+    const project = { name, architecture: "amd64" as const, catalogue, files: Object.fromEntries(recording.files) };
     const others = (await readFrozen(course)).projects.filter(one => one.name !== name);
     await writeFrozen(course, [project, ...others], { project, from });
     return project;

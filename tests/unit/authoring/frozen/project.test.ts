@@ -59,19 +59,11 @@ describe("its images", () => {
         const index = (architecture: string) =>
             JSON.stringify({ manifests: [{ platform: { os: "linux", architecture } }] });
         const upstream = await startUpstream({
-            "/v2/library/wide/manifests/1": index("amd64"),
+            "/v2/library/arm/manifests/1": index("arm64"),
             "/v2/library/fine/manifests/1": index("386"),
         });
         const { mirror } = await startMirror({ images: upstream });
-        const refs = [
-            "mongo:7",
-            "example.org/dotnet/sdk:8.0",
-            "wide:1",
-            "mysql:8",
-            "example.org/a/b",
-            "fine:1",
-            "mariadb",
-        ];
+        const refs = ["mongo:7", "arm:1", "mysql:8", "example.org/a/b", "fine:1", "mariadb"];
         const images = await imagesOf({
             "compose.yaml": `services:\n${refs.map((ref, at) => `  s${at}: { image: "${ref}" }\n`).join("")}`,
         });
@@ -85,11 +77,10 @@ describe("its images", () => {
                 ({ message }: Error) => message.split("\n").slice(1),
             );
         expect(await named(false)).toEqual([
-            expect.stringMatching(/compose.yaml:2: mongo:7: .*no 32-bit image.*postgres/),
-            expect.stringMatching(/compose.yaml:3: .*\.NET has no 32-bit/),
-            expect.stringMatching(/compose.yaml:4: .*exists for linux\/amd64, but not for linux\/386/),
-            expect.stringMatching(/compose.yaml:5: .*With --stand-ins, mariadb takes its place/),
-            expect.stringMatching(/compose.yaml:6: .*Only Docker Hub/),
+            expect.stringMatching(/compose.yaml:2: mongo:7: .*postgres/),
+            expect.stringMatching(/compose.yaml:3: .*exists for linux\/arm64, but not for linux\/amd64/),
+            expect.stringMatching(/compose.yaml:4: .*With --stand-ins, mariadb takes its place/),
+            expect.stringMatching(/compose.yaml:5: .*Only Docker Hub/),
         ]);
         expect((await named(true)).join()).not.toContain("mysql");
     });

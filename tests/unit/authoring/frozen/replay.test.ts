@@ -168,7 +168,7 @@ describe("images", () => {
         expect(await guest.text(at(`tool/blobs/${digestOf(layer)}`))).toBe("layer");
         for (const other of ["tool/manifests/2", "other/manifests/1", `nginx/blobs/${digestOf(layer)}`])
             expect((await guest.get(at(other))).ok, other).toBe(false);
-        expect(await withFrozenImages([], course)).toEqual([{ ref: "tool:1", architecture: "386" }]);
+        expect(await withFrozenImages([], course)).toEqual([{ ref: "tool:1", architecture: "amd64" }]);
     });
 
     test("the catalogue's image wins over a frozen one of its name, and is noted as needed", async () => {

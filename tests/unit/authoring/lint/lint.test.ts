@@ -8,9 +8,9 @@ import { baseImages } from "../../../../src/course/format/requirements/base-imag
 import { broken, course, kinds } from "../../course/format/fixture";
 
 const bundled = [
-    { ref: "busybox:latest", architecture: "386" },
-    { ref: "python:3.13-slim", architecture: "386" },
-    { ref: "nginx:1.29", architecture: "amd64" },
+    { ref: "busybox:latest", architecture: "amd64" },
+    { ref: "python:3.13-slim", architecture: "amd64" },
+    { ref: "nginx:1.29", architecture: "arm64" },
 ];
 
 test("the course's lessons have no problems", async () => {
@@ -19,7 +19,7 @@ test("the course's lessons have no problems", async () => {
         lintedKinds,
         offeredImages
             .flatMap(image => [image.ref, ...(image.tags ?? []).map(tag => `${nameOf(image)}:${tag}`)])
-            .map(ref => ({ ref, architecture: "386" })),
+            .map(ref => ({ ref, architecture: "amd64" })),
     );
     expect(formatProblems(problems)).toBe("");
     expect(parsed.parts.flatMap(part => part.lessons).length).toBeGreaterThan(0);
@@ -76,7 +76,7 @@ describe("what the linter says about a check", () => {
 
 test("an image of the bundle is found by any of its names", () => {
     expect(lintCourse(course(), kinds, bundled).problems).toEqual([]);
-    expect(lintCourse(course(), kinds, [{ ref: "docker.io/library/busybox", architecture: "386" }]).problems).toEqual(
+    expect(lintCourse(course(), kinds, [{ ref: "docker.io/library/busybox", architecture: "amd64" }]).problems).toEqual(
         [],
     );
 });
@@ -138,12 +138,12 @@ test.each([
 });
 
 test("lists of images", () => {
-    expect(parseImageList("busybox:latest, nginx:1.29=amd64\n")).toEqual([
-        { ref: "busybox:latest", architecture: "386" },
-        { ref: "nginx:1.29", architecture: "amd64" },
+    expect(parseImageList("busybox:latest, nginx:1.29=arm64\n")).toEqual([
+        { ref: "busybox:latest", architecture: "amd64" },
+        { ref: "nginx:1.29", architecture: "arm64" },
     ]);
     expect(parseImageList('["a", {"ref": "b", "architecture": "arm64"}]')).toEqual([
-        { ref: "a", architecture: "386" },
+        { ref: "a", architecture: "amd64" },
         { ref: "b", architecture: "arm64" },
     ]);
     expect(() => parseImageList('[{"name": "b"}]')).toThrow("entry 1");

@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { readWishes } from "../../../../src/image/builder/pins/lock";
 import { Store } from "../../../../src/shared/state/store";
 import { digestOf } from "../../../../src/sandbox/internet/hub/digest";
-import type { Architecture, Bundle } from "../../../../src/sandbox/internet/internet";
+import type { Bundle } from "../../../../src/sandbox/internet/internet";
 import type { Mirror } from "../../../../src/sandbox/internet/mirror/mirror";
 import { withMirror } from "../../../../src/sandbox/internet/mirror/with-mirror";
 import { createInternet } from "../../../../src/sandbox/internet/router";
@@ -18,9 +18,9 @@ import { hash, mavenFiles, npmFiles, pypiFiles, startMirror, startUpstream, stat
 
 const PIP = { headers: { Accept: "application/vnd.pypi.simple.v1+json" } };
 
-function guestOf(mirror: Mirror, bundle: Bundle = bundleOf({}), standIns = false, architecture?: Architecture) {
+function guestOf(mirror: Mirror, bundle: Bundle = bundleOf({}), standIns = false, onServer = false) {
     const on = new Store(standIns);
-    const internet = withMirror(createInternet(bundle, { standIns: on }), mirror, { architecture, standIns: on });
+    const internet = withMirror(createInternet(bundle, { standIns: on }), mirror, { onServer, standIns: on });
     const get = (url: string, init?: RequestInit) => internet(new Request(url, init));
     return { internet, get, text: async (url: string, init?: RequestInit) => (await get(url, init)).text() };
 }
@@ -48,15 +48,15 @@ describe("npm", () => {
         expect(await guestOf(mirror).text(url)).toBe(content);
     });
 
-    test("with stand-ins on, a Vite that cannot run on 32 bits is withheld", async () => {
-        const { mirror } = await startMirror({ npm: await startUpstream(npmFiles("vite", { "5.0.0": "five" })) });
-        const fetched = (standIns: boolean, cpu: string) =>
-            guestOf(mirror, undefined, standIns).text("http://node.lab/vite/-/vite-5.0.0.tgz", {
-                headers: { "User-Agent": `npm/10.8.2 node/v20.19.2 linux ${cpu}` },
+    test("with stand-ins on, a sqlite3 whose addon the node image lacks is withheld", async () => {
+        const { mirror } = await startMirror({ npm: await startUpstream(npmFiles("sqlite3", { "6.0.0": "six" })) });
+        const fetched = (standIns: boolean, node: string) =>
+            guestOf(mirror, undefined, standIns).text("http://node.lab/sqlite3/-/sqlite3-6.0.0.tgz", {
+                headers: { "User-Agent": `npm/10.8.2 node/v${node} linux x64` },
             });
-        expect(await fetched(true, "ia32")).not.toBe("five");
-        expect(await fetched(false, "ia32")).toBe("five");
-        expect(await fetched(true, "x64")).toBe("five");
+        expect(await fetched(true, "20.19.2")).not.toBe("six");
+        expect(await fetched(false, "20.19.2")).toBe("six");
+        expect(await fetched(true, "24.1.0")).toBe("six");
     });
 
     test("the network panel learns who answered", async () => {
@@ -86,8 +86,11 @@ describe("PyPI", () => {
             own,
             wheel("fast", "1.0"),
             file("fast-1.0.tar.gz"),
-            file("fast-1.5-cp313-cp313-manylinux_2_17_i686.manylinux2014_i686.whl"),
-            file("fast-3.0-cp313-cp313-manylinux_2_17_x86_64.whl"),
+            file("fast-1.5-cp313-cp313-manylinux_2_17_x86_64.whl"),
+            file("fast-1.5.tar.gz"),
+            ...["manylinux2014_i686", "macosx_11_0_x86_64", "manylinux_2_17_aarch64"].map(tag =>
+                file(`fast-3.0-cp313-cp313-${tag}.whl`),
+            ),
             file("fast-3.0.tar.gz"),
         ];
         const upstream = await startUpstream({
@@ -101,7 +104,9 @@ describe("PyPI", () => {
             ["fast-2.0-py3-none-any.whl", false],
             ["fast-1.0-py3-none-any.whl", false],
             ["fast-1.0.tar.gz", false],
-            ["fast-1.5-cp313-cp313-manylinux_2_17_i686.manylinux2014_i686.whl", false],
+            ["fast-1.5-cp313-cp313-manylinux_2_17_x86_64.whl", false],
+            ["fast-1.5.tar.gz", false],
+            ["fast-3.0-cp313-cp313-manylinux2014_i686.whl", false], // for images for 386
             ["fast-3.0.tar.gz", true], // unpinned, pip stays with the bundle's wheel
         ]);
         expect(await guest.text(`http://python.lab${listed[2]!.url}`)).toBe("fast-1.0.tar.gz");
@@ -131,26 +136,6 @@ describe("PyPI", () => {
         expect(await listOf(guest, "old", python)).toHaveLength(1);
         expect(await listOf(guest, "django", "3.8.10")).toHaveLength(5);
         expect(await listOf(guestOf(mirror, bundle), "django", python)).toHaveLength(5);
-    });
-
-    test("a sandbox also gets wheels for amd64, from the same list", async () => {
-        const wide = file("fast-3.0-cp313-cp313-manylinux_2_17_x86_64.whl");
-        const others = ["macosx_11_0_x86_64", "manylinux_2_17_aarch64"].map(tag =>
-            file(`fast-3.0-cp313-cp313-${tag}.whl`),
-        );
-        const upstream = await startUpstream(pypiFiles("fast", [wide, ...others, file("fast-3.0.tar.gz")]));
-        const { mirror } = await startMirror({ pypi: { url: `${upstream.url}simple/` } });
-        const bundle = bundleOf({ fast: [wheel("fast", "2.0")] });
-        const sandbox = guestOf(mirror, bundle, false, "amd64");
-        const listed = await listOf(sandbox, "fast");
-        expect(listed.map(({ filename, yanked }) => [filename, yanked !== undefined])).toEqual([
-            ["fast-2.0-py3-none-any.whl", false],
-            [wide.filename, false],
-            ["fast-3.0.tar.gz", true], // the catalogue's Python is 32-bit there too
-        ]);
-        expect(await listOf(guestOf(mirror, bundle), "fast")).toEqual([listed[0], listed[2]]);
-        expect(upstream.paths()).toEqual(["/simple/fast/"]);
-        expect(await sandbox.text(`http://python.lab${listed[1]!.url}`)).toBe(wide.filename);
     });
 
     test("an index in JSON keeps its metadata files and marks; a file without a hash is left out", async () => {
@@ -237,11 +222,10 @@ describe("Debian", () => {
         await expect(read(`debian/debian/${DEB}`)).rejects.toThrow("too large");
     });
 
-    test.each(["i386", "amd64"])("a sandbox gets packages for %s", async port => {
+    test.each(["i386", "amd64"])("apt gets packages for %s", async port => {
         const upstream = await startUpstream(debianFiles({ port }));
         const { mirror } = await startMirror({ debian: { url: `${upstream.url}debian/` } });
-        const sandbox = guestOf(mirror, bundleOf({}), false, "amd64");
-        expect(await sandbox.text(`http://mirror.lab/debian/${DEB.replace("i386", port)}`)).toBe("deb");
+        expect(await guestOf(mirror).text(`http://mirror.lab/debian/${DEB.replace("i386", port)}`)).toBe("deb");
     });
 
     test("debian.lab and other vendors' repositories are not answered with Debian's", async () => {
@@ -270,6 +254,7 @@ const indexFor = (architecture: string) =>
 const imageFiles = (name = "library/tool", tag = "1"): Record<string, Served> => ({
     [`/v2/${name}/manifests/${tag}`]: indexFor("386"),
     [`/v2/${name}/manifests/wide`]: indexFor("amd64"),
+    [`/v2/${name}/manifests/arm`]: indexFor("arm64"),
     [`/v2/${name}/manifests/${image.digest}`]: image.manifest,
     [`/v2/${name}/blobs/${digestOf(image.config)}`]: image.config,
     [`/v2/${name}/blobs/${digestOf(layer)}`]: layer,
@@ -295,22 +280,15 @@ describe("images", () => {
 
     test("one for other platforms is refused by name, in both of the engine's attempts", async () => {
         const guest = await guestWith(imageFiles());
-        const words = "tool:wide exists for linux/amd64, but not for linux/386.";
-        const first = await guest.get("http://hub.lab/v2/library/tool/manifests/wide", { method: "HEAD" });
+        const words = "tool:arm exists for linux/arm64, but not for linux/amd64.";
+        const first = await guest.get("http://hub.lab/v2/library/tool/manifests/arm", { method: "HEAD" });
         expect(first.statusText).toContain(words);
-        expect(await guest.text("http://hub.lab/v2/library/tool/manifests/wide")).toContain(words);
+        expect(await guest.text("http://hub.lab/v2/library/tool/manifests/arm")).toContain(words);
     });
 
-    test("a sandbox gets an image for amd64, and the tab is still refused the cached one", async () => {
-        const upstream = await startUpstream({ ...imageFiles(), "/v2/library/tool/manifests/arm": indexFor("arm64") });
-        const { mirror } = await startMirror({ images: upstream });
-        const pulled = (tag: string, architecture: Architecture) =>
-            guestOf(mirror, bundle, false, architecture).text(`http://hub.lab/v2/library/tool/manifests/${tag}`);
-        expect(await pulled("wide", "amd64")).toBe(indexFor("amd64"));
-        expect(await pulled("wide", "386")).toContain("not for linux/386");
-        expect(upstream.asked).toHaveLength(1);
-        expect(await pulled("1", "amd64")).toBe(indexFor("386"));
-        expect(await pulled("arm", "amd64")).toContain("not for linux/amd64. This machine is a 64-bit PC.");
+    test("an image for linux/amd64 is pulled too", async () => {
+        const guest = await guestWith(imageFiles());
+        expect(await guest.text("http://hub.lab/v2/library/tool/manifests/wide")).toBe(indexFor("amd64"));
     });
 
     test("in a sandbox, the catalogue and stand-ins that are turned on come before the mirror", async () => {
@@ -320,7 +298,7 @@ describe("images", () => {
         });
         const { mirror } = await startMirror({ images: upstream });
         const pulled = (tag: string, standIns: boolean) =>
-            guestOf(mirror, bundle, standIns, "amd64").text(`http://hub.lab/v2/library/nginx/manifests/${tag}`);
+            guestOf(mirror, bundle, standIns, true).text(`http://hub.lab/v2/library/nginx/manifests/${tag}`);
         expect(await pulled("1.26", false)).toBe(Buffer.from(hub.index).toString());
         expect(await pulled("1.20", true)).toContain(digestOf(hub.layer));
         expect(upstream.asked).toEqual([]);

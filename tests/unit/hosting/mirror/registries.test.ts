@@ -64,12 +64,12 @@ describe("other registries", () => {
     });
 
     test.each([
-        ["quay.io/v2/acme/tool/manifests/wide", "quay.io/acme/tool:wide exists for linux/amd64, but not"],
+        ["quay.io/v2/acme/tool/manifests/wide", "quay.io/acme/tool:wide exists for linux/arm64, but not"],
         ["quay.io/v2/acme/tool/manifests/absent", "quay.io upstream has no such public file"],
         ["ghcr.io/v2/acme/tool/manifests/1", "has no ghcr.io upstream"],
     ])("the engine and BuildKit are told why there is no %s", async (address, words) => {
         const registry = await startRegistry();
-        registry.push("acme/tool", "wide", one, { architecture: "amd64" });
+        registry.push("acme/tool", "wide", one, { architecture: "arm64" });
         const guest = guestOf((await startMirror({ "quay.io": registry.upstream })).mirror);
         expect(await guest.text(`https://${address}`)).toContain(words);
         const { status, statusText } = await guest.get(`https://${address}`, "HEAD");
@@ -91,7 +91,7 @@ describe("other registries", () => {
         registry.push("acme/tool", "1", one);
         const { mirror } = await startMirror({ "ghcr.io": registry.upstream });
         await freezeRequests(course, mirror, ["https://ghcr.io/v2/acme/tool/manifests/1"], { bundle });
-        expect(await withFrozenImages([], course)).toEqual([{ ref: "ghcr.io/acme/tool:1", architecture: "386" }]);
+        expect(await withFrozenImages([], course)).toEqual([{ ref: "ghcr.io/acme/tool:1", architecture: "amd64" }]);
         const courses = async () => [await readFrozen(course)];
         const internet = withFrozen(createInternet(bundle), { courses, bundle, report: () => undefined });
         const layerAt = (host: string) => internet(new Request(`https://${host}/v2/acme/tool/blobs/${digestOf(one)}`));

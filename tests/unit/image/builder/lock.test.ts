@@ -9,7 +9,7 @@ import {
     readWishes,
     type ImageLock,
 } from "../../../../src/image/builder/pins/lock";
-import { normalize } from "../../../../src/image/builder/pins/wheels";
+import { normalizedName } from "../../../../src/sandbox/internet/package-indexes/python-index";
 
 const small = (changes: Partial<ImageLock["debian"]> = {}): ImageLock => ({
     format: 1,
@@ -37,8 +37,8 @@ describe("lock file", () => {
         for (const [image, names] of Object.entries(wishes.images))
             for (const name of names)
                 expect({ ...lock.debian.base, ...lock.debian.images[image] }).toHaveProperty([name]);
-        const pinned = lock.wheels.map(wheel => normalize(wheel.filename.split("-")[0]!));
-        for (const requirement of wishes.wheels.requirements) expect(pinned).toContain(normalize(requirement));
+        const pinned = lock.wheels.map(wheel => normalizedName(wheel.filename.split("-")[0]!));
+        for (const requirement of wishes.wheels.requirements) expect(pinned).toContain(normalizedName(requirement));
         for (const name of [...wishes.archive, ...Object.values(wishes.archiveNeeds).flat()])
             expect({ ...lock.debian.base, ...lock.debian.archive }).toHaveProperty([name]);
         const npm = new Set(lock.npm.map(({ name }) => name));
@@ -73,7 +73,7 @@ describe("lock file", () => {
     });
 
     test("a project's name in an index", () => {
-        expect(normalize("Flask_RESTful")).toBe("flask-restful");
-        expect(normalize("ruamel..yaml-_x")).toBe("ruamel-yaml-x");
+        expect(normalizedName("Flask_RESTful")).toBe("flask-restful");
+        expect(normalizedName("ruamel..yaml-_x")).toBe("ruamel-yaml-x");
     });
 });

@@ -47,6 +47,6 @@ test("an npm that lacks a place to change is refused", () => {
 test("Debian's addon is packed as sqlite3's installer expects it", () => {
     const tree = new Tree();
     addSqliteAddon(tree, treeOf("/usr/lib/nodejs", { "node_sqlite3.node": "addon" }));
-    const archive = gunzipSync(tree.read(tree.glob("/usr/local/share/prebuilds/sqlite3-*-ia32.tar.gz")[0]!));
+    const archive = gunzipSync(tree.read(tree.glob("/usr/local/share/prebuilds/sqlite3-*-x64.tar.gz")[0]!));
     expect(unpack(readTar(archive)).text("/build/Release/node_sqlite3.node")).toBe("addon");
 });

@@ -6,9 +6,10 @@ import * as bundleLock from "../../../../src/image/builder/pins/bundle-lock";
 import { checkingDownloads } from "../../../../src/image/builder/pins/check-downloads";
 import { versionGone } from "../../../../src/image/builder/pins/archive/download-error";
 import { parsePackages } from "../../../../src/image/builder/pins/archive/stanzas";
-import { KERNEL_ARCHITECTURE, type Debian, type SuiteLists } from "../../../../src/image/builder/pins/debian";
+import type { Debian, SuiteLists } from "../../../../src/image/builder/pins/debian";
 import { readLock, readWishes, today } from "../../../../src/image/builder/pins/lock";
-import { readPins, renewPins } from "../../../../src/image/builder/pins/pins";
+import { readPins, renewPins as renewWith } from "../../../../src/image/builder/pins/pins";
+import * as wheels from "../../../../src/image/builder/pins/wheels";
 import { resolveDebItem } from "../../../../src/image/builder/pins/resolve-debian";
 
 /** Stands in for vm-images/bundle.lock.json. */
@@ -16,6 +17,8 @@ const bundle: bundleLock.BundleLock = { format: 1, items: [] };
 const { readBundleLock } = bundleLock;
 
 let cache: string;
+
+const renewPins = (debian: Debian) => renewWith(debian, { log: join(cache, "log") });
 
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-pins-"));
@@ -48,15 +51,12 @@ async function laterMirror(): Promise<Debian> {
     return {
         files: gone,
         download: gone,
-        lists: async architecture =>
-            listsOf(
-                architecture === KERNEL_ARCHITECTURE
-                    ? [stanza(kernel, "Depends: linux-image-9-amd64 (= 99:1)\n"), stanza("linux-image-9-amd64")]
-                    : [
-                          ...[...wanted.flat(3), "apt", "added-before"].map(name => stanza(name)),
-                          stanza("bash", "Essential: yes\n"),
-                      ],
-            ),
+        lists: async () =>
+            listsOf([
+                stanza(kernel, "Depends: linux-image-9-amd64 (= 99:1)\n"),
+                ...[...wanted.flat(3), "linux-image-9-amd64", "apt", "added-before"].map(name => stanza(name)),
+                stanza("bash", "Essential: yes\n"),
+            ]),
     };
 }
 
@@ -82,8 +82,8 @@ test("the mirror's current versions replace the lock on this machine, and the ch
 /** `laterMirror`, but for one package. */
 async function mirrorWith(name: string, version: string): Promise<Debian> {
     const mirror = await laterMirror();
-    async function lists(architecture?: string): Promise<SuiteLists> {
-        const current = await mirror.lists(architecture);
+    async function lists(): Promise<SuiteLists> {
+        const current = await mirror.lists();
         const packages = new Map(current.packages);
         if (packages.has(name)) packages.set(name, { ...packages.get(name)!, version });
         return { ...current, packages };
@@ -152,6 +152,37 @@ test("a new kernel alone leaves the date, on which every container image depends
         date: "2040-01-01",
         debian: { kernel: { "linux-image-9-amd64": "100:1" } },
     });
+});
+
+test("what release 1.1 pinned for a 32-bit guest is replaced by the same versions for amd64", async () => {
+    const wheel = (platform: string) => ({ filename: `fast-1.2-cp313-cp313-${platform}.whl`, sha256: HASH, bytes: 1 });
+    const addon = (cpu: string) => ({
+        name: `addon-${cpu}`,
+        version: "1.0.0",
+        integrity: "sha512-x",
+        bytes: 1,
+        otherPlatform: { os: ["linux"], cpu: [cpu] },
+    });
+    bundle.items = [
+        { kind: "wheel", name: "fast", wheels: [wheel("manylinux2014_i686")] },
+        {
+            kind: "deb",
+            name: "added-before",
+            packages: { "added-before": { version: "1", bytes: 1, file: `${HASH} 1 pool/a_1_i386.deb` } },
+        },
+        { kind: "npm", name: "addon", packages: [addon("x64"), addon("arm64")] },
+    ];
+    const { lock } = await readPins();
+    expect(lock.debian.files).not.toHaveProperty(["added-before=1"]);
+    expect(lock.npm.slice(-2).map(({ otherPlatform }) => otherPlatform?.cpu)).toEqual([undefined, ["arm64"]]);
+    await expect(wheels.fetchWheels(lock.wheels, "3.13", cache, { log: "" })).rejects.toMatchObject({
+        code: "image.version-gone",
+    });
+
+    const resolve = vi.spyOn(wheels, "resolveSizedWheels").mockResolvedValueOnce([wheel("manylinux2014_x86_64")]);
+    await renewPins(await laterMirror());
+    expect(resolve.mock.calls[0]![0].requirements).toEqual(["--no-deps", "fast==1.2"]);
+    expect((await readPins()).lock.wheels.at(-1)!.filename).toBe(wheel("manylinux2014_x86_64").filename);
 });
 
 test("local pins stay in force when the bundle changes", async () => {

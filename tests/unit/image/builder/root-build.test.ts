@@ -35,7 +35,7 @@ test.each([
     [{ buildah: "" }, "the program buildah", "Install it"],
     [{ buildah: "1.23.1" }, "has 1.23.1", "Ubuntu 24.04"],
     [{ fails: /^unshare/ }, "a mount namespace", "--privileged"],
-    [{ fails: /probe-\w+.true$/ }, "32-bit x86 programs", "CONFIG_IA32_EMULATION"],
+    [{ fails: /probe-\w+.true$/ }, "to run programs", "noexec"],
     [{ fails: /-t overlay/ }, "an overlay mount", "DRYDOCK_CACHE"],
 ])("a host with %o is told what it lacks and the ways out", async (lack, message, advice) => {
     Object.assign(host, lack);

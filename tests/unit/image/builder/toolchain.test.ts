@@ -11,17 +11,17 @@ test("the sysroot has the guest's headers and libraries as plain files that fit 
         "include/linux/netfilter/xt_mark.h",
         "include/aarch64-linux-gnu/asm/types.h",
         "lib/linux/uapi/x86/asm/types.h",
-        "lib/i386-linux-gnu/libc.a",
-        "lib/gcc/i686-linux-gnu/14/libgcc.a",
-        "lib/gcc/i686-linux-gnu/14/libasan.a",
+        "lib/x86_64-linux-gnu/libc.a",
+        "lib/gcc/x86_64-linux-gnu/14/libgcc.a",
+        "lib/gcc/x86_64-linux-gnu/14/libasan.a",
     ])
         tree.write(`/usr/${path}`, path);
-    tree.symlink("/usr/include/i386-linux-gnu/asm/types.h", "../../../lib/linux/uapi/x86/asm/types.h");
+    tree.symlink("/usr/include/x86_64-linux-gnu/asm/types.h", "../../../lib/linux/uapi/x86/asm/types.h");
     expect(Object.fromEntries([...sysrootFiles(tree)].map(([path, data]) => [path, data.toString()]))).toEqual({
         "include/stdio.h": "include/stdio.h",
         "include/asm/types.h": "lib/linux/uapi/x86/asm/types.h",
-        "lib/libc.a": "lib/i386-linux-gnu/libc.a",
-        "lib/libgcc.a": "lib/gcc/i686-linux-gnu/14/libgcc.a",
+        "lib/libc.a": "lib/x86_64-linux-gnu/libc.a",
+        "lib/libgcc.a": "lib/gcc/x86_64-linux-gnu/14/libgcc.a",
     });
 });
 

@@ -15,7 +15,7 @@ import { bundleOfFiles } from "./bundle-of-files";
 import { npmIndexFiles } from "./package-indexes/npm-packages";
 import { sha256 } from "./package-indexes/wheels";
 
-const I686 = "cp313-cp313-manylinux2014_i686.whl";
+const X86_64 = "cp313-cp313-manylinux2014_x86_64.whl";
 const WINDOWS = "fast_sum-1.0-cp313-cp313-win_amd64.whl";
 const METADATA = "Name: fast-sum\nSummary: adds\nRequires-Dist: six>=1\n\nRequires-Dist: in the README";
 const PYTHON = "https://python.example";
@@ -29,10 +29,13 @@ function bundle() {
         return { filename, sha256: sha256(bytes), bytes: bytes.length, metadataSha256: sha256(METADATA) };
     };
     const packages = {
-        "fast-sum": [wheel(`fast_sum-1.0-1drydock-${I686}`), wheel(`fast_sum-1.0-${I686}`)],
-        compiled: [wheel(`compiled-2.0-1drydock-${I686}`)],
+        "fast-sum": [wheel(`fast_sum-1.0-1drydock-${X86_64}`), wheel(`fast_sum-1.0-${X86_64}`)],
+        compiled: [wheel(`compiled-2.0-1drydock-${X86_64}`)],
         uv: [
-            wheel(`uv-0.14.0-${I686}`, Buffer.from(zipSync({ "uv-0.14.0.data/scripts/uvx": Buffer.from("the uvx") }))),
+            wheel(
+                `uv-0.14.0-${X86_64}`,
+                Buffer.from(zipSync({ "uv-0.14.0.data/scripts/uvx": Buffer.from("the uvx") })),
+            ),
         ],
     };
     const otherPlatforms = { [WINDOWS]: "a".repeat(64), "fast-sum-1.0.tar.gz": "b".repeat(64) };
@@ -66,7 +69,7 @@ const filesIn = async (response: Response) =>
 describe("Python", () => {
     test("a list has the published wheel and other computers' files, at addresses of the host that was asked", async () => {
         expect((await filesIn(await get(`${PYTHON}/simple/Fast_Sum/`))).map(({ url }) => url)).toEqual([
-            `${PYTHON}/packages/cp313/f/fast-sum/fast_sum-1.0-${I686}`,
+            `${PYTHON}/packages/cp313/f/fast-sum/fast_sum-1.0-${X86_64}`,
             `${PYTHON}/packages/cp313/f/fast-sum/${WINDOWS}`,
             `${PYTHON}/packages/source/f/fast-sum/fast-sum-1.0.tar.gz`,
         ]);
@@ -74,15 +77,15 @@ describe("Python", () => {
 
     test("our own build stays in the list where it is the only one", async () => {
         const [file] = await filesIn(await get(`${PYTHON}/simple/compiled/`));
-        expect(await (await get(file!.url)).text()).toBe(`compiled-2.0-1drydock-${I686}`);
+        expect(await (await get(file!.url)).text()).toBe(`compiled-2.0-1drydock-${X86_64}`);
     });
 
     test("a file is found by its name alone, and another computer's has metadata only", async () => {
         const at = "https://files.example/packages/0a/1b/2c";
-        expect(await (await get(`${at}/fast_sum-1.0-${I686}`)).text()).toBe(`fast_sum-1.0-${I686}`);
+        expect(await (await get(`${at}/fast_sum-1.0-${X86_64}`)).text()).toBe(`fast_sum-1.0-${X86_64}`);
         expect(await (await get(`${at}/${WINDOWS}.metadata`)).text()).toBe(METADATA);
-        expect((await get(`${at}/fast-sum-1.0.tar.gz`)).statusText).toContain("which the lockfile does not list");
-        expect((await get(`${at}/fast_sum-0.9-${I686}`)).statusText).toContain(
+        expect((await get(`${at}/fast-sum-1.0.tar.gz`)).statusText).toContain("only other files of that release");
+        expect((await get(`${at}/fast_sum-0.9-${X86_64}`)).statusText).toContain(
             "which has fast-sum 1.0. Delete uv.lock",
         );
     });
@@ -121,7 +124,7 @@ describe("Python", () => {
     });
 
     test("uv's installer gets its programs from the wheel", async () => {
-        expect(await (await get("https://astral.sh/uv/programs/uvx?version=0.1&bits=32")).text()).toBe("the uvx");
+        expect(await (await get("https://astral.sh/uv/programs/uvx?version=0.1")).text()).toBe("the uvx");
     });
 });
 

@@ -38,9 +38,9 @@ test("solve --output is a folder there, made if need be", async () => {
 });
 
 test("lint --images is a file there", async () => {
-    await writeFile(join(folder, "images.txt"), "busybox:latest nginx:1.29=amd64\n");
+    await writeFile(join(folder, "images.txt"), "busybox:latest nginx:1.29=arm64\n");
     expect(await bundledImages("images.txt")).toEqual([
-        { ref: "busybox:latest", architecture: "386" },
-        { ref: "nginx:1.29", architecture: "amd64" },
+        { ref: "busybox:latest", architecture: "amd64" },
+        { ref: "nginx:1.29", architecture: "arm64" },
     ]);
 });

@@ -6,7 +6,7 @@ commitlog_sync: periodic
 commitlog_sync_period: 10s
 crypto_provider: [{ class_name: org.apache.cassandra.security.JREProvider }]
 
-# For little memory and a 32-bit address space.
+# For little memory.
 disk_access_mode: standard
 commitlog_segment_size: 4MiB
 commitlog_total_space: 64MiB

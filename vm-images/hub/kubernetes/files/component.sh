@@ -26,7 +26,6 @@ metrics-server)
 # for the page, which speaks no TLS
 api-proxy) command=(kubectl "$config" proxy --unix-socket /run/kubernetes-api.sock) ;;
 etcd)
-    export ETCD_UNSUPPORTED_ARCH=386
     command=(etcd --data-dir /var/lib/kubernetes/etcd --quota-backend-bytes 134217728 --log-level error
         --listen-client-urls http://127.0.0.1:2379 --advertise-client-urls http://127.0.0.1:2379
         --unsafe-no-fsync --heartbeat-interval 2000 --election-timeout 10000 --backend-batch-interval 5s)

@@ -10,7 +10,7 @@ const { ask, lacksAny, standInsAreOn } = require("./registry.js");
 
 /** @typedef {{ name: string, reference: string }} Locator The reference is a URL, or a version with an optional "+hash". */
 
-/** pnpm 11 needs Node.js 22, and pnpm 12 has no build for 32-bit x86. */
+/** pnpm 11 needs Node.js 22. */
 const NEWEST_PNPM = 10;
 
 const majorOf = version => Number.parseInt(version, 10);
@@ -30,7 +30,7 @@ module.exports = async (locator, installFolder, UsageError) => {
     if (runsHere(version) && !(await lacksAny([{ name: published, version }]))) return locator;
 
     const { status, body } = await ask("GET", published);
-    const lacking = `${name}@${version} ${runsHere(version) ? "is not in this sandbox" : "cannot run on this sandbox's 32-bit Node.js 20"}`;
+    const lacking = `${name}@${version} ${runsHere(version) ? "is not in this sandbox" : "cannot run on this sandbox's Node.js 20"}`;
     if (status !== 200) throw new UsageError(`${lacking}.`);
     const usable = Object.keys(JSON.parse(body).versions)
         .filter(one => !one.includes("-") && runsHere(one))

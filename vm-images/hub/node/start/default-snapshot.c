@@ -11,14 +11,14 @@
     "SaIS9_EESD_St8optionalISt17basic_string_viewIcS7_EERKNS_14SnapshotConfigE"
 
 struct optional_string_view {
-    int length, data, has_value;
+    long length, data, has_value;
 };
 
 int generate(void *out, void *args, void *exec_args, struct optional_string_view, const void *config) __asm__(GENERATE);
 
 int generate(void *out, void *args, void *exec_args, struct optional_string_view script, const void *config) {
     /* all zeros: no flags and no script's path */
-    static const int default_config[32];
+    static const long default_config[32];
     config = default_config;
     script.has_value = 0;
     return ((typeof(generate) *)dlsym(RTLD_NEXT, GENERATE))(out, args, exec_args, script, config);

@@ -1,7 +1,7 @@
 """as_guest.py VERSION SCRIPT ARGUMENT...: runs a script in Pyodide as the image's Python of that version would.
 
 The image's standard library and pip are at their own paths in Pyodide's file system. This replaces Pyodide's standard
-library with them and presents the system as Debian on i386, so that pip imports the modules and compiles the regular
+library with them and presents the system as Debian on amd64, so that pip imports the modules and compiles the regular
 expressions that it does in a container.
 """
 
@@ -10,7 +10,7 @@ import sys
 from importlib.machinery import BuiltinImporter, FrozenImporter, ModuleSpec, PathFinder
 from types import ModuleType
 
-MULTIARCH = "i386-linux-gnu"
+MULTIARCH = "x86_64-linux-gnu"
 MINOR = f"{sys.version_info.major}.{sys.version_info.minor}"
 LIBRARY = f"/usr/lib/python{MINOR}"
 
@@ -57,7 +57,7 @@ def become_guest(version: str) -> None:
     sys.implementation._multiarch = MULTIARCH
     sys.prefix = sys.base_prefix = sys.exec_prefix = sys.base_exec_prefix = "/usr"
     sys.executable = sys._base_executable = "/usr/bin/python3"
-    os.uname = lambda: os.uname_result(("Linux", "guest", "6", "", "i686"))
+    os.uname = lambda: os.uname_result(("Linux", "guest", "6", "", "x86_64"))
     os.confstr = lambda name: "glibc 2.41"
     for name in ("_PYTHON_SYSCONFIGDATA_NAME", "_PYTHON_HOST_PLATFORM"):
         os.environ.pop(name, None)

@@ -41,8 +41,7 @@ def record_patterns(run):
         compiled = usual(pattern, flags)
         if isinstance(pattern, (str, bytes)):
             _, all_flags, code, groups, index, names = recorder.words
-            # plain integers: the compiler's named constants cannot be written down
-            patterns[pattern, int(flags)] = int(all_flags), [int(word) for word in code], int(groups), dict(index), tuple(names)
+            patterns[pattern, int(flags)] = int(all_flags), code, int(groups), dict(index), tuple(names)
         return compiled
 
     _compiler._sre, _compiler.compile = recorder, compile
@@ -81,6 +80,18 @@ def compare(patterns):
         # patterns are equal when what they were compiled to is
         if _sre.compile(pattern, *words) != re.compile(pattern, flags):
             sys.exit(f"not what Python makes of it: {pattern!r}")
+
+
+# What stands for "no upper limit" in a 64-bit Python. Pyodide is 32-bit, and has a smaller number.
+GUEST_MAXREPEAT = 2**32 - 1
+
+
+def for_guest(patterns):
+    """With plain integers: the compiler's named constants cannot be written down."""
+    return {
+        key: (flags, [GUEST_MAXREPEAT if word is _compiler.MAXREPEAT else int(word) for word in code], *groups)
+        for key, (flags, code, *groups) in patterns.items()
+    }
 
 
 # An install imports these too, but they are, or need, extension modules that Pyodide lacks.
@@ -122,5 +133,5 @@ metadata = f"{os.path.dirname(os.path.dirname(pip.__file__))}/pip-{pip.__version
 if not os.path.isdir(metadata):
     sys.exit(f"pip has no metadata in {metadata}")
 with open(sys.argv[1], "wb") as file:
-    marshal.dump((sys.version.partition(" ")[0], metadata, patterns, modules, absent), file)
+    marshal.dump((sys.version.partition(" ")[0], metadata, for_guest(patterns), modules, absent), file)
 print(f"pip's start: {len(patterns)} regular expressions, {len(modules)} modules, {os.stat(sys.argv[1]).st_size} bytes")

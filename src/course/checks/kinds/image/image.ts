@@ -32,7 +32,11 @@ const schema = v.strictObject({
     ),
     labels: v.optional(pairs("LABEL values it must have.")),
     user: v.optional(text("USER.")),
-    architecture: v.optional(text("CPU architecture it was built for: `386` here.")),
+    architecture: v.optional(
+        text(
+            "CPU architecture it was built for: `amd64` here. `386`, which courses for release 1.1 name, accepts that too.",
+        ),
+    ),
     smaller: v.optional(count("Size in MB that it must stay below.")),
     layers: v.optional(count("Maximum number of layers.")),
     history: v.optional(texts("Texts that its history must contain, each within one line.")),
@@ -155,7 +159,8 @@ function settingsProblem(spec: ImageSpec, details: ImageDetails): Fail | undefin
             expected: spec.user,
             found: details.user || "root",
         });
-    if (spec.architecture !== undefined && details.architecture !== spec.architecture)
+    const accepted = spec.architecture === "386" ? ["386", "amd64"] : [spec.architecture];
+    if (spec.architecture !== undefined && !accepted.includes(details.architecture))
         return fail("image.wrong-architecture", {
             message: `The image ${ref} was built for ${details.architecture}, but this VM needs ${spec.architecture}. Build it here, without \`--platform\`.`,
             expected: spec.architecture,

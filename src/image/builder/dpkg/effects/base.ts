@@ -9,6 +9,8 @@ import { nothing, type Effects } from "../effect";
 import { joinLines, readLines } from "../lines";
 import { configurePam } from "./pam";
 
+const LOADER = "/lib64/ld-linux-x86-64.so.2";
+
 const FROM_BASE_FILES = {
     "dot.profile": "/root/.profile",
     "dot.bashrc": "/root/.bashrc",
@@ -71,7 +73,7 @@ export const baseEffects: Effects = {
     gzip: nothing,
     "init-system-helpers": nothing,
     "libc-bin": tree => tree.copy("/usr/share/libc-bin/nsswitch.conf", "/etc/nsswitch.conf"),
-    libc6: { preinst: tree => divert(tree, "/lib/ld-linux.so.2", "/lib/ld-linux.so.2.usr-is-merged", "libc6") },
+    libc6: { preinst: tree => divert(tree, LOADER, `${LOADER}.usr-is-merged`, "libc6") },
     "libpam-modules"(tree) {
         tree.write("/etc/security/opasswd", "", { mode: 0o600 });
         tree.write("/etc/environment", "");

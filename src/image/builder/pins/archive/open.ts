@@ -25,14 +25,14 @@ export function openDebian({ lock, fingerprints, transport = hostTransport, log,
     const context: ListsContext = { log, signal, transport, fingerprints, mirrors: () => mirrors("") };
     const isMirror = remembered(async mirror => typeof (await fetchRelease(mirror, SUITE, context)) === "string");
     const pool = new Pool({ ...context, isMirror });
-    const lists = remembered((architecture): Promise<SuiteLists> => openLists(SUITE, architecture, context));
+    const lists = remembered((suite): Promise<SuiteLists> => openLists(suite, ARCHITECTURE, context));
 
     async function locate(versions: Versions): Promise<ArchiveFile[]> {
         const files: ArchiveFile[] = [];
         const gone: string[] = [];
         for (const [name, version] of Object.entries(versions)) {
             const line = lock?.debian.files[pinOf(name, version)];
-            const offered = line ? undefined : (await lists(ARCHITECTURE)).packages.get(name);
+            const offered = line ? undefined : (await lists(SUITE)).packages.get(name);
             if (line) files.push(parseFileLine(line));
             else if (offered?.version === version) files.push(offered.file);
             else gone.push(`${name} ${version} (the mirror has ${offered?.version ?? "none"})`);
@@ -49,7 +49,7 @@ export function openDebian({ lock, fingerprints, transport = hostTransport, log,
     return {
         files: async versions => pool.get(await locate(versions)),
         download: async (versions, folder) => copy(await locate(versions), folder),
-        lists: (architecture = ARCHITECTURE) => lists(architecture),
+        lists: () => lists(SUITE),
     };
 }
 

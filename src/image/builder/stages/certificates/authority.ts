@@ -1,6 +1,6 @@
 import { KeyObject, webcrypto } from "node:crypto";
 
-/** Like SIGNED_AT, in the past from the start. A 32-bit clock ends in 2038. */
+/** Like SIGNED_AT, in the past from the start. A 32-bit program's clock ends in 2038. */
 const VALID = { notBefore: new Date("2000-01-01T00:00:00Z"), notAfter: new Date("2037-12-31T23:59:59Z") };
 
 const ALGORITHM = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" };

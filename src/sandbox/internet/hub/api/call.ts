@@ -4,7 +4,6 @@ import type { Gate } from "../gate";
 import { OciError } from "../oci-error";
 import type { Registry } from "../registry";
 import type { StandIns } from "../stand-ins";
-import type { Architecture } from "../../internet";
 import type { Tell } from "../../request-events";
 import type { Uploads } from "../uploads";
 
@@ -20,7 +19,7 @@ export interface Call {
     blobOrigin?: string;
     tell: Tell;
     standIns: StandIns;
-    architecture: Architecture;
+    onServer: boolean;
     /** Docker Hub's mirror was asked, not Docker Hub. */
     mirror: boolean;
     askedAgain: AskedAgain;

@@ -1,3 +1,4 @@
+import { entryForGuest } from "../../../../shared/domain/platform";
 import { readAll, type Bytes } from "../../../../shared/bytes/bytes";
 import { isNotBuilt } from "../../packs/unbuilt";
 import { tellAct } from "../act";
@@ -79,7 +80,7 @@ async function unknown(call: Call, reference: string): Promise<OciError> {
     const { request, name, registry, standIns, mirror, tell, askedAgain } = call;
     if (parseDigest(reference))
         return new OciError("MANIFEST_UNKNOWN", "manifest unknown", { detail: `unknown manifest=${reference}` });
-    const image = missingImage(name, reference, await registry.shelf(), standIns.turnedOn, call.architecture);
+    const image = missingImage(name, reference, await registry.shelf(), standIns.turnedOn, call.onServer);
     tell({ kind: "missing-image", image });
     if (request.method === "GET") {
         if (mirror) await askedAgain.turn(request, image.asked);
@@ -92,7 +93,7 @@ async function unknown(call: Call, reference: string): Promise<OciError> {
 }
 
 /**
- * A client that does not accept an index gets the image for this machine, linux/386, if it asks by tag; today's
+ * A client that does not accept an index gets the image for this machine if it asks by tag; today's
  * registries do the same.
  */
 async function forOldClients(
@@ -111,9 +112,7 @@ async function forOldClients(
     )
         return found;
     if (accept.some(type => isIndexType(type) || type === "*/*" || type === "application/*")) return found;
-    const entry = parseManifest(found.bytes, found.mediaType).manifests.find(
-        ({ platform }) => platform?.os === "linux" && platform.architecture === "386",
-    );
+    const entry = entryForGuest(parseManifest(found.bytes, found.mediaType).manifests);
     return (entry && (await registry.manifest(name, entry.digest))) ?? found;
 }
 

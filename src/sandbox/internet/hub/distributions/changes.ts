@@ -7,7 +7,7 @@ import { distributionOf, type Distribution } from "./distribution";
 import type { Change } from "./layer";
 
 const OWN = "/usr/lib/drydock";
-const JDK = "/usr/lib/jvm/java-21-openjdk-i386";
+const JDK = "/usr/lib/jvm/java-21-openjdk-amd64";
 
 const link = (path: string, target: string): Change => ({ kind: "link", path, target });
 const removed = (folder: string, names: string): Change[] =>
@@ -32,7 +32,7 @@ const PROCPS = [
         link(`/usr/bin/${name}`, `${OWN}/procps/${name}`),
     ),
     link("/usr/bin/pkill", `${OWN}/procps/pgrep`),
-    link("/usr/lib/i386-linux-gnu/libproc2.so.0", `${OWN}/procps/libproc2.so.0`),
+    link("/usr/lib/x86_64-linux-gnu/libproc2.so.0", `${OWN}/procps/libproc2.so.0`),
     ...missing("w watch", install("procps")),
 ];
 
@@ -128,3 +128,11 @@ function java(name: string, tag: string): Change[] {
         ...(tag.includes("jre") ? ["/usr/bin", `${JDK}/bin`].flatMap(folder => removed(folder, "javac jar")) : []),
     ];
 }
+
+const pathFor386 = (path: string): string => path.replace("x86_64-linux", "i386-linux").replace("-amd64", "-i386");
+
+/** For the images of a release up to 1.1. */
+export const for386 = (change: Change): Change =>
+    change.kind === "link"
+        ? { ...change, path: pathFor386(change.path), target: pathFor386(change.target) }
+        : { ...change, path: pathFor386(change.path) };

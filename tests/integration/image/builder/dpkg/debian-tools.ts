@@ -1,4 +1,4 @@
-/** Debian's own tools, as the reference. They need root and a host that runs i386 programs. */
+/** Debian's own tools, as the reference. They need root and a host that runs amd64 programs. */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import { chmod, copyFile, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
@@ -44,7 +44,7 @@ export const mmdebstrap = (files: readonly string[], options: string, epoch: num
         }
         await writeFile(join(folder, "Packages"), index.join("\n"));
         await writeFile(join(folder, "options"), options);
-        const flags = ["--mode=root", "--variant=minbase", "--architectures=i386", `--include=${names.join()}`];
+        const flags = ["--mode=root", "--variant=minbase", "--architectures=amd64", `--include=${names.join()}`];
         const [tar, source] = [join(folder, "root.tar"), `deb [trusted=yes] copy://${folder} ./`];
         await run("mmdebstrap", [...flags, `--dpkgopt=${join(folder, "options")}`, "", tar, source], epoch);
         return loadTree(tar);

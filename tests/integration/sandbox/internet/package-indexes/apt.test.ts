@@ -69,7 +69,7 @@ describe.runIf(isDebian)("apt", { timeout: 60_000 }, () => {
         // only the programs of this machine's apt: no configuration, no proxy
         writeFileSync(
             join(root, "apt.conf"),
-            `Dir "${root}"; Dir::State::status "${root}/var/lib/dpkg/status"; Dir::Bin::methods "/usr/lib/apt/methods"; Dir::Bin::gpg "/usr/bin/gpgv"; APT::Architecture "i386"; APT::Architectures { "i386"; }; APT::Sandbox::User "root"; Acquire::http::Proxy "DIRECT"; Acquire::Retries "0"; Acquire::http::Pipeline-Depth "0";\n`,
+            `Dir "${root}"; Dir::State::status "${root}/var/lib/dpkg/status"; Dir::Bin::methods "/usr/lib/apt/methods"; Dir::Bin::gpg "/usr/bin/gpgv"; APT::Architecture "amd64"; APT::Architectures { "amd64"; }; APT::Sandbox::User "root"; Acquire::http::Proxy "DIRECT"; Acquire::Retries "0"; Acquire::http::Pipeline-Depth "0";\n`,
         );
         const environment = Object.fromEntries(
             Object.entries(process.env).filter(([name]) => !/^(https?_proxy|all_proxy)$/i.test(name)),
@@ -92,7 +92,7 @@ describe.runIf(isDebian)("apt", { timeout: 60_000 }, () => {
         expect(updated.code).toBe(0);
         expect(asked()).toEqual([
             "/debian/dists/trixie/InRelease 200",
-            expect.stringMatching(/^\/debian\/dists\/trixie\/main\/binary-i386\/by-hash\/SHA256\/[0-9a-f]{64} 200$/),
+            expect.stringMatching(/^\/debian\/dists\/trixie\/main\/binary-amd64\/by-hash\/SHA256\/[0-9a-f]{64} 200$/),
         ]);
         const got = await apt(["install", "--download-only", "--yes", "greeting"]);
         expect(got.code, got.output).toBe(0);
@@ -100,7 +100,7 @@ describe.runIf(isDebian)("apt", { timeout: 60_000 }, () => {
         const names = readdirSync(archives)
             .filter(name => name.endsWith(".deb"))
             .sort();
-        expect(names).toEqual(["greeting_2.0-1_i386.deb", "libgreeting_1%3a1.0+really0.9~rc1-2_i386.deb"]);
+        expect(names).toEqual(["greeting_2.0-1_amd64.deb", "libgreeting_1%3a1.0+really0.9~rc1-2_amd64.deb"]);
         // compressed again, but with Debian's content
         expect(execFileSync("dpkg-deb", ["--fsys-tarfile", join(archives, names[0]!)]).toString()).toContain(greeting);
         expect(execFileSync("dpkg-deb", ["--field", join(archives, names[0]!), "Suggests"]).toString()).toBe(
@@ -212,14 +212,16 @@ describe.runIf(isDebian)("apt", { timeout: 60_000 }, () => {
         expect(await (await ask("/debian/dists/bookworm/InRelease")).text()).toMatch(
             /no release "bookworm"[^]*deb \[signed-by[^]*greeting 2\.0-1: the greeting/,
         );
-        expect(await (await ask("/debian/pool/nano_1.0_i386.deb")).text()).toContain("no file pool/nano_1.0_i386.deb");
+        expect(await (await ask("/debian/pool/nano_1.0_amd64.deb")).text()).toContain(
+            "no file pool/nano_1.0_amd64.deb",
+        );
         expect(await (await ask("/")).text()).toContain("It has 2 packages");
-        expect((await ask("/debian/pool/libgreeting_1.0%2breally0.9%7erc1-2_i386.deb")).status).toBe(200);
+        expect((await ask("/debian/pool/libgreeting_1.0%2breally0.9%7erc1-2_amd64.deb")).status).toBe(200);
         for (const path of [
             "/debian/pool/%",
             "/debian/pool/..%2findex.json",
             "/debian/index.json",
-            "/debian/dists/trixie/main/binary-i386/by-hash/SHA256/zz",
+            "/debian/dists/trixie/main/binary-amd64/by-hash/SHA256/zz",
             "/debian/constructor",
             "/elsewhere",
         ])

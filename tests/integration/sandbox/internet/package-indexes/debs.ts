@@ -54,7 +54,7 @@ function buildDeb(work: string, name: string, { version, depends, files }: DebSo
     const fields = {
         Package: name,
         Version: version,
-        Architecture: "i386",
+        Architecture: "amd64",
         Maintainer: "Nobody <nobody@example.com>",
         ...(depends ? { Depends: depends } : {}),
         Suggests: "nothing",

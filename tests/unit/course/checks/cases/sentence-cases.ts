@@ -271,7 +271,7 @@ const image: SentenceCase[] = [
     ["image.not-exposed", "image", { ref: flask, exposes: 5000 }, built()],
     ["image.wrong-label", "image", { ref: flask, labels: { course: "docker" } }, built()],
     ["image.wrong-user", "image", { ref: flask, user: "web" }, built()],
-    ["image.wrong-architecture", "image", { ref: flask, architecture: "386" }, built({ architecture: "amd64" })],
+    ["image.wrong-architecture", "image", { ref: flask, architecture: "amd64" }, built({ architecture: "arm64" })],
     ["image.too-large", "image", { ref: flask, smaller: 50 }, built()],
     ["image.too-many-layers", "image", { ref: flask, layers: 1 }, built()],
     ["image.wrong-history", "image", { ref: flask, history: "apt-get" }, built()],

@@ -77,7 +77,7 @@ describe("image", () => {
         ["not exposed", { images: [{ ...full, exposedPorts: [] }] }, "image.not-exposed", "EXPOSE"],
         ["another label", { images: [{ ...full, labels: {} }] }, "image.wrong-label", "course"],
         ["another user", { images: [{ ...full, user: "" }] }, "image.wrong-user", "root"],
-        ["another processor", { images: [{ ...full, architecture: "amd64" }] }, "image.wrong-architecture", "amd64"],
+        ["another processor", { images: [{ ...full, architecture: "arm64" }] }, "image.wrong-architecture", "arm64"],
         ["too large", { images: [{ ...full, bytes: 200_000_000 }] }, "image.too-large", "200 MB"],
         ["too many layers", { images: [{ ...full, layers: ["a", "b", "c"] }] }, "image.too-many-layers", "3 layers"],
     ])("%s", async (_, world, code, words) => {

@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { REQUESTS, SESSION } from "../../../../../src/hosting/sandboxes/internet/limits";
-import { readFrozen } from "../../../../../src/image/headless/frozen/folder";
+import { readFrozen, writeFrozen } from "../../../../../src/image/headless/frozen/folder";
 import { FrameReader } from "../../../../../src/machine/agent/frames";
 import { digestOf } from "../../../../../src/sandbox/internet/hub/digest";
 import type { Mirror } from "../../../../../src/sandbox/internet/mirror/mirror";
@@ -49,21 +49,28 @@ describe("a sandbox's internet", () => {
             expect(await text(url)).not.toMatch(/32-bit|page|browser/);
     });
 
-    test("gives a frozen tag's 386 image, not an index whose amd64 image was never frozen", async () => {
-        const image = imageOf([]);
+    test("gives the 386 image of a tag that release 1.1 froze, not an index whose amd64 image it lacks", async () => {
+        const [image, other] = [imageOf([]), imageOf([encodeText("layer")])];
         const entry = (bytes: Uint8Array, architecture: string) => ({
             ...descriptor(types.image, bytes),
             platform: { os: "linux", architecture },
         });
-        const manifests = [entry(encodeText("other"), "amd64"), entry(image.manifest, "386")];
+        const manifests = [entry(other.manifest, "amd64"), entry(image.manifest, "386")];
         const upstream = await startUpstream({
             "/v2/library/tool/manifests/1": JSON.stringify({ schemaVersion: 2, manifests }),
+            [`/v2/library/tool/manifests/${other.digest}`]: other.manifest,
+            [`/v2/library/tool/blobs/${digestOf(other.config)}`]: other.config,
+            [`/v2/library/tool/blobs/${digestOf(encodeText("layer"))}`]: "layer",
             [`/v2/library/tool/manifests/${image.digest}`]: image.manifest,
             [`/v2/library/tool/blobs/${digestOf(image.config)}`]: image.config,
         });
         const { mirror } = await startMirror({ images: upstream });
         const course = newCourse();
-        await freezeRequests(course, mirror, [`${HUB}/tool/manifests/1`]);
+        const { name, catalogue, files } = await freezeRequests(course, mirror, [
+            `${HUB}/tool/manifests/1`,
+            `${HUB}/tool/manifests/${image.digest}`,
+        ]);
+        await writeFrozen(course, [{ name, catalogue, files }]);
         const frozen = await readFrozen(course);
         const { text, network } = await connect(
             makeSources({ mirror, frozenFor: async lesson => (lesson === "mine" ? [frozen] : []) }),

@@ -76,14 +76,14 @@ describe("accounts", () => {
 describe("the loader's cache", () => {
     /** An ELF header, a loaded and a dynamic segment, two tags, and the name. */
     function library(soname: string): Buffer {
-        const [address, tags, strings] = [0x1000, 116, 132];
-        const elf = Buffer.alloc(200);
-        elf.write("\x7fELF\x01", "latin1");
-        const words = { 16: 3, 28: 52, 52: 1, 60: address, 68: elf.length, 84: 2, 88: tags, 100: 16 };
+        const [address, tags, strings] = [0x1000, 176, 208];
+        const elf = Buffer.alloc(240);
+        elf.write("\x7fELF\x02", "latin1");
+        const words = { 16: 3, 32: 64, 64: 1, 80: address, 96: elf.length, 120: 2, 128: tags, 152: 32 };
         for (const [at, value] of Object.entries(words)) elf.writeUInt32LE(value, Number(at));
-        elf.writeUInt16LE(32, 42);
-        elf.writeUInt16LE(2, 44);
-        [5, address + strings, 14, 1].forEach((value, index) => elf.writeUInt32LE(value, tags + 4 * index));
+        elf.writeUInt16LE(56, 54);
+        elf.writeUInt16LE(2, 56);
+        [5, address + strings, 14, 1].forEach((value, index) => elf.writeUInt32LE(value, tags + 8 * index));
         elf.write(soname, strings + 1);
         return elf;
     }

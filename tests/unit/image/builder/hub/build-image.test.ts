@@ -54,7 +54,7 @@ test("an image stores one layer, with what differs from its parent", async () =>
     expect(readTar(tar).map(({ name, node }) => [name, node.mtime])).toEqual(
         ["data/", "etc/", "etc/.wh.group"].map(name => [name, EPOCH]),
     );
-    expect(configuration).toMatchObject({ created: "2026-11-30T00:00:00Z", architecture: "386", os: "linux" });
+    expect(configuration).toMatchObject({ created: "2026-11-30T00:00:00Z", architecture: "amd64", os: "linux" });
     expect(configuration.config).toMatchObject({ Cmd: ["sh"], WorkingDir: "/data" });
     expect((await filesOfImage([below, own])).list("/etc")).toEqual(["passwd"]);
 });

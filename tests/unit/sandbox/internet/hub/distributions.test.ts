@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { applyLayer } from "../../../../../src/image/builder/tree/layers";
 import { readTar } from "../../../../../src/image/builder/tree/tar";
 import { Tree } from "../../../../../src/image/builder/tree/tree";
-import { changesFor } from "../../../../../src/sandbox/internet/hub/distributions/changes";
+import { for386, changesFor } from "../../../../../src/sandbox/internet/hub/distributions/changes";
 import { distributionOf } from "../../../../../src/sandbox/internet/hub/distributions/distribution";
 import { writeLayer } from "../../../../../src/sandbox/internet/hub/distributions/layer";
 
@@ -90,4 +90,11 @@ describe("writeLayer", () => {
     test("refuses a path that the header cannot hold", () => {
         expect(() => writeLayer([{ kind: "removed", path: `/${"a".repeat(100)}` }], 0)).toThrow("too long");
     });
+});
+
+test("for an image of release 1.1, links lead to its 32-bit Java and libraries", () => {
+    const changes = JSON.stringify(changesFor("eclipse-temurin", "21-jre", "openjdk:21").map(for386));
+    expect(changes).toContain('"target":"/usr/lib/jvm/java-21-openjdk-i386"');
+    expect(changes).toContain("/usr/lib/i386-linux-gnu/libproc2.so.0");
+    expect(changes).not.toMatch(/amd64|x86_64/);
 });

@@ -143,20 +143,17 @@ describe("what is said of a missing image", () => {
         "This sandbox has busybox, debian, docker/dockerfile, gcc, nginx, node, openjdk, postgres, python, redis, registry.";
 
     test.each([
-        ["ubuntu:20.04", ` (Ubuntu has had no 32-bit images since 20.04). Nearest: debian:trixie-slim, ${turnOn}.`],
+        ["ubuntu:20.04", `. Nearest: debian:trixie-slim, ${turnOn}.`],
         ["python:2.7", ". Of python it has the tags 3.13-slim, 3.13.5-slim. Nearest: python:3.13-slim."],
         ["alpine", ". Nearest: debian:trixie-slim."],
         ["ngnix", `. Did you mean nginx? ${own("ngnix")}`],
         ["ngnix:alpine", `. Did you mean nginx? ${own("ngnix:alpine")}`],
         ["pyhton:3.9", `. Did you mean python:3.13-slim? ${own("pyhton:3.9")}`],
-        [
-            "ubunut",
-            `. Did you mean ubuntu? It is not here either (Ubuntu has had no 32-bit images since 20.04); nearest: debian:trixie-slim. ${own("ubunut")}`,
-        ],
-        ["mogno", `. Did you mean mongo? It is not here either (no 32-bit image of it exists). ${own("mogno")}`],
+        ["ubunut", `. Did you mean ubuntu? It is not here either; nearest: debian:trixie-slim. ${own("ubunut")}`],
+        ["mogno", `. Did you mean mongo? It is not here either. ${own("mogno")}`],
         [
             "mongo",
-            ` (no 32-bit image of it exists). ${elsewhere} Where the exercise leaves you the choice, take a database that is here: postgres, mariadb, redis.`,
+            `. ${elsewhere} Where the exercise leaves you the choice, take a database that is here: postgres, mariadb, redis.`,
         ],
         [
             "rust:1.75",

@@ -15,7 +15,7 @@ describe("an image that is not here", () => {
         expect(answer.status).toBe(404);
         expect(await errorOf(answer)).toEqual({
             code: "NAME_UNKNOWN",
-            message: `mongo is not in this sandbox (no 32-bit image of it exists). Run this one on your own computer. Where the exercise leaves you the choice, take a database that is here: postgres, mariadb, redis.`,
+            message: `mongo is not in this sandbox. Run this one on your own computer. Where the exercise leaves you the choice, take a database that is here: postgres, mariadb, redis.`,
             detail: { name: "library/mongo" },
         });
     });

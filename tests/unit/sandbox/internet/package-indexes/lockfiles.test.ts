@@ -55,10 +55,10 @@ test("a package for another system is listed, without a tarball", async () => {
 
 test.each([
     [{}, false],
-    [{ os: ["linux"], cpu: ["ia32"] }, false],
+    [{ os: ["linux"], cpu: ["ia32"] }, true],
     [{ os: ["!win32"] }, false],
     [{ os: ["!linux"] }, true],
-    [{ os: ["linux"], cpu: ["x64"] }, true],
+    [{ os: ["linux"], cpu: ["x64"] }, false],
 ])("%j is for another system: %s", (platform, other) => {
     const [pin] = pinnedIn(
         JSON.stringify({ packages: { "node_modules/a": { version: "1.0.0", integrity, ...platform } } }),
