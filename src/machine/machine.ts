@@ -62,6 +62,7 @@ export type MachineState =
     | {
           kind: "running";
           from: StartedFrom;
+          /** It has resumed a 32-bit checkpoint, and the image's catalogue is 64-bit. */ isOutdated?: true;
           /** How often its thread was frozen. Each time leaves the guest's time of day behind. */ freezes?: number;
           /** The last instruction that a program has run and the CPU lacks. */ unknownInstruction?: string;
           /** Why the point or the snapshot was not used, if it was wanted. */ fallback?: DrydockError;

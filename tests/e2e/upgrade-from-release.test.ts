@@ -65,6 +65,17 @@ test("a container of release 1.1.0 runs on in this one", { timeout: TIMEOUT }, a
         await site.containerRuns("saved again");
     });
 
+    await step("it cannot pull, says why, and offers a fresh VM that has the student's files", async () => {
+        await student.type("echo mine >kept.txt");
+        await site.prints("docker pull debian:13-slim 2>&1 | grep -o 'It is 32-bit'", "It is 32-bit");
+        await page.getByText("cannot run today's images").waitFor();
+        await page.getByRole("button", { name: "Restart", exact: true }).click();
+        await page.getByRole("alertdialog").getByRole("button", { name: "Restart" }).click();
+        await expect.poll(() => student.terminalText(), { timeout: 60_000 }).not.toContain("It is 32-bit");
+        await student.ready();
+        await site.prints("echo $(cat kept.txt) $(docker run -q --rm debian:13-slim uname -m)", "mine x86_64");
+    });
+
     await step("another lesson starts on the new CPU", async () => {
         const { origin } = new URL(page.url());
         await page.goto("about:blank");

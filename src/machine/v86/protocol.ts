@@ -44,7 +44,7 @@ export type ToWorker =
 
 export type FromWorker =
     | { kind: "progress"; stage: StartStage; loaded: number; total: number }
-    | { kind: "running"; from: StartedFrom; fallback?: WireError }
+    | { kind: "running"; from: StartedFrom; isOutdated?: true; fallback?: WireError }
     /** Something is wrong, but the machine may recover; without `warning`, it has recovered. */
     | { kind: "warning"; warning?: WireError }
     /** The thread was frozen, and the guest's clocks with it. */

@@ -207,7 +207,13 @@ export class RemoteMachine implements EmulatedMachine {
                 break;
             case "running": {
                 const fallback = this.#withoutPoint ?? (message.fallback && fromWireError(message.fallback));
-                this.#state.set({ kind: "running", from: message.from, ...(fallback && { fallback }) });
+                const { from, isOutdated } = message;
+                this.#state.set({
+                    kind: "running",
+                    from,
+                    ...(isOutdated && { isOutdated }),
+                    ...(fallback && { fallback }),
+                });
                 this.#started?.resolve();
                 break;
             }

@@ -38,6 +38,8 @@ export interface Network {
     readonly exchanges: Readable<readonly Exchange[]>;
     /** Clears the requests that have ended. */
     clear(): void;
+    /** The last request that was refused because the VM is an earlier release's. Left out where it cannot be. */
+    readonly outdatedVm?: Readable<DrydockError | undefined>;
     /** Whether the page asks real hosts for what it lacks. */
     readonly online: Readable<boolean>;
     /** Left out where the guest cannot go online. */

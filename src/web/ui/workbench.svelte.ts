@@ -32,9 +32,16 @@ import { NetworkView } from "./network/network-view.svelte";
 import { MachineWatch } from "./machine-watch";
 import { Panes, type PaneName } from "./panes.svelte";
 import { parseIngressTarget, parseLinkTarget, parseTarget, PreviewView } from "./preview/preview-view.svelte";
+import { somePaths } from "./editor/text";
 import type { OpenLesson } from "./open-lesson";
 import type { Sandbox } from "./sandbox";
-import { reportUnknownInstructions, tellEngineEnd, tellFallback, tellNotStored } from "./status/troubles";
+import {
+    reportOutdatedVm,
+    reportUnknownInstructions,
+    tellEngineEnd,
+    tellFallback,
+    tellNotStored,
+} from "./status/troubles";
 import { TranscriptView } from "./transcript/transcript-view.svelte";
 import { placeOfTerminal } from "./terminal/places";
 import type { RecalledTerminal } from "./terminal/terminal-tab.svelte";
@@ -223,6 +230,7 @@ export class Workbench {
         this.#lifetime.add(tellFallback(this.#sandbox, this.notices, () => this.#offerPassedSteps()));
         this.#lifetime.add(tellEngineEnd(this.#sandbox, this.notices));
         this.#lifetime.add(reportUnknownInstructions(this.#sandbox, this.notices));
+        this.#lifetime.add(reportOutdatedVm(this.#sandbox.network, this.notices, () => void this.confirmRestart()));
         this.#lifetime.add(tellImages(this.#sandbox.network, this.notices));
         this.terminals.recall(this.#keptTerminals);
         const flush = () => void this.saveAll();
@@ -402,6 +410,21 @@ export class Workbench {
     async checkCurrent(): Promise<void> {
         const { current } = this.lesson;
         if (current) await this.lesson.check(current);
+    }
+
+    /** Says what a fresh machine lacks, and starts one if the student agrees. */
+    async confirmRestart(): Promise<void> {
+        const unsaved = this.editor.entries.filter(({ kept }) => !kept).map(({ path }) => path);
+        const lost =
+            unsaved.length > 0 ? ` These files exist only in the machine, and are lost: ${somePaths(unsaved)}.` : "";
+        const sure = await this.question.ask({
+            title: "Restart the machine?",
+            text: `The fresh machine has none of your containers, images, volumes and symbolic links. Your workspace's files and your progress stay.${lost}`,
+            yes: "Restart",
+            no: "Cancel",
+            danger: true,
+        });
+        if (sure) await this.restartMachine();
     }
 
     async restartMachine(): Promise<void> {

@@ -22,6 +22,7 @@ const onlyInThePage = [
     "course/runner/lesson-runner.ts",
     "course/workspace/create-workspace.ts",
     "sandbox/internet/hub/storage/database.ts",
+    "sandbox/internet/older-vm.ts",
 ];
 
 describe("advice at a command line", () => {

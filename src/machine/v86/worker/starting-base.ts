@@ -13,7 +13,7 @@ export async function startingBase(
     loader: ImageLoader,
     opening: Promise<Settled<OpenPoint>> | undefined,
     { prepared, bareBase }: Pick<StartOptions, "prepared" | "bareBase">,
-): Promise<{ manifest: ImageManifest; point?: OpenPoint }> {
+): Promise<{ manifest: ImageManifest; point?: OpenPoint; isOutdated?: boolean }> {
     const current = await loader.manifest();
     for (const { emulator } of basesOf(current)) refuseUnknownEmulator(emulator);
     const isCluster = bareBase || (prepared !== undefined && isClusterCheckpoint(prepared));
@@ -21,5 +21,9 @@ export async function startingBase(
     const point = valueOf(await opening);
     const manifest = await findBase(loader, current, point.record.image);
     refuseLaterBuild(point.record, manifest);
-    return { manifest, point };
+    return {
+        manifest,
+        point,
+        isOutdated: manifest.emulator.cpu !== current.emulator.cpu && current.emulator.cpu !== undefined,
+    };
 }

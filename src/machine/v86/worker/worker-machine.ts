@@ -158,7 +158,7 @@ export class WorkerMachine {
         const keeping = this.#scope.points?.(options.pointsFolder);
         const opening =
             typeof options.boot === "object" ? settled((keeping ?? nowhere).open(options.boot.point)) : undefined;
-        const { manifest: starting, point } = await startingBase(loader, opening, options);
+        const { manifest: starting, point, isOutdated } = await startingBase(loader, opening, options);
         let manifest = starting;
         const memory =
             point?.record.memory ?? options.memory ?? Math.max(options.leastMemory ?? 0, manifest.snapshot.memory);
@@ -248,7 +248,11 @@ export class WorkerMachine {
             else if (prepared) await this.#points.restorePrepared(prepared);
         }
         this.#ahead = manifest.disk.prefetch;
-        await this.#run(point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold", fallback);
+        await this.#run(
+            point ? "point" : prepared ? "prepared" : onSnapshot ? "snapshot" : "cold",
+            fallback,
+            isOutdated,
+        );
     }
 
     #prefetch(): void {
@@ -263,13 +267,18 @@ export class WorkerMachine {
         );
     }
 
-    async #run(from: StartedFrom, fallback: DrydockError | undefined): Promise<void> {
+    async #run(from: StartedFrom, fallback: DrydockError | undefined, isOutdated = false): Promise<void> {
         if (this.#failed) return;
         await this.#emulator!.run();
         this.#brake = new Brake(this.#emulator!);
         this.#standstill = new Standstill(this.#brake, this.#disk!);
         for (const { port, bytes } of this.#early.splice(0)) this.#emulator!.ports.input(port, bytes);
-        this.#scope.post({ kind: "running", from, ...(fallback && { fallback: toWireError(fallback) }) });
+        this.#scope.post({
+            kind: "running",
+            from,
+            ...(isOutdated && { isOutdated }),
+            ...(fallback && { fallback: toWireError(fallback) }),
+        });
     }
 
     async #bootCold(machine: Prepared, loader: ImageLoader, progress: LoadProgress): Promise<void> {

@@ -1,7 +1,9 @@
 /** The guest's internet as the interface shows it: recorded, with the way out behind a switch. */
 import type { MissedImage } from "../../../shared/domain/missing-image";
+import type { DrydockError } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import type { Internet } from "../../../sandbox/internet/internet";
+import { forOlderVm } from "../../../sandbox/internet/older-vm";
 import { withOnline } from "../../../sandbox/internet/online";
 import { createPassage } from "../../../sandbox/internet/online-proxy/proxy";
 import { Traffic } from "../../../sandbox/internet/traffic";
@@ -11,6 +13,8 @@ import type { StandInChoice } from "./stand-ins";
 export interface PageNetwork extends Network {
     /** Left out where the server answers the guest. */
     readonly internet?: Internet;
+    /** Call it before a machine's guest is opened. */
+    setMachine?(machine: { isOutdated: boolean }): void;
     /** The images that were asked for and are not here, oldest first. */
     missedImages(): readonly MissedImage[];
 }
@@ -19,8 +23,15 @@ export interface PageNetwork extends Network {
 export function createNetwork(internet: Internet, standIns: StandInChoice): PageNetwork {
     const traffic = new Traffic();
     const online = new Store(false);
+    const outdatedVm = new Store<DrydockError | undefined>(undefined);
+    const usual = withOnline(internet, { on: online, passage: createPassage(online) });
+    let current = usual;
     return {
-        internet: traffic.watch(withOnline(internet, { on: online, passage: createPassage(online) })),
+        internet: traffic.watch((request, tell) => current(request, tell)),
+        setMachine({ isOutdated }) {
+            current = isOutdated ? forOlderVm(usual, error => outdatedVm.set(error)) : usual;
+        },
+        outdatedVm,
         missedImages: () => traffic.missed.state,
         exchanges: traffic,
         clear: () => traffic.clear(),

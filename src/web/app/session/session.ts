@@ -13,7 +13,7 @@ import { clockSetterFor } from "../../../machine/guest/clock";
 import type { ClusterShape } from "../../../machine/guest/cluster-access/cluster-ports";
 import { onHost } from "../../../machine/guest/cluster-access/on-host";
 import { previewAddress } from "../../../machine/guest/cluster-access/preview-address";
-import { openGuest, type Guest, type GuestOptions } from "../../../machine/guest/guest";
+import { openGuest, type Guest } from "../../../machine/guest/guest";
 import { LabWatch } from "../../../sandbox/inspector/inspector-watch";
 import { definitionOf, hostOfTerminal, hostsOf } from "../../../course/format/cluster-setup/cluster";
 import { ROLE_PROBES } from "../../../course/format/cluster-setup/registry";
@@ -39,6 +39,7 @@ import { Lull } from "../../../machine/guest/idle";
 import { InputHold } from "../checkpoints/input-hold";
 import { LessonInGuest, type GuestLesson } from "../lesson/lesson-in-guest";
 import { mark } from "../startup/marks";
+import type { PageNetwork } from "./network";
 import { newLife, type MachineLife } from "./machine-life";
 import { SessionShells, type ShellOpeners, type ShellPlace } from "./session-shells";
 import { startMachine, type Starting } from "../startup/starting";
@@ -52,7 +53,7 @@ export interface SessionOptions extends ShellOpeners {
     beforeStart?(): Promise<void>;
     /** What the machine given to `start` was made for. */
     needs: MachineNeeds;
-    network: Network & Pick<GuestOptions, "internet">;
+    network: Network & Pick<PageNetwork, "internet" | "setMachine">;
     /** As in `Sandbox`. */
     native?: boolean;
     lesson: GuestLesson;
@@ -206,6 +207,9 @@ export class Session implements Sandbox {
             this.#life = life && isResumed(machine) ? life : newLife();
             this.#stage("agent");
             const open = this.#options.openGuest ?? openGuest;
+            this.#options.network.setMachine?.({
+                isOutdated: machine.state.kind === "running" && machine.state.isOutdated === true,
+            });
             const { internet } = this.#options.network;
             const setClock = clockSetterFor(definitionOf(this.#lesson.lesson.engine.state.lesson.cluster));
             const guest = await open(machine, { internet, signal: abort.signal, page: this.#life.key, setClock });

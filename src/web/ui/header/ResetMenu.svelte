@@ -8,7 +8,6 @@
     import Power from "@lucide/svelte/icons/power";
     import Trash from "@lucide/svelte/icons/trash-2";
     import { getWorkbench } from "../context";
-    import { somePaths } from "../editor/text";
     import TrashDialog from "../editor/TrashDialog.svelte";
 
     const workbench = getWorkbench();
@@ -19,7 +18,7 @@
         icon: Power,
         title: "Restart the machine",
         detail: "Get a fresh machine. Containers are lost, files are kept.",
-        act: restartMachine,
+        act: () => workbench.confirmRestart(),
     };
     const inLesson = {
         entries: [
@@ -86,20 +85,6 @@
             danger: true,
         });
         if (sure) await workbench.resetFiles();
-    }
-
-    async function restartMachine(): Promise<void> {
-        const unsaved = workbench.editor.entries.filter(({ kept }) => !kept).map(({ path }) => path);
-        const lost =
-            unsaved.length > 0 ? ` These files exist only in the machine, and are lost: ${somePaths(unsaved)}.` : "";
-        const sure = await workbench.question.ask({
-            title: "Restart the machine?",
-            text: `The fresh machine has none of your containers, images, volumes and symbolic links. Your workspace's files and your progress stay.${lost}`,
-            yes: "Restart",
-            no: "Cancel",
-            danger: true,
-        });
-        if (sure) await workbench.restartMachine();
     }
 
     async function startOver(): Promise<void> {

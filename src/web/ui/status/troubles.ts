@@ -4,7 +4,7 @@ import type { Stop } from "../../../shared/async/lifetime";
 import { unknownInstruction } from "../../../machine/errors";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { NoticeAction, Notices } from "../common/notices.svelte";
-import type { Sandbox, SandboxState } from "../sandbox";
+import type { Network, Sandbox, SandboxState } from "../sandbox";
 
 /**
  * Says why a machine started without the snapshot, or without what was kept; once for each machine. `repeat`: what can
@@ -60,6 +60,18 @@ export function reportUnknownInstructions(
     };
     report(sandbox.state);
     return sandbox.subscribe(report);
+}
+
+/** Offers a fresh machine when a resumed one is too old for a pull or an install. */
+export function reportOutdatedVm(
+    { outdatedVm }: Network,
+    notices: Pick<Notices, "problem">,
+    restart: () => void,
+): Stop {
+    const stop = outdatedVm?.subscribe(error => {
+        if (error) notices.problem(error.message, error.advice, { label: "Restart", run: restart });
+    });
+    return () => stop?.();
 }
 
 /** Shows what the workspace could not store. */
