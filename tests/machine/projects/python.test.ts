@@ -7,7 +7,8 @@ import { nativeIfPossible } from "../machine";
 import { useGuest } from "../test-guest";
 
 const { sh } = useGuest({ native: nativeIfPossible, standIns: true });
-const inImage = (image: string, lines: string) => sh(`docker run -q --rm -i ${image} bash -e <<'END'\n${lines}\nEND`);
+const inImage = (image: string, lines: string, shell = "bash") =>
+    sh(`docker run -q --rm -i ${image} ${shell} -e <<'END'\n${lines}\nEND`);
 const inSlim = (lines: string) => inImage("python:3.13-slim", lines);
 
 test("every group of the pack resolves in the guest, without a stand-in", async () => {
@@ -95,6 +96,7 @@ test.each(["python:3.13-slim", "python:3.9-alpine"])("%s makes a virtual environ
         `python -m venv --upgrade-deps '/tmp/my env' && . '/tmp/my env/bin/activate'
 pip install -q six==1.15.0 && python -m pip freeze && pip --version
 deactivate && ! python -c 'import six' 2>/dev/null`,
+        "sh",
     );
     expect(said).toMatch(/^six==\S+\npip \S+ from \/tmp\/my env\//m);
 });
