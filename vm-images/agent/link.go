@@ -121,9 +121,10 @@ type scanner struct {
 // next consumes a part of input: data for the present session, or a complete nonce that opens a new one.
 func (s *scanner) next(input []byte) (data, nonce, rest []byte) {
 	if s.nonce == nil && s.matched == 0 {
-		at := bytes.IndexByte(input, magic[0])
+		// two bytes, because a compressed layer has the first one every 256 bytes
+		at := bytes.Index(input, magic[:2])
 		if at < 0 {
-			return input, nil, nil
+			at = len(bytes.TrimSuffix(input, magic[:1]))
 		}
 		if at > 0 {
 			return input[:at], nil, input[at:]
@@ -182,7 +183,7 @@ type sessionConn struct {
 	out     *portWriter
 	mu      sync.Mutex
 	more    *sync.Cond
-	input   []byte
+	input   bytes.Buffer
 	closed  bool
 	pending []byte // a data header that waits for its body
 }
@@ -199,11 +200,11 @@ const inputLimit = 256 << 10
 func (c *sessionConn) feed(data []byte) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for len(c.input) > inputLimit && !c.closed {
+	for c.input.Len() > inputLimit && !c.closed {
 		c.more.Wait()
 	}
 	if !c.closed {
-		c.input = append(c.input, data...)
+		c.input.Write(data)
 		c.more.Broadcast()
 	}
 }
@@ -211,19 +212,14 @@ func (c *sessionConn) feed(data []byte) {
 func (c *sessionConn) Read(p []byte) (int, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for len(c.input) == 0 {
+	for c.input.Len() == 0 {
 		if c.closed {
 			return 0, io.EOF
 		}
 		c.more.Wait()
 	}
-	n := copy(p, c.input)
-	c.input = c.input[n:]
-	if len(c.input) == 0 {
-		c.input = nil
-	}
 	c.more.Broadcast()
-	return n, nil
+	return c.input.Read(p)
 }
 
 const yamuxHeaderBytes = 12
