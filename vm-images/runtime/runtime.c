@@ -6,6 +6,7 @@
  *   errors             the engine tells by runc's words what went wrong: 127 for a program that is not there, 126 for one that may not be
  *                      run, 125 for all else. When crun fails, crun-errors.so calls this program again: it writes runc's words if it
  *                      knows them, and otherwise has runc do what crun could not, or say why it cannot either
+ *   package settings   an image from outside the catalogue gets the sandbox's CA and indexes: see package-settings.c
  *   what crun allows   and runc does not, a mount over /proc, goes to runc at once; so does a limit that crun could not live with
  *
  * Whoever made a container is asked for all that follows: another runtime does not find its state.
@@ -27,6 +28,7 @@
 #include "crun-errors.h"
 #include "head-start.h"
 #include "oom-report.h"
+#include "package-settings.h"
 #include "words.h"
 
 #ifndef SETKEY
@@ -93,13 +95,13 @@ static void parse(char **argv, struct call *call) {
     }
 }
 
-/* In the bundle's config.json. The new file takes the old one's place in one step: a reader sees the one or the other. */
-static void point_hook_at_setkey(const char *path, size_t length, struct span hook) {
+/* Writes `text` with `piece` in the place of `span`. The new file takes the old one's place in one step: a reader sees the one or the other. */
+static void rewrite(const char *path, size_t length, struct span span, const char *piece) {
     char next[4096];
     if (snprintf(next, sizeof next, "%s.new", path) >= (int)sizeof next) return;
     FILE *file = fopen(next, "w");
     if (!file) return;
-    int written = fwrite(text, 1, hook.start, file) == hook.start && fputs(SETKEY, file) >= 0 && fwrite(text + hook.end, 1, length - hook.end, file) == length - hook.end;
+    int written = fwrite(text, 1, span.start, file) == span.start && fputs(piece, file) >= 0 && fwrite(text + span.end, 1, length - span.end, file) == length - span.end;
     if (fclose(file) || !written || rename(next, path)) unlink(next);
 }
 
@@ -158,12 +160,16 @@ static int answer_for_crun(const struct call *call, const char *said) {
     return 1;
 }
 
-/* The container's cgroup, in `text`; 0 when it is unknown. `start` and `delete` name no bundle, but the shim keeps the log there. */
-static const char *cgroup_of(const struct call *call) {
+/* As `read_file`. Only `create` and `run` name the bundle, but the shim keeps the log there. */
+static size_t read_config_beside_log(const struct call *call) {
     char path[4096];
+    return call->log && snprintf(path, sizeof path, "%s/config.json", dirname(strdupa(call->log))) < (int)sizeof path ? read_file(path) : 0;
+}
+
+/* The container's cgroup, in `text`; 0 when it is unknown. */
+static const char *cgroup_of(const struct call *call) {
     struct config config;
-    if (!call->log || snprintf(path, sizeof path, "%s/config.json", dirname(strdupa(call->log))) >= (int)sizeof path) return 0;
-    size_t length = read_file(path);
+    size_t length = read_config_beside_log(call);
     if (!length || !read_config(text, length, &config) || config.cgroup.start == config.cgroup.end) return 0;
     text[config.cgroup.end] = 0;
     return text + config.cgroup.start;
@@ -203,12 +209,18 @@ int main(int argc, char **argv) {
     /* With a head start, a container can reach its memory limit before the shim looks, and its `oom` event would come late. */
     if (call.verb_at && !strcmp(argv[call.verb_at], "start") && !has_memory_limit(cgroup_of(&call))) give_head_start();
     if (call.verb == DELETE) report_missed_oom_kill(argv[argc - 1], cgroup_of(&call));
+    if (call.verb == EXEC && call.process && lacks_package_settings(text, read_config_beside_log(&call))) {
+        size_t length = read_file(call.process);
+        if (length) rewrite(call.process, add_package_settings(text, length, LARGEST), (struct span){ 0, 0 }, "");
+    }
     if (makes) {
         char path[4096];
         struct config config;
         size_t length = snprintf(path, sizeof path, "%s/config.json", call.bundle) < (int)sizeof path ? read_file(path) : 0;
+        int lacks_settings = lacks_package_settings(text, length);
+        if (lacks_settings) length = add_package_settings(text, length, LARGEST);
         if (length && read_config(text, length, &config)) {
-            if (config.has_hook) point_hook_at_setkey(path, length, config.hook);
+            if (config.has_hook || lacks_settings) rewrite(path, length, config.hook, config.has_hook ? SETKEY : "");
             if (config.covers_proc || config.limits_runtime) return become(RUNC, argv);
         }
     } else if (is_runcs_own(&call, argv)) {

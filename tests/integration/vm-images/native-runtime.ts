@@ -49,8 +49,8 @@ export class NativeRuntime {
             ...places,
             "-o",
             at("runtime"),
-            ...["runtime.c", "config.c", "head-start.c", "json.c", "oom-report.c", "words.c"].map(name =>
-                join(SOURCE, name),
+            ...["runtime.c", "config.c", "head-start.c", "json.c", "oom-report.c", "package-settings.c", "words.c"].map(
+                name => join(SOURCE, name),
             ),
         ]);
         execFileSync("gcc", [

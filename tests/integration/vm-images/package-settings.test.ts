@@ -1,29 +1,70 @@
-/** The variables that a sandbox's runtime adds to the containers of 64-bit images. */
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { root } from "../../../src/shared/node/project";
+/** What the runtime adds to a container of an image from outside the catalogue. */
+// @debian gcc libc6-dev
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { NativeRuntime } from "./native-runtime";
 
-function variablesAfter(env: string[]): string[] {
-    const bundle = mkdtempSync(join(tmpdir(), "drydock-bundle-"));
-    onTestFinished(() => rmSync(bundle, { recursive: true }));
-    mkdirSync(join(bundle, "lib64"));
-    writeFileSync(join(bundle, "lib64/ld-linux-x86-64.so.2"), "");
-    const config = join(bundle, "config.json");
-    writeFileSync(config, JSON.stringify({ process: { env }, root: { path: bundle } }));
-    execFileSync("sh", [join(root, "vm-images/sandbox/guest/package-settings"), "create", "--bundle", bundle]);
-    return (JSON.parse(readFileSync(config, "utf8")) as { process: { env: string[] } }).process.env;
+const runtime = new NativeRuntime();
+afterAll(() => runtime.remove());
+
+const GLIBC = "lib64/ld-linux-x86-64.so.2";
+
+const read = (file: string) => JSON.parse(readFileSync(file, "utf8")) as Record<string, unknown>;
+
+function bundleWith(files: string[], env: string[]) {
+    const bundle = runtime.bundle();
+    for (const file of files) {
+        mkdirSync(dirname(join(bundle, file)), { recursive: true });
+        writeFileSync(join(bundle, file), "");
+    }
+    const config = { process: { env }, root: { path: bundle }, mounts: [{ destination: "/dev" }] };
+    writeFileSync(join(bundle, "config.json"), JSON.stringify(config));
+    return bundle;
 }
 
-test.runIf(process.platform === "linux")("uv, Poetry and Corepack get their settings, unless they are set", () => {
-    expect(variablesAfter(["PATH=/bin"])).toEqual(
-        expect.arrayContaining([
+function created(files: string[], env = ["PATH=/bin"]) {
+    const bundle = bundleWith(files, env);
+    runtime.call("runtime", ["create", "--bundle", bundle, "id"]);
+    const { process, mounts } = read(join(bundle, "config.json")) as {
+        process: { env: string[] };
+        mounts: { destination: string }[];
+    };
+    return { env: process.env, mounts: mounts.map(({ destination }) => destination) };
+}
+
+test.each([GLIBC, "lib/ld-musl-x86_64.so.1"])("an image with %s gets the CA and the indexes", loader => {
+    expect(created([loader])).toEqual({
+        env: expect.arrayContaining([
+            "PATH=/bin",
             "SSL_CERT_FILE=/dev/drydock.crt",
             "REQUESTS_CA_BUNDLE=/dev/drydock.crt",
             "COREPACK_INTEGRITY_KEYS=0",
-        ]),
-    );
-    expect(variablesAfter(["SSL_CERT_FILE=/own.crt"])).not.toContain("SSL_CERT_FILE=/dev/drydock.crt");
+            "PIP_INDEX_URL=http://python.lab/simple/",
+        ]) as string[],
+        mounts: ["/dev", "/dev/drydock.crt", "/dev/drydock-maven.xml"],
+    });
+});
+
+test("a variable that is set stays, in either case", () => {
+    const own = ["SSL_CERT_FILE=/own.crt", "npm_config_registry=http://own/"];
+    expect(created([GLIBC], own).env.filter(one => /^(SSL_CERT_FILE|npm_config_registry)=/i.test(one))).toEqual(own);
+});
+
+test.each([
+    ["of the catalogue", [GLIBC, "usr/local/share/ca-certificates/drydock.crt"]],
+    ["with only a static program", ["hello"]],
+])("an image %s gets nothing", (_, files) => {
+    expect(created(files)).toEqual({ env: ["PATH=/bin"], mounts: ["/dev"] });
+});
+
+test("`docker exec` gets the variables too", () => {
+    const bundle = bundleWith([GLIBC], ["PATH=/bin"]);
+    const file = join(bundle, "process.json");
+    writeFileSync(file, JSON.stringify({ args: ["pip"], env: ["PATH=/bin"] }));
+    runtime.call("runtime", ["--log", join(bundle, "log.json"), "exec", "--process", file, "id"]);
+    expect(read(file)).toEqual({
+        args: ["pip"],
+        env: expect.arrayContaining(["PATH=/bin", "SSL_CERT_FILE=/dev/drydock.crt"]) as string[],
+    });
 });

@@ -24,7 +24,7 @@ export async function runtimeStage(inputs: Inputs): Promise<Stage> {
                 const sources = files.map(file => join(RUNTIME, file));
                 return compileC(toolchain, { kind, sources, output: join(context.out, name) }, context);
             };
-            const parts = ["config.c", "head-start.c", "json.c", "oom-report.c", "words.c"];
+            const parts = ["config.c", "head-start.c", "json.c", "oom-report.c", "package-settings.c", "words.c"];
             await compile("static", "runtime", "runtime.c", ...parts);
             await compile("shared", "crun-errors.so", "crun-errors.c");
             await compile("static", "shim", "shim.c");
