@@ -55,6 +55,19 @@ export const diskOutgrown = (cause: unknown) =>
         { cause },
     );
 
+export const STORAGE_FULL = "vm.storage-full";
+
+export const storageFull = (cause: unknown): DrydockError =>
+    new DrydockError(
+        STORAGE_FULL,
+        "The machine has paused, because there is no storage left for its disk.",
+        adviceFor({
+            page: "Nothing is lost. Delete checkpoints, or free space on this computer, and it continues by itself. A restart empties its disk and keeps your files.",
+            commandLine: "Free space in the temporary folder, and it continues by itself.",
+        }),
+        { cause },
+    );
+
 export const memoryOutOfRange = (megabytes: number) =>
     new DrydockError(
         "vm.memory-out-of-range",

@@ -65,6 +65,7 @@ export type MachineState =
           /** It has resumed a 32-bit checkpoint, and the image's catalogue is 64-bit. */ isOutdated?: true;
           /** How often its thread was frozen. Each time leaves the guest's time of day behind. */ freezes?: number;
           /** The last instruction that a program has run and the CPU lacks. */ unknownInstruction?: string;
+          /** How many programs its kernel has killed because the whole machine was out of memory. */ oomKills?: number;
           /** Why the point or the snapshot was not used, if it was wanted. */ fallback?: DrydockError;
           /** The machine has stopped for a reason that may pass, such as a disk waiting for the network. */ warning?:
               DrydockError | undefined;

@@ -7,17 +7,13 @@ export const HASH_BYTES = 16;
 export class ChunkTable {
     readonly length: number;
 
-    /** `bytes`: the table file, 16 bytes for each chunk. */
+    /** `bytes`: the table file, 16 bytes for each chunk. It may end before the disk does, whose rest is then zeros. */
     constructor(
         private readonly bytes: Uint8Array,
         readonly chunkBytes: number,
+        readonly diskBytes = (bytes.byteLength / HASH_BYTES) * chunkBytes,
     ) {
-        this.length = bytes.byteLength / HASH_BYTES;
-    }
-
-    /** Size of the disk in bytes. */
-    get diskBytes(): number {
-        return this.length * this.chunkBytes;
+        this.length = diskBytes / chunkBytes;
     }
 
     /** The chunk's hash in hex; undefined if the chunk is all zeros and has no file. */

@@ -61,8 +61,8 @@ export function parseManifest(text: string): ImageManifest {
 
 function checkDisk(disk: ImageManifest["disk"]): void {
     if (disk.bytes % disk.chunkBytes !== 0) throw wrongFormat("disk.bytes is not a multiple of disk.chunkBytes");
-    if (disk.table.bytes !== (disk.bytes / disk.chunkBytes) * 16)
-        throw wrongFormat("disk.table does not have 16 bytes for each chunk");
+    if (disk.table.bytes % 16 !== 0 || disk.table.bytes > (disk.bytes / disk.chunkBytes) * 16)
+        throw wrongFormat("disk.table does not fit the disk, with 16 bytes for a chunk");
     if ((disk.leftOut?.ranges.reduce((sum, [, chunks]) => sum + chunks, 0) ?? 0) > disk.bytes / disk.chunkBytes)
         throw wrongFormat("disk.leftOut has more chunks than the disk");
 }

@@ -51,6 +51,7 @@ export type FromWorker =
     | { kind: "thawed" }
     /** A program has got an invalid opcode for an instruction that the CPU lacks. */
     | { kind: "unknown-instruction"; instruction: string }
+    | { kind: "out-of-memory" }
     | { kind: "failed"; error: WireError }
     | { kind: "kernel-log"; line: string }
     /** Bytes from the guest; moved. */

@@ -225,6 +225,10 @@ export class RemoteMachine implements EmulatedMachine {
                 if (this.state.kind === "running")
                     this.#state.set({ ...this.state, freezes: (this.state.freezes ?? 0) + 1 });
                 break;
+            case "out-of-memory":
+                if (this.state.kind === "running")
+                    this.#state.set({ ...this.state, oomKills: (this.state.oomKills ?? 0) + 1 });
+                break;
             case "unknown-instruction":
                 if (this.state.kind === "running")
                     this.#state.set({ ...this.state, unknownInstruction: message.instruction });

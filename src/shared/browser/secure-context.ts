@@ -7,7 +7,8 @@
  * | `clipboard` | the browser's own copy command, on a selected text area (web/ui/common/clipboard.ts) |
  * | `locks` | a record in the database and a channel between the tabs (storage/claim); an open transaction
  * (shared/browser/browser-lock.ts); pushes wait for each other in one tab only |
- * | `privateFiles` | pushed layers go to IndexedDB; a visit unpacks the snapshot instead of reading it back |
+ * | `privateFiles` | pushed layers go to IndexedDB; a visit unpacks the snapshot instead of reading it back; the
+ * VM's disk stays in memory |
  * | `persistStorage` | the browser may remove what the page keeps when the disk is nearly full |
  * | `serviceWorker`, `cacheStorage` | no offline use; the dialog says why |
  * | `pickFolder` | the studio edits a copy of the folder in the browser |

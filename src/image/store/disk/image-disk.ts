@@ -20,7 +20,7 @@ const CACHED_CHUNKS = 64;
 /** The disk of the image in `folder`, which may itself come from a site. */
 export async function openDisk(folder: string, { disk }: Pick<ImageManifest, "disk">): Promise<Disk> {
     const read = (path: string) => readFile(join(folder, path)) as Promise<Bytes>;
-    const table = new ChunkTable(await read(disk.table.path), disk.chunkBytes);
+    const table = new ChunkTable(await read(disk.table.path), disk.chunkBytes, disk.bytes);
     const leftOut = disk.leftOut && new LeftOut(disk.leftOut, disk.chunkBytes, () => read(disk.leftOut!.blocks.path));
     const decode = async (number: number): Promise<Uint8Array> => {
         const hash = table.hash(number);

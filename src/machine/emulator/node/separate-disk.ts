@@ -1,6 +1,6 @@
 /** What the build needs to give a checkpoint a base of its own. */
 import { pathToFileURL } from "node:url";
-import { ChunkTable } from "../../image/chunk-table";
+import { ChunkTable, HASH_BYTES } from "../../image/chunk-table";
 import { findBase } from "../../image/find-base";
 import { ImageLoader } from "../../image/loader";
 import { PointStore } from "../../v86/checkpoints/checkpoint-store";
@@ -16,7 +16,9 @@ export async function separateDiskOf(folder: string, id: string, image: string, 
     const loader = new ImageLoader(base, fetchFile);
     const { disk } = await findBase(loader, await loader.manifest(), point.record.image);
     const { chunkBytes } = disk;
-    const table = await loader.file(disk.table);
+    // with room for the chunks that the checkpoint has written beyond its end
+    const table = new Uint8Array((disk.bytes / disk.chunkBytes) * HASH_BYTES);
+    table.set(await loader.file(disk.table));
     const chunks = new ChunkStore({ base, fetchFile, table: new ChunkTable(table, chunkBytes), patience: 0 });
     return separateDisk(point, { table, chunkBytes, loadChunk: chunk => chunks.load(chunk) }, files);
 }

@@ -5,10 +5,11 @@
  */
 import { breath } from "../../../shared/async/yield";
 import { concatBytes, type Bytes } from "../../../shared/bytes/bytes";
-import { SECTOR_BYTES, SLAB_BYTES, type Slab } from "../disk/overlay";
+import { SECTOR_BYTES, type FrozenOverlay, type Slab } from "../disk/overlay";
+import { SLAB_BYTES } from "../disk/slab-store";
 import { PAGE_BYTES, type Run } from "../image/saved-state";
 import type { DiskPages } from "./disk-pages";
-import { DISK_ENTRY, type PackUse, type PointDraft } from "./draft";
+import { DISK_ENTRY, endOf, type PackUse, type PointDraft } from "./draft";
 import { HASH_WORDS, PageHasher } from "./page-hasher";
 import { KIND, kindOf, numberOf, sourceOf, ZERO, type Kind, type Source } from "./source";
 import { isEqual, SourceIndex } from "./source-index";
@@ -45,8 +46,20 @@ export interface Stored {
     readonly isBroken: boolean;
 }
 
-export type TakenMemory = { sources: Uint32Array<ArrayBuffer>; contents: Bytes };
-export type TakenDisk = { entries: Uint32Array<ArrayBuffer>; contents: Bytes };
+/** 64 MB. No more is in memory at once for compressing and writing, however much a save adds. */
+export const BATCH_PAGES = 16384;
+
+/** Pages that are stored nowhere yet, at most `BATCH_PAGES`. */
+export interface Batch {
+    pages: number;
+    /** Call it once. */
+    take(): Promise<Bytes>;
+}
+
+export type TakenMemory = { sources: Uint32Array<ArrayBuffer>; batches: Batch[] };
+export type TakenDisk = { entries: Uint32Array<ArrayBuffer>; batches: Batch[] };
+
+type Block = readonly [slab: Slab, block: number];
 
 export class PointMaker {
     readonly #guest: GuestMemory;
@@ -153,7 +166,7 @@ export class PointMaker {
         this.#stored.next = endOf(packs);
     }
 
-    /** The guest must stand still. `contents`: the pages that are stored nowhere yet. */
+    /** The guest must stand still. */
     takeMemory(): TakenMemory {
         const { memory, at, bytes } = this.#guest;
         const now = this.#now;
@@ -168,32 +181,39 @@ export class PointMaker {
             if (known === undefined) fresh.push(page);
             sources[page] = known ?? this.#store(now, word);
         }
-        const contents = new Uint8Array(fresh.length * PAGE_BYTES);
         const guest = new Uint8Array(memory.buffer, at, bytes);
-        fresh.forEach((page, to) =>
-            contents.set(guest.subarray(page * PAGE_BYTES, (page + 1) * PAGE_BYTES), to * PAGE_BYTES),
-        );
-        return { sources, contents };
+        const batches = inBatches(fresh).map((numbers): Batch => {
+            const contents = new Uint8Array(numbers.length * PAGE_BYTES);
+            numbers.forEach((page, to) =>
+                contents.set(guest.subarray(page * PAGE_BYTES, (page + 1) * PAGE_BYTES), to * PAGE_BYTES),
+            );
+            return { pages: numbers.length, take: () => Promise.resolve(contents) };
+        });
+        return { sources, batches };
     }
 
     /**
-     * `slabs`: the disk's overlay as it was when the memory was taken, frozen. The guest may run on. Call it once after
+     * `overlay`: as it was when the memory was taken; the batches read it. The guest may run on. Call it once after
      * each `takeMemory`: the pages of both are numbered in this order.
      */
-    async takeDisk(slabs: ReadonlyMap<number, Slab>): Promise<TakenDisk> {
+    async takeDisk(overlay: FrozenOverlay): Promise<TakenDisk> {
         const entries: Uint32Array[] = [];
-        const contents: Uint8Array[] = [];
+        const fresh: Block[] = [];
         let sinceBreath = 0;
-        for (const [index, slab] of slabs) {
+        for (const [index, slab] of overlay.slabs) {
             let known = this.#stored.slabs.get(slab);
             if (!known) {
-                known = this.#takeSlab(index, slab, contents);
+                known = this.#takeSlab(index, slab, overlay.read(slab), fresh);
                 this.#stored.slabs.set(slab, known);
                 if (++sinceBreath % SLABS_IN_A_ROW === 0) await breath();
             }
             entries.push(known);
         }
-        return { entries: concatNumbers(entries), contents: concatBytes(contents) };
+        const batches = inBatches(fresh).map(blocks => ({
+            pages: blocks.length,
+            take: () => readBlocks(overlay, blocks),
+        }));
+        return { entries: concatNumbers(entries), batches };
     }
 
     /** The draft's new pages are stored in `pack`; `stored` is what it was taken with. */
@@ -218,15 +238,15 @@ export class PointMaker {
         if (this.#stored === stored) this.forgetStored();
     }
 
-    #takeSlab(index: number, { bytes, written }: Slab, contents: Uint8Array[]): Uint32Array {
+    #takeSlab(index: number, slab: Slab, bytes: Uint8Array, fresh: Block[]): Uint32Array {
         const hashes = this.#hasher.hashBytes(bytes);
         const entries: number[] = [];
         for (let block = 0, word = 0; block < SLAB_BLOCKS; block++, word += HASH_WORDS) {
-            const sectors = written.subarray(block * BLOCK_SECTORS, (block + 1) * BLOCK_SECTORS);
+            const sectors = slab.written.subarray(block * BLOCK_SECTORS, (block + 1) * BLOCK_SECTORS);
             const mask = sectors.reduce((bits, isWritten, sector) => bits | (isWritten << sector), 0);
             if (mask === 0) continue;
             const known = this.#find(hashes, word);
-            if (known === undefined) contents.push(bytes.subarray(block * PAGE_BYTES, (block + 1) * PAGE_BYTES));
+            if (known === undefined) fresh.push([slab, block]);
             entries.push(index * SLAB_BLOCKS + block, mask, known ?? this.#store(hashes, word));
         }
         return Uint32Array.from(entries);
@@ -285,10 +305,19 @@ const nothingStored = (): StoredPages => ({
     slabs: new WeakMap(),
 });
 
-const endOf = (packs: readonly PackUse[]): number => {
-    const last = packs.at(-1);
-    return last ? last.first + last.pages : 0;
-};
+const inBatches = <T>(pages: readonly T[]): T[][] =>
+    Array.from({ length: Math.ceil(pages.length / BATCH_PAGES) }, (_, at) =>
+        pages.slice(at * BATCH_PAGES, (at + 1) * BATCH_PAGES),
+    );
+
+async function readBlocks(overlay: FrozenOverlay, blocks: readonly Block[]): Promise<Bytes> {
+    const contents = new Uint8Array(blocks.length * PAGE_BYTES);
+    for (const [at, [slab, block]] of blocks.entries()) {
+        contents.set(overlay.read(slab).subarray(block * PAGE_BYTES, (block + 1) * PAGE_BYTES), at * PAGE_BYTES);
+        if ((at + 1) % PAGES_IN_A_ROW === 0) await breath();
+    }
+    return contents;
+}
 
 /** The hashes are those of the pages or blocks from number `first` on. */
 function note(index: SourceIndex, hashes: Uint32Array, kind: Kind, first: number): void {

@@ -5,11 +5,11 @@
  * first, and then the files that no record names any more. Wherever this is cut off, what a record names is there.
  * A record that cannot be read is set aside with its files (checkpoint-scan.ts); only `remove` deletes it.
  */
-import { decodeText, encodeText, toHex } from "../../../shared/bytes/bytes";
+import { decodeText, encodeText, toHex, type Bytes } from "../../../shared/bytes/bytes";
 import { noPointStorage, noRoomForPoint, notAPoint, pointDamaged, pointFileNewer, pointMissing } from "../../errors";
 import { PAGE_BYTES } from "../image/saved-state";
 import { DiskPageFiles, type DiskPages } from "./disk-pages";
-import type { PackUse, PointDraft } from "./draft";
+import { endOf, type PackUse, type PointDraft } from "./draft";
 import { exportFiles, importFiles, type NamedFile } from "./exported";
 import { openPoint, RECORD, STATE, type OpenPoint } from "./open-checkpoint";
 import { packPages } from "./page-pack";
@@ -45,8 +45,7 @@ export class PointStore implements KeptPoints {
     async write(draft: PointDraft): Promise<Written | undefined> {
         const id = newId();
         const pages = draft.contents.reduce((sum, { byteLength }) => sum + byteLength, 0) / PAGE_BYTES;
-        const last = draft.packs.at(-1);
-        const pack = pages > 0 ? { name: id + PACK, first: last ? last.first + last.pages : 0, pages } : undefined;
+        const pack = pages > 0 ? { name: id + PACK, first: endOf(draft.packs), pages } : undefined;
         const { label, page, image, memory, onSnapshot, prebuilt = [] } = draft;
         const packs = pack ? [...draft.packs, pack] : draft.packs;
         const files: NamedFile[] = [
@@ -78,6 +77,16 @@ export class PointStore implements KeptPoints {
             const uncopied = await this.#diskPages.missing(image, diskPagesOf(draft));
             return { point: await this.#listed(id), pack, uncopied };
         });
+    }
+
+    /**
+     * Writes a part of a large draft's pages ahead of it, and resolves to the pack's name. Until a record names it, any
+     * save may clear it away; `write` notices that. Rejects as `write` does, and then removes the parts before it too.
+     */
+    async writePack(contents: Bytes): Promise<string> {
+        const file: NamedFile = [newId() + PACK, await seal(await packPages([contents]))];
+        await this.#files.exclusively(() => this.#writeAll([file]));
+        return file[0];
     }
 
     /** Makes the next start from a point quicker. The copies stay as long as there is a point of the base. */
@@ -205,6 +214,8 @@ export class PointStore implements KeptPoints {
         } catch (thrown) {
             // what cannot be removed now goes with the next `#clear`
             for (const [name] of files) if (!present.has(name)) await this.#files.remove(name).catch(() => undefined);
+            // the packs that were written ahead
+            if (isFull(thrown)) await this.#clear(() => []).catch(() => undefined);
             throw isFull(thrown) ? noRoomForPoint(thrown) : noPointStorage(thrown);
         }
     }

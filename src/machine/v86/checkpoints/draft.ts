@@ -10,6 +10,12 @@ export interface PackUse {
     pages: number;
 }
 
+/** The number of the first page after these packs. */
+export function endOf(packs: readonly PackUse[]): number {
+    const last = packs.at(-1);
+    return last ? last.first + last.pages : 0;
+}
+
 /** A machine at one moment, without the contents of its pages. */
 export interface PointState {
     /** v86's state without the memory. */

@@ -16,7 +16,6 @@ type Done = (bytes: Uint8Array) => void;
 
 export class GuestDisk implements V86Disk {
     readonly byteLength: number;
-    readonly overlay = new Overlay();
     onload: ((event: object) => void) | undefined;
     onprogress: ((event: object) => void) | undefined;
     #chunks: ChunkStore;
@@ -33,7 +32,12 @@ export class GuestDisk implements V86Disk {
     #absent = new Set<number>();
 
     /** `onFailure`: a read has no answer and never will; the guest cannot continue. */
-    constructor(chunks: ChunkStore, onFailure: (thrown: unknown) => void, leftOut?: LeftOut) {
+    constructor(
+        chunks: ChunkStore,
+        onFailure: (thrown: unknown) => void,
+        leftOut?: LeftOut,
+        readonly overlay = new Overlay(),
+    ) {
         this.#chunks = chunks;
         this.#leftOut = leftOut;
         this.#onFailure = onFailure;

@@ -1,26 +1,41 @@
 /**
  * What the guest has written, on top of a disk that does not change. Sectors are kept in slabs, so that a sequential
- * 100 MB write needs 1,600 slabs and a single block needs one. Zeros take no memory: who tries out a full disk fills it
+ * 100 MB write needs 1,600 slabs and a single block needs one. Zeros take no space: who tries out a full disk fills it
  * with them.
  */
-import { diskOutgrown } from "../../errors";
+import { SLAB_BYTES, SlabStore, type Slot } from "./slab-store";
 
 export const SECTOR_BYTES = 512;
-const SLAB_SECTORS = 128;
-export const SLAB_BYTES = SLAB_SECTORS * SECTOR_BYTES;
+const SLAB_SECTORS = SLAB_BYTES / SECTOR_BYTES;
 
 const ZEROS = new Uint8Array(SLAB_BYTES);
 
 export interface Slab {
-    readonly bytes: Uint8Array;
+    /** undefined: all zeros. */
+    readonly slot: Slot | undefined;
     /** 1 for each sector that has been written. */
     readonly written: Uint8Array;
+}
+
+/** The overlay at one moment. */
+export interface FrozenOverlay {
+    /** Slab `n` begins at byte `n * SLAB_BYTES`. One that nobody has written to since the last freeze is the same object. */
+    slabs: ReadonlyMap<number, Slab>;
+    read(slab: Slab): Uint8Array;
+    /** Call it once, after the last `read`. */
+    release(): void;
 }
 
 export class Overlay {
     #slabs = new Map<number, Slab>();
     #frozen = new WeakSet<Slab>();
+    /** How many freezes have not been released. */
+    #freezes = 0;
+    /** What only those still need. */
+    #replaced: Slot[] = [];
     #sectors = 0;
+
+    constructor(private readonly store = new SlabStore()) {}
 
     /** Bytes of the disk that differ from the image. */
     get writtenBytes(): number {
@@ -39,7 +54,7 @@ export class Overlay {
             const count = Math.min(SLAB_BYTES - within, bytes.byteLength - done);
             const piece = bytes.subarray(done, done + count);
             const slab = this.#writable(index, piece.every(isZero));
-            if (slab.bytes !== ZEROS) slab.bytes.set(piece, within);
+            if (slab.slot) this.store.write(slab.slot, within, piece);
             for (let sector = within / SECTOR_BYTES; sector < (within + count) / SECTOR_BYTES; sector++) {
                 if (slab.written[sector]) continue;
                 slab.written[sector] = 1;
@@ -53,15 +68,15 @@ export class Overlay {
      * Copies what has been written over `target`, which holds the disk's bytes from `start` on. Any offset and length.
      */
     apply(start: number, target: Uint8Array): void {
-        this.#eachSector(start, target.byteLength, (slab, within, at, count) =>
-            target.set(slab.bytes.subarray(within, within + count), at),
+        this.#eachRun(start, target.byteLength, (slab, within, at, count) =>
+            target.set(this.#read(slab).subarray(within, within + count), at),
         );
     }
 
     /** True if the whole range has been written, so that the disk below need not be read. */
     covers(start: number, length: number): boolean {
         let covered = 0;
-        this.#eachSector(start, length, (_slab, _within, _at, count) => (covered += count));
+        this.#eachRun(start, length, (_slab, _within, _at, count) => (covered += count));
         return covered === length;
     }
 
@@ -82,7 +97,7 @@ export class Overlay {
                 if (sector > first)
                     runs.push({
                         offset: index * SLAB_BYTES + first * SECTOR_BYTES,
-                        bytes: slab.bytes.slice(first * SECTOR_BYTES, sector * SECTOR_BYTES) as Uint8Array<ArrayBuffer>,
+                        bytes: this.#read(slab).slice(first * SECTOR_BYTES, sector * SECTOR_BYTES),
                     });
                 else sector++;
             }
@@ -90,34 +105,43 @@ export class Overlay {
         return runs;
     }
 
-    /**
-     * What has been written so far, by slab: slab `n` begins at byte `n * SLAB_BYTES`. It does not change any more;
-     * later writes go to copies. A slab that nobody has written to since the last call is the same object.
-     */
-    freeze(): ReadonlyMap<number, Slab> {
+    /** What has been written so far. It does not change until it is released: later writes go to copies. */
+    freeze(): FrozenOverlay {
         for (const slab of this.#slabs.values()) this.#frozen.add(slab);
-        return new Map(this.#slabs);
+        this.#freezes++;
+        return {
+            slabs: new Map(this.#slabs),
+            read: slab => this.#read(slab),
+            release: () => {
+                if (--this.#freezes === 0) for (const slot of this.#replaced.splice(0)) this.store.free(slot);
+            },
+        };
+    }
+
+    #read({ slot }: Slab): Uint8Array {
+        return slot ? this.store.read(slot) : ZEROS;
     }
 
     /** `forZeros`: nothing else is about to be written. */
     #writable(index: number, forZeros: boolean): Slab {
         const slab = this.#slabs.get(index);
-        const { bytes, written } = slab ?? { bytes: ZEROS, written: new Uint8Array(SLAB_SECTORS) };
-        const staysZero = forZeros && bytes === ZEROS;
-        if (slab && !this.#frozen.has(slab) && (bytes !== ZEROS || staysZero)) return slab;
-        const own = {
-            bytes: staysZero ? ZEROS : copyOf(bytes),
-            written: written.slice(),
-        };
+        if (slab && !this.#frozen.has(slab) && (slab.slot || forZeros)) return slab;
+        let slot = slab?.slot;
+        if (!slot) slot = forZeros ? undefined : this.store.add(ZEROS);
+        else if (this.#freezes > 0) {
+            this.#replaced.push(slot);
+            slot = this.store.add(this.store.read(slot));
+        }
+        const own = { slot, written: slab?.written.slice() ?? new Uint8Array(SLAB_SECTORS) };
         this.#slabs.set(index, own);
         return own;
     }
 
     /**
-     * Calls `visit` for each written sector, or part of a sector, in the range: offset in the slab, offset in the
+     * Calls `visit` for each run of written bytes in the range: offset in the slab, offset in the
      * range, bytes.
      */
-    #eachSector(
+    #eachRun(
         start: number,
         length: number,
         visit: (slab: Slab, within: number, at: number, count: number) => void,
@@ -131,19 +155,14 @@ export class Overlay {
                 done += SLAB_BYTES - within;
                 continue;
             }
-            const count = Math.min(SECTOR_BYTES - (within % SECTOR_BYTES), length - done);
-            if (slab.written[Math.floor(within / SECTOR_BYTES)]) visit(slab, within, done, count);
+            const first = Math.floor(within / SECTOR_BYTES);
+            const isWritten = slab.written[first]!;
+            const end = slab.written.indexOf(1 - isWritten, first);
+            const count = Math.min((end < 0 ? SLAB_BYTES : end * SECTOR_BYTES) - within, length - done);
+            if (isWritten) visit(slab, within, done, count);
             done += count;
         }
     }
 }
 
 const isZero = (byte: number): boolean => byte === 0;
-
-function copyOf(bytes: Uint8Array): Uint8Array {
-    try {
-        return bytes.slice();
-    } catch (thrown) {
-        throw diskOutgrown(thrown);
-    }
-}

@@ -6,6 +6,7 @@ import { hideFreezes } from "../worker/freezes";
 import { WorkerMachine } from "../worker/worker-machine";
 import { fetchFile } from "./file-fetch";
 import { FolderFiles } from "./folder-files";
+import { openScratchFile } from "./scratch-file";
 import { applyThrottle } from "./throttle";
 
 if (!parentPort) throw new Error("this is the start of a worker thread");
@@ -17,6 +18,7 @@ applyThrottle();
 const machine = new WorkerMachine({
     post: (message, moved = []) => port.postMessage(message, moved as NodeTransferable[]),
     fetchFile,
+    openScratchFile,
     points: folder => (folder === undefined ? undefined : new PointStore(new FolderFiles(folder))),
 });
 

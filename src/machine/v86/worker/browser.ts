@@ -4,6 +4,7 @@ import type { FromWorker, ToWorker } from "../protocol";
 import { showLife } from "../thread-life";
 import { browserKeeping } from "./checkpoint-storage";
 import { hideFreezes } from "./freezes";
+import { openScratchFile, removeScratchFiles } from "./scratch-file";
 import { forgetStates, openState, type KeptStates } from "./snapshot-cache";
 import type { StateToWrite } from "./state-writer";
 import { WorkerMachine } from "./worker-machine";
@@ -27,9 +28,11 @@ const machine = new WorkerMachine({
     post: (message: FromWorker, moved: Transferable[] = []) => self.postMessage(message, moved),
     fetchFile: (url, options) => fetch(url, options),
     points: () => browserKeeping,
-    ...(secureContext.privateFiles && { states }),
+    ...(secureContext.privateFiles && { states, openScratchFile }),
 });
 
+// where the browser stores nothing, nothing was left
+if (secureContext.privateFiles) removeScratchFiles().catch(() => undefined);
 showLife(alive => self.postMessage(alive));
 self.addEventListener("message", (event: MessageEvent<ToWorker>) => machine.receive(event.data));
 self.addEventListener("error", event => machine.crashed(event.error ?? new Error(event.message)));

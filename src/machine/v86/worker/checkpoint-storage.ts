@@ -11,14 +11,18 @@ import { askWriter } from "./writer-link";
 export const browserKeeping: PointKeeping = {
     open: async id => (await openPoints()).open(id),
     write: draft => inWriter({ draft }, [...draft.contents, ...(draft.prebuilt ?? []).map(([, bytes]) => bytes)]),
+    writePack: pack => inWriter({ pack }, [pack]),
     writeDiskPages: async (image, pages) => void (await inWriter({ image, pages }, [pages.pages])),
 };
 
-async function inWriter(work: ToWrite, moved: readonly Bytes[]): Promise<Written | undefined> {
+async function inWriter<Result extends Written | string | undefined>(
+    work: ToWrite,
+    moved: readonly Bytes[],
+): Promise<Result> {
     const buffers = moved.map(({ buffer }) => buffer);
     const result = await askWriter<WriteResult>("point", work, buffers).catch((thrown: unknown) => {
         throw noPointStorage(thrown);
     });
     if ("error" in result) throw fromWireError(result.error);
-    return result.written;
+    return result.written as Result;
 }

@@ -2,15 +2,16 @@
 import pLimit from "p-limit";
 import type { ChunkStore } from "../disk/chunk-store";
 import type { GuestDisk } from "../disk/guest-disk";
+import type { FrozenOverlay } from "../disk/overlay";
 import { noPointStorage, pointOfOtherImage } from "../../errors";
 import type { ImageFile } from "../../image/image";
 import { PAGE_BYTES, type Run } from "../image/saved-state";
-import type { PointDraft } from "../checkpoints/draft";
+import { endOf, type PointDraft } from "../checkpoints/draft";
 import type { NamedFile } from "../checkpoints/exported";
 import { placePoint } from "../checkpoints/place-checkpoint";
-import { PointMaker, type Stored } from "../checkpoints/checkpoint-maker";
+import { BATCH_PAGES, PointMaker, type Batch, type Stored } from "../checkpoints/checkpoint-maker";
 import type { OpenPoint } from "../checkpoints/open-checkpoint";
-import type { PointStore } from "../checkpoints/checkpoint-store";
+import type { PointStore, Written } from "../checkpoints/checkpoint-store";
 import type { KeptPoint, PointLabel } from "../../checkpoints";
 import { readStoredPages } from "../checkpoints/stored-pages";
 import { refuseOtherDisk } from "../checkpoints/version-1-base";
@@ -18,12 +19,13 @@ import { TOUCHED_AT_START, type Emulator } from "./emulator";
 import { settled, valueOf } from "./settled";
 
 /** Where points are kept. In the browser, `write` works in a thread of its own. */
-export type PointKeeping = Pick<PointStore, "open" | "write" | "writeDiskPages">;
+export type PointKeeping = Pick<PointStore, "open" | "write" | "writePack" | "writeDiskPages">;
 
 /** For a machine that has no place for points. */
 export const nowhere: PointKeeping = {
     open: () => Promise.reject(noPointStorage()),
     write: () => Promise.reject(noPointStorage()),
+    writePack: () => Promise.reject(noPointStorage()),
     writeDiskPages: () => Promise.reject(noPointStorage()),
 };
 
@@ -36,7 +38,7 @@ export interface PreparedPoint extends OpenPoint {
 }
 
 /** A draft before it is known what the ones before it have stored. */
-type TakenPoint = Omit<PointDraft, "packs"> & { stored: Stored };
+type TakenPoint = Omit<PointDraft, "packs" | "contents"> & { stored: Stored; batches: Batch[] };
 
 /** Runs the work while the guest stands still and none of its disk reads is under way. */
 export type StandStill = <T>(work: () => Promise<T>) => Promise<T>;
@@ -141,26 +143,40 @@ export class MachinePoints {
      */
     async keep(label: PointLabel, standStill: StandStill, page: () => Promise<string>): Promise<KeptPoint> {
         for (;;) {
-            const taken = await this.#taking(async () => {
+            let overlay: FrozenOverlay | undefined;
+            const freeze = (): FrozenOverlay => (overlay = this.#disk.overlay.freeze());
+            const point = await this.#taking(async () => {
                 try {
-                    return await this.#take(label, standStill, page);
+                    return await this.#take(label, standStill, page, freeze);
                 } catch (thrown) {
                     this.#maker.forgetStored(); // it may count on this one's pages
                     throw thrown;
                 }
-            });
-            const point = await this.#writing(() => this.#write(taken));
+            })
+                .then(taken => this.#writing(() => this.#write(taken)))
+                .finally(() => overlay?.release());
             // without one, points that it counted on have been removed meanwhile: the next draft has everything
             if (point) return point;
         }
     }
 
-    async #write({ stored, ...taken }: TakenPoint): Promise<KeptPoint | undefined> {
+    async #write({ stored, batches, ...taken }: TakenPoint): Promise<KeptPoint | undefined> {
         if (stored.isBroken) return undefined;
         const prebuilt = this.#prebuilt.splice(0).filter(([name]) => stored.packs.some(pack => pack.name === name));
-        const draft = { ...taken, packs: [...stored.packs], prebuilt };
-        let written;
+        const draft: PointDraft = { ...taken, packs: [...stored.packs], prebuilt, contents: [] };
+        const isLarge = batches.reduce((sum, { pages }) => sum + pages, 0) > BATCH_PAGES;
+        let written: Written | undefined;
         try {
+            for (let batch = batches.shift(); batch; batch = batches.shift()) {
+                const contents = await batch.take();
+                if (!isLarge) draft.contents.push(contents);
+                else
+                    draft.packs.push({
+                        name: await this.#keeping.writePack(contents),
+                        first: endOf(draft.packs),
+                        pages: batch.pages,
+                    });
+            }
             written = await this.#keeping.write(draft);
         } finally {
             if (!written) this.#maker.breakStored(stored);
@@ -180,21 +196,26 @@ export class MachinePoints {
             .catch((thrown: unknown) => console.warn("The next start of this machine will load more.", thrown));
     }
 
-    async #take(label: PointLabel, standStill: StandStill, page: () => Promise<string>): Promise<TakenPoint> {
+    async #take(
+        label: PointLabel,
+        standStill: StandStill,
+        page: () => Promise<string>,
+        freeze: () => FrozenOverlay,
+    ): Promise<TakenPoint> {
         const taken = await standStill(async () => ({
             devices: await this.#emulator.saveDevices(),
             memory: this.#maker.takeMemory(),
-            slabs: this.#disk.overlay.freeze(),
+            overlay: freeze(),
             page: settled(page()),
         }));
-        const disk = await this.#maker.takeDisk(taken.slabs);
+        const disk = await this.#maker.takeDisk(taken.overlay);
         return {
             label,
             page: valueOf(await taken.page),
             ...this.#basis,
             state: { devices: taken.devices, memory: taken.memory.sources, disk: disk.entries },
             stored: this.#maker.stored,
-            contents: [taken.memory.contents, disk.contents],
+            batches: [...taken.memory.batches, ...disk.batches],
         };
     }
 }

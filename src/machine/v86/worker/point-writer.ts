@@ -1,4 +1,5 @@
 /** A thread that compresses and writes one point: work of a second or two, which the guest's own thread must not do. */
+import type { Bytes } from "../../../shared/bytes/bytes";
 import { asDrydockError } from "../../../shared/errors";
 import { noPointStorage } from "../../errors";
 import { openPoints } from "../checkpoints/browser-checkpoints";
@@ -8,12 +9,13 @@ import type { Written } from "../checkpoints/checkpoint-store";
 import { toWireError, type WireError } from "../../wire-error";
 import { serveWriter } from "./writer-link";
 
-export type ToWrite = { draft: PointDraft } | { image: string; pages: DiskPages };
-export type WriteResult = { written: Written | undefined } | { error: WireError };
+export type ToWrite = { draft: PointDraft } | { pack: Bytes } | { image: string; pages: DiskPages };
+export type WriteResult = { written: Written | string | undefined } | { error: WireError };
 
-async function write(work: ToWrite): Promise<Written | undefined> {
+async function write(work: ToWrite): Promise<Written | string | undefined> {
     const points = await openPoints();
     if ("draft" in work) return points.write(work.draft);
+    if ("pack" in work) return points.writePack(work.pack);
     await points.writeDiskPages(work.image, work.pages);
     return undefined;
 }

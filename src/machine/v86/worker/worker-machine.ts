@@ -9,6 +9,8 @@ import { ChunkStore } from "../disk/chunk-store";
 import { ChunkTable } from "../../image/chunk-table";
 import { GuestDisk } from "../disk/guest-disk";
 import { LeftOut } from "../../image/left-out";
+import { Overlay } from "../disk/overlay";
+import { SlabStore, type Scratch } from "../disk/slab-store";
 import { prefetchChunks } from "../disk/prefetch";
 import {
     diskWaiting,
@@ -17,6 +19,7 @@ import {
     noPointStorage,
     notRunning,
     restoreFailed,
+    storageFull,
     workerDied,
 } from "../../errors";
 import { baseIdOf } from "../../image/base";
@@ -49,6 +52,8 @@ export interface WorkerScope {
     fetchFile: FetchFile;
     /** Where unpacked states are kept between visits, if anywhere. */
     states?: KeptStates;
+    /** For the disk's writes, which otherwise stay in memory. */
+    openScratchFile?: Scratch["open"];
     /** Where points are kept, if anywhere. `folder` is an option of the machine. */
     points?(folder: string | undefined): PointKeeping | undefined;
 }
@@ -78,7 +83,9 @@ export class WorkerMachine {
     #brake: Brake | undefined;
     /** Once the guest runs. */
     #standstill: Standstill | undefined;
-    /** While the guest's disk waits for the network. */
+    /** What the guest's disk waits for. */
+    readonly #waits = new Map<"network" | "storage", DrydockError>();
+    /** While it waits. */
     #stalled: Promise<Release> | undefined;
     #failed = false;
     #crash = deferred<never>();
@@ -198,9 +205,9 @@ export class WorkerMachine {
         this.#chunks = new ChunkStore({
             base: options.base,
             fetchFile: this.#scope.fetchFile,
-            table: new ChunkTable(table, chunkBytes),
+            table: new ChunkTable(table, chunkBytes, manifest.disk.bytes),
             isOptional: chunk => leftOut?.has(chunk) ?? false,
-            onWaiting: cause => this.#stall(cause),
+            onWaiting: cause => this.#stall("network", cause === undefined ? undefined : diskWaiting(cause)),
         });
         // v86 looks at the first sector for partitions before it is ready, so have it here by then
         this.#chunks.load(0).catch(() => undefined); // v86's own read reports what is wrong
@@ -279,6 +286,8 @@ export class WorkerMachine {
             ...(isOutdated && { isOutdated }),
             ...(fallback && { fallback: toWireError(fallback) }),
         });
+        // a checkpoint's disk may not have fitted
+        if (this.#waits.has("storage")) this.#stall("storage", this.#waits.get("storage"));
     }
 
     async #bootCold(machine: Prepared, loader: ImageLoader, progress: LoadProgress): Promise<void> {
@@ -309,9 +318,14 @@ export class WorkerMachine {
                     adviceFor({ page: "Check the connection and reload the page.", commandLine: BUILD_AGAIN }),
                 ),
             );
-        this.#disk = new GuestDisk(chunks, diskFailed, leftOut);
+        const open = this.#scope.openScratchFile;
+        const onFull = (cause: unknown): void =>
+            this.#stall("storage", cause === undefined ? undefined : storageFull(cause));
+        this.#disk = new GuestDisk(chunks, diskFailed, leftOut, new Overlay(new SlabStore(open && { open, onFull })));
         const log = new KernelLog(line => {
             if (options.kernelLog) this.#scope.post({ kind: "kernel-log", line });
+            // a container that exceeds its own limit gets "Memory cgroup out of memory"
+            if (line.includes("Out of memory: Killed process")) this.#scope.post({ kind: "out-of-memory" });
             if (line.includes("Kernel panic - not syncing")) this.#fail(kernelPanic(line));
         });
         return Emulator.create({
@@ -341,9 +355,12 @@ export class WorkerMachine {
     }
 
     /** The guest stands still while its disk is silent; otherwise its own timeouts would give the disk up. */
-    #stall(cause: unknown): void {
-        if (cause !== undefined) {
-            this.#scope.post({ kind: "warning", warning: toWireError(diskWaiting(cause)) });
+    #stall(reason: "network" | "storage", error: DrydockError | undefined): void {
+        if (error) this.#waits.set(reason, error);
+        else this.#waits.delete(reason);
+        const [warning] = this.#waits.values();
+        if (warning) {
+            this.#scope.post({ kind: "warning", warning: toWireError(warning) });
             this.#stalled ??= this.#brake?.hold();
             this.#stalled?.catch((thrown: unknown) => this.crashed(thrown));
             return;
@@ -378,7 +395,7 @@ export class WorkerMachine {
         const standstill = this.#standstill;
         if (!standstill || this.#failed) throw notRunning();
         if (!this.#points) throw noPointStorage();
-        if (this.#stalled) throw diskWaiting();
+        if (this.#stalled) throw this.#waits.get("storage") ?? diskWaiting();
         return this.#points.keep(
             label,
             work => standstill.during(work),

@@ -15,7 +15,7 @@ test.each([
     const chunk = new Uint8Array(8 * PAGE).map(() => noise() * 256);
     maker.noteDisk(0, chunk);
     new Uint8Array(memory.buffer).set(chunk.subarray(0, pages * PAGE), 3 * PAGE);
-    const { sources, contents } = maker.takeMemory();
+    const { sources, batches } = maker.takeMemory();
     expect([...sources.subarray(3, 3 + pages)].map(kindOf)).toEqual(Array(pages).fill(kind));
-    expect(contents.byteLength).toBe(kind === KIND.stored ? pages * PAGE : 0);
+    expect(batches.map(batch => batch.pages)).toEqual(kind === KIND.stored ? [pages] : []);
 });

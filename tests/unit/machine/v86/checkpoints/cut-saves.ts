@@ -66,6 +66,7 @@ export async function cutSaves(count: number): Promise<void> {
         const keeping = {
             open: (id: string) => whole.open(id),
             write: (draft: PointDraft) => store.write(draft),
+            writePack: (pack: Bytes) => store.writePack(pack),
             writeDiskPages: (image: string, pages: DiskPages) => store.writeDiskPages(image, pages),
         };
         const guest = await FakeGuest.start(keeping, newest);

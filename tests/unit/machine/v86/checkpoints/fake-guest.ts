@@ -57,6 +57,7 @@ export class FakeGuest {
         const watched: PointKeeping = {
             open: id => keeping.open(id),
             write: draft => keeping.write(draft),
+            writePack: pack => keeping.writePack(pack),
             writeDiskPages: (image, pages) => (guest.#copying = keeping.writeDiskPages(image, pages)),
         };
         guest.points = await MachinePoints.create(watched, { ...guest, emulator }, basis, isEmpty ? [] : [SNAPSHOT]);

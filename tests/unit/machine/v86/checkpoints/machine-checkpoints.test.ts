@@ -90,6 +90,7 @@ describe("a machine from a point", () => {
         const keeping = {
             open: (id: string) => store.open(id),
             writeDiskPages: (image: string, pages: DiskPages) => store.writeDiskPages(image, pages),
+            writePack: store.writePack.bind(store),
             write: async (draft: PointDraft) => {
                 for (let turn = random() * 20; turn > 0; turn--) await new Promise(resolve => setImmediate(resolve));
                 const fate = random();

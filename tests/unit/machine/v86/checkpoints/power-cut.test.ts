@@ -110,6 +110,7 @@ test.each(Object.entries(survivors))(
         const guest = await FakeGuest.start({
             open: id => store.open(id),
             write: next => store.write((draft = next)),
+            writePack: pack => store.writePack(pack),
             writeDiskPages: async () => undefined,
         });
         const keep = async (reason: "step" | "latest") => {

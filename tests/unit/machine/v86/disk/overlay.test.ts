@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from "vitest";
-import { Overlay, SECTOR_BYTES, SLAB_BYTES } from "../../../../../src/machine/v86/disk/overlay";
+import { SLAB_BYTES } from "../../../../../src/machine/v86/disk/slab-store";
+import { Overlay, SECTOR_BYTES } from "../../../../../src/machine/v86/disk/overlay";
 import { randomNumbers } from "../fake-image";
 
 const filled = (length: number, value: number) => new Uint8Array(length).fill(value);
@@ -45,17 +46,20 @@ describe("overlay", () => {
     test("a disk full of zeros takes no memory, and one that outgrows it is named", () => {
         const overlay = new Overlay();
         overlay.write(512, filled(SLAB_BYTES, 7));
-        const room = vi.spyOn(Uint8Array.prototype, "slice").mockImplementation(function (this: Uint8Array) {
-            if (this.byteLength >= SLAB_BYTES) throw new RangeError("Array buffer allocation failed");
-            return new Uint8Array(this);
-        });
+        class Scarce extends Uint8Array {
+            constructor(length: number) {
+                if (length >= SLAB_BYTES) throw new RangeError("Array buffer allocation failed");
+                super(length);
+            }
+        }
+        vi.stubGlobal("Uint8Array", Scarce);
         try {
             for (let at = 4 * SLAB_BYTES; at < 4e9; at += 16 * SLAB_BYTES) overlay.write(at, filled(1024, 0));
             expect(() => overlay.write(4 * SLAB_BYTES, filled(512, 1))).toThrowError(
                 expect.objectContaining({ code: "vm.disk-outgrown" }),
             );
         } finally {
-            room.mockRestore();
+            vi.unstubAllGlobals();
         }
         overlay.freeze();
         overlay.write(4 * SLAB_BYTES + 512, filled(512, 1));
@@ -70,11 +74,11 @@ describe("overlay", () => {
         overlay.write(SLAB_BYTES, filled(512, 2));
         const frozen = overlay.freeze();
         overlay.write(512, filled(1024, 3));
-        expect([...frozen.get(0)!.bytes.subarray(510, 514)]).toEqual([1, 1, 1, 1]);
-        expect([...frozen.get(0)!.written.subarray(0, 4)]).toEqual([1, 1, 0, 0]);
+        expect([...frozen.read(frozen.slabs.get(0)!).subarray(510, 514)]).toEqual([1, 1, 1, 1]);
+        expect([...frozen.slabs.get(0)!.written.subarray(0, 4)]).toEqual([1, 1, 0, 0]);
         const later = overlay.freeze();
-        expect([...later.get(0)!.bytes.subarray(510, 514)]).toEqual([1, 1, 3, 3]);
-        expect(later.get(1)).toBe(frozen.get(1));
+        expect([...later.read(later.slabs.get(0)!).subarray(510, 514)]).toEqual([1, 1, 3, 3]);
+        expect(later.slabs.get(1)).toBe(frozen.slabs.get(1));
         expect(overlay.writtenBytes).toBe(1536 + 512);
     });
 

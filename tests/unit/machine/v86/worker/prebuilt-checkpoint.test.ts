@@ -48,7 +48,7 @@ describe("a prepared state", () => {
         const write = vi.spyOn(store, "write");
         const { id } = await other.keep();
         expect(write).toHaveBeenCalledOnce();
-        expect(write.mock.calls[0]![0].contents.map(({ length }) => length)).toEqual([0, 0]);
+        expect(write.mock.calls[0]![0].contents).toEqual([]);
         expect((await FakeGuest.start(store, id)).contents()).toBe(guest.contents());
     });
 
