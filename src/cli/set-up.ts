@@ -5,14 +5,11 @@
 import { devNull } from "node:os";
 import { delimiter, dirname } from "node:path";
 import { currentImage } from "../image/store/current-image";
-import { DrydockError } from "../shared/errors";
-import { installCommand } from "../shared/node/build-host.mjs";
 import { findProgram, installDebianPackages } from "../shared/node/debian-packages";
 import { ensureGo } from "../image/builder/stage-runner/go-toolchain";
 import { ensurePage } from "../hosting/server/page";
 import { withBuilder } from "./build/builder";
 import { fixedImage, isFixed, lacksPacks, missingPacks } from "./build/fixed-image";
-import { isRoot } from "./build/root-builds";
 
 export interface Needs {
     image?: boolean;
@@ -28,20 +25,9 @@ export interface Needs {
     skopeo?: boolean;
 }
 
-/** Root installs these Debian packages. Anybody else gets "host.not-root" with the command, and no sudo prompt. */
-export function installForTests(packages: readonly string[]): void {
-    if (packages.length === 0 || isRoot()) return installDebianPackages([...packages]);
-    const command = installCommand([...packages]);
-    throw new DrydockError(
-        "host.not-root",
-        `The tests need these packages, by their names in Debian: ${packages.join(", ")}.`,
-        command ? `Install them, then run this again:\n  ${command}` : "Install them, then run this again.",
-    );
-}
-
 export async function setUp(needs: Needs): Promise<void> {
     const tools = [needs.browser && "chromium", needs.skopeo && "skopeo"].filter(name => typeof name === "string");
-    installForTests(tools.filter(name => !findProgram(name)));
+    installDebianPackages(tools.filter(name => !findProgram(name)));
     // the suites spawn plain `go`
     if (needs.agent) process.env.PATH = [dirname(await ensureGo({ log: devNull })), process.env.PATH].join(delimiter);
     const buildImage = () =>

@@ -47,7 +47,7 @@ const estimatesPage = (): string =>
         stagesTable(BUILD_SECONDS.first),
         "## Later stages",
         stagesTable(BUILD_SECONDS.stages),
-        `Only the packs \`apt\`, \`node\`, \`python-full\` and \`kubernetes\` have figures of their own. The Python image's ${packSeconds("python")} seconds stand for each of the others, and ${BUILD_SECONDS.rootPack} seconds for each that [needs root](packs.md#root).`,
+        `The Python image's ${packSeconds("python")} seconds stand for each pack that has no figure of its own.`,
         "## Clusters",
         table(
             ["Cluster", "Setup, in seconds", "A student's first download, in MB", "Built only on request"],

@@ -12,8 +12,7 @@ import { run } from "../../src/image/builder/stage-runner/program";
 import { until } from "../../src/shared/async/abort";
 import { root } from "../../src/shared/node/project";
 import { startEngine } from "./docker-engine";
-import { engineRoot, quietWorkshop } from "./image";
-import { unpackedDebianStage } from "../../src/image/builder/oci/unpacked-debian";
+import { debianRoot, engineRoot } from "./image";
 
 /** The cloud flavour boots from NVMe without an initramfs. kmod loads liblzma without depending on it. */
 const PACKAGES = ["linux-image-cloud-amd64", "kmod", "liblzma5", "busybox"];
@@ -26,15 +25,14 @@ mv ../data var/lib/docker && install "$2" init && chroot . /usr/sbin/depmod "$(l
 mke2fs -q -t ext4 -O ^has_journal -d . ../disk.img 24G`;
 
 export async function startQemuEngine() {
-    const kernel = await unpackedDebianStage(quietWorkshop(), "debian-kernel", PACKAGES).make();
+    const kernel = await debianRoot("debian-kernel", PACKAGES);
     const cwd = mkdtempSync(join(tmpdir(), "drydock-qemu-"));
     const log = join(root, "tests/output/qemu-engine.log");
     await (await startEngine(cwd)).stop();
-    await run(
-        "bash",
-        ["-ec", MAKE_DISK, join(kernel, "root"), await engineRoot(), join(root, "tests/sandboxes/qemu-init.sh")],
-        { cwd, log },
-    );
+    await run("bash", ["-ec", MAKE_DISK, kernel, await engineRoot(), join(root, "tests/sandboxes/qemu-init.sh")], {
+        cwd,
+        log,
+    });
 
     const free = await listen(() => undefined, 0, "127.0.0.1");
     await free.close();

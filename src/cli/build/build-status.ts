@@ -10,7 +10,6 @@ import { runningStages, stageSecondsLeft } from "../../image/builder/progress/ru
 import { stageWords } from "../../image/builder/stage-runner/stage-words";
 import { LARGE_KINDS, type LargeKind } from "../../course/format/cluster-setup/registry";
 import { preparedPath } from "../../machine/machine";
-import { packsNeedingRoot } from "../../image/builder/pipeline";
 import { canAddPacks } from "./builder";
 import {
     backgroundPacks,
@@ -21,9 +20,8 @@ import {
     setupStageSeconds,
 } from "./costs";
 import { isFixed, missingPacks, packsIn } from "./fixed-image";
-import { hasLargeCheckpoint, packsOfCluster, usesLargeCheckpoint } from "./large-checkpoints";
+import { hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
 import { ownLessons } from "./own-lessons";
-import { rootBuildNeeds } from "./root-builds";
 import { configuredSite } from "./site-image";
 
 export interface Part<Name extends string = string> {
@@ -33,8 +31,6 @@ export interface Part<Name extends string = string> {
     background: boolean;
     /** Estimated, with the packs that it needs; 0 if it is built. */
     seconds: number;
-    /** What its build lacks here, such as "root (sudo)". Such a part is built only on request. */
-    needs?: string;
 }
 
 /** The output of `status --json`. */
@@ -69,9 +65,6 @@ export async function buildStatus(): Promise<BuildStatus> {
     const background = backgroundPacks(lessons);
     const names = new Set(lessons.flatMap(lesson => (usesLargeCheckpoint(lesson) ? [] : (preparedName(lesson) ?? []))));
     const prebuilt = [...names].filter(name => image && existsSync(join(image.folder, preparedPath(name)))).length;
-    const needs = canBuild ? rootBuildNeeds() : undefined;
-    const onRequest = needs === undefined ? [] : await packsNeedingRoot();
-    const needsOf = (wanted: readonly string[]) => (wanted.some(name => onRequest.includes(name)) ? needs : undefined);
     return {
         image: {
             state: image ? "ready" : found ? "outdated" : "missing",
@@ -92,8 +85,7 @@ export async function buildStatus(): Promise<BuildStatus> {
             .map(({ name }) => {
                 const has = image !== undefined && missingPacks(image, [name]).length === 0;
                 const seconds = has ? 0 : packsSeconds([name], built);
-                const needs = needsOf([name]);
-                return { name, built: has, background: background.includes(name) && !needs, seconds, needs };
+                return { name, built: has, background: background.includes(name), seconds };
             }),
         lessonCheckpoints: {
             built: prebuilt,
@@ -103,8 +95,7 @@ export async function buildStatus(): Promise<BuildStatus> {
         clusters: LARGE_KINDS.map(name => {
             const has = image !== undefined && hasLargeCheckpoint(name, image);
             const seconds = has ? 0 : checkpointSeconds(name, image);
-            const needs = needsOf(packsOfCluster(name));
-            return { name, built: has, background: !isDataSystem(name) && !needs, seconds, needs };
+            return { name, built: has, background: !isDataSystem(name), seconds };
         }),
     };
 }

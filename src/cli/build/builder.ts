@@ -1,21 +1,15 @@
-/**
- * Builds for the commands, in other processes, since stages keep the event loop busy. Only a job with a stage that needs
- * root gets root: the server and everything else never do.
- */
+/** Builds for the commands, in other processes, since stages keep the event loop busy. */
 import { join } from "node:path";
 import { linkPrebuilt } from "../../authoring/prebuilt/prebuild-lessons";
-import { asRoot } from "../../shared/node/as-root";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { root } from "../../shared/node/project";
-import { withNeeds } from "../../image/builder/packs/list";
-import { isBuilt, needsRoot, packsNeedingRoot, type BuildRequest } from "../../image/builder/pipeline";
+import { isBuilt, type BuildRequest } from "../../image/builder/pipeline";
 import { requireTools } from "../../image/builder/stage-runner/host-packages";
 import { createReporter, type Reporter } from "../../image/builder/stage-runner/reporter";
 import { sharesCheckpoint } from "../../course/format/cluster-setup/on-cluster";
 import { isFixed } from "./fixed-image";
 import { runJob, type Job } from "./jobs";
 import { ownLessons } from "./own-lessons";
-import { isRoot, prepareRootBuild } from "./root-builds";
 import { Worker } from "./worker";
 import { planOciImages, type OciRequest } from "./oci-images";
 
@@ -32,15 +26,11 @@ export interface Building {
     report: Reporter;
     /** At low priority, and in another process than the jobs that somebody waits for. */
     background?: boolean;
-    /** Nobody has asked for it, so it fails with "image.needs-root" rather than call sudo or install a package. */
-    unasked?: boolean;
 }
 
 export class Builder {
-    /** Stays for later jobs, so that sudo asks once. */
-    readonly #privileged = new Worker(() => asRoot(WORKER));
-    readonly #foreground = new Worker(() => WORKER, IDLE);
-    readonly #background = new Worker(() => WORKER, IDLE);
+    readonly #foreground = new Worker(WORKER, IDLE);
+    readonly #background = new Worker(WORKER, IDLE);
     #hasTools = false;
 
     /** Builds what the cache lacks, and makes the result the current image. */
@@ -51,8 +41,7 @@ export class Builder {
         else {
             if (!this.#hasTools) requireTools();
             this.#hasTools = true;
-            if (await needsRoot(request)) await this.#asRoot(await subjectOf(request), job, building);
-            else await this.#workerFor(job).run(job, report);
+            await this.#workerFor(job).run(job, report);
         }
         return currentImage();
     }
@@ -61,7 +50,7 @@ export class Builder {
     async ociImages(request: OciRequest, { report }: Building): Promise<{ ref: string; file: string }[]> {
         const planned = await planOciImages({ report, signal: new AbortController().signal }, request);
         if (request.force || planned.some(({ stage }) => !stage.isBuilt()))
-            await this.#asRoot("Building the sandbox's image", { kind: "oci", request, background: false }, { report });
+            await this.#foreground.run({ kind: "oci", request, background: false }, report);
         return planned.map(({ ref, stage }) => ({ ref, file: join(stage.folder, "image.tar") }));
     }
 
@@ -83,25 +72,12 @@ export class Builder {
     }
 
     async close(): Promise<void> {
-        await Promise.all([this.#privileged, this.#foreground, this.#background].map(worker => worker.close()));
+        await Promise.all([this.#foreground, this.#background].map(worker => worker.close()));
     }
 
     #workerFor(job: Job): Worker {
         return job.background ? this.#background : this.#foreground;
     }
-
-    async #asRoot(subject: string, job: Job, { report, unasked }: Building): Promise<void> {
-        if (unasked || !this.#privileged.isRunning) await prepareRootBuild(subject, { report, unasked });
-        if (isRoot()) return this.#workerFor(job).run({ ...job, needsRoot: true }, report);
-        // a lowered priority would stay for the jobs that follow
-        await this.#privileged.run({ ...job, needsRoot: true, background: false }, report);
-    }
-}
-
-async function subjectOf(request: BuildRequest): Promise<string> {
-    const wanted = withNeeds(request.packs);
-    const names = (await packsNeedingRoot()).filter(name => wanted.includes(name));
-    return names.length === 0 ? "This build" : `Building the pack${names.length > 1 ? "s" : ""} ${names.join(", ")}`;
 }
 
 /** Shows the stages of `work` on the terminal. A builder is made for it and closed. */

@@ -1,9 +1,8 @@
 /** What `start` builds by itself, what it builds only when asked, and how long each takes. */
 import { packsOfLesson } from "../../authoring/lesson-packs";
 import type { BuiltImage } from "../../image/store/current-image";
-import { CORE, GENERAL_PACKS, packNamed, PIP, withNeeds } from "../../image/builder/packs/list";
+import { CORE, GENERAL_PACKS, withNeeds } from "../../image/builder/packs/list";
 import { BUILD_SECONDS, packSeconds } from "../../image/builder/progress/build-times";
-import { recipes } from "../../image/builder/recipes/list";
 import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
 import { clusterPlaygrounds } from "../../course/format/playground/playground";
@@ -18,14 +17,11 @@ export function backgroundPacks(lessons: readonly Lesson[]): string[] {
     return [...new Set([...wanted.flatMap(packsOfLesson), ...GENERAL_PACKS])];
 }
 
-const runsGuestCode = (name: string): boolean =>
-    name === PIP || packNamed(name).images.some(({ folder, below }) => below === undefined && !(folder in recipes));
-
 /** For these packs and those that they need, without the `built` ones. */
 export const packsSeconds = (names: readonly string[], built: readonly string[]): number =>
     withNeeds(names)
         .filter(name => name !== CORE && !built.includes(name))
-        .reduce((all, name) => all + (runsGuestCode(name) ? BUILD_SECONDS.rootPack : packSeconds(name)), 0);
+        .reduce((all, name) => all + packSeconds(name), 0);
 
 const { first, stages } = BUILD_SECONDS;
 const baseSeconds = stages.disk! + first.snapshot! + stages["compressed-base"]!;

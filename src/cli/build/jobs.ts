@@ -4,7 +4,6 @@ import { linkPrebuilt, prepareLessons } from "../../authoring/prebuilt/prebuild-
 import { stagesFolder } from "../../shared/node/cache";
 import { currentImage, type BuiltImage } from "../../image/store/current-image";
 import { buildImage, whileImageStays, type BuildRequest } from "../../image/builder/pipeline";
-import { requireRootBuild } from "../../image/builder/stage-runner/host-packages";
 import type { Reporter } from "../../image/builder/stage-runner/reporter";
 import { ownLessons } from "./own-lessons";
 import { planOciImages, type OciRequest } from "./oci-images";
@@ -17,8 +16,6 @@ export type Job = (
 ) & {
     /** Lowers the worker's priority, for good. */
     background: boolean;
-    /** The worker is root, and first checks that such stages can run on this computer. */
-    needsRoot?: boolean;
 };
 
 export interface ToWorker {
@@ -43,7 +40,6 @@ async function linkCheckpoints(image: BuiltImage): Promise<void> {
 }
 
 export async function runJob(job: Job, report: Reporter, signal: AbortSignal): Promise<void> {
-    if (job.needsRoot) await requireRootBuild();
     if (job.kind === "oci") {
         for (const { stage } of await planOciImages({ report, signal }, job.request)) await stage.make();
         return tidy();

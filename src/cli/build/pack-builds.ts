@@ -11,9 +11,8 @@ import type { Builder } from "./builder";
 import { checkpointSeconds, isDataSystem, packsSeconds, speedUpSeconds } from "./costs";
 import { causeOf } from "./failures";
 import { missingPacks, packsIn } from "./fixed-image";
-import { buildLargeCheckpoint, hasLargeCheckpoint, packsOfCluster, usesLargeCheckpoint } from "./large-checkpoints";
+import { buildLargeCheckpoint, hasLargeCheckpoint, usesLargeCheckpoint } from "./large-checkpoints";
 import { PackQueue, type PackWork } from "./pack-queue";
-import { packsOnRequest, rootBuildNeeds } from "./root-builds";
 import type { WatchedBuild } from "./watched-build";
 import type { Lesson } from "../../course/format/lesson";
 
@@ -22,8 +21,6 @@ export interface BackgroundWork {
     /** Those whose checkpoints are prebuilt. */
     lessons: readonly Lesson[];
 }
-
-const UNASKED = { background: true, unasked: true };
 
 const kindOfCheckpoint = (name: string): LargeKind | undefined =>
     LARGE_KINDS.find(kind => checkpointPack(kind) === name);
@@ -86,15 +83,12 @@ export class PackBuilds implements ServedPacks {
 
     /**
      * In the order in which a student needs them: the packs, a base with their layers, the lessons' checkpoints, and then
-     * Kubernetes, if it is among the packs. It leaves out what would need sudo or an install.
+     * Kubernetes, if it is among the packs.
      */
-    async inBackground({ packs: wanted, lessons }: BackgroundWork): Promise<void> {
-        const [image, onRequest] = [await currentImage(), await packsOnRequest()];
-        const names = wanted.filter(name => !onRequest.includes(name));
+    async inBackground({ packs: names, lessons }: BackgroundWork): Promise<void> {
+        const image = await currentImage();
         const lacking = missingPacks(image, names).filter(name => name !== "kubernetes");
-        const hasCluster =
-            names.includes("kubernetes") && !packsOfCluster("kubernetes").some(one => onRequest.includes(one));
-        const last = hasCluster ? [checkpointPack("kubernetes")] : [];
+        const last = names.includes("kubernetes") ? [checkpointPack("kubernetes")] : [];
         const seconds =
             (lacking.length > 0 ? packsSeconds(lacking, packsIn(image)) + speedUpSeconds(image) : 0) +
             last.reduce((all, name) => all + (isIn(image, name) ? 0 : secondsOf(name, image)), 0);
@@ -103,9 +97,6 @@ export class PackBuilds implements ServedPacks {
                 `  The VM is ready. What later lessons need is built in the background: ${aboutTime(seconds)}.\n` +
                     "  `npm run drydock -- status` lists it.",
             );
-        const leftOut = wanted.filter(name => onRequest.includes(name));
-        if (leftOut.length > 0)
-            this.view.say(`  Built only on request, because that needs ${rootBuildNeeds()}: ${leftOut.join(", ")}.`);
 
         await this.#packs.start(lacking);
         await this.#speedUp(lessons);
@@ -133,7 +124,7 @@ export class PackBuilds implements ServedPacks {
                 // a cluster keeps a core busy for up to an hour, which a student's VM needs more
                 if (kind) return buildLargeCheckpoint(kind, this.builder, currentImage, { report, background: true });
                 if (isRequested) return this.builder.image({ packs: [name], onlyAdd: true }, { report });
-                return this.builder.image({ packs: [name], anyBase: true }, { report, ...UNASKED });
+                return this.builder.image({ packs: [name], anyBase: true }, { report, background: true });
             });
         } finally {
             this.#running.delete(name);
@@ -145,12 +136,13 @@ export class PackBuilds implements ServedPacks {
         try {
             const shown = { title: "the lessons' checkpoints", seconds: speedUpSeconds(await currentImage()) };
             await this.view.watch(shown, async report => {
-                const image = await this.builder.image({ packs: [] }, { report, ...UNASKED });
+                const image = await this.builder.image({ packs: [] }, { report, background: true });
                 const quick = lessons
                     .filter(lesson => !usesLargeCheckpoint(lesson))
                     .filter(lesson => missingPacks(image, packsOfLesson(lesson)).length === 0)
                     .map(({ id }) => id);
-                if (!this.#isStopped && quick.length > 0) await this.builder.checkpoints(quick, { report, ...UNASKED });
+                if (!this.#isStopped && quick.length > 0)
+                    await this.builder.checkpoints(quick, { report, background: true });
             });
         } catch (thrown) {
             if (!this.#isStopped) this.view.say(`  ✗ Pulls and lesson setups stay slower: ${causeOf(thrown)}`);

@@ -22,7 +22,7 @@ export class WatchedBuild implements Reporter {
         private readonly listener: BuildListener,
     ) {}
 
-    /** Whether a stage has begun. Until then sudo may be asking for a password. */
+    /** Whether a stage has begun. */
     get hasBegun(): boolean {
         return this.#hasBegun;
     }

@@ -1,4 +1,4 @@
-/** The process that builds. It exits when its standard input closes: under sudo, its parent cannot signal it. */
+/** The process that builds. It exits when its standard input closes. */
 import { createInterface } from "node:readline";
 import { asDrydockError, messageOf } from "../../shared/errors";
 import { interrupted } from "../../shared/node/interrupted";

@@ -23,15 +23,11 @@ export class Worker {
     #nextId = 1;
     #isClosed = false;
 
-    /** `command` gives the command line. With `idleTime`, the process exits after so many milliseconds without a job. */
+    /** The process exits after `idleTime` milliseconds without a job. */
     constructor(
-        private readonly command: () => string[],
-        private readonly idleTime?: number,
+        private readonly command: readonly string[],
+        private readonly idleTime: number,
     ) {}
-
-    get isRunning(): boolean {
-        return this.#child !== undefined;
-    }
 
     /** Rejects with the job's error, or with "image.interrupted" if the process exits first or was closed. */
     async run(job: Job, report: Reporter): Promise<void> {
@@ -57,7 +53,7 @@ export class Worker {
             });
         } finally {
             child.listeners.delete(message.id);
-            if (this.idleTime !== undefined && child === this.#child && child.listeners.size === 0)
+            if (child === this.#child && child.listeners.size === 0)
                 this.#idle = setTimeout(() => this.#dismiss(), this.idleTime).unref();
         }
     }
@@ -69,7 +65,7 @@ export class Worker {
         await Promise.all(this.#exits);
     }
 
-    /** No signal: under sudo this process may not send one, and on Windows it would leave no time to clean up. */
+    /** No signal: on Windows it would leave no time to clean up. */
     #dismiss(): void {
         clearTimeout(this.#idle);
         this.#child?.process.stdin.end();
@@ -77,7 +73,7 @@ export class Worker {
     }
 
     #start({ background }: Job): Child {
-        const [program, ...argv] = this.command();
+        const [program, ...argv] = this.command;
         const detached = background && NEEDS_OWN_SESSION;
         const spawned = spawn(program!, argv, { cwd: root, detached, stdio: ["pipe", "pipe", "inherit"] });
         const child: Child = { process: spawned, listeners: new Map() };

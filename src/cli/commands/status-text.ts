@@ -58,7 +58,6 @@ function describeRest(status: BuildStatus, built: readonly string[]): string[] {
         `${aboutTime(one.seconds)} (image prepare ${one.name})`,
     ];
     const unbuilt = clusters.filter(one => !one.built);
-    const needs = [...packs, ...clusters].find(one => one.needs !== undefined)?.needs;
     return [
         ...section("Not built yet. `npm run drydock -- start` builds these, in this order", [
             image.state !== "ready" && [
@@ -73,12 +72,8 @@ function describeRest(status: BuildStatus, built: readonly string[]): string[] {
             ...unbuilt.map((one): Row => one.background && [titleOf(one), aboutTime(one.seconds)]),
         ]),
         ...section("Built only when asked, in the page or with `npm run drydock -- …`", [
-            ...unbuilt.filter(one => !one.background && !one.needs).map(clusterRow),
-            packsRow(one => !one.background && !one.needs, " for all (image build NAME, or a pull)"),
-        ]),
-        ...section(`Built only when asked, and that needs ${needs}`, [
-            ...unbuilt.filter(one => one.needs).map(clusterRow),
-            packsRow(one => one.needs !== undefined, " for all (image build NAME, or a pull)"),
+            ...unbuilt.filter(one => !one.background).map(clusterRow),
+            packsRow(one => !one.background, " for all (image build NAME, or a pull)"),
         ]),
     ];
 }

@@ -7,7 +7,7 @@ import { constants, setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { DrydockError } from "../../shared/errors";
-import { handBack } from "../../shared/node/as-root";
+import { handBack } from "../../shared/node/hand-back";
 import { PACKING, packFolder } from "../../shared/node/file-serving/packed-files";
 import { isCheckout, root } from "../../shared/node/project";
 import { delay } from "../../shared/async/abort";

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, rm, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../shared/errors";
-import { handBack } from "../../shared/node/as-root";
+import { handBack } from "../../shared/node/hand-back";
 import { cacheFolder, imagesFolder } from "../../shared/node/cache";
 import { renameWithRetry } from "../../shared/node/rename-with-retry";
 import { clusterBaseIds } from "../store/cluster-bases";
@@ -128,21 +128,6 @@ const planQuietly = (request: Planned = { packs: [] }): Promise<Plan> =>
 export async function isBuilt(request: Planned): Promise<boolean> {
     if (request.force) return false;
     return (await stagesFor(await planQuietly(request), request)).stages.every(stage => stage.isBuilt());
-}
-
-const takesRoot = (stage: Stage, force = false): boolean =>
-    (force || !stage.isBuilt()) && (stage.needsRoot ?? stage.needs.some(need => takesRoot(need, force)));
-
-/** Whether a stage that the request would build needs Linux and root. */
-export async function needsRoot(request: Planned): Promise<boolean> {
-    const { stages } = await stagesFor(await planQuietly(request), request);
-    return stages.some(stage => takesRoot(stage, request.force));
-}
-
-/** Those that cannot be built without Linux and root, as the cache is now. */
-export async function packsNeedingRoot(): Promise<string[]> {
-    const { packs } = await planQuietly();
-    return [...packs.keys()].filter(name => withNeeds([name]).some(one => takesRoot(packs.get(one)!.stage)));
 }
 
 /** The packs that the cache has for this source. One counts only together with those whose layers it shares. */

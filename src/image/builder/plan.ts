@@ -97,6 +97,8 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
         go: goModulesStage(inputs),
     };
     const added = bundle.items.filter(item => item.kind === "image");
+    const offeredRefs = [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
+    const addedImages = bundleImagesStage(workshop, added, offeredRefs);
 
     function planPack({ name, summary, index, images: own }: Pack): PlannedPack {
         const parts = [
@@ -110,7 +112,7 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
                   ]
                 : []),
             ...(index ? [indexes[index]] : []),
-            ...(name === ADDED_IMAGES ? [bundleImagesStage(workshop, added, offeredRefs())] : []),
+            ...(name === ADDED_IMAGES ? [addedImages] : []),
         ];
         const repositories =
             name === ADDED_IMAGES
@@ -125,7 +127,6 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
         const packages = index === "pip" ? pipProjects(lock) : undefined;
         return { stage: packStage(workshop, name, parts), unbuilt: { name, summary, index, packages, repositories } };
     }
-    const offeredRefs = (): string[] => [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));
     const planned = new Map(packs.map(pack => [pack.name, planPack(pack)]));
 
     const kernel = await debianKernelStage(inputs);
@@ -141,7 +142,9 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
 
     async function base(withPacks: readonly string[]): Promise<PlannedBase> {
         const layered = packs.filter(
-            ({ name, images }) => withPacks.includes(name) && images.some(image => image.preloaded === "layers"),
+            ({ name, images }) =>
+                withPacks.includes(name) &&
+                (name === ADDED_IMAGES ? added.length > 0 : images.some(image => image.preloaded === "layers")),
         );
         const stages = await baseWith(
             "base",
@@ -164,7 +167,11 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
         const preloaded = [...images].filter(([image]) => has(image));
         const disk = await diskStage(
             inputs,
-            { ...system, preloaded: hubStage(inputs, "preloaded", preloaded) },
+            {
+                ...system,
+                preloaded: hubStage(inputs, "preloaded", preloaded),
+                ...(layered.includes(ADDED_IMAGES) && { added: addedImages }),
+            },
             preloaded.map(([image]) => image),
         );
         const parts = { ...boot, disk };

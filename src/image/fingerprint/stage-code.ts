@@ -8,6 +8,8 @@ const LEFT_OUT = new Set([
     // It calls the stage, and a stage that throws has no output.
     "src/image/builder/stage-runner/stage.ts",
     "src/shared/errors.ts",
+    // The computer on which a step runs. Like the host's for other stages, it does not decide the output.
+    "src/image/builder/guest-step/boot.ts",
     // Tables. A stage has its own rows among its inputs, so that adding an image does not rebuild all others.
     "src/image/builder/stages/container-images.ts",
     "src/image/builder/packs/list.ts",

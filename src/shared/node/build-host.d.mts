@@ -5,9 +5,6 @@ export interface Refusal {
     advice: string;
 }
 
-/** "macOS on arm64". */
-export function hostName(): string;
-
 /** The path of a program on PATH or in a usual folder. On Windows, `name` has no extension. */
 export function findProgram(name: string): string | undefined;
 
@@ -19,6 +16,3 @@ export function installCommand(debianPackages: readonly string[]): string | unde
 
 /** undefined if Go and pip are there, which every build needs. */
 export function whyNoTools(): Refusal | undefined;
-
-/** undefined if this system can run the stages that need root. The core has none of those. */
-export function whyNoBuild(): Refusal | undefined;

@@ -4,10 +4,6 @@ import { spawnSync } from "node:child_process";
 import { existsSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
-const SYSTEMS = { darwin: "macOS", win32: "Windows", linux: "Linux" };
-
-export const hostName = () => `${SYSTEMS[process.platform] || process.platform} on ${process.arch}`;
-
 /** Where installers put programs, and which PATH may lack: for an ordinary user, or in a terminal that was open before. */
 const usualFolders = () =>
     process.platform === "win32"
@@ -38,22 +34,10 @@ export function pipPython() {
 const MANAGERS = {
     linux: [
         ["apt-get", "sudo apt-get install", {}],
-        ["dnf", "sudo dnf install", { "golang-go": "golang", "libc6-dev": "glibc-devel", "xz-utils": "xz" }],
-        [
-            "pacman",
-            "sudo pacman -S",
-            { "golang-go": "go", "python3-pip": "python-pip", "libc6-dev": "glibc", "xz-utils": "xz" },
-        ],
-        [
-            "apk",
-            "sudo apk add",
-            { "golang-go": "go", "python3-pip": "py3-pip", "libc6-dev": "musl-dev", "xz-utils": "xz" },
-        ],
-        [
-            "brew",
-            "brew install",
-            { "golang-go": "go", "python3-pip": "python", "libc6-dev": "glibc", "xz-utils": "xz" },
-        ],
+        ["dnf", "sudo dnf install", { "golang-go": "golang" }],
+        ["pacman", "sudo pacman -S", { "golang-go": "go", "python3-pip": "python-pip" }],
+        ["apk", "sudo apk add", { "golang-go": "go", "python3-pip": "py3-pip" }],
+        ["brew", "brew install", { "golang-go": "go", "python3-pip": "python" }],
     ],
     darwin: [["brew", "brew install", { "golang-go": "go", "python3-pip": "python" }]],
     win32: [["winget", "winget install", { "golang-go": "GoLang.Go", "python3-pip": "Python.Python.3.13" }]],
@@ -89,21 +73,6 @@ export function whyNoTools() {
                 ? [`Install ${them}, then run this command ${again}:`, `  ${command}`]
                 : [`Install ${them}, then run this command ${again}.`]),
             "Or take the image of a published Drydock site: npm run drydock -- image use FOLDER|URL",
-        ].join("\n"),
-    };
-}
-
-export function whyNoBuild() {
-    // the guest's programs run natively during such a build
-    if (process.platform === "linux" && process.arch === "x64") return undefined;
-    return {
-        code: "image.needs-linux",
-        message: `Some packs can only be built on x86-64 Linux, and this is ${hostName()}.`,
-        advice: [
-            "Take the image of a published Drydock site, which works on every system:",
-            "  npm run drydock -- image use FOLDER|URL",
-            "  npm run drydock -- start",
-            "To make such a site, run `npm run drydock -- site FOLDER` on Debian or Ubuntu on x86-64.",
         ].join("\n"),
     };
 }

@@ -1,5 +1,5 @@
 /** What fails with the official nginx, redis, httpd, php and rabbitmq fails here too, and their less usual settings work. */
-// @tests-packs nginx redis httpd php rabbitmq
+// @tests-packs nginx redis httpd php rabbitmq apt
 import { fails, FRESH, prints, refused, started } from "./containers";
 import { has, logs, procps } from "./contracts";
 import { keepPromises } from "./test-contracts";
@@ -34,6 +34,8 @@ ${logs("first", '"/etc/nginx/html/index.html" is not found')}`,
             "a read-only default.conf is left alone": `${FRESH}; echo 'server { listen 80; }' >site.conf
 ${started(`${SITE}:ro nginx`, ANSWERS)}
 ${logs("first", "can not modify /etc/nginx/conf.d/default.conf")}`,
+            "nginx:alpine starts with a read-only root": `${FRESH}
+${started("--read-only --tmpfs /var/cache/nginx --tmpfs /run nginx:alpine-like", ANSWERS)}`,
             "templates for streams work, and survive a reload": `${FRESH}
 echo 'server { listen \${PORT}; return here; }' >init/tcp.conf.stream-template
 ${started("-e PORT=82 -v /tmp/p/init:/etc/nginx/templates nginx", ANSWERS)}
@@ -94,6 +96,7 @@ php -d extension=mysqli -v 2>&1 | grep 'Unable to load dynamic library'`,
                 "docker-php-ext-install mysql",
                 "/usr/src/php/ext/mysql does not exist",
             ),
+            "apt refuses Debian's extensions": `apt-get update -qq && ${fails("apt-get install -y php-mysql", "no installation candidate")}`,
             "docker-php-ext-install takes its options":
                 "docker-php-ext-install -j 2 --ini-name mine.ini pdo bcmath exif && [ $(grep -c . $PHP_INI_DIR/conf.d/mine.ini) = 2 ]",
             "the site for TLS is available": "a2ensite default-ssl",

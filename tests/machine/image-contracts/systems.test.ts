@@ -21,8 +21,10 @@ keepPromises([
             "nc probes a port with -z": PROBES,
             "one static program": "[ ! -e /lib ]",
             "printenv prints the variables that are set": "[ $(A=1 printenv A) = 1 ] && ! printenv UNSET",
-            "adduser says that it is missing":
-                "adduser me 2>/tmp/said; [ $? = 127 ] && grep 'smaller build of BusyBox' /tmp/said",
+            "users and groups are added and removed":
+                "addgroup -g 77 crew && adduser -D -u 1000 me && addgroup me crew && addgroup me crew && grep -x crew:x:77:me /etc/group && [ $(stat -c %U /home/me) = me ] && ! delgroup me && deluser me && ! grep -w me /etc/passwd /etc/group /etc/shadow && delgroup crew && ! adduser -D a:b",
+            "pkill says that it is missing":
+                "pkill me 2>/tmp/said; [ $? = 127 ] && grep 'smaller build of BusyBox' /tmp/said",
             "the users and groups that Dockerfiles name":
                 "[ $(id -u www-data) = 33 ] && [ $(id -u nobody) = 65534 ] && grep -q ^users: /etc/group && grep -q ^wheel: /etc/group",
             folders: "[ -d /root ] && [ -d /home ] && [ -d /var/www ] && [ -k /tmp ] && [ -x /usr/bin/env ]",

@@ -2,11 +2,10 @@
 import { mkdir, realpath, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { writeImageArchive } from "../../../src/image/builder/oci/archive";
-import { unpackedDebianStage } from "../../../src/image/builder/oci/unpacked-debian";
 import { run } from "../../../src/image/builder/stage-runner/program";
 import { defineStage } from "../../../src/image/builder/stage-runner/stage";
 import { findProgram } from "../../../src/shared/node/debian-packages";
-import { quietWorkshop } from "../image";
+import { debianRoot, quietWorkshop } from "../image";
 
 const KUBERNETES = "1.34.3";
 
@@ -34,8 +33,7 @@ const DEBIAN = [
 
 /** `system`: a root file system. `programs`: a folder with those of conda-forge, and pause.tar. */
 export async function clusterPrograms() {
-    const debian = unpackedDebianStage(quietWorkshop(), "test-cluster-system", DEBIAN);
-    const system = join(await debian.make(), "root");
+    const system = await debianRoot("test-cluster-system", DEBIAN);
     const programs = await defineStage(quietWorkshop(), {
         name: "test-cluster-programs",
         code: [],
@@ -59,7 +57,7 @@ export async function clusterPrograms() {
                 layers: [layer],
                 config: { Entrypoint: ["/busybox", "sleep", "inf"] },
             };
-            await writeImageArchive(join(context.out, "pause.tar"), pause, context);
+            await writeImageArchive(join(context.out, "pause.tar"), pause);
             await rm(work, { recursive: true });
         },
     }).make();

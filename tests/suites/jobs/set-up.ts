@@ -1,7 +1,7 @@
 /** What the chosen jobs need: Debian packages first, then the image and the page as a job in the queue. */
 import { spawnSync } from "node:child_process";
-import { isRoot } from "../../../src/cli/build/root-builds";
-import { installForTests, setUp, type Needs } from "../../../src/cli/set-up";
+import { installDebianPackages, isRoot } from "../../../src/shared/node/debian-packages";
+import { setUp, type Needs } from "../../../src/cli/set-up";
 import { withNeeds } from "../../../src/image/builder/packs/list";
 import { builtPacks } from "../../../src/image/builder/pipeline";
 import { imageHostPackages, pipPython } from "../../../src/image/builder/stage-runner/host-packages";
@@ -35,7 +35,7 @@ export async function installTools(jobs: readonly Job[]): Promise<void> {
         ...(isRoot() && (hasImage || needed(jobs, "go")) ? await imageHostPackages({ agentOnly: true }) : []),
         ...(isRoot() && hasImage && !pipPython() ? ["python3-pip"] : []),
     ];
-    installForTests([...new Set(missing)]);
+    installDebianPackages([...new Set(missing)]);
     await setUp({ agent: needed(jobs, "go"), skopeo: needed(jobs, "skopeo"), browser: needed(jobs, "page") });
 }
 

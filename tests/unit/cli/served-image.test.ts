@@ -3,11 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { CLUSTERS } from "../../../src/course/format/cluster-setup/registry";
+import { BUILD_SECONDS } from "../../../src/image/builder/progress/build-times";
 import { preparedName } from "../../../src/authoring/prebuilt/name";
 import { deferred } from "../../../src/shared/async/deferred";
 import { DrydockError } from "../../../src/shared/errors";
 import * as builder from "../../../src/cli/build/builder";
-import * as rootBuilds from "../../../src/cli/build/root-builds";
 import { backgroundPacks } from "../../../src/cli/build/costs";
 import { usesLargeCheckpoint } from "../../../src/cli/build/large-checkpoints";
 import { ownLessons } from "../../../src/cli/build/own-lessons";
@@ -37,14 +38,10 @@ interface Fakes {
     /** Runs at the start of each build of an image. */
     stages?: (report: Reporter, request: BuildRequest) => Promise<void>;
     buildsCore?: boolean;
-    /** Packs that need sudo. */
-    onRequest?: string[];
 }
 
 async function server(fakes: Fakes = {}) {
-    const { setUp = async () => true, others = Promise.resolve(), stages, buildsCore, onRequest } = fakes;
-    vi.spyOn(rootBuilds, "packsOnRequest").mockResolvedValue(onRequest ?? []);
-    vi.spyOn(rootBuilds, "rootBuildNeeds").mockReturnValue("root (sudo)");
+    const { setUp = async () => true, others = Promise.resolve(), stages, buildsCore } = fakes;
     current.folder = mkdtempSync(join(tmpdir(), "drydock-served-"));
     current.manifest = { packs: [] };
     vi.stubEnv("DRYDOCK_CACHE", current.folder);
@@ -114,7 +111,7 @@ test("a requested pack is built at normal priority while the background builds a
         stages: async (_, { onlyAdd }) => (onlyAdd ? undefined : base.promise),
     });
     const background = inBackground([]);
-    await expect.poll(() => requests).toEqual([{ packs: [], background: true, unasked: true }]);
+    await expect.poll(() => requests).toEqual([{ packs: [], background: true }]);
     await want("redis");
     await expect.poll(() => state("redis")).toBe("built");
     expect([requests[1], built]).toEqual([{ packs: ["redis"], onlyAdd: true }, ["redis"]]);
@@ -122,17 +119,14 @@ test("a requested pack is built at normal priority while the background builds a
     await background;
 });
 
-test("the background leaves out the packs that need sudo, and a cluster that needs one of them", async () => {
-    const { inBackground, built, state, printed } = await server({ onRequest: ["golang", "kubernetes"] });
-    await inBackground(["golang", "nginx", "kubernetes"]);
-    expect([built, await state()]).toEqual([["nginx", "other checkpoints"], "idle"]);
-    expect(printed()).toContain("Built only on request, because that needs root (sudo): golang, kubernetes.");
-});
-
 test("a data system's checkpoint says what it costs, and is built when asked", async () => {
     const { packs, state, want } = await server();
     const kafka = await packs.status("kafka-checkpoint");
-    expect(kafka).toMatchObject({ state: "idle", confirm: true, seconds: expect.toSatisfy(time => time > 35 * 60) });
+    expect(kafka).toMatchObject({
+        state: "idle",
+        confirm: true,
+        seconds: expect.toSatisfy(time => time > BUILD_SECONDS.stages["hub-kafka"]! + CLUSTERS.kafka.setupSeconds),
+    });
     expect(await packs.status("kubernetes-checkpoint")).toMatchObject({ confirm: false });
     await want("kafka-checkpoint");
     await expect.poll(() => state("kafka-checkpoint")).toBe("built");

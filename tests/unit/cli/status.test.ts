@@ -8,7 +8,6 @@ import * as builder from "../../../src/cli/build/builder";
 import { status } from "../../../src/cli/commands/status";
 import { makeCurrent } from "../../../src/image/store/current-image";
 import { noteOrigin } from "../../../src/image/store/image-origin";
-import * as pipeline from "../../../src/image/builder/pipeline";
 import { BUILD_SECONDS } from "../../../src/image/builder/progress/build-times";
 import { tryBuildLock } from "../../../src/image/builder/stage-runner/build-lock";
 import { IMAGE_FORMAT } from "../../../src/machine/image/image";
@@ -16,15 +15,13 @@ import { reuseOwnCourse } from "../authoring/cached-course";
 
 reuseOwnCourse();
 
-const host = { isUpToDate: true, needingRoot: [] as string[] };
+const host = { isUpToDate: true };
 
 let cache: string;
 beforeEach(() => {
     cache = mkdtempSync(join(tmpdir(), "drydock-status-"));
     vi.stubEnv("DRYDOCK_CACHE", cache);
-    vi.spyOn(process, "arch", "get").mockReturnValue("x64");
-    Object.assign(host, { isUpToDate: true, needingRoot: [] });
-    vi.spyOn(pipeline, "packsNeedingRoot").mockImplementation(async () => host.needingRoot);
+    host.isUpToDate = true;
     vi.spyOn(builder, "canAddPacks").mockImplementation(async () => host.isUpToDate);
 });
 afterEach(() => {
@@ -53,7 +50,7 @@ test("from nothing, everything has its cost, and the data systems wait to be ask
     const [automatic, asked] = (await run()).split("Built only when asked");
     expect(automatic).toMatch(/VM image +about \d+ minutes[^]*nginx[^]*Kubernetes cluster +about/);
     expect(automatic).not.toMatch(/Ready|Kafka/);
-    expect(asked).toMatch(/Spark cluster +about 1 h \d+ min \(image prepare spark\)/);
+    expect(asked).toMatch(/Spark cluster +about 2 h \d+ min \(image prepare spark\)/);
 });
 
 test("a running stage is listed in words, and shortens the image's estimate", async () => {
@@ -75,20 +72,6 @@ test("an image's packs are ready, unless its sources have changed", async () => 
     host.isUpToDate = false;
     const { image, packs } = await json();
     expect([image.state, packs.filter(pack => pack.built)]).toEqual(["outdated", []]);
-});
-
-test("what needs root is listed apart, with what this computer lacks for it", async () => {
-    host.needingRoot = ["nginx", "kafka"];
-    vi.spyOn(process, "arch", "get").mockReturnValue("arm64");
-    const [rest, needingRoot] = (await run()).split("Built only when asked, and that needs x86-64 Linux and root");
-    expect(rest).toMatch(/VM image +about/);
-    expect(rest).not.toMatch(/nginx|Kafka/);
-    expect(needingRoot).toMatch(/Kafka cluster[^]*nginx/);
-    const { canBuild, packs } = await json();
-    expect([canBuild, packs.find(({ name }) => name === "nginx")]).toMatchObject([
-        true,
-        { background: false, needs: "x86-64 Linux and root" },
-    ]);
 });
 
 test("for a site's image, it gives no estimate but the way to more", async () => {

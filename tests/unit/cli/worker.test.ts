@@ -9,13 +9,12 @@ import { root } from "../../../src/shared/node/project";
 const job: Job = { kind: "checkpoints", lessons: [], background: false };
 
 test("closing ends the running job, and a later one starts no process", async () => {
-    const command = vi.fn(() => [process.execPath, "-e", "process.stdin.resume()"]);
-    const worker = new Worker(command);
+    const worker = new Worker([process.execPath, "-e", "process.stdin.resume()"], 50);
     const running = worker.run(job, silentReporter).catch((thrown: unknown) => thrown);
     await worker.close();
     expect(await running).toMatchObject({ code: "image.interrupted" });
+    // a new process would never answer
     await expect(worker.run(job, silentReporter)).rejects.toMatchObject({ code: "image.interrupted" });
-    expect(command).toHaveBeenCalledOnce();
 });
 
 /** It finishes each job at once, with a note that holds its process id. */
@@ -26,12 +25,12 @@ const ECHO = `require("node:readline").createInterface({ input: process.stdin })
 })`;
 
 test("a process serves the jobs that follow at once, exits when it is idle, and is replaced", async () => {
-    const worker = new Worker(() => [process.execPath, "-e", ECHO], 50);
+    const worker = new Worker([process.execPath, "-e", ECHO], 50);
     const pids: string[] = [];
     const run = () => worker.run(job, { ...silentReporter, note: text => void pids.push(text) });
     await run();
     await run();
-    await expect.poll(() => worker.isRunning).toBe(false);
+    await vi.waitFor(() => expect(() => process.kill(Number(pids[0]), 0)).toThrow("ESRCH"), 20_000);
     await run();
     await worker.close();
     expect(pids.map(pid => pid === pids[0])).toEqual([true, true, false]);
@@ -44,7 +43,7 @@ test.runIf(existsSync("/proc/self/autogroup"))("a background job lowers its own 
         await lowerPriority();
         const text = process.getBuiltinModule("node:fs").readFileSync("/proc/self/autogroup", "utf8");
         for (const event of [{ kind: "note", text }, { kind: "done" }]) console.log(JSON.stringify({ ...event, id: 1 }));`;
-    const worker = new Worker(() => [process.execPath, "--import", "tsx", "--input-type=module", "-e", script]);
+    const worker = new Worker([process.execPath, "--import", "tsx", "--input-type=module", "-e", script], 50);
     const own = readFileSync("/proc/self/autogroup", "utf8");
     const note = vi.fn();
     await worker.run({ ...job, background: true }, { ...silentReporter, note });

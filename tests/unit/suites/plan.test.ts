@@ -189,7 +189,7 @@ describe("--changed", () => {
         ["tests/machine/helper.ts", [CHECKS, PHP]],
         [LONG!, [LONG]],
         ["vm-images/rootfs/etc/profile", [CHECKS, PAGE]],
-        ["vm-images/hub/php/Dockerfile", [CHECKS, PHP, PAGE]],
+        ["vm-images/hub/php/bin/docker-php-entrypoint", [CHECKS, PHP, PAGE]],
         ["src/image/builder/recipes/php.ts", [CHECKS, PHP, PAGE]],
         ["lessons/a/pods/lesson.yaml", ["a/pods in the VM"]],
         [KIND, [CHECKS, "a/plain"]],

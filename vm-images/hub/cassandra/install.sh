@@ -1,9 +1,8 @@
 #!/bin/sh
-# Adds Cassandra to the openjdk image. Runs in the build, on the host's CPU.
+# Adds Cassandra to the openjdk image.
 # shellcheck source=/dev/null
 . /common/packages.sh
 install_packages
-add_gosu
 useradd --system --uid 999 --user-group --home-dir /var/lib/cassandra cassandra
 install -d /opt/cassandra/bin /opt/cassandra/lib /etc/cassandra/triggers
 install -d -o cassandra -m 1777 /var/lib/cassandra
@@ -31,4 +30,3 @@ printf -- '-cp %s\n' "$(printf '%s\n' /opt/cassandra/lib/*.jar | paste -sd:)" >c
 bash /context/list-classes.sh /tmp/classes.list
 java @classpath -Xshare:dump -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
 rm -rf /root/.cassandra
-finish

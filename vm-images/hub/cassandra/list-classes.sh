@@ -2,8 +2,7 @@
 # list-classes.sh FILE: uses two nodes and the tools, and lists the classes that the first loads.
 # Parsing and verifying those is much of a start, which a class archive saves.
 set -euo pipefail
-# The build shares the host's network, where the usual ports may be taken.
-net=127.$((RANDOM % 250 + 1)).$((RANDOM % 250))
+net=127.0.1
 export CQLSH_HOST=$net.1 CQLSH_PORT=19542
 nodes=()
 trap 'kill -9 "${nodes[@]}" 2>/dev/null || true' EXIT
@@ -16,7 +15,6 @@ for node in 2 1; do
 done
 until [ "$(nodetool status 2>/dev/null | grep -c '^UN')" = 2 ]; do
     for node in "${nodes[@]}"; do kill -0 "$node"; done
-    [ $SECONDS -lt 600 ]
     sleep 2
 done
 cqlsh -e "CREATE KEYSPACE k WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2};

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Makes the image of HDFS. Runs in the build, on the host's CPU.
+# Makes the image of HDFS.
 # shellcheck source=/dev/null
 . /common/packages.sh
 install_packages
@@ -44,9 +44,3 @@ printf '%s\n' /opt/hadoop/lib/*.jar | paste -sd: >classpath
 bash /context/list-classes.sh /tmp/classes.list
 java -cp "$(cat classpath)" -Xshare:dump -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
 HADOOP_OPTS=-Xshare:on hdfs version
-explain_missing_commands
-# Tutorials call these by their paths.
-install -d sbin
-ln -s /usr/lib/drydock/missing/yarn /usr/lib/drydock/missing/mapred bin/
-ln -s /usr/lib/drydock/missing/*.sh sbin/
-finish

@@ -2,11 +2,11 @@
 # list-classes.sh FILE: uses a NameNode, a DataNode and the tools, and lists the classes that they load.
 # Parsing and verifying those is most of a start, which a class archive saves.
 set -euo pipefail
-# The build shares the host's network, where the usual ports may be taken.
-host=127.$((RANDOM % 250 + 1)).$((RANDOM % 250)).1
+host=127.0.1.1
 export HDFS_TOOL_SERVER=$host/19899 HADOOP_CONF_DIR=/tmp/conf HADOOP_ROOT_LOGGER=WARN,console
-echo "127.0.0.1 localhost $HOSTNAME" >/tmp/hosts
-export HADOOP_OPTS="-XX:DumpLoadedClassList=/tmp/%p.loaded -Djdk.net.hosts.file=/tmp/hosts"
+export HADOOP_OPTS="-XX:DumpLoadedClassList=/tmp/%p.loaded"
+# a DataNode takes no block with less than 1 GB free
+mount -o remount,size=4g /tmp
 mkdir /tmp/conf
 cd /tmp
 env "CORE-SITE.XML_fs.defaultFS=hdfs://$host:18020" "HDFS-SITE.XML_dfs.datanode."{address,http.address,ipc.address}=127.0.0.1:0 \
@@ -18,9 +18,10 @@ for server in namenode datanode tool-server; do
     hdfs $server &
     servers+=($!)
 done
-until [[ $(hdfs dfsadmin -report) == *"Live datanodes (1)"* ]]; do
+# asking before it listens would only take the CPU from it
+until (: </dev/tcp/$host/18020) 2>/dev/null && [[ $(hdfs dfsadmin -report) == *"Live datanodes (1)"* ]]; do
     for server in "${servers[@]}"; do kill -0 "$server"; done
-    sleep 1
+    sleep 5
 done
 
 hdfs dfs -put - /one </bin/ls

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Adds Kafka to the openjdk image. Runs in the build, on the host's CPU.
+# Adds Kafka to the openjdk image.
 # shellcheck source=/dev/null
 . /common/packages.sh
 install_packages
@@ -47,4 +47,3 @@ printf -- '-cp %s\n' "$(printf '%s\n' /opt/kafka/libs/*.jar | paste -sd:)" >clas
 bash /context/list-classes.sh /tmp/classes.list
 java @classpath -Xshare:dump -XX:SharedClassListFile=/tmp/classes.list -XX:SharedArchiveFile=classes.jsa >/dev/null
 KAFKA_OPTS=-Xshare:on bin/kafka-topics.sh --version
-finish

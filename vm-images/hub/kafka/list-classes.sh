@@ -3,8 +3,7 @@
 # Parsing and verifying those is most of a start, which a class archive saves.
 set -euo pipefail
 PATH=/opt/kafka/bin:$PATH
-# The build shares the host's network, where the usual ports may be taken.
-host=127.$((RANDOM % 250 + 1)).$((RANDOM % 250)).1
+host=127.0.1.1
 broker=$host:19592
 export KAFKA_TOOL_SERVER=$host/19599
 sed -e "s|://[a-z]*:909|://$host:1959|g" -e "s|@localhost:909|@$host:1959|" /etc/kafka/docker/*.properties >/tmp/server.properties

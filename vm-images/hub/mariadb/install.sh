@@ -1,4 +1,4 @@
-# Makes the mariadb image out of Debian's packages. Runs in the build, on the host's CPU.
+# Makes the mariadb image out of Debian's packages.
 . /common/packages.sh
 # the number that volumes and settings made for containers count on
 groupadd --system --gid 999 mysql
@@ -14,7 +14,7 @@ cd /usr/share/mariadb
 : >fill_help_tables.sql
 find . -mindepth 1 -maxdepth 1 -type d ! -name charsets ! -name english -exec rm -rf {} +
 rm -rf /usr/lib/systemd /etc/init.d /usr/share/perl5 /etc/mysql/mariadb.conf.d/60-galera.cnf /etc/mysql/debian* /var/lib/mysql
-cp /container.cnf /etc/mysql/mariadb.conf.d/10-container.cnf
+cp /context/container.cnf /etc/mysql/mariadb.conf.d/10-container.cnf
 # users mount their settings in conf.d, which must be read last to win over ours
 sed -i '/^!includedir/d' /etc/mysql/mariadb.cnf
 printf '!includedir /etc/mysql/%s/\n' mariadb.conf.d conf.d >>/etc/mysql/mariadb.cnf
@@ -33,11 +33,3 @@ mariadb-install-db --user=mysql --datadir=$data --skip-test-db --skip-name-resol
 rm /usr/bin/resolveip /usr/bin/my_print_defaults /usr/bin/mariadb-install-db /usr/share/mariadb/*.sql
 rm -f $data/*.pid $data/aria_log_control.lock $data/ib_buffer_pool
 chmod -R a+rX $data
-add_gosu
-add_adduser
-# the official image is Ubuntu, which has ps and its like
-for name in free kill pgrep pmap ps top uptime vmstat; do ln -s /usr/lib/drydock/procps/$name /usr/bin/; done
-ln -s /usr/lib/drydock/procps/pgrep /usr/bin/pkill
-ln -s /usr/lib/drydock/procps/libproc2.so.0 /usr/lib/x86_64-linux-gnu/
-explain_missing_commands
-finish

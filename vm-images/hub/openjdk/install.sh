@@ -1,4 +1,4 @@
-# Makes the openjdk image out of Debian's packages. Runs in the build, on the host's CPU.
+# Makes the openjdk image out of Debian's packages.
 . /common/packages.sh
 install_packages
 trust_only_the_sandbox_in_java
@@ -18,8 +18,6 @@ for tool in javadoc jconsole jfr jhsdb jimage jlink jmod jpackage; do
     rm -f /usr/bin/$tool
     ln -s /usr/lib/drydock/missing/$tool $home/bin/$tool
 done
-explain_missing_commands
-finish
 java -Xshare:on -version
 # the sandbox's authority is among those that Java trusts
 keytool -list -cacerts -storepass changeit | grep -i drydock
@@ -53,4 +51,3 @@ JAVA
 printf 'class Try { public static void main(String[] a) throws Exception { System.out.println(java.net.http.HttpClient.newHttpClient().version()); } }' >Try.java
 javac Try.java
 [ "$(java Try)" = HTTP_2 ]
-rm Try* Beans*

@@ -43,7 +43,10 @@ follow_mounts() {
         [ "$target" != /var/lib/postgresql ] || at_parent=1
         [[ $target != "$old" || $source =~ /[0-9a-f]{64}/_data$ ]] || at_old=1
     done </proc/self/mountinfo
-    if [[ $DRYDOCK_STAND_IN_FOR =~ :(1[89]|[2-9][0-9])([^0-9]|$) ]]; then
+    local asked=${DRYDOCK_STAND_IN_FOR-}
+    # a tag without a version, such as latest or alpine, is the newest
+    [[ -z $asked || $asked == *:[0-9]* ]] || asked=postgres:18
+    if [[ $asked =~ :(1[89]|[2-9][0-9])([^0-9]|$) ]]; then
         [ -z "$at_old" ] || fail "Error: in 18+, these Docker images keep their data in a folder for each major version." \
             "       Move the mount from $old (unused mount/volume) to /var/lib/postgresql."
         [ -z "$at_parent" ] || PGDATA=/var/lib/postgresql/${BASH_REMATCH[1]}/docker

@@ -1,4 +1,4 @@
-# Makes the rabbitmq image out of Debian's packages. Runs in the build, on the host's CPU.
+# Makes the rabbitmq image out of Debian's packages.
 . /common/packages.sh
 # the number that volumes and settings made for containers count on
 groupadd --system --gid 999 rabbitmq
@@ -24,11 +24,4 @@ chown -R rabbitmq:rabbitmq /etc/rabbitmq /var/lib/rabbitmq /var/log/rabbitmq
 chmod 1777 /etc/rabbitmq /var/lib/rabbitmq
 # root's tools use the server's cookie
 ln -sf /var/lib/rabbitmq/.erlang.cookie /root/.erlang.cookie
-add_gosu
-# the official image is Ubuntu, which has ps and its like
-for name in free kill pgrep pmap ps top uptime vmstat; do ln -s /usr/lib/drydock/procps/$name /usr/bin/; done
-ln -s /usr/lib/drydock/procps/pgrep /usr/bin/pkill
-ln -s /usr/lib/drydock/procps/libproc2.so.0 /usr/lib/x86_64-linux-gnu/
-explain_missing_commands
-finish
 erl -noshell -eval '{ok, _} = application:ensure_all_started(crypto), {ok, _} = application:ensure_all_started(ssl), halt().'

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Adds Spark and JupyterLab to the image of HDFS. Runs in the build, on the host's CPU.
+# Adds Spark and JupyterLab to the image of HDFS.
 # shellcheck source=/dev/null
 . /common/packages.sh
 # Spark's official image lacks Hadoop's commands too.
@@ -66,13 +66,6 @@ bash /context/list-classes.sh /tmp/classes.list
 grep -E '^(@lambda-form|(@lambda-proxy )?(java|javax|jdk|sun|com/sun)/)' /tmp/classes.list >/tmp/java.list
 java -Xshare:dump -XX:SharedClassListFile=/tmp/java.list -XX:SharedArchiveFile=java.jsa >/dev/null
 (cd /tmp && SPARK_LOCAL_IP=127.0.0.1 SPARK_SUBMIT_OPTS="-XX:SharedArchiveFile=/opt/spark/java.jsa -XX:ArchiveClassesAtExit=/opt/spark/spark.jsa \
-    -Xlog:cds=error -Djdk.net.hosts.file=/tmp/hosts" spark-submit --master 'local[1]' /context/load-classes.py classes.list)
-SPARK_SUBMIT_OPTS="-Xshare:on -Djdk.net.hosts.file=/tmp/hosts" spark-submit --version
+    -Xlog:cds=error" spark-submit --master 'local[1]' /context/load-classes.py classes.list)
+SPARK_SUBMIT_OPTS="-Xshare:on" spark-submit --version
 jupyter lab --version
-add_adduser
-add_gosu
-explain_missing_commands
-# Tutorials call these by their paths.
-ln -s /usr/lib/drydock/missing/{spark*,beeline,run-example} bin/
-ln -s /usr/lib/drydock/missing/*.sh sbin/
-finish

@@ -1,10 +1,10 @@
 #!/bin/bash
 # list-classes.sh FILE: counts words in HDFS with a master and a worker, and lists the classes that Spark loads.
 set -euo pipefail
-# The build shares the host's network, where the usual ports may be taken.
-host=127.$((RANDOM % 250 + 1)).$((RANDOM % 250)).1
-echo "127.0.0.1 localhost $HOSTNAME" >/tmp/hosts
-export JAVA_TOOL_OPTIONS=-Djdk.net.hosts.file=/tmp/hosts HADOOP_CONF_DIR=/tmp/conf HADOOP_ROOT_LOGGER=WARN,console SPARK_LOCAL_IP=$host
+host=127.0.1.1
+export HADOOP_CONF_DIR=/tmp/conf HADOOP_ROOT_LOGGER=WARN,console SPARK_LOCAL_IP=$host
+# a DataNode takes no block with less than 1 GB free
+mount -o remount,size=4g /tmp
 mkdir /tmp/conf
 cd /tmp
 env "CORE-SITE.XML_fs.defaultFS=hdfs://$host:18020" "HDFS-SITE.XML_dfs."{datanode.{address,http.address,ipc.address},namenode.http-address}=127.0.0.1:0 \
@@ -17,14 +17,15 @@ start() {
 }
 start hdfs namenode
 start hdfs datanode
-until hdfs dfs -put -f /etc/passwd /text 2>/dev/null; do
+until (: </dev/tcp/$host/18020) 2>/dev/null && hdfs dfs -put -f /etc/passwd /text 2>/dev/null; do
     for server in "${servers[@]}"; do kill -0 "$server"; done
+    sleep 20
 done
 
-JAVA_TOOL_OPTIONS+=" -XX:DumpLoadedClassList=/tmp/%p.loaded"
+export JAVA_TOOL_OPTIONS="-XX:DumpLoadedClassList=/tmp/%p.loaded"
 start spark-class org.apache.spark.deploy.master.Master --port 17077 --webui-port 18080
 start spark-class org.apache.spark.deploy.worker.Worker --cores 1 --memory 256m --work-dir /tmp/work "spark://$host:17077"
-timeout 900 python3 - <<PYTHON
+python3 - <<PYTHON
 from urllib.request import ProxyHandler, build_opener
 from pyspark import SparkContext
 with SparkContext("spark://$host:17077", "words") as sc:

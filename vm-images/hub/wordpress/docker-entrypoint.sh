@@ -3,7 +3,7 @@
 #   WORDPRESS_DB_HOST, _DB_USER, _DB_PASSWORD, _DB_NAME, _TABLE_PREFIX ...   see wp-config-docker.php
 set -euo pipefail
 
-if [[ "${1-}" == apache2* ]]; then
+if [[ "${1-}" == apache2* || "${1-}" == php-fpm ]]; then
     source=/usr/src/wordpress
     if [ ! -e index.php ] && [ ! -e wp-includes/version.php ]; then
         [ -z "$(ls -A)" ] || echo "WARNING: $PWD is not empty! (copying anyhow)" >&2

@@ -17,7 +17,7 @@ export type ProjectValues = ReturnType<typeof parseArgs<{ options: typeof projec
     json: boolean;
 };
 
-export const projectHelp = `A whole project, frozen into your course (docs/reference/frozen-projects.md). This needs no root and no new VM image:
+export const projectHelp = `A whole project, frozen into your course (docs/reference/frozen-projects.md). This needs no new VM image:
 
   add project FOLDER     build and start its Compose file or Dockerfile once in a VM, through the mirror, and store all that it
                          fetches in the course. It then runs without a network. Run it again to update

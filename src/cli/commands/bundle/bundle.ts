@@ -25,8 +25,8 @@ const help = `npm run drydock -- bundle <add|list|remove>
 
 Adds images and packages to the sandbox's internet, for lessons that need them. This needs a network; using the page afterwards does not.
 
-  add image <name>...    container images for linux/amd64, named as students will pull them: alpine:3.20, bitnami/redis:7.4 (uses skopeo)
-    --registry HOST      the registry to use (default docker.io; http://HOST without TLS)
+  add image <name>...    container images for linux/amd64, named as students will pull them: mongo:8, ghcr.io/owner/name:1 (uses skopeo)
+    --registry HOST      the registry to use (default: the one in the name, or docker.io; http://HOST without TLS)
   add wheel <name>...    Python packages with their dependencies: humanize, "django==5.2" (uses pip)
   add deb <name>...      Debian packages with their dependencies: jq (uses apt)
   add npm <name>...      JavaScript packages with their dependencies: lodash, express@4 (uses npm)

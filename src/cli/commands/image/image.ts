@@ -8,8 +8,6 @@ import { cacheFolder } from "../../../shared/node/cache";
 import { currentImage, type BuiltImage } from "../../../image/store/current-image";
 import { requireCheckout } from "../../../shared/node/project";
 import { imageHostPackages } from "../../../image/builder/stage-runner/host-packages";
-import { whyNoBuild } from "../../../shared/node/build-host.mjs";
-import { packsNeedingRoot } from "../../../image/builder/pipeline";
 import { packNamed, packs } from "../../../image/builder/packs/list";
 import { writeLock } from "../../../image/builder/pins/write-lock";
 import { createReporter, megabytes } from "../../../image/builder/stage-runner/reporter";
@@ -26,8 +24,7 @@ export const image: Command = {
     help: `npm run drydock -- image <build|packs|prepare|sandbox|use|lock|prune|packages>
 
   build [PACK…]  build what is missing and make it the current image: all container images and packages, or the core and the
-                 named packs ("core" alone is the least). A few packs need x86-64 Linux and root: for those it calls sudo
-                 and installs the tools
+                 named packs ("core" alone is the least)
     --all        everything: the lessons' prebuilt checkpoints too
     --force      build every stage again
     --locked     use the pinned versions or fail; without it, the build replaces versions that Debian's mirror no longer has
@@ -97,8 +94,8 @@ async function build(argv: string[]): Promise<number> {
         },
     });
     if (values.all && positionals.length > 0) throw usage("image", "--all builds every pack, so name none");
-    const wanted = positionals.length > 0 ? positionals.map(name => packNamed(name).name) : await packsForThisSystem();
-    const request = { packs: wanted, force: values.force, locked: values.locked };
+    const wanted = positionals.length > 0 ? positionals.map(packNamed) : packs;
+    const request = { packs: wanted.map(({ name }) => name), force: values.force, locked: values.locked };
     const built = await withBuilder(async (builder, building) => {
         const built = await builder.image(request, building);
         if (!values.all) return built;
@@ -107,13 +104,6 @@ async function build(argv: string[]): Promise<number> {
     });
     console.log(values.json ? JSON.stringify({ id: built.id, folder: built.folder }) : describe(built));
     return 0;
-}
-
-/** All of them, except on a system where no stage can run as root. */
-async function packsForThisSystem(): Promise<string[]> {
-    const leftOut = whyNoBuild() ? await packsNeedingRoot() : [];
-    if (leftOut.length > 0) console.error(`Left out, because they need x86-64 Linux and root: ${leftOut.join(", ")}.`);
-    return packs.map(({ name }) => name).filter(name => !leftOut.includes(name));
 }
 
 function listPacks({ manifest }: BuiltImage): string {

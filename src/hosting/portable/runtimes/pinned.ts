@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DrydockError, messageOf } from "../../../shared/errors";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { cacheFolder } from "../../../shared/node/cache";
 import { fingerprintOf } from "../../../shared/node/file-hash";
 import { clients as allClients, type Client } from "./clients";

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, sep } from "node:path";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { root } from "../../../shared/node/project";
 import { linksForSite, sitePathOf } from "./links";
 

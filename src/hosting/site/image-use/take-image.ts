@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import * as v from "valibot";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import { inParallel } from "../../../shared/async/parallel";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { imagesFolder } from "../../../shared/node/cache";
 import { makeCurrent, openImage, type BuiltImage } from "../../../image/store/current-image";
 import type { Fingerprint } from "../../../shared/node/file-hash";

@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as v from "valibot";
+import { familiarImage, parseImage } from "../../../shared/domain/image-reference";
 import { entryForGuest, GUEST_ARCHITECTURES } from "../../../shared/domain/platform";
 import { DrydockError } from "../../../shared/errors";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";
@@ -35,16 +36,22 @@ const indexSchema = v.object({ manifests: v.array(descriptor) });
 const imageSchema = v.object({ mediaType: v.optional(v.string()), config: descriptor, layers: v.array(descriptor) });
 const configSchema = v.object({ os: v.string(), architecture: v.string() });
 
-/** "alpine:3.20" as student and registry write it. Throws "bundle.image-name". */
+/** The repository of another registry begins with its host. Throws "bundle.image-name". */
 export function parseImageName(name: string): { repository: string; tag: string } {
-    const [, path = "", tag = "latest"] = /^([^:@]+)(?::([^:@]+))?$/.exec(name) ?? [];
-    if (!isRepositoryName(path) || !isTag(tag) || path.split("/")[0]!.includes(".") || path.split("/").length > 2)
+    const { registry, repository: path, tag = "", digest } = parseImage(name);
+    const repository = registry === DOCKER_HUB ? path : `${registry}/${path}`;
+    if (
+        !isRepositoryName(repository) ||
+        !isTag(tag) ||
+        digest !== undefined ||
+        (registry === DOCKER_HUB && path.split("/").length > 2)
+    )
         throw new DrydockError(
             "bundle.image-name",
-            `"${name}" is not the name of an image on Docker Hub.`,
-            "Write it as students will, such as alpine:3.20 or bitnami/redis:7.4. Use --registry to name another registry.",
+            `"${name}" is not the name of an image in a public registry.`,
+            "Write it as students will, such as mongo:8 or ghcr.io/astral-sh/ruff:latest. To take it from elsewhere, add --registry.",
         );
-    return { repository: path.includes("/") ? path : `library/${path}`, tag };
+    return { repository, tag };
 }
 
 const sha256 = (bytes: Uint8Array | string): string => `sha256:${createHash("sha256").update(bytes).digest("hex")}`;
@@ -77,8 +84,10 @@ function skopeo(registry: string) {
  * Finds the image for the guest and pins it; fetches only its manifest and configuration. Rejects with
  * "bundle.no-image", "bundle.other-platform".
  */
-export async function resolveImage(name: string, registry: string, context: Context): Promise<BundledImage> {
-    const { repository, tag } = parseImageName(name);
+export async function resolveImage(name: string, from: string, context: Context): Promise<BundledImage> {
+    const { tag } = parseImageName(name);
+    const { repository, registry: own } = parseImage(name);
+    const registry = from === DOCKER_HUB ? own : from;
     const { inspect } = skopeo(registry);
     const raw = async (reference: string, ...argv: string[]): Promise<string> => {
         try {
@@ -131,7 +140,7 @@ export async function resolveImage(name: string, registry: string, context: Cont
     );
     return {
         kind: "image",
-        name: `${repository.replace(/^library\//, "")}:${tag}`,
+        name: familiarImage(name),
         registry,
         digest,
         blobs: { [digest]: Buffer.byteLength(manifest), ...blobs },
@@ -178,7 +187,7 @@ export async function fetchImages(
         context.progress(image.name);
         const { repository, tag } = parseImageName(image.name);
         const work = join(hub, "work");
-        await skopeo(image.registry).copy(`${repository}@${image.digest}`, work, context);
+        await skopeo(image.registry).copy(`${parseImage(image.name).repository}@${image.digest}`, work, context);
         const manifest = await readFile(join(work, "manifest.json"));
         if (sha256(manifest) !== image.digest)
             throw new DrydockError(

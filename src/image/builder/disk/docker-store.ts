@@ -4,10 +4,13 @@
  */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
+import { canonicalImage } from "../../../shared/domain/image-reference";
+import { messageOf } from "../../../shared/errors";
 import { decompress } from "../formats/compression";
 import { OPAQUE, WHITEOUT } from "../tree/layers";
-import { readTar, unpack, type TarEntry } from "../tree/tar";
+import { readTar, unpack, type ReadEntry, type TarEntry } from "../tree/tar";
 import { Tree } from "../tree/tree";
+import { inodeBytes } from "./ext4-layout";
 import { tarSplit } from "./tar-split";
 
 const HOME = "/var/lib/docker";
@@ -23,7 +26,7 @@ export interface StoreImage {
     digest: string;
     configuration: Buffer;
     /** The lowest first. `read` gives the blob as it is served. */
-    layers: readonly { digest: string; diffId: string; read(): Promise<Buffer> }[];
+    layers: readonly { digest: string; diffId: string; read: () => Promise<Buffer> }[];
 }
 
 interface StoredLayer {
@@ -38,6 +41,9 @@ interface StoredLayer {
 const sha256 = (content: Buffer | string): string => createHash("sha256").update(content).digest("hex");
 /** "sha256/HEX" */
 const asPath = (digest: string): string => digest.replace(":", "/");
+
+/** The builder cannot unpack a layer, although the engine may. The layers below it are in the store. */
+export class UnfitLayer extends Error {}
 
 export class DockerStore {
     readonly #layers = new Map<string, StoredLayer>();
@@ -82,10 +88,9 @@ export class DockerStore {
     }
 
     async #unpack(layer: StoreImage["layers"][number], chainId: string, below?: StoredLayer): Promise<StoredLayer> {
-        const archive = await decompress(await layer.read());
-        if (`sha256:${sha256(archive)}` !== layer.diffId) throw new Error(`the layer ${layer.digest} is damaged`);
-        const entries = readTar(archive);
-        const files = overlayFiles(entries);
+        const { archive, entries, files } = await readLayer(layer).catch((thrown: unknown) => {
+            throw new UnfitLayer(messageOf(thrown), { cause: thrown });
+        });
         const bytes = sizeOf(files);
         const split = await tarSplit(archive, entries);
         await this.store(files);
@@ -120,11 +125,33 @@ export class DockerStore {
     /** By these records a pull knows that it has a blob already, and a push that it can mount one. */
     #noteSource({ digest, diffId }: StoreImage["layers"][number], repository: string): void {
         const sources = this.#sources.get(diffId) ?? new Set();
-        sources.add(JSON.stringify({ Digest: digest, SourceRepository: `docker.io/${repository}`, HMAC: "" }));
+        sources.add(
+            JSON.stringify({
+                Digest: digest,
+                SourceRepository: canonicalImage(repository).replace(/:latest$/, ""),
+                HMAC: "",
+            }),
+        );
         this.#sources.set(diffId, sources);
         this.disk.write(`${RECORDS}/distribution/diffid-by-digest/${asPath(digest)}`, diffId);
         this.disk.write(`${RECORDS}/distribution/v2metadata-by-diffid/${asPath(diffId)}`, `[${[...sources].join()}]`);
     }
+}
+
+async function readLayer({
+    digest,
+    diffId,
+    read,
+}: StoreImage["layers"][number]): Promise<{ archive: Buffer; entries: ReadEntry[]; files: Tree }> {
+    const archive = await decompress(await read());
+    if (`sha256:${sha256(archive)}` !== diffId) throw new Error(`the layer ${digest} is damaged`);
+    const entries = readTar(archive);
+    if (entries.some(({ name }) => name.includes("\uFFFD"))) throw new Error("a file's name is not UTF-8");
+    const files = overlayFiles(entries);
+    // throws for what the disk's writer cannot store, which would otherwise fail the whole disk at its end
+    for (const [, node] of files.walk())
+        inodeBytes(node, 1, { first: 0, bytes: node.kind === "file" ? node.data.length : 0 }, 0);
+    return { archive, entries, files };
 }
 
 /** With whiteouts as overlayfs has them. */

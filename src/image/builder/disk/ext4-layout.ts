@@ -1,5 +1,5 @@
 /**
- * The on-disk structures of the guest's ext4: 4 GB without a journal, because the page keeps the blocks and a power cut
+ * The on-disk structures of the guest's ext4: 16 GB without a journal, because the page keeps the blocks and a power cut
  * there ends the whole VM. All metadata is at the start. Field names are those of the kernel's documentation
  * (filesystems/ext4).
  */
@@ -7,23 +7,46 @@ import type { TreeNode } from "../tree/node";
 
 export const BLOCK = 4096;
 const BLOCKS_PER_GROUP = 8 * BLOCK;
-const GROUPS = 32;
-export const BLOCKS = GROUPS * BLOCKS_PER_GROUP;
+/** Their descriptors fill one block. */
+const GROUPS = 128;
+const BLOCKS = GROUPS * BLOCKS_PER_GROUP;
 /** Capacity of the disk in bytes. Blocks that were never written take no space anywhere. */
 export const DISK_BYTES = BLOCKS * BLOCK;
 
 export const INODE_BYTES = 256;
 const INODES_PER_GROUP = 8192;
-export const INODES = GROUPS * INODES_PER_GROUP;
+const INODES = GROUPS * INODES_PER_GROUP;
 export const ROOT_INODE = 2;
 export const FIRST_INODE = 11;
+
+const TABLE_BLOCKS = (INODES_PER_GROUP * INODE_BYTES) / BLOCK;
 
 /** Block numbers. The superblock is in block 0, and the group descriptors are in block 1. */
 const BLOCK_BITMAPS = 2;
 const INODE_BITMAPS = BLOCK_BITMAPS + GROUPS;
 export const INODE_TABLES = INODE_BITMAPS + GROUPS;
-const TABLE_BLOCKS = (INODES_PER_GROUP * INODE_BYTES) / BLOCK;
-export const FIRST_DATA_BLOCK = INODE_TABLES + GROUPS * TABLE_BLOCKS;
+
+/** How much a file system can hold. */
+export interface Capacity {
+    groups: number;
+    blocks: number;
+    inodes: number;
+}
+
+export const FULL_CAPACITY: Capacity = { groups: GROUPS, blocks: BLOCKS, inodes: INODES };
+
+/** For a file system that is only read, and has at most this many groups. */
+export const COMPACT_GROUPS = 32;
+
+export const firstDataBlock = (groups: number): number => INODE_TABLES + groups * TABLE_BLOCKS;
+
+/** The smallest that holds `usage`. */
+export function capacityFor(usage: Pick<Usage, "blocks" | "inodes">): Capacity {
+    const groups = Math.ceil(Math.max(usage.blocks / BLOCKS_PER_GROUP, usage.inodes / INODES_PER_GROUP));
+    // a group that is there only for its inodes is whole, since its blocks are free
+    const blocks = usage.blocks > (groups - 1) * BLOCKS_PER_GROUP ? usage.blocks : groups * BLOCKS_PER_GROUP;
+    return { groups, blocks, inodes: groups * INODES_PER_GROUP };
+}
 
 /** Fixed, so that the same files produce the same disk. */
 const UUID = Buffer.from("d0c6d0c6000040008000000000000001", "hex");
@@ -168,17 +191,20 @@ export interface Usage {
 }
 
 /** All that comes before the inode tables: superblock, group descriptors and bitmaps. */
-export function headerBytes(usage: Usage, date: number): Buffer {
+export function headerBytes(usage: Usage, capacity: Capacity, date: number): Buffer {
     const header = Buffer.alloc(INODE_TABLES * BLOCK);
     const markFirst = (bitmap: number, bits: number): void => {
         header.fill(0xff, bitmap * BLOCK, bitmap * BLOCK + (bits >> 3));
         if (bits % 8 > 0) header[bitmap * BLOCK + (bits >> 3)] = (1 << (bits % 8)) - 1;
     };
-    for (let group = 0; group < GROUPS; group++) {
+    for (let group = 0; group < capacity.groups; group++) {
         const share = (used: number, each: number): number => Math.min(each, Math.max(0, used - group * each));
         const [blocks, inodes] = [share(usage.blocks, BLOCKS_PER_GROUP), share(usage.inodes, INODES_PER_GROUP)];
         const folders = usage.folders.filter(inode => Math.floor((inode - 1) / INODES_PER_GROUP) === group);
-        markFirst(BLOCK_BITMAPS + group, blocks);
+        const size = share(capacity.blocks, BLOCKS_PER_GROUP);
+        // a last group that is cut short has no free block, and the bits beyond it count as used
+        const isShort = size < BLOCKS_PER_GROUP;
+        markFirst(BLOCK_BITMAPS + group, isShort ? BLOCKS_PER_GROUP : blocks);
         markFirst(INODE_BITMAPS + group, inodes);
         // bits that stand for no inode count as used
         header.fill(0xff, (INODE_BITMAPS + group) * BLOCK + INODES_PER_GROUP / 8, (INODE_BITMAPS + group + 1) * BLOCK);
@@ -186,25 +212,25 @@ export function headerBytes(usage: Usage, date: number): Buffer {
             [0x00, 4, BLOCK_BITMAPS + group],
             [0x04, 4, INODE_BITMAPS + group],
             [0x08, 4, INODE_TABLES + group * TABLE_BLOCKS],
-            [0x0c, 2, BLOCKS_PER_GROUP - blocks], // bg_free_blocks_count_lo
+            [0x0c, 2, isShort ? 0 : size - blocks], // bg_free_blocks_count_lo
             [0x0e, 2, INODES_PER_GROUP - inodes], // bg_free_inodes_count_lo
             [0x10, 2, folders.length], // bg_used_dirs_count_lo
         ]);
     }
-    writeSuperblock(header.subarray(1024), usage, date);
+    writeSuperblock(header.subarray(1024), usage, capacity, date);
     return header;
 }
 
-function writeSuperblock(superblock: Buffer, usage: Usage, date: number): void {
+function writeSuperblock(superblock: Buffer, usage: Usage, { blocks, inodes }: Capacity, date: number): void {
     UUID.copy(superblock, 0x68); // s_uuid
     superblock.write("drydock", 0x78); // s_volume_name
     UUID.copy(superblock, 0xec); // s_hash_seed
     write(superblock, [
-        [0x00, 4, INODES],
-        [0x04, 4, BLOCKS],
-        [0x08, 4, Math.floor(BLOCKS / 100)], // s_r_blocks_count_lo: for root, when containers have filled the disk
-        [0x0c, 4, BLOCKS - usage.blocks],
-        [0x10, 4, INODES - usage.inodes],
+        [0x00, 4, inodes],
+        [0x04, 4, blocks],
+        [0x08, 4, Math.floor(blocks / 100)], // s_r_blocks_count_lo: for root, when containers have filled the disk
+        [0x0c, 4, blocks - usage.blocks],
+        [0x10, 4, inodes - usage.inodes],
         [0x18, 4, Math.log2(BLOCK) - 10], // s_log_block_size
         [0x1c, 4, Math.log2(BLOCK) - 10], // s_log_cluster_size
         [0x20, 4, BLOCKS_PER_GROUP],

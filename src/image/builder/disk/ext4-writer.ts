@@ -4,17 +4,18 @@ import { childrenOf, type FolderNode, type TreeNode } from "../tree/node";
 import type { Tree } from "../tree/tree";
 import {
     BLOCK,
-    BLOCKS,
     blocksFor,
+    capacityFor,
+    COMPACT_GROUPS,
     directoryBytes,
-    FIRST_DATA_BLOCK,
     FIRST_INODE,
+    firstDataBlock,
+    FULL_CAPACITY,
     headerBytes,
     INLINE_BYTES,
     INODE_BYTES,
     INODE_TABLES,
     inodeBytes,
-    INODES,
     ROOT_INODE,
     type Placement,
 } from "./ext4-layout";
@@ -30,19 +31,25 @@ interface Inode {
     parent: number;
 }
 
+export interface Ext4Options {
+    /** In seconds since 1970: the latest that any file gets. */
+    date: number;
+    /** Leaves no free space, so that the file is the whole disk. Otherwise the file ends with the last block in use. */
+    compact?: boolean;
+}
+
 /**
  * `fill` resolves to the disk's tree. It may pass parts to `store` beforehand, which writes their files' content and
- * empties these nodes: the layers of all images would not fit into memory together. The file ends with the last block in
- * use. `date`, in seconds since 1970, is the latest that any file gets.
+ * empties these nodes: the layers of all images would not fit into memory together.
  */
 export async function writeExt4(
     path: string,
-    date: number,
+    { date, compact = false }: Ext4Options,
     fill: (store: (part: Tree) => Promise<void>) => Promise<Tree>,
 ): Promise<void> {
     const file = await open(path, "w");
     try {
-        const writer = new Ext4Writer(file);
+        const writer = new Ext4Writer(file, compact);
         await writer.finish(await fill(part => writer.store(part)), date);
     } finally {
         await file.close();
@@ -51,11 +58,18 @@ export async function writeExt4(
 
 class Ext4Writer {
     readonly #placements = new Map<TreeNode, Placement>();
-    #nextBlock = FIRST_DATA_BLOCK;
-    #writtenBlocks = FIRST_DATA_BLOCK;
+    readonly #groups: number;
+    #nextBlock: number;
+    #writtenBlocks: number;
     #pending: Buffer[] = [];
 
-    constructor(private readonly file: FileHandle) {}
+    constructor(
+        private readonly file: FileHandle,
+        private readonly compact: boolean,
+    ) {
+        this.#groups = compact ? COMPACT_GROUPS : FULL_CAPACITY.groups;
+        this.#nextBlock = this.#writtenBlocks = firstDataBlock(this.#groups);
+    }
 
     async store(tree: Tree): Promise<void> {
         for (const [, node] of tree.walk()) {
@@ -74,7 +88,6 @@ class Ext4Writer {
         await this.store(tree);
         const inodes = numberInodes(tree.root);
         const used = FIRST_INODE - 1 + inodes.size - 1;
-        if (used > INODES) throw new Error(`the VM's disk has room for ${INODES} files, not for ${used}`);
         const table = Buffer.alloc(used * INODE_BYTES);
         const folders: number[] = [];
         for (const [node, { number, links, parent }] of inodes) {
@@ -94,14 +107,17 @@ class Ext4Writer {
             inodeBytes(node, links, this.#placements.get(node), date).copy(table, (number - 1) * INODE_BYTES);
         }
         await this.#flush();
+        const usage = { blocks: this.#nextBlock, inodes: used, folders };
+        const least = capacityFor(usage);
+        if (least.groups > this.#groups) throw new Error("the files do not fit on the disk");
+        if (this.compact) await this.file.truncate(least.blocks * BLOCK);
         await this.#write(table, INODE_TABLES);
-        await this.#write(headerBytes({ blocks: this.#nextBlock, inodes: used, folders }, date), 0);
+        await this.#write(headerBytes(usage, this.compact ? least : FULL_CAPACITY, date), 0);
     }
 
     async #place(node: TreeNode, content: Buffer): Promise<void> {
         this.#placements.set(node, { first: this.#nextBlock, bytes: content.length });
         this.#nextBlock += blocksFor(content.length);
-        if (this.#nextBlock > BLOCKS) throw new Error("the files do not fit on the VM's disk");
         this.#pending.push(content, Buffer.alloc(-content.length & (BLOCK - 1)));
         if ((this.#nextBlock - this.#writtenBlocks) * BLOCK >= BATCH_BYTES) await this.#flush();
     }

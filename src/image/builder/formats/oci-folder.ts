@@ -3,7 +3,6 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { link, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { attributeLayers, type HistoryEntry } from "./image-history";
 
 /**
  * How layers are stored and transferred. Measured in the emulated machine with nginx's layer (7.7 MB of files) over
@@ -47,7 +46,7 @@ export interface Configuration {
     os: string;
     config?: RuntimeSettings;
     rootfs: { type: string; diff_ids: string[] };
-    history?: HistoryEntry[];
+    history?: { created?: string; created_by?: string; empty_layer?: boolean; comment?: string }[];
 }
 
 export interface Layer {
@@ -137,20 +136,14 @@ export async function writeStacked(
     await writeIndex(folder, refs, config, [...manifest.layers, ...added.map(({ descriptor }) => descriptor)]);
 }
 
-/**
- * Adds the image in `layout` to the blobs of `folder`, as students get it: with each layer on the right line of its history.
- * Returns its entries for the folder's index.
- */
+/** Adds the image in `layout` to the blobs of `folder`. Returns its entries for the folder's index. */
 export async function publishImage(layout: string, folder: string): Promise<LayoutEntry[]> {
     const entries = await entriesOf(layout);
-    const { manifest, configuration } = await readImage(layout);
-    for (const { digest } of manifest.layers)
+    const { manifest } = await readImage(layout);
+    for (const { digest } of [entries[0]!, manifest.config, ...manifest.layers])
         if (existsSync(blobOf(layout, digest)) && !existsSync(blobOf(folder, digest)))
             await link(blobOf(layout, digest), blobOf(folder, digest));
-    const history = attributeLayers(configuration.history ?? []);
-    const config = await writeBlob(folder, manifest.config.mediaType, JSON.stringify({ ...configuration, history }));
-    const published = await writeBlob(folder, entries[0]!.mediaType, JSON.stringify({ ...manifest, config }));
-    return entries.map(entry => ({ ...entry, ...published }));
+    return entries;
 }
 
 export async function writeBlob(folder: string, mediaType: string, content: string | Uint8Array): Promise<Descriptor> {

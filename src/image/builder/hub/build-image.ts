@@ -1,15 +1,16 @@
-/** Builds an image from a Dockerfile and a recipe, as one layer on its parent's. */
+/** Builds an image from its recipe, as one layer on its parent's. */
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { DrydockError } from "../../../shared/errors";
+import { basename } from "node:path";
 import { compressZstd, decompress } from "../formats/compression";
-import type { HistoryEntry } from "../formats/image-history";
 import {
     blobOf,
     CONFIG_TYPE,
     digestOf,
+    entriesOf,
     LAYER_TYPE,
     readImage,
+    REF_NAME,
     writeBlob,
     writeIndex,
     type Configuration,
@@ -19,10 +20,10 @@ import { applyLayer, layerBetween } from "../tree/layers";
 import { readTar, writeTar } from "../tree/tar";
 import { Tree } from "../tree/tree";
 import { copyFiles } from "./copy";
-import { interpret, parentOf } from "./dockerfile";
 import { DECLARATION, explainMissingCommands } from "./missing-commands";
+import { instructionsOf, runtimeSettings } from "./settings";
 
-export interface Order extends Omit<Build, "root"> {
+export interface Order extends Omit<Build, "root" | "env"> {
     /** The folder for the layout. It gets the new layer only. */
     out: string;
     refs: readonly string[];
@@ -45,31 +46,25 @@ export async function filesOfImage(layouts: readonly string[]): Promise<Tree> {
     return tree;
 }
 
-/** Throws "image.dockerfile". */
+/** Throws "image.recipe". */
 export async function buildImage(recipe: Recipe, { out, refs, below, epoch, level, ...rest }: Order): Promise<void> {
-    const { files, version, progress, signal } = rest;
-    const dockerfile = files.text("/Dockerfile");
+    const { files, version, progress } = rest;
     const parent = below.length > 0 ? await readImage(below.at(-1)!) : undefined;
-    const args = { VERSION: version, ...recipe.args };
-    const { settings, steps, lines } = interpret(dockerfile, parent?.configuration.config, args);
-    const [runs, expected] = [steps.filter(({ kind }) => kind === "run").length, recipe.run ? 1 : 0];
-    if (runs !== expected)
-        throw new DrydockError(
-            "image.dockerfile",
-            `The image's Dockerfile has ${runs} RUN instructions, and its recipe stands in for ${expected}.`,
-            "Put the commands into the recipe's `run`, and mark its place with one RUN that names the recipe.",
-        );
+    const parentRef = parent && (await entriesOf(below.at(-1)!))[0]!.annotations[REF_NAME];
+    const labels = {
+        "org.opencontainers.image.title": refs[0]!.replace(/:.*/, ""),
+        ...(version !== undefined && { "org.opencontainers.image.version": version }),
+        "org.opencontainers.image.base.name": parentRef ?? "scratch",
+        ...recipe.labels,
+    };
+    const settings = runtimeSettings({ ...recipe, labels }, parent?.configuration.config);
 
     progress("building");
     const before = await filesOfImage(below);
-    const build: Build = { ...rest, root: before.clone() };
-    await recipe.prepare?.(build);
-    for (const step of steps) {
-        signal.throwIfAborted();
-        if (step.kind === "copy") copyFiles(step, files, build.root);
-        else if (step.kind === "folder") build.root.mkdir(step.path);
-        else await recipe.run!(build);
-    }
+    const build: Build = { ...rest, root: before.clone(), env: settings.Env! };
+    await recipe.run?.(build);
+    copyFiles(build, recipe.copy ?? {});
+    for (const folder of [recipe.workdir ?? "/", ...(recipe.volumes ?? [])]) build.root.mkdir(folder);
     if (files.has(DECLARATION)) explainMissingCommands(build.root, files.text(DECLARATION));
 
     progress("compressing");
@@ -82,16 +77,12 @@ export async function buildImage(recipe: Recipe, { out, refs, below, epoch, leve
         os: "linux",
         config: settings,
         rootfs: { type: "layers", diff_ids: [...(parent?.configuration.rootfs.diff_ids ?? []), digestOf(tar)] },
-        history: [...(parent?.configuration.history ?? []), ...historyOf(lines, created, parentOf(dockerfile))],
+        history: [
+            ...(parent?.configuration.history ?? []),
+            { created, created_by: `RUN recipes/${basename(recipe.code)}`, comment: parentRef && `FROM ${parentRef}` },
+            ...instructionsOf(recipe).map(created_by => ({ created, created_by, empty_layer: true })),
+        ],
     };
     const config = await writeBlob(out, CONFIG_TYPE, JSON.stringify(configuration));
     await writeIndex(out, refs, config, [...(parent?.manifest.layers ?? []), layer]);
 }
-
-/** The last line has the layer, as with buildah. Publishing moves it to the lines that made its files. */
-const historyOf = (lines: readonly string[], created: string, parent: string | undefined): HistoryEntry[] =>
-    lines.map((created_by, index) => ({
-        created,
-        created_by,
-        ...(index < lines.length - 1 ? { empty_layer: true } : parent !== undefined && { comment: `FROM ${parent}` }),
-    }));

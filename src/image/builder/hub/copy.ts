@@ -1,46 +1,23 @@
-/** Carries out a Dockerfile's COPY on a tree. */
 import { posix } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { groupId, idsOf } from "../dpkg/accounts";
-import { childrenOf, folderNode, type Attributes, type TreeNode } from "../tree/node";
-import type { Tree } from "../tree/tree";
-import type { Copy } from "./dockerfile";
+import type { Build, Copies } from "../recipes/recipe";
+import { childrenOf, type TreeNode } from "../tree/node";
 
-/** As in Docker: a folder's content is merged into the target, and a folder that exists keeps its owner and mode. */
-export function copyFiles({ sources, target, mode, owner }: Copy, files: Tree, root: Tree): void {
-    const ids = owner === undefined ? {} : ownerIn(root, owner);
-    const attributes: Partial<Attributes> = { ...ids, ...(mode !== undefined && { mode }) };
-    const mkdir = (path: string, wanted: Partial<Attributes>): void => {
-        if (root.get(path, true)?.kind === "folder") return;
-        mkdir(posix.dirname(path), ids);
-        root.put(path, folderNode(wanted));
-    };
+/** As a Dockerfile's COPY: a folder's content is merged into the target, and a folder that exists keeps its owner and mode. */
+export function copyFiles({ files, root }: Pick<Build, "files" | "root">, copies: Copies): void {
     const copy = (node: TreeNode, path: string): void => {
-        if (node.kind === "folder") {
-            mkdir(path, { mode: node.mode, ...attributes });
-            for (const [name, child] of childrenOf(node)) copy(child, posix.join(path, name));
-            return;
-        }
-        mkdir(posix.dirname(path), ids);
-        root.put(path, { ...node, ...(node.kind === "link" ? ids : attributes) });
+        if (node.kind !== "folder") return root.put(path, { ...node });
+        root.mkdir(path);
+        for (const [name, child] of childrenOf(node)) copy(child, posix.join(path, name));
     };
-    for (const source of sources) {
+    for (const [source, target] of Object.entries(copies)) {
         const node = files.get(source, true);
         if (!node)
             throw new DrydockError(
-                "image.dockerfile",
-                `The image's Dockerfile copies ${source}, which is not in its folder.`,
+                "image.recipe",
+                `The image's recipe copies ${source}, which is not in its folder.`,
                 "Correct the name, or add the file.",
             );
-        const intoFolder = target.endsWith("/") || root.get(target, true)?.kind === "folder";
-        copy(node, posix.resolve(target, node.kind !== "folder" && intoFolder ? posix.basename(source) : ""));
+        copy(node, posix.resolve(target, node.kind !== "folder" && target.endsWith("/") ? posix.basename(source) : ""));
     }
-}
-
-/** Without a group, Docker uses the user's number for both. */
-function ownerIn(root: Tree, owner: string): { uid: number; gid: number } {
-    const [user, group] = owner.split(":") as [string, string?];
-    const uid = /^\d+$/.test(user) ? Number(user) : idsOf(root, user).uid;
-    if (group === undefined) return { uid, gid: uid };
-    return { uid, gid: /^\d+$/.test(group) ? Number(group) : groupId(root, group) };
 }

@@ -1,5 +1,5 @@
 /** Which stages each container image needs. No stage imports this, so the list of recipes is part of no key. */
-import { readFile } from "node:fs/promises";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import { writeStacked } from "../formats/oci-folder";
@@ -10,13 +10,8 @@ import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
 import { HUB, pinnedRefsOf, pinnedVersionOf } from "../stages/container-image";
 import { alpineLikeImages, containerImages, type ContainerImage } from "../stages/container-images";
 import { icuStage } from "../stages/icu";
-import { imageWheelsStage } from "../stages/image-wheels";
 import type { Inputs } from "../stages/inputs";
-import { jarsStage } from "../stages/jars";
-import { buildahStage } from "./buildah-stage";
-import { parentOf } from "./dockerfile";
-import type { PlannedImage } from "./planned-image";
-import { recipeStage } from "./recipe-stage";
+import { recipeStage, type PlannedImage } from "./recipe-stage";
 
 /**
  * One stage for each image, so that a change rebuilds only that image. Output of each: an OCI layout, without the
@@ -26,36 +21,26 @@ export async function containerImageStages(
     inputs: Inputs,
     needs: Pick<RecipeInputs, "base" | "trust">,
 ): Promise<Map<ContainerImage, Stage>> {
-    const common = await hashPath(join(HUB, "common"));
     const icu = await icuStage(inputs);
     const stages = new Map<ContainerImage, Stage>();
-    const byFolder = new Map<string, Stage>();
-    /** By an image's name: its stage, after those of the images below it. */
-    const stacks = new Map<string, Stage[]>();
-    const stageOf = (folder: string): Stage => byFolder.get(folder) ?? notEarlier(folder);
+    /** By an image's folder: its stage, after those of the images below it. */
+    const stacks = new Map<string, Stage[]>([["scratch", []]]);
+    const stackOf = (folder: string): Stage[] => stacks.get(folder) ?? notEarlier(folder);
+    const stageOf = (folder: string): Stage => stackOf(folder).at(-1)!;
     for (const image of containerImages) {
-        const { folder } = image;
-        const parent = parentOf(await readFile(join(HUB, folder, "Dockerfile"), "utf8"));
+        const { folder, on = "debian" } = image;
+        const version = pinnedVersionOf(image, inputs);
         const planned: PlannedImage = {
             folder,
-            files: await hashPath(join(HUB, folder), GO_TESTS),
+            files: existsSync(join(HUB, folder)) ? await hashPath(join(HUB, folder), GO_TESTS) : undefined,
             refs: pinnedRefsOf(image, inputs),
-            version: pinnedVersionOf(image, inputs),
+            version,
             packages: inputs.lock.debian.images[folder],
             core: image.preloaded === "image",
-            parent,
-            below: parent === undefined ? [] : (stacks.get(parent) ?? notEarlier(parent)),
+            below: stackOf(on),
         };
-        const recipe = await recipes[folder]?.({ ...inputs, ...needs, icu, stageOf });
-        const stage = recipe
-            ? recipeStage(inputs, planned, recipe)
-            : buildahStage(inputs, planned, {
-                  common,
-                  jars: jarsStage(inputs, folder),
-                  wheels: imageWheelsStage(inputs, folder),
-              });
-        byFolder.set(folder, stage);
-        stacks.set(image.ref, [...planned.below, stage]);
+        const stage = recipeStage(inputs, planned, await recipes[folder]!({ ...inputs, ...needs, icu, version }));
+        stacks.set(folder, [...planned.below, stage]);
         stages.set(image, stage);
     }
     for (const image of alpineLikeImages)
@@ -65,7 +50,7 @@ export async function containerImageStages(
 
 function notEarlier(name: string): never {
     throw new DrydockError(
-        "image.dockerfile",
+        "image.recipe",
         `A container image is built from ${name}, which does not come before it in the list of images.`,
         "Correct the name, or the order in src/image/builder/stages/container-images.ts.",
     );

@@ -7,6 +7,7 @@
  * `command -v` finds it, as it finds the command in the official image.
  */
 import { DrydockError } from "../../../shared/errors";
+import type { Build } from "../recipes/recipe";
 import type { Tree } from "../tree/tree";
 
 export const DECLARATION = "missing-commands";
@@ -28,7 +29,6 @@ export function parseMissingCommands(text: string): Map<string, string> {
     return commands;
 }
 
-/** `explain_missing_commands` in vm-images/hub/common/packages.sh does the same for install.sh. */
 export function explainMissingCommands(root: Tree, declaration: string): void {
     for (const [name, advice] of parseMissingCommands(declaration)) {
         const [link, stub] = [`/usr/bin/${name}`, `${STUBS}/${name}`];
@@ -37,6 +37,12 @@ export function explainMissingCommands(root: Tree, declaration: string): void {
         root.write(stub, `#!/usr/lib/drydock/explain-missing\n${advice}\n`, { mode: 0o755 });
         root.symlink(link, stub);
     }
+}
+
+/** Puts the image's missing commands that fit `names` into `folder` too. */
+export function linkMissingCommands({ root, files }: Build, folder: string, names: RegExp): void {
+    for (const name of parseMissingCommands(files.text(DECLARATION)).keys())
+        if (names.test(name)) root.symlink(`${folder}/${name}`, `${STUBS}/${name}`);
 }
 
 const refusal = (what: string, remedy: string): DrydockError =>

@@ -1,11 +1,10 @@
 /** An image as one file, in both layouts that engines import: OCI's, and that of `docker save`. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { mkdir, rm, stat, symlink, writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { link, mkdir, rm, stat, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { pipeline } from "node:stream/promises";
-import { run } from "../stage-runner/program";
-import type { StageContext } from "../stage-runner/stage";
+import { create } from "tar";
 
 export interface ArchivedImage {
     /** Such as "drydock/sandbox:1.0.0", without a registry. */
@@ -26,11 +25,35 @@ const TYPE = "application/vnd.oci.image";
 
 const pathOf = ({ digest }: Descriptor): string => `blobs/${digest.replace(":", "/")}`;
 
-export async function writeImageArchive(
-    file: string,
-    image: ArchivedImage,
-    context: Pick<StageContext, "log" | "signal">,
-): Promise<void> {
+export interface HostFiles {
+    from: string;
+    /** Files and folders in `from`. */
+    names: readonly string[];
+    /** The folder in the layer. */
+    to?: string;
+    /** Names to leave out. */
+    skip?: RegExp;
+    /** For all, where the host's executable bits cannot be relied on. */
+    mode?: number;
+}
+
+/** A tar of the host's files, which root owns and everybody can read. Times stay: a server's ETags are made of them. */
+export const writeLayer = (file: string, { from, names, to, skip, mode }: HostFiles): Promise<void> =>
+    create(
+        {
+            file,
+            cwd: from,
+            prefix: to,
+            portable: true,
+            filter: path => !skip?.test(basename(path)),
+            onWriteEntry({ stat }) {
+                stat!.mode = (stat!.mode & ~0o7777) | (mode ?? (stat!.mode & 0o100 ? 0o755 : 0o644));
+            },
+        },
+        [...names],
+    );
+
+export async function writeImageArchive(file: string, image: ArchivedImage): Promise<void> {
     const folder = `${file}.layout`;
     await mkdir(join(folder, "blobs/sha256"), { recursive: true });
     async function json(name: string, value: unknown): Promise<string> {
@@ -42,7 +65,7 @@ export async function writeImageArchive(
         await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash);
         const { size } = await stat(path);
         const descriptor = { mediaType: `${TYPE}.${type}`, digest: `sha256:${hash.digest("hex")}`, size };
-        await symlink(resolve(path), join(folder, pathOf(descriptor)));
+        await link(path, join(folder, pathOf(descriptor)));
         return descriptor;
     }
 
@@ -61,6 +84,6 @@ export async function writeImageArchive(
     await json("oci-layout", { imageLayoutVersion: "1.0.0" });
     await json("index.json", { schemaVersion: 2, manifests: [{ ...manifest, platform, annotations }] });
     await json("manifest.json", [{ Config: pathOf(config), RepoTags: [name], Layers: layers.map(pathOf) }]);
-    await run("tar", ["-chf", file, "-C", folder, "oci-layout", "index.json", "manifest.json", "blobs"], context);
+    await writeLayer(file, { from: folder, names: ["oci-layout", "index.json", "manifest.json", "blobs"] });
     await rm(folder, { recursive: true });
 }

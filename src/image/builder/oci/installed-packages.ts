@@ -1,6 +1,6 @@
 /**
- * The production dependencies of a package, as they are installed. A build runs as root, where npm has neither the user's
- * registry nor, for an installed Drydock, a lock file.
+ * The production dependencies of a package, as they are installed. An installed Drydock has no lock file
+ * from which npm could install them again.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -5,23 +5,26 @@ import { dirname, join } from "node:path";
 import { baseIdOf } from "../../../machine/image/base";
 import { diskOf } from "../../../machine/native/disk-file";
 import { DrydockError } from "../../../shared/errors";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { stagesFolder } from "../../../shared/node/cache";
 import { GUEST_TARGET } from "../../../shared/node/guest-go.mjs";
 import { root } from "../../../shared/node/project";
 import type { BuiltImage } from "../../store/current-image";
 import { sandboxFingerprint } from "../../store/sandbox-fingerprint";
+import { readDeb } from "../formats/deb-file";
 import { openDebian } from "../pins/archive/open";
 import { readPins } from "../pins/pins";
 import { buildFlags, GO_TESTS } from "../stage-runner/go";
 import { ensureGo } from "../stage-runner/go-toolchain";
 import { run } from "../stage-runner/program";
 import { defineStage, hashPath, type Stage, type Workshop } from "../stage-runner/stage";
-import { writeImageArchive } from "./archive";
+import { openDisk } from "../stages/image-parts";
+import { writeImageArchive, writeLayer } from "./archive";
+import { writeSandboxDisk } from "./sandbox-disk";
 
 const SOURCE = join(root, "vm-images/sandbox");
 
-/** Needs root. Output: image.tar. */
+/** Output: image.tar. */
 export async function sandboxImageStage(workshop: Workshop, image: BuiltImage, ref: string): Promise<Stage> {
     if (image.manifest.emulator.cpu === undefined)
         throw new DrydockError(
@@ -39,23 +42,29 @@ export async function sandboxImageStage(workshop: Workshop, image: BuiltImage, r
         needs: [],
         async run({ out, log, signal }) {
             const work = join(out, "work");
-            const context = { log, signal, cwd: work };
             await mkdir(work);
             await run(await ensureGo({ log, signal }), ["build", ...buildFlags(), "-o", join(work, "launcher")], {
-                ...context,
+                log,
+                signal,
                 cwd: join(SOURCE, "launcher"),
                 env: GUEST_TARGET,
             });
             const disk = await diskOf(image, stagesFolder());
             await handBack(dirname(disk));
-            await mkdir(join(work, "packages"));
-            await openDebian({ lock, log, signal }).download(packages, join(work, "packages"));
-            const argv = [disk, "packages", fingerprint, "guest.ext4"];
-            await run("unshare", ["--mount", join(SOURCE, "make-disk.sh"), ...argv], context);
+            const debs = await Promise.all(
+                (await openDebian({ lock, log, signal }).files(packages)).map(file => readDeb(file)),
+            );
+            const vm = await openDisk(disk);
+            const e2fsprogs = debs.flatMap(({ entries }) => entries);
+            await writeSandboxDisk(join(work, "guest.ext4"), { vm, e2fsprogs, fingerprint }).finally(() => vm.close());
             await writeFile(join(work, "guest.id"), randomUUID());
-            await run("tar", ["-cf", "layer.tar", "--mode=a+rX", "launcher", "guest.id", "guest.ext4"], context);
+            await writeLayer(join(work, "layer.tar"), {
+                from: work,
+                names: ["launcher", "guest.id", "guest.ext4"],
+                mode: 0o755,
+            });
             const [layers, config] = [[join(work, "layer.tar")], { Entrypoint: ["/launcher"] }];
-            await writeImageArchive(join(out, "image.tar"), { ref, layers, config }, context);
+            await writeImageArchive(join(out, "image.tar"), { ref, layers, config });
             await rm(work, { recursive: true });
         },
     });

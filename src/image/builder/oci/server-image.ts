@@ -1,14 +1,17 @@
 /** The image of a server: Debian's Node.js, the VM image, and Drydock as an installed package. */
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
 import { baseIdOf } from "../../../machine/image/base";
+import { DrydockError } from "../../../shared/errors";
 import { root } from "../../../shared/node/project";
 import type { BuiltImage } from "../../store/current-image";
 import { noteOrigin } from "../../store/image-origin";
-import { run } from "../stage-runner/program";
 import { defineStage, hashPath, type Stage, type Workshop } from "../stage-runner/stage";
-import { writeImageArchive } from "./archive";
+import { addHostFiles } from "../tree/host-files";
+import { loadTree, saveTree } from "../tree/tar";
+import { Tree } from "../tree/tree";
+import { writeImageArchive, writeLayer, type HostFiles } from "./archive";
 import { installedDependencies, packageIn } from "./installed-packages";
 import { unpackedDebianStage } from "./unpacked-debian";
 
@@ -20,8 +23,8 @@ const USER = 10001;
 
 const [PROGRAM, VM_IMAGES] = ["opt/drydock", "opt/vm-images"];
 
-/** Run records change with every test run, and the others may hold a client's settings. */
-const LEFT_OUT = ["passes.json", ".npmrc", ".yarnrc", ".yarnrc.yml"];
+/** Run records change with every test run, and the hidden files may hold a client's settings. */
+const LEFT_OUT = /^(passes\.json|\.npmrc|\.yarnrc(\.yml)?)$|\.(js|css)\.map$/;
 
 /** The link is made at each start, because Kubernetes does not copy an image's files into a new volume. */
 const entryPoint = (packageFolder: string): string => `#!/bin/sh -e
@@ -46,8 +49,14 @@ export interface ServerImage {
     ref: string;
 }
 
-/** Needs root. Output: image.tar. */
+/** Output: image.tar. Throws "image.needs-linux". */
 export async function serverImageStage(workshop: Workshop, { image, dist, ref }: ServerImage): Promise<Stage> {
+    if (process.platform !== "linux" || process.arch !== "x64")
+        throw new DrydockError(
+            "image.needs-linux",
+            "The server's image gets this computer's npm packages, some of which are compiled, so it can be built only on x86-64 Linux.",
+            "To build only the sandbox's image, add --no-server.",
+        );
     const system = unpackedDebianStage(workshop, "server-system", PACKAGES, [baseIdOf(image.manifest)]);
     const dependencies = installedDependencies(root);
     let top = root;
@@ -69,83 +78,48 @@ export async function serverImageStage(workshop: Workshop, { image, dist, ref }:
             await hashPath(dist, /\.map$/),
         ],
         needs: [system],
-        async run({ out, log, signal }) {
-            const [work, debian] = [join(out, "work"), join(system.folder, "root")];
-            const added = join(work, "added");
-            await writeAdded(added, debian, image, packageFolder);
-            await noteOrigin(join(added, VM_IMAGES, image.id), ref);
+        async run({ out }) {
+            const work = join(out, "work");
+            const choice = join(work, "choice");
+            await mkdir(join(choice, image.id), { recursive: true });
+            await noteOrigin(join(choice, image.id), ref);
+            await writeFile(join(choice, "current"), `${image.id}\n`);
+            const tree = systemOf(await loadTree(join(system.folder, "root.tar")), packageFolder);
+            await addHostFiles(tree, choice, VM_IMAGES);
+            const layers = [join(work, "system.tar")];
+            await saveTree(tree, layers[0]!);
 
-            const layers = new Set<string>();
-            /** Appends `names` in `from` to a layer, below `to`. Times stay: the server's ETags are made of them. */
-            async function add(
-                layer: string,
-                from: string,
-                names: string[],
-                to = ".",
-                ...flags: string[]
-            ): Promise<void> {
-                const file = join(work, `${layer}.tar`);
-                layers.add(file);
-                const usual = ["--sort=name", "--numeric-owner", "--owner=0", "--group=0", "--mode=a+rX,go-w,ug-s"];
-                const excluded = [...LEFT_OUT, "*.js.map", "*.css.map"].map(name => `--exclude=${name}`);
-                const argv = [
-                    "-rf",
-                    file,
-                    ...usual,
-                    ...excluded,
-                    `--transform=s,^,${to}/,S`,
-                    ...flags,
-                    "-C",
-                    from,
-                    ...names,
-                ];
-                await run("tar", argv, { log, signal });
-            }
-            // nothing else of etc/, which names this computer's mirror and name servers
-            await add(
-                "system",
-                debian,
-                ["usr", "etc/ssl"],
-                ".",
-                "--exclude=usr/share/locale",
-                "--exclude=usr/share/man",
-            );
-            await add("vm-image", dirname(image.folder), [image.id], VM_IMAGES);
             const outermost = dependencies.filter(
                 folder => !dependencies.some(other => folder.startsWith(other + sep)),
             );
-            await add(
-                "dependencies",
-                top,
-                outermost.map(folder => relative(top, folder)),
-                PROGRAM,
-            );
-            await add("program", added, await readdir(added));
-            await add("program", root, own, packageFolder);
-            await add("program", dist, await readdir(dist), `${packageFolder}/dist`);
-            for (const name of ["data", "tmp"]) await mkdir(join(work, name));
-            await add("program", work, ["data"], ".", `--owner=${USER}`, `--group=${USER}`);
-            await add("program", work, ["tmp"], ".", "--mode=1777");
-            await writeImageArchive(
-                join(out, "image.tar"),
-                { ref, layers: [...layers], config: CONFIG },
-                { log, signal },
-            );
+            const parts: HostFiles[] = [
+                { from: dirname(image.folder), names: [image.id], to: VM_IMAGES },
+                { from: top, names: outermost.map(folder => relative(top, folder)), to: PROGRAM },
+                { from: root, names: own, to: packageFolder },
+                { from: dist, names: await readdir(dist), to: `${packageFolder}/dist` },
+            ];
+            for (const part of parts) {
+                layers.push(join(work, `${layers.length}.tar`));
+                await writeLayer(layers.at(-1)!, { ...part, skip: LEFT_OUT });
+            }
+            await writeImageArchive(join(out, "image.tar"), { ref, layers, config: CONFIG });
             await rm(work, { recursive: true });
         },
     });
 }
 
-/** The entry point, the choice of VM image, and what installing Debian's packages would have made. */
-async function writeAdded(folder: string, debian: string, image: BuiltImage, packageFolder: string): Promise<void> {
-    for (const name of ["etc/ssl/certs", "usr/bin", join(VM_IMAGES, image.id)])
-        await mkdir(join(folder, name), { recursive: true });
-    for (const name of ["bin", "lib", "lib64"]) await symlink(`usr/${name}`, join(folder, name));
-    const authorities = join(debian, "usr/share/ca-certificates/mozilla");
-    const certificates = (await readdir(authorities)).sort().map(name => readFile(join(authorities, name), "utf8"));
-    await writeFile(join(folder, "etc/ssl/certs/ca-certificates.crt"), (await Promise.all(certificates)).join("\n"));
-    await writeFile(join(folder, "etc/passwd"), `root:x:0:0::/:/bin/sh\ndrydock:x:${USER}:${USER}::/data:/bin/sh\n`);
-    await writeFile(join(folder, "etc/group"), `root:x:0:\ndrydock:x:${USER}:\n`);
-    await writeFile(join(folder, VM_IMAGES, "current"), `${image.id}\n`);
-    await writeFile(join(folder, "usr/bin/drydock"), entryPoint(packageFolder), { mode: 0o755 });
+/** Debian's programs, what installing their packages would have made, and the entry point. */
+function systemOf(debian: Tree, packageFolder: string): Tree {
+    const tree = new Tree();
+    for (const path of ["/usr", "/etc/ssl"]) tree.copy(path, path, debian);
+    tree.remove("/usr/share/locale", "/usr/share/man");
+    for (const name of ["bin", "lib", "lib64"]) tree.symlink(name, `usr/${name}`);
+    const certificates = tree.glob("/usr/share/ca-certificates/mozilla/*").map(path => tree.text(path));
+    tree.write("/etc/ssl/certs/ca-certificates.crt", certificates.join("\n"));
+    tree.write("/etc/passwd", `root:x:0:0::/:/bin/sh\ndrydock:x:${USER}:${USER}::/data:/bin/sh\n`);
+    tree.write("/etc/group", `root:x:0:\ndrydock:x:${USER}:\n`);
+    tree.write("/usr/bin/drydock", entryPoint(packageFolder), { mode: 0o755 });
+    tree.mkdir("/data", { uid: USER, gid: USER });
+    tree.mkdir("/tmp", { mode: 0o1777 });
+    return tree;
 }

@@ -1,15 +1,17 @@
-import { rm } from "node:fs/promises";
 import { join } from "node:path";
+import { readDeb } from "../formats/deb-file";
 import { openDebian } from "../pins/archive/open";
+import { Resolver } from "../pins/archive/resolve";
 import { SUITE } from "../pins/debian";
 import { refuseOlderLists } from "../pins/downgrades";
 import { readLock } from "../pins/lock";
-import { run } from "../stage-runner/program";
 import { defineStage, type Stage, type Workshop } from "../stage-runner/stage";
+import { saveTree, unpack } from "../tree/tar";
+import { Tree } from "../tree/tree";
 
 /**
- * The mirror's current amd64 packages and their dependencies, fetched again when `inputs` change. Needs root. Output:
- * root/, unpacked but not installed. Its etc/ and var/ name this computer and its mirror.
+ * The mirror's current packages and their dependencies, fetched again when `inputs` change. Output: root.tar, unpacked
+ * but not installed.
  */
 export const unpackedDebianStage = (
     workshop: Workshop,
@@ -23,11 +25,12 @@ export const unpackedDebianStage = (
         inputs: [SUITE, ...packages, ...inputs],
         needs: [],
         async run({ out, log, signal }) {
-            const lists = await openDebian({ log, signal }).lists();
+            const debian = openDebian({ log, signal });
+            const lists = await debian.lists();
             refuseOlderLists((await readLock()).debian.base, lists);
-            const source = lists.sourceLine();
-            const flags = ["--mode=root", "--variant=extract", "--architectures=amd64", `--include=${packages.join()}`];
-            await run("mmdebstrap", [...flags, SUITE, join(out, "root"), source], { log, signal });
-            await rm(join(out, "root/dev"), { recursive: true, force: true });
+            const root = new Tree();
+            for (const file of await debian.files(new Resolver(lists.packages).resolve(packages)))
+                unpack((await readDeb(file)).entries, root);
+            await saveTree(root, join(out, "root.tar"));
         },
     });

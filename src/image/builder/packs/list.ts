@@ -40,7 +40,7 @@ function packNameOf(image: ContainerImage): string {
 function imagePack(name: string): Pack {
     const images = offeredImages.filter(image => packNameOf(image) === name);
     const below = images.flatMap(({ on, below }) => (below === undefined ? (on ?? []) : ALPINE_LIKE));
-    const needs = below.map(folder => packNameOf(offeredImages.find(image => image.folder === folder)!));
+    const needs = offeredImages.filter(({ folder }) => below.includes(folder)).map(packNameOf);
     return {
         name,
         summary: images[0]!.contents,
@@ -82,7 +82,7 @@ export function imageNamed(ref: string): ContainerImage | undefined {
     const alike = named.filter(({ below }) => (below !== undefined) === tag.includes("alpine"));
     return (
         named.find(image => image.ref.endsWith(`:${tag}`)) ??
-        alike.find(image => image.ref.includes("slim") === tag.includes("slim")) ??
+        alike.find(image => ["slim", "fpm"].every(variant => image.ref.includes(variant) === tag.includes(variant))) ??
         alike[0] ??
         named[0]
     );

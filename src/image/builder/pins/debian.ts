@@ -32,8 +32,6 @@ export interface SuiteLists {
     sources(name: string): Promise<SourcePackage[]>;
     /** Downloads files that the lists name to `folder`, and keeps no copy in the cache. */
     fetch(files: readonly ArchiveFile[], folder: string): Promise<void>;
-    /** The `deb ...` line for an apt that is to use the same mirror and key. */
-    sourceLine(): string;
 }
 
 export interface DebianPackage {

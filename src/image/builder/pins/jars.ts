@@ -1,9 +1,9 @@
 /** Java libraries: fetched by the host's Maven, pinned by their hashes. */
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename, join, sep } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { findProgram, installDebianPackages } from "../../../shared/node/debian-packages";
+import { findProgram, installCommand } from "../../../shared/node/build-host.mjs";
 import { sha256 } from "../formats/deb-repository";
 import { run, type RunOptions } from "../stage-runner/program";
 import type { JarPins, JarWishes } from "./pinned";
@@ -34,13 +34,16 @@ async function download(
     context: RunOptions,
     take: (coordinates: string, file: string) => Promise<unknown>,
 ): Promise<void> {
-    // not among the host's packages, because `npm start` would wait for a Java runtime that few builds need
-    if (!findProgram("mvn")) installDebianPackages(["maven"]);
+    if (!findProgram("mvn"))
+        throw new DrydockError(
+            "image.tools-missing",
+            "The images of Kafka, Cassandra, HDFS and Spark need Maven, which this computer does not have.",
+            `Install it: ${installCommand(["maven"]) ?? "the package maven"}`,
+        );
     const work = await mkdtemp(join(tmpdir(), "drydock-jars-"));
     try {
         await writeFile(join(work, "pom.xml"), pomOf(wishes));
         const options = [
-            // a build under sudo must leave no files of root in the user's repository
             `-Dmaven.repo.local=${join(work, "repository")}`,
             "-DincludeScope=runtime",
             "-Dmdep.useRepositoryLayout",
@@ -52,7 +55,7 @@ async function download(
         const folder = join(work, "target/dependency");
         const paths = await readdir(folder, { recursive: true });
         for (const path of paths.filter(path => path.endsWith(".jar")).sort()) {
-            const parts = path.split("/");
+            const parts = path.split(sep);
             const release = parts.slice(-3, -1);
             const classifier = basename(path, ".jar").slice(release.join("-").length + 1);
             const coordinates = [parts.slice(0, -3).join("."), ...release, classifier].filter(Boolean);

@@ -19,17 +19,28 @@ export const BUILD_SECONDS = {
         "compressed-base": 200,
         prefetch: 60,
         debs: 69,
+        "hub-cassandra": 1293,
+        "hub-golang": 643,
+        "hub-hadoop": 812,
+        "hub-kafka": 445,
+        "hub-mariadb": 52,
+        "hub-maven": 136,
         "hub-node": 182,
+        "hub-openjdk": 403,
+        "hub-rabbitmq": 183,
+        "hub-spark": 2463,
         "hub-python-full": 70,
         "kubernetes-programs": 450,
     } as Readonly<Record<string, number>>,
-    /** A pack that needs root. The Python image took this long when buildah built it. */
-    rootPack: 140,
 } as const;
 
-const LONGEST_STAGES: Partial<Record<string, string>> = { kubernetes: "kubernetes-programs", apt: "debs" };
+const LONGEST_STAGES: Partial<Record<string, string>> = {
+    kubernetes: "kubernetes-programs",
+    apt: "debs",
+    hdfs: "hub-hadoop",
+};
 
-/** Of a pack that is built in Node, by itself. The Python image stands for those that were not measured. */
+/** Of a pack by itself. The Python image stands for those that were not measured. */
 export const packSeconds = (name: string): number =>
     stageSeconds(LONGEST_STAGES[name] ?? `hub-${name}`) ?? stageSeconds("hub-python")!;
 

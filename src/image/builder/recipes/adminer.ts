@@ -3,7 +3,7 @@ import { PHP, phpEffects } from "../dpkg/effects/php";
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
 import { HOST_TOOLS, LIBCURL, PERL } from "./left-out";
-import type { PlanRecipe } from "./recipe";
+import { byDrydock, fromDebian, type PlanRecipe } from "./recipe";
 
 /** Debian runs Adminer in Apache, but PHP's own server is enough. */
 export const LEFT_OUT = [
@@ -13,8 +13,19 @@ export const LEFT_OUT = [
     ...[...PERL, ...HOST_TOOLS, ...LIBCURL],
 ];
 
-export const adminer: PlanRecipe = () => ({
+export const adminer: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian(
+        "Adminer with PHP from Debian 13 (trixie) for linux/amd64, for MariaDB, MySQL, PostgreSQL and SQLite",
+    ),
+    copy: { "entrypoint.sh": "/usr/local/bin/", "index.php": "/var/www/html/" },
+    // answers several requests at a time
+    env: { ADMINER_VERSION: version!, PHP_CLI_SERVER_WORKERS: "2" },
+    user: "adminer",
+    workdir: "/var/www/html",
+    ports: [8080],
+    entrypoint: ["entrypoint.sh"],
+    cmd: ["php", "-S", "[::]:8080", "-t", "/var/www/html"],
     async run({ root, debs }) {
         installWithout(root, await debs(), LEFT_OUT, phpEffects);
         root.remove("/etc/apache2", "/etc/cron.d", "/usr/lib/systemd", "/usr/share/perl5", `/usr/share/php${PHP}*`);
@@ -28,4 +39,15 @@ export const adminer: PlanRecipe = () => ({
         root.mkdir("/var/www/html");
         finish(root);
     },
+});
+
+export const likePhpMyAdmin: PlanRecipe = () => ({
+    code: import.meta.filename,
+    description: byDrydock(
+        "Adminer with the port and the settings of phpMyAdmin's image, whose place it takes in compose files",
+    ),
+    copy: { "like-phpmyadmin.sh": "/usr/local/bin/" },
+    ports: [80],
+    entrypoint: ["like-phpmyadmin.sh"],
+    cmd: ["php", "-S", "[::]:80", "-t", "/var/www/html"],
 });

@@ -5,6 +5,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readDeb } from "../formats/deb-file";
+import { copyFiles } from "../hub/copy";
 import { explainMissingCommands, STUBS } from "../hub/missing-commands";
 import { appletsOf } from "../stages/busybox";
 import { HUB } from "../stages/container-image";
@@ -12,7 +13,15 @@ import { OPAQUE } from "../tree/layers";
 import { unpack } from "../tree/tar";
 import type { Build, PlanRecipe } from "./recipe";
 
-const ACCOUNT_COMMANDS = ["adduser", "addgroup", "deluser", "delgroup"];
+const FILES = {
+    apk: "/usr/sbin/",
+    packages: "/usr/share/apk/packages",
+    scripts: "/usr/share/apk/scripts",
+    // Only the layer of a stand-in puts these in PATH: src/sandbox/internet/hub/distributions/changes.ts
+    "stand-in": "/usr/lib/drydock/alpine",
+    crontab: "/etc/crontabs/root",
+    repositories: "/etc/apk/",
+};
 
 /** Not in PATH, where a stand-in puts a script of its own that calls this one. */
 const NC = "/usr/lib/drydock/nc";
@@ -29,12 +38,19 @@ export const alpineLike: PlanRecipe = async inputs => {
     // Not busybox-static: its shell prefers applets to PATH, so apk and maintainer scripts would get its awk and dpkg.
     const versions = { busybox: inputs.lock.debian.tools.busybox! };
     const nc = await readFile(join(HUB, "busybox/nc"), "utf8");
+    const adduser = await readFile(join(HUB, "busybox/adduser"), "utf8");
     return {
         code: import.meta.filename,
-        inputs: [JSON.stringify(versions), nc],
+        description:
+            "Debian 13 (trixie) for linux/amd64 with Alpine's commands: BusyBox's shell and small programs, adduser, addgroup and an apk that asks debian.lab; built by Drydock, not Alpine Linux and not the image of that name on Docker Hub",
+        cmd: ["/bin/sh"],
+        inputs: [JSON.stringify(versions), nc, adduser],
         async run(build) {
+            copyFiles(build, FILES);
+            build.root.chmod("/etc/crontabs/root", 0o600);
             const [file] = await (await inputs.debian()).files(versions);
             addCommands(build, unpack((await readDeb(file!)).entries).read("/usr/bin/busybox"));
+            build.root.write("/usr/local/sbin/adduser", adduser, { mode: 0o755 });
             build.root.write(NC, nc, { mode: 0o755 });
             build.root.symlink("/usr/bin/nc", NC);
         },
@@ -52,8 +68,7 @@ function addCommands({ root, files }: Build, busybox: Buffer): void {
     // its shell edits lines and knows what Alpine's scripts use: [[, ==, source
     root.symlink("/usr/bin/sh", "busybox");
     // before those that Debian's package adduser may bring along, which take other options
-    for (const name of ACCOUNT_COMMANDS) root.symlink(`/usr/local/sbin/${name}`, "adduser");
-    root.copy("/adduser", "/usr/local/sbin/adduser", files);
+    for (const name of ["addgroup", "deluser", "delgroup"]) root.symlink(`/usr/local/sbin/${name}`, "adduser");
     // what the image below declares as missing is missing from a variant on Debian: golang:alpine has no git either
     root.write(`${STUBS}/${OPAQUE}`, "");
     explainMissingCommands(root, NOT_IN_DEBIANS);

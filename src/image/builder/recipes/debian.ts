@@ -7,7 +7,7 @@ import { STUBS } from "../hub/missing-commands";
 import { readTar, unpack } from "../tree/tar";
 import { Tree } from "../tree/tree";
 import { ADDUSER } from "./common";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 const AUTHORITY = "/usr/local/share/ca-certificates/drydock.crt";
 
@@ -25,11 +25,19 @@ export const debian: PlanRecipe = inputs => {
     const kept = Object.fromEntries(KEPT_PACKAGES.map(name => [name, inputs.lock.debian.guest[name]!]));
     return {
         code: import.meta.filename,
+        description: fromDebian("Debian 13 (trixie) for linux/amd64, the smallest system without documentation"),
+        // For uv, which Dockerfiles copy into any image. It has its own list of CAs, and no key in /etc/uv/uv.toml changes that for
+        // all of its releases. Its list of Pythons to download is replaced by one whose addresses say why there are none.
+        env: {
+            SSL_CERT_FILE: "/etc/ssl/certs/ca-certificates.crt",
+            UV_PYTHON_DOWNLOADS_JSON_URL: "http://python.lab/uv/pythons.json",
+        },
+        cmd: ["bash"],
         needs: [base, trust],
         inputs: [JSON.stringify(kept)],
         async run({ root, files }) {
             unpack(readTar(await readFile(join(base.folder, "root.tar"))), root);
-            copyFiles({ kind: "copy", sources: ["/files"], target: "/" }, files, root);
+            copyFiles({ files, root }, { files: "/" });
             addAuthority(root, await readFile(join(trust.folder, "ca.crt")));
             // packages whose programs have alternatives make links to manuals there, and fail without the folders
             for (const section of [1, 5, 7, 8]) root.mkdir(`/usr/share/man/man${section}`);

@@ -2,7 +2,7 @@ import { holdPackages } from "../dpkg/database";
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
 import { GCC_EXTRAS } from "./left-out";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 export const LEFT_OUT = [...GCC_EXTRAS, "rpcsvc-proto", "libquadmath0"];
 
@@ -16,8 +16,13 @@ const UNUSED = {
     "/usr/share": "gcc gdb",
 };
 
-export const gcc: PlanRecipe = () => ({
+export const gcc: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian(
+        "The C and C++ compilers of GCC with binutils, make and the libraries' static and shared files from Debian 13 (trixie) for linux/amd64; no link-time optimisation or sanitizers",
+    ),
+    env: { GCC_VERSION: version! },
+    cmd: ["bash"],
     async run({ root, debs }) {
         installWithout(root, await debs(), LEFT_OUT);
         for (const [folder, names] of Object.entries(UNUSED))

@@ -1,7 +1,7 @@
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
 import { LIBCURL, PERL } from "./left-out";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, PATH, type PlanRecipe } from "./recipe";
 
 const PREFIX = "/usr/local/apache2";
 const TOOLS = "ab htpasswd htdigest htdbm rotatelogs logresolve htcacheclean fcgistarter checkgid".split(" ");
@@ -16,8 +16,22 @@ export const LEFT_OUT = [
     "liblua5.4-0",
 ];
 
-export const httpd: PlanRecipe = () => ({
+export const httpd: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian(
+        "The Apache HTTP Server from Debian 13 (trixie) for linux/amd64, laid out as containers expect it",
+    ),
+    copy: {
+        "conf/": "/usr/local/apache2/conf/",
+        "htdocs/": "/usr/local/apache2/htdocs/",
+        "bin/": "/usr/local/apache2/bin/",
+    },
+    env: { HTTPD_PREFIX: "/usr/local/apache2", HTTPD_VERSION: version!, PATH: `/usr/local/apache2/bin:${PATH}` },
+    workdir: "/usr/local/apache2",
+    ports: [80],
+    // lets connections end, then stops
+    stopSignal: "SIGWINCH",
+    cmd: ["httpd-foreground"],
     async run({ root, debs }) {
         installWithout(root, await debs(), LEFT_OUT);
         root.remove(...["md", "lua", "ldap", "authnz_ldap"].map(name => `/usr/lib/apache2/modules/mod_${name}.so`));

@@ -10,15 +10,21 @@ const SOURCE = join(HUB, "labstore/source");
 
 export const labstore: PlanRecipe = async () => ({
     code: import.meta.filename,
+    description:
+        "A key-value store, MapReduce and a message broker, small enough to read, for the lessons on distributed systems; Drydock's own",
+    labels: { "org.opencontainers.image.licenses": "MIT" },
+    // no volume: a new container starts with an empty store, one that is started again has what it had
+    workdir: "/usr/src/labstore",
+    ports: [7000],
+    entrypoint: ["labstore"],
     inputs: [await hashPath(SOURCE)],
-    async prepare(build) {
+    async run(build) {
         const program = join(build.work, "labstore");
         await buildGo(SOURCE, program, build);
-        build.files.write("/labstore", await readFile(program), { mode: 0o755 });
-        // with its tests, which a build context leaves out: students read this source
-        await addHostFiles(build.files, SOURCE, "/source");
-    },
-    run({ root }) {
-        for (const name of ["labctl", "labmr", "labmq"]) root.symlink(`/usr/local/bin/${name}`, "labstore");
+        // one program, which looks at the name it was called by
+        build.root.write("/usr/local/bin/labstore", await readFile(program), { mode: 0o755 });
+        // with its tests, which `files` leaves out: students read this source
+        await addHostFiles(build.root, SOURCE, "/usr/src/labstore");
+        for (const name of ["labctl", "labmr", "labmq"]) build.root.symlink(`/usr/local/bin/${name}`, "labstore");
     },
 });

@@ -1,37 +1,46 @@
-import { adminer } from "./adminer";
+import { adminer, likePhpMyAdmin } from "./adminer";
 import { alpineLike } from "./alpine-like";
-import { busybox } from "./busybox";
+import { busybox, likeBusybox128 } from "./busybox";
 import { caddy } from "./caddy";
+import { cassandra } from "./cassandra";
 import { debian } from "./debian";
 import { dockerfile } from "./dockerfile";
 import { etcd } from "./etcd";
 import { gcc } from "./gcc";
+import { golang } from "./golang";
+import { hadoop } from "./hadoop";
 import { haproxy } from "./haproxy";
 import { helloWorld } from "./hello-world";
 import { httpd } from "./httpd";
+import { kafka } from "./kafka";
 import { kubernetes } from "./kubernetes";
 import { labstore } from "./labstore";
+import { mariadb } from "./mariadb";
+import { maven } from "./maven";
 import { memcached } from "./memcached";
 import { nats } from "./nats";
 import { networkTools } from "./network-tools";
 import { nginx } from "./nginx";
 import { node } from "./node";
 import { nodeFull } from "./node-full";
+import { openjdk } from "./openjdk";
 import { php } from "./php";
+import { phpFpm } from "./php-fpm";
 import { postgres } from "./postgres";
 import { prometheus } from "./prometheus";
 import { python } from "./python";
 import { pythonFull } from "./python-full";
+import { rabbitmq } from "./rabbitmq";
 import type { PlanRecipe } from "./recipe";
 import { redis } from "./redis";
 import { registry } from "./registry";
 import { ruby } from "./ruby";
 import { sampleServer } from "./sample-server";
+import { spark } from "./spark";
 import { uv, uvWithPython } from "./uv";
-import { withoutRun } from "./without-run";
-import { wordpress } from "./wordpress";
+import { wordpress, wordpressFpm } from "./wordpress";
 
-/** By the image's folder in vm-images/hub. buildah builds the images that are not here, and needs root. */
+/** By the image's folder in vm-images/hub. */
 export const recipes: Readonly<Record<string, PlanRecipe>> = {
     "hello-world": helloWorld,
     debian,
@@ -42,8 +51,8 @@ export const recipes: Readonly<Record<string, PlanRecipe>> = {
     "node-full": nodeFull,
     uv,
     "uv-python": uvWithPython,
-    "busybox-like-1.28": withoutRun,
-    "adminer-like-phpmyadmin": withoutRun,
+    "busybox-like-1.28": likeBusybox128,
+    "adminer-like-phpmyadmin": likePhpMyAdmin,
     dockerfile,
     kubernetes,
     labstore,
@@ -65,5 +74,16 @@ export const recipes: Readonly<Record<string, PlanRecipe>> = {
     adminer,
     php,
     wordpress,
+    "php-fpm": phpFpm,
+    "wordpress-fpm": wordpressFpm,
     ruby,
+    golang,
+    openjdk,
+    maven,
+    mariadb,
+    rabbitmq,
+    kafka,
+    cassandra,
+    hadoop,
+    spark,
 };

@@ -3,10 +3,17 @@ import { memcachedEffects } from "../dpkg/effects/memcached";
 import { installPackages } from "../dpkg/install";
 import { dropPackages } from "../dpkg/remove";
 import { finish } from "./common";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
-export const memcached: PlanRecipe = () => ({
+export const memcached: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian("memcached from Debian 13 (trixie) for linux/amd64, set up as containers expect it"),
+    copy: { "docker-entrypoint.sh": "/usr/local/bin/" },
+    env: { MEMCACHED_VERSION: version! },
+    user: "memcache",
+    ports: [11211],
+    entrypoint: ["docker-entrypoint.sh"],
+    cmd: ["memcached"],
     async run({ root, debs }) {
         // the number that settings made for containers count on
         addUser(root, "memcache", { system: true, id: 11211, shell: "/bin/false", comment: "Memcached" });

@@ -6,6 +6,9 @@ import type { PlanRecipe } from "./recipe";
 
 export const networkTools: PlanRecipe = () => ({
     code: import.meta.filename,
+    description:
+        "dig, ip, ss, tcpdump and other network tools from Debian 13 (trixie) for linux/amd64; a selection of Drydock's own",
+    cmd: ["bash"],
     async run({ root, debs }) {
         installPackages(root, await debs(), networkToolsEffects);
         dropPackages(root, ["systemd-standalone-sysusers", "adduser"]);

@@ -3,10 +3,25 @@ import { nginxEffects } from "../dpkg/effects/nginx";
 import { installPackages } from "../dpkg/install";
 import { dropPackages } from "../dpkg/remove";
 import { addAdduser, finish } from "./common";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
-export const nginx: PlanRecipe = () => ({
+export const nginx: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian("nginx from Debian 13 (trixie) for linux/amd64, set up as containers expect it"),
+    copy: {
+        "etc/": "/etc/",
+        "etc/nginx/conf.d/default.conf": "/usr/share/nginx/",
+        nginx: "/usr/local/sbin/",
+        service: "/etc/init.d/nginx",
+        "html/": "/usr/share/nginx/html/",
+        "docker-entrypoint.sh": "/",
+        "entrypoint.d/": "/docker-entrypoint.d/",
+    },
+    env: { NGINX_VERSION: version! },
+    ports: [80],
+    stopSignal: "SIGQUIT",
+    entrypoint: ["/docker-entrypoint.sh"],
+    cmd: ["nginx", "-g", "daemon off;"],
     async run({ root, debs }) {
         installPackages(root, await debs(), nginxEffects);
         // for tuning the host's network when the service starts

@@ -4,12 +4,13 @@ import { readStatus } from "../dpkg/database";
 import { pythonEffects } from "../dpkg/effects/python";
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 export const LEFT_OUT = ["git-man", "node-corepack"];
 
 export const nodeFull: PlanRecipe = () => ({
     code: import.meta.filename,
+    description: fromDebian("Node.js with git, Python and common tools from Debian 13 (trixie) for linux/amd64"),
     async run({ root, debs }) {
         const installed = readStatus(root);
         const added = (await debs()).filter(({ name }) => !installed.has(name));

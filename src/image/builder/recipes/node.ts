@@ -16,7 +16,7 @@ import { readTar, unpack } from "../tree/tar";
 import type { Tree } from "../tree/tree";
 import { addAdduser, finish } from "./common";
 import { recordOwnPackage } from "./own-package";
-import type { Build, PlanRecipe } from "./recipe";
+import { fromDebian, type Build, type PlanRecipe } from "./recipe";
 
 export const LEFT_OUT = ["node-corepack"];
 
@@ -32,7 +32,20 @@ export const node: PlanRecipe = async inputs => {
     const yarnVersion = inputs.lock.yarnProgram!.version;
     return {
         code: import.meta.filename,
-        args: { YARN: yarnVersion },
+        description: fromDebian(
+            "Node.js from Debian 13 (trixie) for linux/amd64 with npm, yarn and Corepack; of languages' data English and German",
+        ),
+        copy: { "docker-entrypoint.sh": "/usr/local/bin/" },
+        // the sandbox's authority, which Node.js does not look for where Debian keeps it
+        // node.lab has no signatures of npm's registry for Corepack to check. It still checks the hash in a packageManager field.
+        env: {
+            NODE_VERSION: inputs.version!,
+            YARN_VERSION: yarnVersion,
+            COREPACK_INTEGRITY_KEYS: "0",
+            NODE_EXTRA_CA_CERTS: "/usr/local/share/ca-certificates/drydock.crt",
+        },
+        entrypoint: ["docker-entrypoint.sh"],
+        cmd: ["node"],
         needs: [toolchain, programs, inputs.icu],
         async run(build) {
             const { root, files, progress } = build;
@@ -54,7 +67,7 @@ export const node: PlanRecipe = async inputs => {
             await replaceProgram(build, toolchain);
             progress("making the snapshot and npm's bytecode in a VM");
             const step = { script: `sh -eu ${START}/record.sh`, outputs: RECORDED };
-            await runInGuest(inputs, root, step, { ...build, out: build.work });
+            await runInGuest(inputs, build, step);
             root.remove(START);
             finish(root);
         },

@@ -6,7 +6,7 @@ import type { Tree } from "../tree/tree";
 import { finish } from "./common";
 import { HOST_TOOLS, PERL } from "./left-out";
 import { addProcps } from "./procps";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 /** a2enmod and the like are in Perl; the image's bin/a2 stands in for them. */
 export const LEFT_OUT = [...PERL, ...HOST_TOOLS, "libjansson4"];
@@ -35,12 +35,34 @@ DirectoryIndex index.php index.html
 const SERVERS = { StartServers: 2, MinSpareServers: 2, MaxSpareServers: 4, MaxRequestWorkers: 20 };
 const LOGS = { access: "/dev/stdout", other_vhosts_access: "/dev/stdout", error: "/dev/stderr" };
 
-export const php: PlanRecipe = () => ({
+export const phpVariables = (version: string): Record<string, string> => ({
+    PHP_VERSION: version,
+    PHP_INI_DIR: INI,
+    PHP_INI_SCAN_DIR: `${INI}/conf.d`,
+    PHPRC: INI,
+});
+
+export const php: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian(
+        "PHP in the Apache HTTP Server from Debian 13 (trixie) for linux/amd64, laid out as containers expect it",
+    ),
+    copy: { "bin/": "/usr/local/bin/" },
+    env: {
+        ...phpVariables(version!),
+        APACHE_CONFDIR: "/etc/apache2",
+        APACHE_ENVVARS: "/etc/apache2/envvars",
+    },
+    workdir: "/var/www/html",
+    ports: [80],
+    // lets connections end, then stops
+    stopSignal: "SIGWINCH",
+    entrypoint: ["docker-php-entrypoint"],
+    cmd: ["apache2-foreground"],
     async run({ root, debs }) {
         installWithout(root, await debs(), LEFT_OUT, { ...apacheEffects, ...phpEffects });
         root.remove("/usr/lib/systemd", "/etc/cron.d", "/usr/share/perl5");
-        configurePhp(root);
+        configurePhp(root, "apache2");
         configureApache(root);
         addProcps(root);
         finish(root);
@@ -58,12 +80,12 @@ export function installExtension(root: Tree, name: string): void {
     root.write(`${INI}/conf.d/docker-php-ext-${name}.ini`, `${directive}=${name}\n`);
 }
 
-/** Debian has settings for each SAPI (cli, apache2), and containers have one place for both. */
-function configurePhp(root: Tree): void {
+/** Debian has settings for each SAPI (cli, apache2, fpm), and containers have one place for all. */
+export function configurePhp(root: Tree, server: "apache2" | "fpm"): void {
     for (const name of ["php.ini-development", "php.ini-production"])
         root.copy(`/usr/lib/php/${PHP}/${name}`, `${INI}/${name}`);
     root.remove("/etc/php", `/usr/lib/php/${PHP}`, "/usr/share/php*", "/var/lib/php/modules");
-    for (const sapi of ["cli", "apache2"])
+    for (const sapi of ["cli", server])
         for (const name of ["conf.d", "php.ini"]) root.symlink(`/etc/php/${PHP}/${sapi}/${name}`, `${INI}/${name}`);
     BUILT_IN.forEach((name, index) => {
         // others build on xml too
@@ -74,6 +96,8 @@ function configurePhp(root: Tree): void {
     for (const file of root.list(folder))
         if (![...BUILT_IN, "opcache"].some(name => file === `${name}.so`))
             root.move(`${folder}/${file}`, `${UNINSTALLED}/${file}`);
+    // As in the official image, whose PHP is not Debian's: apt's extensions would install, and never be loaded.
+    root.write("/etc/apt/preferences.d/no-debian-php", "Package: php*\nPin: release *\nPin-Priority: -1\n");
     // where scripts written for the image of this name look for it
     root.symlink("/usr/local/bin/php", `/usr/bin/php${PHP}`);
 }

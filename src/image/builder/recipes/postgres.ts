@@ -8,7 +8,7 @@ import { unpack } from "../tree/tar";
 import { addAdduser, addGosu, finish } from "./common";
 import { HOST_TOOLS, PERL } from "./left-out";
 import { addProcps } from "./procps";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 const HOME = "/var/lib/postgresql";
 const PROGRAMS = "/usr/lib/postgresql/17";
@@ -46,8 +46,26 @@ const INITDB =
 
 export const postgres: PlanRecipe = inputs => ({
     code: import.meta.filename,
+    description: fromDebian(
+        "PostgreSQL from Debian 13 (trixie) for linux/amd64 with a database cluster made in advance, without compilation of queries (JIT)",
+    ),
+    copy: { "docker-entrypoint.sh": "/usr/local/bin/" },
+    env: {
+        PATH: "/usr/local/sbin:/usr/local/bin:/usr/lib/postgresql/17/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+        LANG: "en_US.utf8",
+        PG_MAJOR: "17",
+        PG_VERSION: inputs.version!,
+        PGDATA: "/var/lib/postgresql/data",
+    },
+    volumes: ["/var/lib/postgresql/data"],
+    ports: [5432],
+    // fast shutdown: clients are sent away, what was committed is kept
+    stopSignal: "SIGINT",
+    entrypoint: ["docker-entrypoint.sh"],
+    cmd: ["postgres"],
     needs: [inputs.icu],
-    async run({ root, debs, work, log, signal, progress }) {
+    async run(build) {
+        const { root, debs } = build;
         // the number that volumes and settings made for containers count on
         const user = addUser(root, "postgres", {
             system: true,
@@ -78,7 +96,7 @@ export const postgres: PlanRecipe = inputs => ({
         const locales = packages.find(({ name }) => name === "locales")!;
         root.copy("/usr/share/i18n", "/usr/share/i18n", unpack(locales.entries));
         const step = { script: `${LOCALEDEF}\n${INITDB}\nchmod -R a+rX ${CLUSTER}`, outputs: [LOCALE, CLUSTER] };
-        await runInGuest(inputs, root, step, { out: work, log, signal, progress });
+        await runInGuest(inputs, build, step);
         root.remove("/usr/share/i18n");
         // the package's own lost their modules with /usr/share/perl5
         addAdduser(root);

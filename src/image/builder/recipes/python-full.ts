@@ -3,12 +3,13 @@ import { pythonFullEffects } from "../dpkg/effects/python-full";
 import { installWithout } from "../dpkg/remove";
 import { finish } from "./common";
 import { GCC_EXTRAS } from "./left-out";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 export const LEFT_OUT = [...GCC_EXTRAS, "git-man"];
 
 export const pythonFull: PlanRecipe = () => ({
     code: import.meta.filename,
+    description: fromDebian("Python with compilers, headers and common tools from Debian 13 (trixie) for linux/amd64"),
     async run({ root, debs }) {
         installWithout(root, await debs(), LEFT_OUT, pythonFullEffects);
         root.remove("/usr/lib/gcc/*/*/lib*san*.a", "/usr/libexec/gcc/*/*/lto1", "/usr/bin/*lto-dump*");

@@ -11,7 +11,7 @@ import { contentOf, readZip } from "../python/zip";
 import type { Tree } from "../tree/tree";
 import { addAdduser, finish } from "./common";
 import { recordOwnPackage } from "./own-package";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, type PlanRecipe } from "./recipe";
 
 const MINOR = "3.13";
 const LIBRARY = `/usr/lib/python${MINOR}`;
@@ -19,8 +19,14 @@ const LOCAL = `/usr/local/lib/python${MINOR}`;
 /** As it is in sys.path. */
 const PACKAGES = `${LOCAL}/dist-packages`;
 
-export const python: PlanRecipe = () => ({
+export const python: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian("Python and pip from Debian 13 (trixie) for linux/amd64"),
+    // The bytecode of a package is written when it is installed, as everywhere: without it each start of a container would
+    // compile anew. PYTHONDONTWRITEBYTECODE is not set for the same reason.
+    // The sandbox's authority is in the system's store; the library requests brings a store of its own.
+    env: { LANG: "C.UTF-8", REQUESTS_CA_BUNDLE: "/etc/ssl/certs/ca-certificates.crt", PYTHON_VERSION: version! },
+    cmd: ["python3"],
     async run(build) {
         const { root, files, progress } = build;
         installPackages(root, await build.debs(), pythonEffects);

@@ -2,15 +2,28 @@ import { rubyEffects } from "../dpkg/effects/ruby";
 import { installWithout } from "../dpkg/remove";
 import type { Tree } from "../tree/tree";
 import { finish } from "./common";
-import type { PlanRecipe } from "./recipe";
+import { fromDebian, PATH, type PlanRecipe } from "./recipe";
 
 /** Ruby itself has RubyGems too, and the base has the one CA that counts. */
 export const LEFT_OUT = ["ruby-rubygems", "openssl", "ca-certificates", "ruby-xmlrpc", "ruby-net-telnet"];
 
 const GEMS = "/usr/lib/ruby/gems/3.3.0";
 
-export const ruby: PlanRecipe = () => ({
+export const ruby: PlanRecipe = ({ version }) => ({
     code: import.meta.filename,
+    description: fromDebian("Ruby from Debian 13 (trixie) for linux/amd64 with RubyGems and Bundler"),
+    copy: { "bin/": "/usr/local/bin/" },
+    // system: a Gemfile.lock made with another Bundler does not fetch that one
+    env: {
+        LANG: "C.UTF-8",
+        RUBY_VERSION: version!,
+        GEM_HOME: "/usr/local/bundle",
+        BUNDLE_SILENCE_ROOT_WARNING: "1",
+        BUNDLE_VERSION: "system",
+        BUNDLE_APP_CONFIG: "/usr/local/bundle",
+        PATH: `/usr/local/bundle/bin:${PATH}`,
+    },
+    cmd: ["irb"],
     async run({ root, debs }) {
         installWithout(root, await debs(), LEFT_OUT, rubyEffects);
         removeDevelopmentFiles(root);

@@ -4,15 +4,16 @@ import { join, posix } from "node:path";
 import { DrydockError } from "../../../shared/errors";
 import { contentOf, readZip } from "../python/zip";
 import { imageWheelsStage } from "../stages/image-wheels";
-import type { PlanRecipe } from "./recipe";
+import { byDrydock, type ImageSettings, type PlanRecipe } from "./recipe";
 
 const uvIn =
-    (folder: string): PlanRecipe =>
+    (folder: string, settings: ImageSettings): PlanRecipe =>
     inputs => {
         const wheels = imageWheelsStage(inputs, "uv")!;
         const { filename } = inputs.lock.imageWheels!.uv![0]!;
         return {
             code: import.meta.filename,
+            ...settings,
             needs: [wheels],
             async run({ root, version }) {
                 if (version !== undefined && !filename.startsWith(`uv-${version}-`))
@@ -31,5 +32,13 @@ const uvIn =
         };
     };
 
-export const uv = uvIn("/");
-export const uvWithPython = uvIn("/usr/local/bin");
+export const uv = uvIn("/", {
+    description: byDrydock("uv from its wheel on PyPI for linux/amd64, on Debian 13 (trixie)"),
+    workdir: "/io",
+    entrypoint: ["/uv"],
+});
+export const uvWithPython = uvIn("/usr/local/bin", {
+    description: byDrydock("uv from its wheel on PyPI for linux/amd64, with Python from Debian 13 (trixie)"),
+    env: { UV_TOOL_BIN_DIR: "/usr/local/bin" },
+    cmd: ["/usr/local/bin/uv"],
+});

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { delay } from "../../../shared/async/abort";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { cacheFolder } from "../../../shared/node/cache";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { folderId, tryLock, type ProcessLock } from "../../../shared/process-locks/process-lock";

@@ -1,30 +1,12 @@
-/** What a build needs on the host: always Go and pip, and more for root builds. */
+/** What a build needs on the host: Go and pip, and Maven for the data systems. */
 import { existsSync } from "node:fs";
 import { DrydockError } from "../../../shared/errors";
 import { findProgram, installCommand, pipPython, whyNoTools } from "../../../shared/node/build-host.mjs";
 
 export { findProgram as findHostProgram, pipPython };
-export { requireRootBuild } from "./root-build";
 
 /** By a program's name, or an absolute path that must exist: the Debian package that contains it. */
 type Needs = Readonly<Record<string, string>>;
-
-const ROOT_BUILDS: Needs = {
-    buildah: "buildah",
-    unshare: "util-linux",
-    mount: "mount",
-    tar: "tar",
-    zstd: "zstd",
-    xz: "xz-utils",
-    "dpkg-deb": "dpkg",
-    // from here on, for the images of sandboxes
-    mmdebstrap: "mmdebstrap",
-    "/usr/share/keyrings/debian-archive-keyring.gpg": "debian-archive-keyring",
-    mke2fs: "e2fsprogs",
-    ip: "iproute2",
-    gcc: "gcc",
-    "/usr/include/stdio.h": "libc6-dev",
-};
 
 /** What Go needs to download modules. */
 const GO: Needs = { go: "golang-go", "/etc/ssl/certs/ca-certificates.crt": "ca-certificates" };
@@ -52,12 +34,9 @@ export function requirePip(): string {
     );
 }
 
-/** The Debian packages that are missing for the packs that need root, and for the images of sandboxes. */
-export const rootBuildPackages = (): string[] => packagesFor(ROOT_BUILDS);
-
 /** The Debian packages that are missing for any build. `agentOnly`: only for the guest agent's native tests. */
 export function imageHostPackages(options: { agentOnly?: boolean } = {}): Promise<string[]> {
     if (options.agentOnly) return Promise.resolve(packagesFor(GO));
-    const all = packagesFor({ ...GO, ...ROOT_BUILDS });
+    const all = packagesFor({ ...GO, mvn: "maven" });
     return Promise.resolve(pipPython() ? all : [...all, "python3-pip"]);
 }

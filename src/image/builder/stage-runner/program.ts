@@ -27,11 +27,10 @@ const TAIL = 15;
 export const tailOf = (log: string): string =>
     existsSync(log) ? readFileSync(log, "utf8").trimEnd().split("\n").slice(-TAIL).join("\n") : "";
 
-const systemSettings = (): Record<string, string> =>
-    process.platform === "win32"
-        ? { PYTHONUTF8: "1" }
-        : // chroot and mke2fs are in sbin, which root's PATH lacks after a plain `su`
-          { PATH: `${process.env.PATH ?? "/usr/bin"}:/usr/sbin:/sbin`, LC_ALL: "C.UTF-8", PYTHONUTF8: "1" };
+const systemSettings = (): Record<string, string> => ({
+    PYTHONUTF8: "1",
+    ...(process.platform !== "win32" && { LC_ALL: "C.UTF-8" }),
+});
 
 /** On Windows npm is a batch file, which only a shell can start, and a shell would interpret the arguments. */
 function commandFor(program: string, argv: readonly string[]): [string, readonly string[]] {

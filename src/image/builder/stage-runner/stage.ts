@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, readlink, rm, stat, utimes } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { asDrydockError, DrydockError, isAbort, messageOf } from "../../../shared/errors";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { cacheFolder, stagesFolder } from "../../../shared/node/cache";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";
 import { FINDER_FILE } from "../tree/host-files";
@@ -29,8 +29,6 @@ export interface Stage {
     /** Identifies the output: hash of everything that goes in. */
     key: string;
     needs: readonly Stage[];
-    /** Building it needs x86-64 Linux and root. */
-    needsRoot?: true;
     /** Where the output is, or will be. */
     folder: string;
     /** The output's folder. Builds what is missing, once, however many ask. */
@@ -50,8 +48,6 @@ export interface StageRecipe {
     needs: readonly Stage[];
     /** Waits for this stage's turn among others of its kind, which would slow each other down. */
     turn?: <T>(job: () => Promise<T>) => Promise<T>;
-    /** It runs guest code on the host, which needs x86-64 Linux and root. */
-    needsRoot?: true;
     /** Not built again by force or for changed code: earlier bases depend on this very output. */
     permanent?: true;
     run(context: StageContext): Promise<void>;
@@ -109,7 +105,6 @@ export function defineStage(workshop: Workshop, recipe: StageRecipe): Stage {
         name: recipe.name,
         key,
         needs: recipe.needs,
-        needsRoot: recipe.needsRoot,
         folder,
         make: () => (made ??= make(workshop, recipe, folder)),
         isBuilt: () => existsSync(folder),

@@ -24,7 +24,7 @@ export interface ContainerImage {
     preloaded: "image" | "layers" | "nothing";
     /** Tags of the same image with Alpine's commands: with the layer of alpine-like on top. */
     alpineLike?: readonly string[];
-    /** Folder of the image that the Dockerfile begins with, where that is not debian:trixie-slim. */
+    /** Folder of its parent, where that is not debian:trixie-slim; "scratch" for none. */
     on?: string;
     /** Its pack, where that is not named after the image. */
     pack?: string;
@@ -36,10 +36,17 @@ export const nameOf = ({ ref }: Pick<ContainerImage, "ref">): string => ref.slic
 
 /** In build order: each but the first two is based on debian:trixie-slim, or built in it; alpine-like takes its programs from busybox. */
 export const containerImages: readonly ContainerImage[] = [
-    { ref: "hello-world:latest", folder: "hello-world", contents: "a greeting, Drydock's own", preloaded: "image" },
+    {
+        ref: "hello-world:latest",
+        folder: "hello-world",
+        on: "scratch",
+        contents: "a greeting, Drydock's own",
+        preloaded: "image",
+    },
     {
         ref: "debian:trixie-slim",
         folder: "debian",
+        on: "scratch",
         versionOf: "base-files",
         tags: ["13-slim"],
         contents: "Debian 13",
@@ -48,6 +55,7 @@ export const containerImages: readonly ContainerImage[] = [
     {
         ref: "busybox:latest",
         folder: "busybox",
+        on: "scratch",
         versionOf: "busybox",
         tags: ["1.37"],
         contents: "BusyBox, the usual Unix commands in one static program",
@@ -131,7 +139,6 @@ export const containerImages: readonly ContainerImage[] = [
         ref: "postgres:17",
         folder: "postgres",
         versionOf: "postgresql-17",
-        tags: ["latest"],
         contents: "the database PostgreSQL 17 from Debian 13, its cluster made in advance",
         alpineLike: ["17-alpine-like", "alpine-like"],
         preloaded: "layers",
@@ -155,7 +162,7 @@ export const containerImages: readonly ContainerImage[] = [
     {
         ref: "golang:1.24",
         folder: "golang",
-        versionOf: "golang-1.24-go",
+        versionOf: "golang-1.24-src",
         tags: ["latest", "1", "1-trixie", "1.24-trixie", "trixie"],
         contents: "Go 1.24 from Debian 13, its standard library compiled",
         alpineLike: ["1.24-alpine-like", "alpine-like"],
@@ -226,6 +233,25 @@ export const containerImages: readonly ContainerImage[] = [
         versionOf: "wordpress",
         tags: ["latest", "6.8", "apache", "6-apache", "6.8-apache"],
         contents: "WordPress 6.8 from Debian 13 in the Apache HTTP Server, for a database in another container",
+        preloaded: "layers",
+    },
+    {
+        ref: "php:8.4-fpm",
+        folder: "php-fpm",
+        pack: "php-fpm",
+        versionOf: "php8.4-cli",
+        tags: ["8-fpm", "fpm"],
+        contents: "PHP 8.4 from Debian 13 as a FastCGI server, PHP-FPM",
+        preloaded: "layers",
+    },
+    {
+        ref: "wordpress:6-fpm",
+        folder: "wordpress-fpm",
+        pack: "wordpress-fpm",
+        on: "php-fpm",
+        versionOf: "wordpress",
+        tags: ["fpm", "6.8-fpm"],
+        contents: "WordPress 6.8 from Debian 13 in PHP-FPM, for a web server and a database in other containers",
         preloaded: "layers",
     },
     {
@@ -327,6 +353,7 @@ export const containerImages: readonly ContainerImage[] = [
     {
         ref: "kubernetes:1.34",
         folder: "kubernetes",
+        on: "scratch",
         version: KUBERNETES_VERSION,
         contents: "the programs of a Kubernetes cluster, which a lesson's setup installs in the VM",
         preloaded: "nothing",
@@ -371,6 +398,7 @@ export const containerImages: readonly ContainerImage[] = [
     {
         ref: "docker/dockerfile:1",
         folder: "dockerfile",
+        on: "scratch",
         version: "1.7",
         tags: ["latest", "1.7"],
         contents: "the engine's own Dockerfile front end (1.7), for # syntax lines",

@@ -1,13 +1,14 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parseCatalogue } from "../../../sandbox/internet/hub/catalogue";
+import { familiarImage } from "../../../shared/domain/image-reference";
 import { root } from "../../../shared/node/project";
-import { DockerStore, type StoreImage } from "../disk/docker-store";
+import { DockerStore, UnfitLayer, type StoreImage } from "../disk/docker-store";
 import { writeExt4 } from "../disk/ext4-writer";
 import { trustOnlySandbox } from "../dpkg/authorities";
 import { installPackages } from "../dpkg/install";
 import { readDeb } from "../formats/deb-file";
-import { blobOf, readImageAt } from "../formats/oci-folder";
+import { blobOf, readImageAt, type Configuration } from "../formats/oci-folder";
 import type { Versions } from "../pins/debian";
 import { epochOf } from "../pins/lock";
 import { defineStage, hashPath, type Stage } from "../stage-runner/stage";
@@ -42,6 +43,8 @@ export interface DiskParts {
     agent: Stage;
     /** A hub with the images for the engine's store. */
     preloaded: Stage;
+    /** A hub with the images of `bundle add`, whose layers go into the store. */
+    added?: Stage;
     trust: Stage;
     /** Has modules.tar. */
     modules: Stage;
@@ -60,7 +63,10 @@ export async function diskStage(
         needs: Object.values(needs) as Stage[],
         async run({ out, signal, progress }) {
             const preloaded: Preloaded[] = [];
-            await writeExt4(join(out, "disk.img"), Number(epochOf(lock)), async store => {
+            const added = needs.added ? await readAdded(join(needs.added.folder, "hub")) : [];
+            // no file is later than this, and Python and Java tell by a file's time whether its compiled form is current
+            const date = Math.max(Number(epochOf(lock)), ...added.map(createdOf));
+            await writeExt4(join(out, "disk.img"), { date }, async store => {
                 progress("writing the root");
                 const tree = await guestTree(needs, lock.debian.guest);
                 await store(tree);
@@ -74,6 +80,15 @@ export async function diskStage(
                         const { id, bytes } = await engine.addImage(stored);
                         preloaded.push({ ref: image.ref, digest: id, bytes, contents: image.contents });
                     }
+                }
+                for (const image of added) {
+                    progress(`filling the engine's store: ${image.ref}`);
+                    await engine.addLayers(image).catch((thrown: unknown) => {
+                        if (!(thrown instanceof UnfitLayer)) throw thrown;
+                        workshop.report.note(
+                            `A part of ${image.ref} will be unpacked by each pull: ${thrown.message}.`,
+                        );
+                    });
                 }
                 return tree;
             });
@@ -130,9 +145,31 @@ async function readFromHub(hub: string, image: ContainerImage): Promise<StoreIma
     const { repositories } = parseCatalogue(await readFile(join(hub, "catalogue.json"), "utf8"));
     const repository = repositoryOf(image);
     const digest = repositories.find(({ name }) => name === repository)!.tags[image.ref.split(":")[1]!]!;
+    return readImage(hub, { ref: image.ref, repository, digest });
+}
+
+async function readAdded(hub: string): Promise<StoreImage[]> {
+    const { repositories } = parseCatalogue(await readFile(join(hub, "catalogue.json"), "utf8"));
+    return Promise.all(
+        repositories.flatMap(({ name, tags }) =>
+            Object.entries(tags).map(([tag, digest]) =>
+                readImage(hub, { ref: familiarImage(`${name}:${tag}`), repository: name, digest }),
+            ),
+        ),
+    );
+}
+
+/** In seconds since 1970. */
+const createdOf = ({ configuration }: StoreImage): number =>
+    Math.ceil(Date.parse((JSON.parse(configuration.toString()) as Configuration).created ?? "") / 1000) || 0;
+
+async function readImage(
+    hub: string,
+    { ref, repository, digest }: Pick<StoreImage, "ref" | "repository" | "digest">,
+): Promise<StoreImage> {
     const { manifest, layers } = await readImageAt(hub, digest);
     return {
-        ref: image.ref,
+        ref,
         repository,
         digest,
         configuration: await readFile(blobOf(hub, manifest.config.digest)),

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { IMAGE_FORMAT, type ImageManifest } from "../../../machine/image/image";
 import { DISK_BYTES } from "../disk/ext4-layout";
-import { LayeredDisk, type ChangedBlock } from "../formats/chunks";
+import { HASH_BYTES, LayeredDisk, type ChangedBlock } from "../formats/chunks";
 import { addBytes, addFile } from "../formats/manifest-files";
 import type { Stage } from "../stage-runner/stage";
 
@@ -70,5 +70,7 @@ export async function addTable(
     bytes: number,
     prefetch: number[],
 ): Promise<ImageManifest["disk"]> {
-    return { bytes, chunkBytes: CHUNK_BYTES, table: await addBytes(folder, table, "chunks.bin"), prefetch };
+    // the first prompt waits for the table, and most of the disk is empty
+    const used = table.subarray(0, Math.ceil((table.findLastIndex(byte => byte !== 0) + 1) / HASH_BYTES) * HASH_BYTES);
+    return { bytes, chunkBytes: CHUNK_BYTES, table: await addBytes(folder, used, "chunks.bin"), prefetch };
 }

@@ -10,7 +10,6 @@ import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
 import yauzl, { type Entry, type Options, type ZipFile } from "yauzl";
 import { DrydockError } from "../../../shared/errors";
-import { hostName } from "../../../shared/node/build-host.mjs";
 import { downloadedTool } from "../stage-runner/downloaded-tool";
 import { downloadPinnedWheel } from "../stage-runner/pinned-wheel";
 import type { RunOptions } from "../stage-runner/program";
@@ -45,7 +44,7 @@ export async function ensureZig(context: Context): Promise<Zig> {
     if (!wheel)
         throw new DrydockError(
             "image.c-toolchain",
-            `Drydock has no C compiler for ${hostName()}.`,
+            `Drydock has no C compiler for ${process.platform} on ${process.arch}.`,
             "Build the VM image on Linux, macOS or Windows with an x86-64 or arm64 CPU, or take the image of a published site: npm run drydock -- image use FOLDER|URL",
         );
     const [platform, sha256] = wheel;

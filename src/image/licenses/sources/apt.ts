@@ -5,7 +5,7 @@
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { DrydockError } from "../../../shared/errors";
-import { handBack } from "../../../shared/node/as-root";
+import { handBack } from "../../../shared/node/hand-back";
 import { cacheFolder } from "../../../shared/node/cache";
 import { withFolderLock } from "../../../shared/process-locks/folder-lock";
 import { renameWithRetry } from "../../../shared/node/rename-with-retry";

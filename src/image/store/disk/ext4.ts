@@ -1,6 +1,6 @@
 /**
  * Reads folders and files of the guest's ext4 (extents, no inline data), and tells which blocks they have. debugfs would
- * need the 4 GB disk in one piece, and Linux.
+ * need the disk in one piece, and Linux.
  */
 
 /** `length` bytes of the disk from `offset`; never across a block's end. */
@@ -28,6 +28,10 @@ export interface Status {
     mode: number;
     uid: number;
     gid: number;
+    /** Seconds since 1970. */
+    mtime: number;
+    /** The extended attributes in the inode itself, which are all that the builder writes. */
+    xattrs: Record<string, Buffer>;
     /** Of a device. */
     major: number;
     minor: number;
@@ -36,6 +40,8 @@ export interface Status {
 const SUPERBLOCK = 1024;
 const MAGIC = 0xef53;
 const EXTENT_MAGIC = 0xf30a;
+const XATTR_MAGIC = 0xea020000;
+const XATTR_PREFIXES: Partial<Record<number, string>> = { 1: "user", 4: "trusted", 6: "security" };
 const FEATURE_64BIT = 0x80;
 const ROOT = 2;
 /** An extent's length above this marks blocks that are reserved but unwritten, and read as zeros. */
@@ -100,6 +106,8 @@ export class Ext4 {
             mode: inode.readUInt16LE(0) & 0o7777,
             uid: inode.readUInt16LE(2) + inode.readUInt16LE(120) * 0x10000,
             gid: inode.readUInt16LE(24) + inode.readUInt16LE(122) * 0x10000,
+            mtime: inode.readUInt32LE(16),
+            xattrs: xattrsOf(inode),
             major: (device >> 8) & 0xfff,
             minor: (device & 0xff) | ((device >>> 12) & 0xfff00),
         };
@@ -145,6 +153,20 @@ export class Ext4 {
         const descriptorBytes = superblock.readUInt32LE(96) & FEATURE_64BIT ? superblock.readUInt16LE(254) : 32;
         const descriptors = (superblock.readUInt32LE(20) + 1) * this.#blockBytes;
         const group = await this.read(descriptors + Math.floor((number - 1) / perGroup) * descriptorBytes, 32);
-        return this.read(group.readUInt32LE(8) * this.#blockBytes + ((number - 1) % perGroup) * inodeBytes, 128);
+        return this.read(group.readUInt32LE(8) * this.#blockBytes + ((number - 1) % perGroup) * inodeBytes, inodeBytes);
     }
+}
+
+function xattrsOf(inode: Buffer): Record<string, Buffer> {
+    const xattrs: Record<string, Buffer> = {};
+    const space = inode.subarray(inode.length > 128 ? 128 + inode.readUInt16LE(128) : 128);
+    if (space.length < 8 || space.readUInt32LE(0) !== XATTR_MAGIC) return xattrs;
+    const table = space.subarray(4);
+    for (let at = 0; table.readUInt32LE(at) !== 0; at += (16 + table[at]! + 3) & ~3) {
+        const [prefix, value] = [XATTR_PREFIXES[table[at + 1]!], table.readUInt16LE(at + 2)];
+        const name = table.toString("utf8", at + 16, at + 16 + table[at]!);
+        if (prefix)
+            xattrs[`${prefix}.${name}`] = Buffer.from(table.subarray(value, value + table.readUInt32LE(at + 8)));
+    }
+    return xattrs;
 }

@@ -98,16 +98,8 @@ function content(): Bundle {
 test("names are those that students pull", () => {
     expect(parseImageName("alpine")).toEqual({ repository: "library/alpine", tag: "latest" });
     expect(parseImageName("bitnami/redis:7.4")).toEqual({ repository: "bitnami/redis", tag: "7.4" });
-    for (const name of [
-        "",
-        "Alpine",
-        "alpine:",
-        "alpine@sha256:1",
-        "registry.example/a/b",
-        "quay.example/b",
-        "a/b/c",
-        "../x",
-    ])
+    expect(parseImageName("registry.example/a/b")).toEqual({ repository: "registry.example/a/b", tag: "latest" });
+    for (const name of ["", "Alpine", "alpine:", "alpine@sha256:1", "a/b/c", "../x"])
         expect(() => parseImageName(name), name).toThrow(DrydockError);
 });
 

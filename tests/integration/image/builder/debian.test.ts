@@ -1,20 +1,10 @@
 /** Downloads from a small signed mirror on the loopback interface, through the host's real apt and without it. */
 import { once } from "node:events";
-import {
-    cpSync,
-    existsSync,
-    mkdtempSync,
-    readdirSync,
-    readFileSync,
-    renameSync,
-    rmSync,
-    statSync,
-    symlinkSync,
-} from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { writeDeb } from "../../../../src/image/builder/formats/deb-file";
@@ -243,13 +233,6 @@ describe("the signed lists", () => {
         return openWith(throughNode).lists();
     };
     const refused = { code: "image.unknown-signature" };
-
-    test("another apt is given the pinned key and no other, in a place that its own user can read", async () => {
-        const file = /signed-by=(\S+)\]/.exec((await listsAt("debian")).sourceLine())![1]!;
-        expect(readFileSync(file)).toEqual(key.keyring);
-        expect(statSync(dirname(file)).mode & 0o005).toBe(0o005);
-        rmSync(dirname(file), { recursive: true });
-    });
 
     test("a mirror is not trusted for signing with a key that it ships itself", async () => {
         await expect(listsAt("vendor")).rejects.toMatchObject(refused);

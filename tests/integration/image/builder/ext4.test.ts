@@ -1,14 +1,14 @@
 /** What the builder writes, as the system's own tools read it. */
 // @debian e2fsprogs cpio
-import { execFileSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { DISK_BYTES } from "../../../../src/image/builder/disk/ext4-layout";
 import { writeExt4 } from "../../../../src/image/builder/disk/ext4-writer";
 import { writeCpio } from "../../../../src/image/builder/formats/cpio";
-import { readTree } from "../../../../src/image/builder/guest-step/read-tree";
+import { readTree } from "../../../../src/image/builder/disk/read-tree";
 import { openDisk } from "../../../../src/image/builder/stages/image-parts";
 import { layerBetween } from "../../../../src/image/builder/tree/layers";
 import { entriesOf, writeTar } from "../../../../src/image/builder/tree/tar";
@@ -32,7 +32,7 @@ function largePart() {
 }
 
 beforeAll(async () => {
-    await writeExt4(disk, 1_700_000_000, async store => {
+    await writeExt4(disk, { date: 1_700_000_000 }, async store => {
         const [tree, part] = [sampleTree(), largePart()];
         await store(part);
         tree.put("/part", part.root);
@@ -44,7 +44,18 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 test("e2fsck finds nothing", () => {
     const lines = host("e2fsck", "-fn", disk).trimEnd().split("\n");
-    expect(lines.filter(line => !/^(Pass \d|drydock: \d+\/262144 files)/.test(line))).toEqual([]);
+    expect(lines.filter(line => !/^(Pass \d|drydock: \d+\/\d+ files)/.test(line))).toEqual([]);
+});
+
+test("a compact disk is consistent, and little larger than its files", async () => {
+    const compact = join(folder, "compact.img");
+    await writeExt4(compact, { date: 1_700_000_000, compact: true }, () => Promise.resolve(largePart()));
+    const { stdout } = spawnSync(findProgram("e2fsck")!, ["-fn", compact], { encoding: "utf8" });
+    // its size is known only at the end, so the tables of further groups stay reserved; nothing writes to it
+    expect(stdout.split("\n").filter(line => !/^(Pass \d|Fix\? no|drydock: |$)/.test(line))).toEqual([
+        expect.stringMatching(/^Block bitmap differences: +( -\(\d+--\d+\)){3}$/),
+    ]);
+    expect(statSync(compact).size).toBeLessThan(256 << 20);
 });
 
 test("debugfs reads owners, devices and capabilities", () => {
@@ -56,17 +67,12 @@ test("debugfs reads owners, devices and capabilities", () => {
     expect(readFileSync(join(folder, "capability"))).toEqual(CAPABILITY);
 });
 
-test("the disk reads back as the tree, but for extended attributes", async () => {
+test("the disk reads back as the tree", async () => {
     const expected = sampleTree();
     expected.put("/part", largePart().root);
     const file = await openDisk(disk);
     const read = await readTree(file).finally(() => file.close());
-    expect(layerBetween(expected, read).map(({ path }) => path)).toEqual([
-        "/lost+found",
-        "/usr",
-        "/usr/bin",
-        "/usr/bin/ping",
-    ]);
+    expect(layerBetween(expected, read).map(({ path }) => path)).toEqual(["/lost+found"]);
 });
 
 test("GNU tar reads long names and hard links", () => {

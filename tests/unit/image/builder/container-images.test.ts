@@ -1,15 +1,12 @@
-import { existsSync } from "node:fs";
-import { readdir, readFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { parentOf } from "../../../../src/image/builder/hub/dockerfile";
 import { readLock, readWishes } from "../../../../src/image/builder/pins/lock";
 import { recipes } from "../../../../src/image/builder/recipes/list";
 import {
     alpineLikeImages,
     containerImages,
     debianRelease,
-    nameOf,
     refsOf,
     upstreamVersion,
     type ContainerImage,
@@ -59,17 +56,8 @@ describe("tags", () => {
     );
 });
 
-/** Docker Hub has no image of these names, so they say something else of themselves. */
-const ownNames: Record<string, string> = {
-    etcd: "Upstream's own images are at quay.io/coreos/etcd",
-    kubernetes: "compiled by Drydock",
-    labstore: "Drydock's own",
-    "network-tools": "Drydock's own",
-    "sample-server": "Drydock's own",
-};
-
 describe("the list", () => {
-    test("every image has its folder with labels, its packages and a version that agrees with its tags", async () => {
+    test("every image has its packages, and a version that agrees with its tags", async () => {
         const [lock, wishes] = await Promise.all([readLock(), readWishes()]);
         expect(Object.keys(lock.debian.images).sort()).toEqual(Object.keys(wishes.images).sort());
         const pinned = {
@@ -78,43 +66,17 @@ describe("the list", () => {
             ...Object.assign({}, ...Object.values(lock.debian.images)),
         } as Record<string, string>;
         for (const image of containerImages) {
-            const dockerfile = await readFile(join(hub, image.folder, "Dockerfile"), "utf8");
-            expect(dockerfile).toContain(`org.opencontainers.image.title="${nameOf(image)}"`);
-            expect(dockerfile).toContain(ownNames[image.folder] ?? "not the image of that name on Docker Hub");
             if (image.versionOf === undefined) continue;
-            expect(dockerfile).toContain('org.opencontainers.image.version="${VERSION}"');
             expect(pinned[image.versionOf], image.ref).toBeDefined();
             const version = pinned[image.versionOf]!;
             refsOf(image, image.folder === "debian" ? debianRelease(version) : upstreamVersion(version));
         }
     });
 
-    test("every folder is an image's, and no RUN asks the network", async () => {
-        const folders = (await readdir(hub)).filter(name => existsSync(join(hub, name, "Dockerfile"))).sort();
-        expect(folders).toEqual(containerImages.map(image => image.folder).sort());
-        for (const folder of folders)
-            expect(await readFile(join(hub, folder, "Dockerfile"), "utf8")).not.toMatch(
-                /apt-get (update|install [a-z])|curl|wget/,
-            );
-    });
-
-    test.each(containerImages)(
-        "$ref has either a recipe, which its RUN names, or an install.sh",
-        async ({ folder }) => {
-            expect(existsSync(join(hub, folder, "install.sh"))).toBe(!(folder in recipes));
-            if (!(folder in recipes)) return;
-            const dockerfile = await readFile(join(hub, folder, "Dockerfile"), "utf8");
-            for (const [, file] of dockerfile.matchAll(/^RUN (.*)/gm))
-                expect(existsSync(join(root, "src/image/builder", file!)), file).toBe(true);
-        },
-    );
-
-    test("an image's `on`, which decides what its pack needs, is what its Dockerfile begins with", async () => {
-        for (const { folder, on } of containerImages) {
-            const parent = parentOf(await readFile(join(hub, folder, "Dockerfile"), "utf8"));
-            const below = containerImages.find(({ ref }) => ref === parent)?.folder;
-            expect(below === "debian" ? undefined : below, folder).toBe(on);
-        }
+    test("every image has a recipe, and every folder is an image's", async () => {
+        const images = containerImages.map(image => image.folder);
+        expect(Object.keys(recipes).sort()).toEqual(images.toSorted());
+        expect((await readdir(hub)).filter(name => !images.includes(name))).toEqual(["common"]);
     });
 
     test("images with Alpine's commands are named so, and the image below each of them is on the base", async () => {
@@ -122,7 +84,7 @@ describe("the list", () => {
         for (const { ref, tags, below, folder } of alpineLikeImages) {
             for (const tag of [ref, ...(tags ?? [])]) expect(tag).toMatch(/(^|[:-])alpine-like$/);
             expect(folder).toBe(`${below}-alpine-like`);
-            expect(await readFile(join(hub, below!, "Dockerfile"), "utf8")).toMatch(/^FROM debian:trixie-slim$/m);
+            expect(containerImages.find(image => image.folder === below)!.on, ref).toBeUndefined();
             expect(lock.debian.images[below!], ref).toBeDefined();
         }
     });

@@ -1,10 +1,6 @@
 import { basename } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import {
-    imageHostPackages,
-    requireTools,
-    rootBuildPackages,
-} from "../../../../src/image/builder/stage-runner/host-packages";
+import { imageHostPackages, requireTools } from "../../../../src/image/builder/stage-runner/host-packages";
 
 /** The names of the files that exist, in any folder. */
 const files = vi.hoisted(() => new Set<string>());
@@ -56,11 +52,7 @@ test("Windows has go.exe, and may have Python only as py", () => {
 });
 
 test("the lists of Debian packages name each missing one once", async () => {
-    host("linux", "x64", "go unshare mount");
-    expect(rootBuildPackages()).toEqual(expect.arrayContaining(["buildah", "mmdebstrap"]));
-    expect(rootBuildPackages()).not.toContain("util-linux");
-    const all = await imageHostPackages();
-    expect(all).toEqual(expect.arrayContaining([...rootBuildPackages(), "python3-pip"]));
-    expect(all).toEqual([...new Set(all)]);
+    host("linux", "x64", "go");
+    expect(await imageHostPackages()).toEqual(["ca-certificates", "maven", "python3-pip"]);
     expect(await imageHostPackages({ agentOnly: true })).toEqual(["ca-certificates"]);
 });

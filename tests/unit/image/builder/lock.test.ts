@@ -46,7 +46,7 @@ describe("lock file", () => {
         const modules = lock.goModules.map(line => line.split(" ").slice(0, 2).join("@"));
         for (const wish of wishes.goModules) expect(modules).toContain(wish);
         // go.lab has what this Go can compile
-        expect(wishes.images.golang).toContain(`golang-${GO_VERSION}-go`);
+        expect(wishes.images.golang).toContain(`golang-${GO_VERSION}-src`);
         expect(Number(epochOf(lock))).toBeGreaterThan(1_700_000_000);
     });
 

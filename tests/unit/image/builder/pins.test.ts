@@ -45,7 +45,6 @@ async function laterMirror(): Promise<Debian> {
         packages: parsePackages(stanzas.join("\n")),
         sources: async () => [],
         fetch: async () => undefined,
-        sourceLine: () => "deb nowhere trixie main",
     });
     const gone = () => Promise.reject(versionGone(["bash 5"]));
     return {

@@ -15,7 +15,7 @@ import { packStage } from "../../../../src/image/builder/packs/pack-stage";
 import { versionGone } from "../../../../src/image/builder/pins/archive/download-error";
 import type { Debian } from "../../../../src/image/builder/pins/debian";
 import * as pins from "../../../../src/image/builder/pins/pins";
-import { buildImage, isBuilt, needsRoot, type BuildRequest } from "../../../../src/image/builder/pipeline";
+import { buildImage, isBuilt, type BuildRequest } from "../../../../src/image/builder/pipeline";
 import * as planner from "../../../../src/image/builder/plan";
 import { planImage, type BaseStages, type Plan, type Planning } from "../../../../src/image/builder/plan";
 import type { BaseRecord } from "../../../../src/image/builder/stages/base";
@@ -65,7 +65,6 @@ async function plan(workshop: Planning): Promise<Plan> {
             code: [],
             inputs: [versions[name] ?? "", ...inputs],
             needs,
-            ...(name === "openjdk" && { needsRoot: true }),
             async run({ out }) {
                 if (broken === name) throw new Error("it broke");
                 if (gone === name) throw versionGone([name]);
@@ -268,14 +267,6 @@ test("a base that is built again does not get the earlier one's compressed files
     const second = await quickly();
     expect(baseOf(second)).not.toBe(baseOf(first));
     expect(baseOf(await build({ packs: ["redis"], onlyAdd: true }))).toBe(baseOf(second));
-});
-
-test("root is needed only for a stage that asks for it and is not built", async () => {
-    expect(await needsRoot({ packs: ["redis"], plan })).toBe(false);
-    expect(await needsRoot({ packs: ["kafka"], plan })).toBe(true);
-    await quickly("openjdk");
-    expect(await needsRoot({ packs: ["kafka"], plan })).toBe(false);
-    expect(await needsRoot({ packs: [], force: true, plan })).toBe(true);
 });
 
 test("a base that is being built holds up no student's request", async () => {
@@ -504,5 +495,5 @@ test("the real plan has a stage for every pack, and knows the tags of images bef
     const real = await planImage({ report: silentReporter, signal: new AbortController().signal });
     expect([...real.packs.keys()]).toEqual(packs.map(pack => pack.name));
     const tags = real.packs.get("postgres")!.unbuilt.repositories.flatMap(repository => repository.tags);
-    expect(tags).toEqual(expect.arrayContaining(["17", "latest", "17-alpine-like"]));
+    expect(tags).toEqual(expect.arrayContaining(["17", "17-alpine-like"]));
 });

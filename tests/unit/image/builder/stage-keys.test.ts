@@ -42,7 +42,7 @@ test.each([
     ["../hub/recipe-stage", "src/image/builder/formats/oci-folder.ts", true],
     ["../hub/recipe-stage", "src/image/builder/stages/container-images.ts", false],
     ["../hub/recipe-stage", "src/image/builder/recipes/redis.ts", false],
-    ["../hub/buildah-stage", "src/image/builder/stages/kubernetes.ts", false],
+    ["../recipes/install-script", "src/image/builder/stages/kubernetes.ts", false],
     ["../recipes/redis", "src/image/builder/dpkg/effects/redis.ts", true],
     ["../recipes/redis", "src/image/builder/dpkg/effects/nginx.ts", false],
     ["kernel/debian-kernel", "src/image/builder/stage-runner/reporter.ts", false],

@@ -13,7 +13,8 @@ names=$(awk -v filter="${NGINX_ENVSUBST_FILTER-}" 'BEGIN { for (name in ENVIRON)
 
 # render SUFFIX FOLDER
 render() {
-    if [ ! -w "$2" ]; then
+    # env: for root, the -w of BusyBox's shell is true on a read-only file system too.
+    if ! env test -w "$2"; then
         say "ERROR: $templates exists, but $2 is not writable"
         exit 0
     fi
@@ -35,7 +36,7 @@ mkdir -p "$output"
 render "$suffix" "$output"
 if grep -Eq '^[[:space:]]*stream[[:space:]]*(\{|$)' /etc/nginx/nginx.conf; then
     say "nginx.conf has a stream block already, which must include $output/*.conf"
-elif [ -w /etc/nginx/nginx.conf ]; then
+elif env test -w /etc/nginx/nginx.conf; then
     printf '\nstream {\n    include %s/*.conf;\n}\n' "$output" >>/etc/nginx/nginx.conf
 else
     say "info: can not modify /etc/nginx/nginx.conf (read-only file system?)"

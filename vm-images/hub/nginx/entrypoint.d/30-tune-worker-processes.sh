@@ -2,7 +2,8 @@
 # NGINX_ENTRYPOINT_WORKER_PROCESSES_AUTOTUNE: as many workers as there are processors, written into nginx.conf.
 set -e
 [ -n "${NGINX_ENTRYPOINT_WORKER_PROCESSES_AUTOTUNE-}" ] || exit 0
-if [ ! -w /etc/nginx/nginx.conf ]; then
+# env: for root, the -w of BusyBox's shell is true on a read-only file system too.
+if ! env test -w /etc/nginx/nginx.conf; then
     echo "$0: ERROR: cannot modify /etc/nginx/nginx.conf (read-only file system?)" >&2
     exit 0
 fi

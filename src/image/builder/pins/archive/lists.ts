@@ -9,7 +9,7 @@ import type { ArchiveFile, SuiteLists } from "../debian";
 import { unreachableAdvice } from "./download-error";
 import { parseFileLine } from "./pinned-files";
 import { Pool, type PoolContext } from "./pool";
-import { FINGERPRINTS, readableKeyring, verifyRelease } from "./signature";
+import { FINGERPRINTS, verifyRelease } from "./signature";
 import { fieldOf, parsePackages, parseSources } from "./stanzas";
 import { withoutCredentials, type Failure } from "./transport";
 
@@ -107,11 +107,7 @@ async function openMirror(
         /^[0-9a-f]{64}$/.test(keyring.sha256) &&
         (await keysIn(await download(keyring, MAX_SMALL_FILE_BYTES)));
     const verified = keys && (await verifyRelease(inRelease, keys, context.fingerprints ?? FINGERPRINTS));
-    if (
-        !verified ||
-        fieldOf(verified.text, "Codename") !== suite ||
-        listIn(verified.text, packageList).sha256 !== claimed.sha256
-    )
+    if (!verified || fieldOf(verified, "Codename") !== suite || listIn(verified, packageList).sha256 !== claimed.sha256)
         throw new DrydockError(
             "image.unknown-signature",
             `The package list at ${shown} is not one that Debian has signed for ${suite}.`,
@@ -121,14 +117,13 @@ async function openMirror(
     let sources: Promise<string> | undefined;
     return {
         packages,
-        sources: async name => parseSources(await (sources ??= read(listIn(verified.text, SOURCES))), name),
+        sources: async name => parseSources(await (sources ??= read(listIn(verified, SOURCES))), name),
         async fetch(files, folder) {
             const work = join(folder, ".download");
             for (const [at, path] of (await new Pool(ofMirror, work).get(files)).entries())
                 await copyFile(path, join(folder, posix.basename(files[at]!.path)), constants.COPYFILE_FICLONE);
             await rm(work, { recursive: true, force: true });
         },
-        sourceLine: () => `deb [signed-by=${readableKeyring(verified.keyring)}] ${mirror} ${suite} main`,
     };
 }
 

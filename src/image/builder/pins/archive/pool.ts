@@ -8,7 +8,7 @@ import { mkdir, rm, stat, utimes } from "node:fs/promises";
 import { join, posix } from "node:path";
 import pLimit from "p-limit";
 import { delay } from "../../../../shared/async/abort";
-import { handBack } from "../../../../shared/node/as-root";
+import { handBack } from "../../../../shared/node/hand-back";
 import { cacheFolder } from "../../../../shared/node/cache";
 import { tryLock, type ProcessLock } from "../../../../shared/process-locks/process-lock";
 import { renameWithRetry } from "../../../../shared/node/rename-with-retry";

@@ -1,6 +1,6 @@
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { DockerStore } from "../../../../../src/image/builder/disk/docker-store";
+import { DockerStore, UnfitLayer } from "../../../../../src/image/builder/disk/docker-store";
 import { crc64, tarSplit } from "../../../../../src/image/builder/disk/tar-split";
 import { digestOf } from "../../../../../src/image/builder/formats/oci-folder";
 import { entriesOf, readTar, writeTar } from "../../../../../src/image/builder/tree/tar";
@@ -71,4 +71,16 @@ test("images share a layer, and one added as layers is not listed", async () => 
 test("a layer that is not what its image names is refused", async () => {
     const store = new DockerStore(new Tree(), async () => undefined);
     await expect(store.addLayers(image("app", [{ ...base, diffId: top.diffId }]))).rejects.toThrow("damaged");
+});
+
+test("a layer that cannot be unpacked is left to the engine, and those below it stay", async () => {
+    const disk = new Tree();
+    const store = new DockerStore(disk, () => Promise.resolve());
+    const unfit = { ...top, read: () => Promise.resolve(Buffer.from("another format")) };
+    const added = { ...image("app", [base, unfit]), repository: "ghcr.io/acme/app" };
+    await expect(store.addLayers(added)).rejects.toBeInstanceOf(UnfitLayer);
+    expect(disk.list(`${RECORDS}/layerdb/sha256`)).toEqual([base.diffId.slice("sha256:".length)]);
+    expect(disk.text(`${RECORDS}/distribution/v2metadata-by-diffid/${base.diffId.replace(":", "/")}`)).toContain(
+        '"SourceRepository":"ghcr.io/acme/app"',
+    );
 });

@@ -4,8 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { decompress } from "../../../../../src/image/builder/formats/compression";
-import { attributeLayers } from "../../../../../src/image/builder/formats/image-history";
-import { digestOf, entriesOf, readImage } from "../../../../../src/image/builder/formats/oci-folder";
+import { digestOf, entriesOf, readImage, writeStacked } from "../../../../../src/image/builder/formats/oci-folder";
 import { buildImage, filesOfImage } from "../../../../../src/image/builder/hub/build-image";
 import type { Recipe } from "../../../../../src/image/builder/recipes/recipe";
 import { readTar } from "../../../../../src/image/builder/tree/tar";
@@ -18,34 +17,38 @@ afterEach(async () => rm(folder, { recursive: true }));
 const EPOCH = Date.UTC(2026, 10, 30) / 1000;
 
 /** Returns the layout's folder. */
-async function build(name: string, lines: string[], recipe: Omit<Recipe, "code"> = {}, below: string[] = []) {
+async function build(name: string, recipe: Partial<Recipe>, below: string[] = []) {
     const files = new Tree();
-    files.write("/Dockerfile", lines.join("\n"));
     files.write("/script", "ours");
     files.write("/conf/sub/a", "a");
-    const out = join(folder, name);
+    const out = await mkdtemp(join(folder, name));
     const context = { log: join(folder, "log"), signal: new AbortController().signal, progress: () => undefined };
     const order = { out, work: folder, files, below, refs: [`${name}:1`], version: "1", epoch: EPOCH, level: 3 };
-    await buildImage({ code: "", ...recipe }, { ...context, ...order, debs: () => Promise.resolve([]) });
+    await buildImage(
+        { code: "/recipes/own.ts", description: "ours", ...recipe },
+        { ...context, ...order, debs: () => Promise.resolve([]) },
+    );
     return out;
 }
 
-const base = (name = "base"): Promise<string> =>
-    build(name, ["FROM scratch", "RUN base.ts", 'CMD ["sh"]'], {
+const base = (): Promise<string> =>
+    build("base", {
+        cmd: ["sh"],
+        env: { A: "1", B: "2" },
+        ports: [80],
         run({ root }) {
             root.write("/usr/bin/busybox", "busybox");
             root.symlink("/usr/bin/script", "busybox");
             root.symlink("/bin", "usr/bin");
-            root.write("/etc/passwd", "www:x:33:34::/:/bin/sh\n");
-            root.write("/etc/group", "crew:x:50:\n");
+            root.write("/etc/passwd", "");
+            root.write("/etc/group", "");
             root.mkdir("/srv", { mode: 0o700, uid: 7 });
         },
     });
 
 test("an image stores one layer, with what differs from its parent", async () => {
     const below = await base();
-    const lines = ["FROM base:1", "RUN own.ts", "WORKDIR /data"];
-    const own = await build("own", lines, { run: ({ root }) => root.remove("/etc/group") }, [below]);
+    const own = await build("own", { workdir: "/data", run: ({ root }) => root.remove("/etc/group") }, [below]);
     const { layers, configuration } = await readImage(own);
     expect(layers[0]!.descriptor).toEqual((await readImage(below)).layers[0]!.descriptor);
     expect(layers.map(({ path }) => existsSync(path))).toEqual([false, true]);
@@ -60,45 +63,63 @@ test("an image stores one layer, with what differs from its parent", async () =>
 });
 
 test("the same inputs give the same digest", async () => {
-    const [[one], [other]] = [await entriesOf(await base("one")), await entriesOf(await base("other"))];
+    const [[one], [other]] = [await entriesOf(await base()), await entriesOf(await base())];
     expect(one!.digest).toBe(other!.digest);
 });
 
-test("the published history has each layer on the instructions that made it", async () => {
-    const below = await base();
-    const own = await build("own", ["FROM base:1", "ENV A=1", "COPY script /", "EXPOSE 80"], {}, [below]);
-    const history = attributeLayers((await readImage(own)).configuration.history!);
-    expect(history.filter(entry => !entry.empty_layer)).toEqual([
-        { created: "2026-11-30T00:00:00Z", created_by: "RUN base.ts" },
-        { created: "2026-11-30T00:00:00Z", created_by: "COPY script /", comment: "FROM base:1" },
+test("settings add to the parent's, and an entrypoint drops the parent's command", async () => {
+    const settings: Partial<Recipe> = { env: { B: "3" }, ports: ["53/udp"], entrypoint: ["start"] };
+    const { config, history } = (await readImage(await build("own", settings, [await base()]))).configuration;
+    expect(config).toEqual({
+        Env: [expect.stringMatching(/^PATH=/), "A=1", "B=3"],
+        ExposedPorts: { "80/tcp": {}, "53/udp": {} },
+        Entrypoint: ["start"],
+        Labels: {
+            "org.opencontainers.image.title": "own",
+            "org.opencontainers.image.version": "1",
+            "org.opencontainers.image.description": "ours",
+            "org.opencontainers.image.base.name": "base:1",
+        },
+    });
+    expect(history!.slice(-4).map(({ created_by, empty_layer }) => [created_by, empty_layer])).toEqual([
+        ["RUN recipes/own.ts", undefined],
+        ["ENV B=3", true],
+        ["EXPOSE 53/udp", true],
+        ['ENTRYPOINT ["start"]', true],
     ]);
 });
 
-test("the recipe runs at the place of RUN, and COPY finds what it prepared", async () => {
-    const own = await build("own", ["FROM scratch", "COPY compiled /before", "RUN own.ts", "COPY script /after"], {
-        prepare: ({ files }) => files.write("/compiled", ""),
-        run: ({ root }) => root.write("/seen", root.list("/").join()),
-    });
-    expect((await filesOfImage([own])).text("/seen")).toBe("before");
-});
-
-test("COPY follows links to folders, replaces links to files, and merges folders", async () => {
+test("a copy follows links to folders, replaces links to files, and merges folders", async () => {
     const below = await base();
-    const copies = ["COPY --chmod=755 script /bin", "COPY --chown=www:crew conf /srv", "COPY --chown=5 script /new/x"];
-    const root = await filesOfImage([below, await build("own", ["FROM base:1", ...copies], {}, [below])]);
+    const root = await filesOfImage([below, await build("own", { copy: { script: "/bin/", conf: "/srv" } }, [below])]);
     expect(root.get("/bin")?.kind).toBe("link");
-    expect(root.get("/usr/bin/script")).toMatchObject({ kind: "file", mode: 0o755, uid: 0 });
+    expect(root.text("/usr/bin/script")).toBe("ours");
     expect(root.text("/usr/bin/busybox")).toBe("busybox");
     expect(root.get("/srv")).toMatchObject({ mode: 0o700, uid: 7 });
-    expect(root.get("/srv/sub")).toMatchObject({ mode: 0o755, uid: 33, gid: 50 });
-    expect(root.get("/srv/sub/a")).toMatchObject({ mode: 0o644, uid: 33, gid: 50 });
-    for (const path of ["/new", "/new/x"]) expect(root.get(path)).toMatchObject({ uid: 5, gid: 5 });
+    expect(root.text("/srv/sub/a")).toBe("a");
 });
 
-test("a RUN without a recipe's code, code without a RUN, and a missing file are refused", async () => {
-    await expect(build("a", ["FROM scratch", "RUN make"])).rejects.toThrow("has 1 RUN instructions");
-    await expect(build("b", ["FROM scratch"], { run: () => undefined })).rejects.toThrow("has 0 RUN instructions");
-    await expect(build("c", ["FROM scratch", "COPY typo /"])).rejects.toThrow(
-        "copies typo, which is not in its folder",
-    );
+test("a copy of a missing file is refused", async () => {
+    await expect(build("own", { copy: { typo: "/" } })).rejects.toThrow("copies typo, which is not in its folder");
+});
+
+test("an image with another's layer on top names the layers of both, stores none, and keeps its settings", async () => {
+    const bottom = await base();
+    const below = await build("nginx", { cmd: ["nginx"], copy: { conf: "/etc" } }, [bottom]);
+    const top = await build("alpine-like", { cmd: ["ash"], copy: { script: "/apk" } }, [bottom]);
+    const own = join(folder, "stacked");
+    await writeStacked(own, ["nginx:alpine-like", "nginx:1-alpine-like"], { below, top });
+
+    const { layers, configuration } = await readImage(own);
+    const expected = [...(await readImage(below)).layers, (await readImage(top)).layers[1]!];
+    expect(layers).toMatchObject(expected.map(({ descriptor, diffId }) => ({ descriptor, diffId })));
+    expect(layers.filter(({ path }) => existsSync(path))).toEqual([]);
+    expect((await entriesOf(own)).map(({ annotations }) => Object.values(annotations))).toEqual([
+        ["nginx:alpine-like"],
+        ["nginx:1-alpine-like"],
+    ]);
+    expect(configuration.config).toMatchObject({
+        Cmd: ["nginx"],
+        Labels: { "org.opencontainers.image.base.name": "nginx:1" },
+    });
 });
