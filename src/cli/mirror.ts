@@ -5,7 +5,7 @@ import { usage } from "../shared/node/usage";
 import type { PullThrough } from "../hosting/mirror/pull-through";
 import { readHubLogin } from "../hosting/mirror/hub-login";
 import { KINDS } from "../hosting/mirror/upstream";
-import { chooseUpstreams, problemOf, type UpstreamChoices } from "../hosting/mirror/upstreams";
+import { chooseUpstreams, problemOf, upstreamChooser, type UpstreamChoices } from "../hosting/mirror/upstreams";
 
 const DEFAULT_MEGABYTES = 4096;
 
@@ -38,9 +38,9 @@ interface Values {
     "mirror-allow"?: string[] | undefined;
 }
 
-/** undefined without --mirror. Throws "cli.usage". */
-export function mirrorSettings(command: string, values: Values): MirrorSettings | undefined {
-    if (!values.mirror) {
+/** undefined without --mirror, unless the page `mayOffer` the mirror to this computer's user. Throws "cli.usage". */
+export function mirrorSettings(command: string, values: Values, mayOffer = false): MirrorSettings | undefined {
+    if (!values.mirror && !mayOffer) {
         const stray = (["mirror-size", "mirror-from", "mirror-allow"] as const).find(
             flag => values[flag] !== undefined,
         );
@@ -61,7 +61,7 @@ export function mirrorSettings(command: string, values: Values): MirrorSettings 
     const allow = values["mirror-allow"] ?? [];
     if (allow.some(origin => problemOf(origin) !== undefined || new URL(origin).pathname !== "/"))
         throw usage(command, "--mirror-allow takes a scheme and a host, such as https://files.example.org");
-    return { limit: Number(size) * 2 ** 20, from, allow };
+    return { limit: Number(size) * 2 ** 20, from, allow, ...(!values.mirror && { isPersonal: true }) };
 }
 
 /** Prints the upstreams on standard error. Rejects with "mirror.login". */
@@ -71,9 +71,25 @@ export async function openMirror(settings: MirrorSettings | undefined): Promise<
         import("../hosting/mirror/host-clients"),
         import("../hosting/mirror/pull-through"),
     ]);
-    const { upstreams, lines } = await chooseUpstreams(settings, hostClients, await readHubLogin(process.env));
+    const login = await readHubLogin(process.env);
+    const cache = {
+        folder: join(cacheFolder(), "mirror"),
+        limit: settings.limit,
+        tell: (text: string) => console.error(text),
+    };
+    if (settings.isPersonal) {
+        const choose = upstreamChooser(settings, hostClients, login);
+        return openPullThrough({
+            ...cache,
+            upstreams: async kind => {
+                const { upstream, words } = await choose(kind);
+                console.error(`  The mirror's upstream for ${kind}: ${words}`);
+                return upstream;
+            },
+        });
+    }
+    const { upstreams, lines } = await chooseUpstreams(settings, hostClients, login);
     console.error("The mirror passes on whatever these upstreams give this computer without a login:");
     for (const line of lines) console.error(`  ${line}`);
-    const folder = join(cacheFolder(), "mirror");
-    return openPullThrough({ upstreams, folder, limit: settings.limit, tell: text => console.error(text) });
+    return openPullThrough({ ...cache, upstreams });
 }

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { readCourses } from "../authoring/course-folder";
-import { usesFrozenOf } from "../course/format/lesson-address";
+import { PLAYGROUND, usesFrozenOf } from "../course/format/lesson-address";
 import type { SandboxService } from "../hosting/sandboxes/service";
 import type { ServedPacks } from "../hosting/server/pack-routes";
 import { readFrozen } from "../image/headless/frozen/folder";
@@ -41,6 +41,7 @@ export async function openSandboxes(
         settings,
         {
             mirror,
+            prefersMirror: lesson => lesson === PLAYGROUND,
             frozenFor: async lesson => frozen.filter(({ id }) => usesFrozenOf(lesson, id)),
             buildPack: packs && (pack => awaitPack(packs, pack)),
         },

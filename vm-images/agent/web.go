@@ -102,7 +102,9 @@ func (h webHandler) pass(w http.ResponseWriter, r *http.Request, body *sentBody)
 	}
 	for _, pair := range reply.Headers {
 		// Here the length is true, unlike that of a request: the page sends what it has.
-		if name := http.CanonicalHeaderKey(pair[0]); !hopByHop[name] || name == "Content-Length" {
+		if name := http.CanonicalHeaderKey(pair[0]); name == noteHeader {
+			addNote(pair[1])
+		} else if !hopByHop[name] || name == "Content-Length" {
 			w.Header().Add(name, pair[1])
 		}
 	}

@@ -47,7 +47,7 @@ export async function freeze(source: Project, options: FreezeOptions): Promise<F
             standIns,
             signal,
             mirror: recording,
-            mirrorFirst: true,
+            mirrorBefore: "stand-ins",
             watch: internet => requests.watch(internet),
         });
         let buildSeconds: number;

@@ -18,6 +18,8 @@ import { kindOf } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
 import { clusterPlaygrounds } from "../../course/format/playground/playground";
 import { clusterOptions, startCluster } from "../../authoring/solve/start-cluster";
+import type { Internet } from "../../sandbox/internet/internet";
+import { NOTE_HEADER } from "../../sandbox/internet/request-events";
 import { ensurePacks } from "../set-up";
 
 const PLAYGROUND_KINDS: readonly string[] = clusterPlaygrounds.map(({ cluster }) => kindOf(cluster!));
@@ -90,6 +92,9 @@ ${sandboxHelp}
                     standIns: values["stand-ins"],
                     buildPack,
                     mirror,
+                    // a cluster is made of the catalogue's images
+                    ...(!playground && { mirrorBefore: "catalogue" }),
+                    watch: printNotes,
                     ...forCluster,
                 }),
             );
@@ -121,6 +126,18 @@ function chooseCluster(kind: string, native: boolean, memory: number | undefined
     if (memory !== undefined && memory < least)
         throw usage("exec", `--cluster ${kind} needs --memory ${least} or more`);
     return playground;
+}
+
+/** What a terminal would show before its next prompt goes to standard error. */
+function printNotes(internet: Internet): Internet {
+    const printed = new Set<string>();
+    return async (request, tell) => {
+        const response = await internet(request, tell);
+        const note = response.headers.get(NOTE_HEADER);
+        if (note !== null && !printed.has(note)) console.error(note);
+        if (note !== null) printed.add(note);
+        return response;
+    };
 }
 
 /** Resolves to the exit status. */

@@ -1,6 +1,7 @@
 /** `npm run drydock -- serve` */
 import { parseArgs } from "node:util";
 import { DrydockError, messageOf } from "../../shared/errors";
+import { isLoopbackHost } from "../../shared/domain/loopback";
 import type { Command } from "../command";
 import { mirrorFlags, mirrorHelp, mirrorSettings, openMirror } from "../mirror";
 import { port } from "../port";
@@ -61,8 +62,8 @@ A second origin, behind an https proxy that passes the Host header on:
 
 On plain http from another computer, work is saved in the browser's smaller storage.`;
 
-/** Throws "cli.usage". */
-export function serveOptions(argv: string[]) {
+/** `offersMirror`: without --mirror, a server on loopback lets its page offer it. Throws "cli.usage". */
+export function serveOptions(argv: string[], { offersMirror = false } = {}) {
     try {
         const { values } = parseArgs({
             args: argv,
@@ -88,6 +89,7 @@ export function serveOptions(argv: string[]) {
         )
             throw usage("serve", "--sandbox-class takes the URL of a class server, and needs --sandboxes");
         if (values.dev && values.only) throw usage("serve", "--only needs the built page, so leave out --dev");
+        const isLocal = isLoopbackHost(values.host ?? "localhost") && !values["page-origin"] && !values.sandboxes;
         return {
             courses: values.course ?? [],
             publish: publishSettings(values),
@@ -96,7 +98,7 @@ export function serveOptions(argv: string[]) {
             port: port("serve", values.port, "--port"),
             previewPort: port("serve", values["preview-port"], "--preview-port"),
             secondOrigin: secondOriginOf(values),
-            mirror: mirrorSettings("serve", values),
+            mirror: mirrorSettings("serve", values, offersMirror && isLocal),
             sandboxes: sandboxSettings("serve", values),
             sandboxClass,
             host: values.host,
@@ -149,7 +151,7 @@ export async function serveUntilInterrupted(
         });
         const served = await published({
             ...image.options,
-            ...servedMirror(mirror),
+            ...servedMirror(mirror, options.mirror?.isPersonal),
             port: options.port,
             previewPort: options.previewPort,
             secondOrigin: options.secondOrigin,

@@ -15,15 +15,18 @@ export const start: Command = {
     help: `npm run drydock -- start [serve options]
 
 Builds the page, serves it and prints its address. Meanwhile it builds the core of the VM image (once; later starts reuse it), which
-needs Go and Python with pip, and no root. The lessons can be read at once, and the page starts the VM when its image is there. With
+needs Go and Python with pip. The lessons can be read at once, and the page starts the VM when its image is there. With
 --json, the address is printed only then.
 
 Then it builds in the background, at low priority: the packs of the served courses; a compressed base with the layers of
 their large images; the lessons' checkpoints, Swarm and Kubernetes. A pack that a student waits for goes
-first. Other packs are built when a student first pulls them, and so are those that need root: only then does sudo ask. The clusters
+first. Other packs are built when a student first pulls them. The clusters
 of Kafka, Cassandra, HDFS and Spark take long, so they are built only when a student confirms that in the page, or with
 \`npm run drydock -- image prepare kafka\`. \`npm run drydock -- status\` says what is ready and how long the rest takes. Before a
 class without a network, run \`npm run drydock -- image build --all\`.
+
+When a command needs an image or a package from outside the catalogue, the page asks once whether to fetch it through this computer
+(docs/reference/mirror.md). With --host for other computers, that takes --mirror.
 
 After \`npm run drydock -- image use FOLDER|URL\` it builds nothing, and needs neither Go nor pip.
 
@@ -33,7 +36,7 @@ After \`npm run drydock -- image use FOLDER|URL\` it builds nothing, and needs n
 In a checkout, \`npm start\` is short for it. It takes the options of \`serve\`; see \`npm run drydock -- serve --help\`.`,
 
     async run(argv) {
-        const options = serveOptions(argv);
+        const options = serveOptions(argv, { offersMirror: true });
         const site = configuredSite();
         if (site || (await fixedImage()))
             return serveUntilInterrupted(options, {

@@ -13,6 +13,8 @@ export interface MachineNeeds {
     prepared?: string;
     /** The VM runs this cluster, and belongs to one lesson. Known only once that lesson is loaded. */
     cluster?: LessonCluster;
+    /** Real images may have taken the names of the catalogue's, which lessons count on. */
+    realImages?: true;
 }
 
 /**

@@ -13,7 +13,7 @@ import type { OtherRegistry } from "../../sandbox/internet/mirror/mirror";
 import type { Kind, Upstream } from "./upstream";
 
 /** Each rejects if its client is not installed or names no upstream. `url` is as configured: it may have credentials, or be no address. */
-export type HostClients = Record<Exclude<Kind, OtherRegistry>, () => Promise<Upstream>>;
+export type HostClients = Record<Exclude<Kind, OtherRegistry | "alpine" | "ubuntu">, () => Promise<Upstream>>;
 
 /** Milliseconds. */
 const PATIENCE = 30_000;

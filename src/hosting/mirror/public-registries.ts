@@ -28,6 +28,12 @@ const s3Bucket = (name: string): string[] =>
         `${endpoint}.amazonaws.com/${name}`,
     ]);
 
+/** What real images install from. No client of the host knows these. */
+export const PUBLIC_ARCHIVES = {
+    alpine: "https://dl-cdn.alpinelinux.org/alpine/",
+    ubuntu: "https://archive.ubuntu.com/ubuntu/",
+} as const;
+
 /** The registries add hosts without notice. The terminal then names the new one, for --mirror-allow. */
 export const PUBLIC_REGISTRIES: Record<"images" | OtherRegistry, Required<Pick<Upstream, "url" | "ownHosts">>> = {
     images: {
@@ -41,6 +47,8 @@ export const PUBLIC_REGISTRIES: Record<"images" | OtherRegistry, Required<Pick<U
     },
     "ghcr.io": { url: "https://ghcr.io/", ownHosts: hosts("pkg-containers.githubusercontent.com") },
     "quay.io": { url: "https://quay.io/", ownHosts: hosts("cdn*.quay.io", ...s3Bucket("quayio-production-s3")) },
+    "gcr.io": { url: "https://gcr.io/", ownHosts: hosts("storage.googleapis.com/artifacts.*.appspot.com") },
+    "mcr.microsoft.com": { url: "https://mcr.microsoft.com/", ownHosts: hosts("*.data.mcr.microsoft.com") },
     "registry.k8s.io": {
         url: "https://registry.k8s.io/",
         ownHosts: hosts(

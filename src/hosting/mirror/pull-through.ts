@@ -10,12 +10,14 @@ import { images } from "./kinds/images";
 import { maven } from "./kinds/maven";
 import { npm } from "./kinds/npm";
 import { pypi } from "./kinds/pypi";
+import { alpine, ubuntu } from "./kinds/signed-archives";
 import { noSuchFile, Source, type Resolver } from "./source";
 import { FileStore } from "./store";
 import { isImageKind, KINDS, UpstreamClient, type Kind, type Upstream } from "./upstream";
 
 export interface PullThroughOptions {
-    upstreams: Partial<Record<Kind, Upstream>>;
+    /** A function is called when a kind is first asked for. */
+    upstreams: Partial<Record<Kind, Upstream>> | ((kind: Kind) => Promise<Upstream | undefined>);
     /** The cache's folder, and its limit in bytes. */
     folder: string;
     limit: number;
@@ -31,7 +33,7 @@ export interface PullThrough extends Mirror {
     close(): void;
 }
 
-const packageKinds = { npm, pypi, go, maven, debian };
+const packageKinds = { npm, pypi, go, maven, debian, alpine, ubuntu };
 
 const resolverOf = (kind: Kind, source: Source): Resolver => (isImageKind(kind) ? images : packageKinds[kind])(source);
 
@@ -42,28 +44,27 @@ export async function openPullThrough(options: PullThroughOptions): Promise<Pull
     const store = await FileStore.open(options.folder, options.limit, options.now);
     const closed = new AbortController();
     setMaxListeners(0, closed.signal); // one for each download
-    const resolvers = new Map<string, Resolver>();
-    for (const kind of KINDS) {
-        const upstream = options.upstreams[kind];
-        resolvers.set(
+    const resolvers = new Map<Kind, Promise<Resolver>>();
+    async function openKind(kind: Kind): Promise<Resolver> {
+        const { upstreams } = options;
+        const upstream = typeof upstreams === "function" ? await upstreams(kind) : upstreams[kind];
+        if (!upstream) return () => Promise.reject(notMirrored(`This server's mirror has no ${kind} upstream.`));
+        return resolverOf(
             kind,
-            upstream
-                ? resolverOf(
-                      kind,
-                      new Source(new UpstreamClient(kind, upstream, closed.signal, text => options.tell(text)), store),
-                  )
-                : () => Promise.reject(notMirrored(`This server's mirror has no ${kind} upstream.`)),
+            new Source(new UpstreamClient(kind, upstream, closed.signal, text => options.tell(text)), store),
         );
     }
 
     const file = async (path: string): Promise<string> => {
         const all = path.split("/");
-        const [kind = "", ...parts] = all[0] === "images" && isOtherRegistry(all[1]) ? all.slice(1) : all;
-        const resolve = resolvers.get(kind);
+        const [name, ...parts] = all[0] === "images" && isOtherRegistry(all[1]) ? all.slice(1) : all;
+        const kind = KINDS.find(one => one === name);
         // no path may leave the upstream's folder, whatever its kind accepts
         const isPlain = parts.every(part => /^[\w@:!.+~-]+$/.test(part) && !/^\.+$/.test(part));
-        if (!resolve || !isPlain || path.length > LONGEST_PATH) throw noSuchFile();
+        if (!kind || !isPlain || path.length > LONGEST_PATH) throw noSuchFile();
         try {
+            if (!resolvers.has(kind)) resolvers.set(kind, openKind(kind));
+            const resolve = await resolvers.get(kind)!;
             return await resolve(parts.join("/"));
         } catch (thrown) {
             const error = asDrydockError(

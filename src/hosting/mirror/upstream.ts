@@ -5,10 +5,11 @@
 import pLimit from "p-limit";
 import { DrydockError } from "../../shared/errors";
 import { notMirrored, OTHER_REGISTRIES, RATE_LIMITED } from "../../sandbox/internet/mirror/mirror";
+import { Reachability } from "./reachable";
 
 /** "images" is Docker Hub. */
 const IMAGE_KINDS = ["images", ...OTHER_REGISTRIES] as const;
-export const KINDS = ["npm", "pypi", "go", "maven", "debian", ...IMAGE_KINDS] as const;
+export const KINDS = ["npm", "pypi", "go", "maven", "debian", "alpine", "ubuntu", ...IMAGE_KINDS] as const;
 export type Kind = (typeof KINDS)[number];
 
 export const isImageKind = (kind: Kind): kind is (typeof IMAGE_KINDS)[number] => IMAGE_KINDS.some(one => one === kind);
@@ -27,6 +28,8 @@ export interface Upstream {
     origins?: readonly string[];
     /** Matches the URLs that a public registry is known to use for tokens and storage. */
     ownHosts?: RegExp | undefined;
+    /** Gives up within seconds if there is no network. A class server waits, since its line may only be slow. */
+    failsFast?: boolean;
     /** Docker Hub only. */
     login?: Login | undefined;
     /** Go only: it is Go's default proxy, which redirects large archives to a storage host that no setting names. */
@@ -67,6 +70,7 @@ const LOGIN_REFUSED =
 
 export class UpstreamClient {
     readonly #reading = pLimit(MOST_TEXTS);
+    readonly #reachability = new Reachability();
     readonly #origins: ReadonlySet<string>;
     /** Dropped once it is refused: further attempts could lock the account. */
     #login: Login | undefined;
@@ -215,13 +219,16 @@ export class UpstreamClient {
             try {
                 return await work;
             } catch (thrown) {
+                stop();
                 throw this.#unreachable(thrown);
             } finally {
                 clearTimeout(timer);
                 this.closed.removeEventListener("abort", stop);
             }
         };
-        const response = await within(fetch(url, { method, headers, redirect: "manual", signal: silent.signal }));
+        const send = (): Promise<Response> =>
+            fetch(url, { method, headers, redirect: "manual", signal: silent.signal });
+        const response = await within(this.upstream.failsFast ? this.#reachability.guard(url, send) : send());
         async function* body(): AsyncGenerator<Uint8Array> {
             const reader = (response.body as ReadableStream<Uint8Array> | null)?.getReader();
             if (!reader) return;

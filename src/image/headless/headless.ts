@@ -1,5 +1,6 @@
 /** The guest without a browser: for exec, solve, the benchmark and the machine tests. */
 import { pathToFileURL } from "node:url";
+import { renamePreloadedImages } from "../../machine/guest/preloaded-images";
 import { Store } from "../../shared/state/store";
 import type { SetClock } from "../../machine/guest/clock";
 import { openGuest, type Guest } from "../../machine/guest/guest";
@@ -29,8 +30,8 @@ export interface HeadlessOptions extends Omit<MachineOptions, "image">, Pick<Nod
     image?: BuiltImage;
     /** Answers for packages and images beyond the image's own. */
     mirror?: Mirror | undefined;
-    /** The mirror comes before stand-ins, as it must when a project is frozen. */
-    mirrorFirst?: boolean;
+    /** What the mirror comes before. "stand-ins": as it must when a project is frozen. "catalogue": as in the playground. */
+    mirrorBefore?: "stand-ins" | "catalogue";
     /** Wraps the handler of the guest's requests. */
     watch?: (internet: Internet) => Internet;
     /** As in `GuestOptions`. */
@@ -53,7 +54,7 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
         signal,
         buildPack,
         mirror,
-        mirrorFirst = false,
+        mirrorBefore,
         watch = internet => internet,
         setClock,
         ...machineOptions
@@ -75,14 +76,25 @@ export async function openHeadless(options: HeadlessOptions = {}): Promise<Guest
             ? new NativeMachine({ image, disks: stagesFolder() })
             : createNodeMachine({ ...machineOptions, image: { base: pathToFileURL(`${folder}/`).href } }));
     try {
-        return await openGuest(machine, {
+        const guest = await openGuest(machine, {
             internet: withDefaultIndexes(
-                watch(withMirror(internet, mirror, { onServer, standIns: new Store(standIns && !mirrorFirst) })),
+                watch(
+                    withMirror(internet, mirror, {
+                        onServer,
+                        standIns: new Store(standIns && !mirrorBefore),
+                        isFirst: () => mirrorBefore === "catalogue",
+                    }),
+                ),
             ),
             signal,
             page,
             setClock,
         });
+        if (mirror && mirrorBefore === "catalogue") {
+            await guest.engineReady();
+            await renamePreloadedImages(guest.agent, signal);
+        }
+        return guest;
     } catch (thrown) {
         await machine.stop();
         throw thrown;

@@ -1,16 +1,17 @@
 /** What the page answers in the name of a host that is not in it, in the form that each client shows to its user. */
+import { howToGet } from "../../shared/domain/missing-image";
 import { OciError } from "./hub/oci-error";
+import { statusLine } from "./mirror/answers";
 
 /** Where scripts come from that people pipe into a shell: setup_20.x of Node.js, get.helm.sh */
 const SCRIPT = /^https?:\/\/(get|install|sh)\.|\/(setup|install|get)[^/]*$|\.sh$/i;
 
 const NODESOURCE = "Node.js and npm are in an image of Docker Hub: begin the Dockerfile with FROM node:20-slim.";
 
-/** The engine does not say whether FROM, `COPY --from` or a pull asks. */
-function otherRegistryAdvice(pathname: string): string {
-    const name = /([^/]+)\/(?:manifests|blobs)\//.exec(pathname)?.[1];
-    if (name === undefined) return "Continue without a login: some images of other registries have stand-ins.";
-    return `Run this one on your own computer, or start from an image that is here and install ${name} with apt-get, pip or npm.`;
+function otherRegistryAdvice(hostname: string, pathname: string): string {
+    const [, path, tag] = /^\/v2\/(.+)\/manifests\/([^/:]+)$/.exec(pathname) ?? [];
+    if (path !== undefined) return howToGet(`${hostname}/${path}:${tag}`);
+    return pathname === "/v2/" ? "Continue without a login: some images of other registries have stand-ins." : "";
 }
 
 /** `offer`: which hosts there are, in lines. */
@@ -21,8 +22,14 @@ export function absentHost({ method, url }: Pick<Request, "method" | "url">, off
     const reason = `${hostname} is not in this sandbox, which has no internet`;
     if (pathname.startsWith("/v2/")) {
         // BuildKit says "not found" of a registry's every answer but a refusal
-        const words = `${reason}. ${instead ?? otherRegistryAdvice(pathname)}`;
-        return new OciError("DENIED", words, { reason: words }).response(method === "HEAD");
+        const words = `${reason}.\n${instead ?? otherRegistryAdvice(hostname, pathname)}`.trim();
+        return new OciError("DENIED", words, { reason: statusLine(words) }).response(method === "HEAD");
+    }
+    if (pathname.startsWith("/maven2/")) {
+        // after a 404, Maven prints no status line and blames the POM
+        const words =
+            "This sandbox has no Maven repository. Turn on the mirror, or freeze the project with: drydock bundle add project";
+        return new Response(method === "HEAD" ? null : `${words}\n`, { status: 424, statusText: words });
     }
     const words = `${hostname} is not available: this machine is not connected to the internet.\n${instead ?? offer}\n`;
     // `curl … | bash` would take the words for commands

@@ -10,7 +10,7 @@ import { readAll, type Bytes } from "../../shared/bytes/bytes";
 import { isAbort, messageOf } from "../../shared/errors";
 import type { Readable } from "../../shared/state/store";
 import type { Internet } from "./internet";
-import { untold } from "./request-events";
+import { NOTE_HEADER, untold } from "./request-events";
 
 export interface OutsideRequest {
     /** https: */
@@ -41,8 +41,15 @@ export interface OnlineOptions {
 /** What a browser sends without asking the host first; Authorization is not among these. */
 const PASSED_ON = ["accept", "accept-language", "content-language", "content-type", "range"];
 
-/** These describe the body as it was transferred; the browser has since decompressed it. */
-const NOT_PASSED_BACK = ["content-length", "content-encoding", "transfer-encoding", "connection", "keep-alive"];
+/** These describe the body as it was transferred; the browser has since decompressed it. Only the page writes notes. */
+const NOT_PASSED_BACK = [
+    "content-length",
+    "content-encoding",
+    "transfer-encoding",
+    "connection",
+    "keep-alive",
+    NOTE_HEADER,
+];
 
 /** Bytes. A page cannot stream the body of a request. */
 const LARGEST_BODY = 16 << 20;

@@ -72,6 +72,9 @@ export type Told =
      */
     | { kind: "outside"; address: string; problem: string | undefined };
 
+/** Of a response: a sentence for the student's terminal (vm-images/agent/notes.go). */
+export const NOTE_HEADER = "drydock-note";
+
 export type Tell = (told: Told) => void;
 
 /** For callers that want no reports. */

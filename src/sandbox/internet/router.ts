@@ -96,7 +96,7 @@ export function routeInternet({ indexes, images }: BundledSites, options: RouteO
         const { hostname, pathname } = new URL(request.url);
         const site = sites.get(hostname);
         if (site) return site(request, tell);
-        const pull = asHubPull(request);
+        const pull = await asHubPull(request, images);
         if (pull) return hub(pull, tell);
         // a pip without our settings asks its usual index; another program may want a page of that name
         const wantsIndex = request.headers.get("Accept")?.includes("vnd.pypi.simple") ?? false;

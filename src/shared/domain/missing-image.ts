@@ -2,11 +2,18 @@
 export interface MissingImage {
     /** As a student types it: "ubuntu:20.04", "nginx" without a tag of its own. */
     asked: string;
-    /** What is missing, what is nearest and what to do; printable ASCII, since it travels in a status line too. */
+    /** Two lines: why it is missing, and the command that gets it. ASCII, since it travels in a status line too. */
     words: string;
     /** The image that would stand in for it, if stand-ins were on: "debian:trixie-slim". */
     standIn: string | undefined;
 }
+
+const ADD = "Whoever runs Drydock can add it: drydock bundle add image";
+
+export const howToGet = (image: string): string => `${ADD} ${image}`;
+
+/** For an image that the mirror could not get either, so that adding it would not help. */
+export const withoutHowToGet = (words: string): string => words.split(`\n${ADD}`)[0]!;
 
 /** `at`: milliseconds since 1970. */
 export type MissedImage = MissingImage & { at: number };

@@ -82,6 +82,8 @@
     <NoticeList />
     {#key workbench.editor}<DiffDialog />{/key}
     <QuestionDialog />
+    {#if workbench.network.asksForMirror}<Later load={() => import("./network/MirrorQuestion.svelte")} />{/if}
+    {#if workbench.memoryShown}<Later load={() => import("./status/MemoryDialog.svelte")} />{/if}
     <HelpDialog />
     <TranscriptDialog />
     {#if workbench.kept}<KeptDialog />{/if}

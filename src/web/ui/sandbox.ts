@@ -4,11 +4,12 @@
  */
 import type { Shell, ShellMemory } from "../../machine/agent/shell";
 import type { DrydockError } from "../../shared/errors";
-import type { Readable } from "../../shared/state/store";
+import type { Feed, Readable } from "../../shared/state/store";
 import type { Cluster } from "../../sandbox/cluster-state/cluster";
 import type { Lab } from "../../sandbox/inspector/inspector";
 import type { GuestUsage, PublishedPort } from "../../machine/guest/guest-watch";
 import type { PreviewBridge } from "../../sandbox/preview/bridge";
+import type { MirrorChoice } from "../../sandbox/internet/mirror/offered-mirror";
 import type { Exchange } from "../../sandbox/internet/traffic";
 import type { StartStage } from "../../machine/machine";
 
@@ -40,6 +41,8 @@ export interface Network {
     clear(): void;
     /** The last request that was refused because the VM is an earlier release's. Left out where it cannot be. */
     readonly outdatedVm?: Readable<DrydockError | undefined>;
+    /** Left out where the server has no mirror, or one that needs no consent. */
+    readonly mirror?: OfferedMirror | undefined;
     /** Whether the page asks real hosts for what it lacks. */
     readonly online: Readable<boolean>;
     /** Left out where the guest cannot go online. */
@@ -50,6 +53,13 @@ export interface Network {
     setStandIns(on: boolean): void;
     /** Of the lesson that is open. `byDefault`: they are on unless the student has turned them off. */
     lessonWantsStandIns(on: boolean, byDefault?: boolean): void;
+}
+
+export interface OfferedMirror {
+    readonly choice: Readable<MirrorChoice>;
+    /** A command waits for the student's answer. */
+    readonly isAsking: Readable<boolean>;
+    choose(on: boolean): void;
 }
 
 /** Who has turned stand-ins on. The lesson goes before: it needs them. */
@@ -91,4 +101,8 @@ export interface Sandbox extends Readable<SandboxState> {
     giveWay(): Promise<void>;
     /** Starts a fresh machine and keeps the files. */
     restart(): Promise<void>;
+    /** As `restart`, with this much memory, in MB. Left out where it cannot be chosen. */
+    resize?(memory: number): Promise<void>;
+    /** The kernel has killed a program, because the machine had no memory left. */
+    readonly outOfMemory?: Pick<Feed<void>, "listen">;
 }

@@ -36,6 +36,8 @@ import { somePaths } from "./editor/text";
 import type { OpenLesson } from "./open-lesson";
 import type { Sandbox } from "./sandbox";
 import {
+    offerMoreMemory,
+    reportFullStorage,
     reportOutdatedVm,
     reportUnknownInstructions,
     tellEngineEnd,
@@ -72,6 +74,7 @@ export class Workbench {
     readonly #keptTerminals: readonly RecalledTerminal[];
     readonly #pictureOf: WorkbenchOptions["picture"];
     helpShown = $state(false);
+    memoryShown = $state(false);
     shareShown = $state(false);
     readonly startPage: WorkbenchOptions["startPage"];
     readonly drill: WorkbenchOptions["drill"];
@@ -231,6 +234,12 @@ export class Workbench {
         this.#lifetime.add(tellEngineEnd(this.#sandbox, this.notices));
         this.#lifetime.add(reportUnknownInstructions(this.#sandbox, this.notices));
         this.#lifetime.add(reportOutdatedVm(this.#sandbox.network, this.notices, () => void this.confirmRestart()));
+        const checkpoints = { label: "Checkpoints", run: () => void this.kept?.open() };
+        this.#lifetime.add(reportFullStorage(this.#sandbox, this.notices, checkpoints));
+        const choose = (): void => void (this.memoryShown = true);
+        this.#lifetime.add(
+            offerMoreMemory(this.#sandbox, this.notices, () => (this.canChooseMemory ? choose : undefined)),
+        );
         this.#lifetime.add(tellImages(this.#sandbox.network, this.notices));
         this.terminals.recall(this.#keptTerminals);
         const flush = () => void this.saveAll();
@@ -412,14 +421,24 @@ export class Workbench {
         if (current) await this.lesson.check(current);
     }
 
-    /** Says what a fresh machine lacks, and starts one if the student agrees. */
-    async confirmRestart(): Promise<void> {
+    /** A cluster's prebuilt checkpoint fits only its own size. */
+    get canChooseMemory(): boolean {
+        return this.#sandbox.resize !== undefined && !this.machine.native && !this.lesson.lesson.cluster;
+    }
+
+    /** In sentences. */
+    get keptOnRestart(): string {
         const unsaved = this.editor.entries.filter(({ kept }) => !kept).map(({ path }) => path);
         const lost =
             unsaved.length > 0 ? ` These files exist only in the machine, and are lost: ${somePaths(unsaved)}.` : "";
+        return `Your workspace's files and your progress stay.${lost}`;
+    }
+
+    /** Says what a fresh machine lacks, and starts one if the student agrees. */
+    async confirmRestart(): Promise<void> {
         const sure = await this.question.ask({
             title: "Restart the machine?",
-            text: `The fresh machine has none of your containers, images, volumes and symbolic links. Your workspace's files and your progress stay.${lost}`,
+            text: `The fresh machine has none of your containers, images, volumes and symbolic links. ${this.keptOnRestart}`,
             yes: "Restart",
             no: "Cancel",
             danger: true,
@@ -427,10 +446,11 @@ export class Workbench {
         if (sure) await this.restartMachine();
     }
 
-    async restartMachine(): Promise<void> {
+    /** `memory`: another size, in MB. */
+    async restartMachine(memory?: number): Promise<void> {
         try {
             await this.editor.saveAll();
-            const restarted = this.#sandbox.restart();
+            const restarted = memory === undefined ? this.#sandbox.restart() : this.#sandbox.resize?.(memory);
             this.terminals.restartAll();
             await restarted;
         } catch (thrown) {

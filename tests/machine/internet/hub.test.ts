@@ -119,7 +119,7 @@ describe("docker", { timeout: 300_000 }, () => {
             "denied: requested access to the resource is denied",
         );
         expect(await sh("docker rmi somebody/app >/dev/null; docker pull no-such-image", 1)).toMatch(
-            /repository no-such-image not found: name unknown: no-such-image is not in this sandbox\. If you meant to build it yourself, build it first \(docker build -t no-such-image \.\)\. This sandbox has [^.]*\bbusybox, /,
+            /repository no-such-image not found: name unknown: no-such-image is not in this sandbox\.\nIf it is yours, build it first: docker build -t no-such-image \./,
         );
     });
 

@@ -24,6 +24,8 @@ import { sandboxStorage } from "./storage/sandbox-storage";
 /** Sandboxes that get the same object share the parsed catalogue. */
 export interface InternetSources {
     mirror: Mirror | undefined;
+    /** Whether the real image comes before the catalogue's in a lesson. */
+    prefersMirror?(lesson: string): boolean;
     /** The courses whose frozen projects answer in a lesson. */
     frozenFor(lesson: string): Promise<readonly FrozenCourse[]>;
     buildPack?: NodeInternetOptions["buildPack"];
@@ -133,5 +135,6 @@ function internetOf(
         { ...guest, hubStorage: () => sandboxStorage(agent.files), beforeHashing: () => budget.turn(CPU.password) },
     );
     const frozen = withFrozen(bundled, { ...guest, bundle, courses });
-    return withDefaultIndexes(withMirror(frozen, sources.mirror && metered(sources.mirror), guest));
+    const isFirst = (): boolean => sources.prefersMirror?.(network.lesson) ?? false;
+    return withDefaultIndexes(withMirror(frozen, sources.mirror && metered(sources.mirror), { ...guest, isFirst }));
 }

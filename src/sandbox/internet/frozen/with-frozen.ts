@@ -6,9 +6,8 @@ import { parseDigest } from "../hub/digest";
 import type { Descriptor } from "../hub/manifest";
 import type { Bundle, Internet } from "../internet";
 import { attempt } from "../mirror/answers";
-import { pulledPath } from "../mirror/images";
 import { notMirrored, type Mirror, type MirroredPythonFile, type MirrorFile } from "../mirror/mirror";
-import { wantedOfAnyHost, wantedOfIndex } from "../mirror/paths";
+import { mirrorPathOf } from "../mirror/paths";
 import { withMirror } from "../mirror/with-mirror";
 import { INSTALL_TYPE, nodeLab } from "../package-indexes/node-lab";
 import { cannotBuild, waitingForIndexes } from "../packs/unbuilt";
@@ -98,20 +97,6 @@ export function withFrozen(internet: Internet, { courses, bundle, standIns, repo
         }
         return frozen(request, told => tell(told.kind === "mirrored" ? { kind: "frozen" } : told));
     };
-}
-
-/** The path for which `withMirror` may ask. */
-function mirrorPathOf({ url }: Request): string | undefined {
-    const { hostname, pathname } = new URL(url);
-    let path: string;
-    try {
-        path = decodeURIComponent(pathname);
-    } catch {
-        return undefined; // no package's name contains a bare percent sign
-    }
-    const project = hostname === "python.lab" ? /^\/simple\/([^/]+)\/$/.exec(path)?.[1] : undefined;
-    if (project) return `pypi/${project}/index.json`;
-    return pulledPath(hostname, path) ?? (wantedOfIndex(hostname, path) ?? wantedOfAnyHost(hostname, path))?.path;
 }
 
 function jsonFile(value: unknown): MirrorFile {

@@ -20,3 +20,6 @@ export const hubHosts: readonly string[] = [
     "www.docker.io",
     blobHost,
 ];
+
+/** With this header, a request for a manifest finds only pushed images, and so builds no pack. */
+export const PUSHED_ONLY = "drydock-pushed-only";

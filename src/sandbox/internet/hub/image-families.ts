@@ -76,7 +76,7 @@ export interface Advice {
     /** The stand-in, or an image to name when there is none. */
     nearest: ShelvedImage | undefined;
     /** The name that was probably meant, where it looks misspelt, as a student types it; and its image, if there is one. */
-    meant: { typed: string; here: boolean; image: ShelvedImage | undefined; because: string | undefined } | undefined;
+    meant: { typed: string; here: boolean; image: ShelvedImage | undefined } | undefined;
     /** Tags of that name that are here. */
     tags: readonly string[];
     /** No image that anybody knows of: the student's own, or misspelt. */
@@ -110,7 +110,7 @@ function meantImage(typed: string, tag: string, shelf: Shelf, known: readonly Im
     const family = familyOf(typed, tag, known);
     const wanted = [`${typed}:${tag}`, ...(family?.standIns ?? []), typed, ...(family?.nearest ?? [])];
     const here = [...shelf.keys()].some(name => familiar(name) === typed);
-    return { typed, here, image: firstOf(wanted, shelf), because: family?.because };
+    return { typed, here, image: firstOf(wanted, shelf) };
 }
 
 const familyOf = (name: string, tag: string, known: readonly ImageFamily[]): ImageFamily | undefined =>

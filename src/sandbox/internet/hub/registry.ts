@@ -73,6 +73,10 @@ export class Registry {
         return new Map([...shelf].map(([name, tags]) => [name, [...tags]]));
     }
 
+    async isPushed(name: string, tag: string): Promise<boolean> {
+        return (await this.storage.records.get("tags", keyOf(name, tag))) !== undefined;
+    }
+
     /** In no particular order. */
     async tags(name: string): Promise<string[]> {
         const pushed = (await this.storage.records.list("tags", keyOf(name, ""))).map(({ key }) => lastOf(key));

@@ -29,7 +29,11 @@ export async function fileResponse(
 export const wordsOf = (error: DrydockError): string => `${error.message} ${error.advice}`.trim();
 
 /** A status line takes printable ASCII only. */
-export const statusLine = (words: string): string => words.replace(/[^ -~]/g, "?").slice(0, 400);
+export const statusLine = (words: string): string =>
+    words
+        .replaceAll("\n", " ")
+        .replace(/[^ -~]/g, "?")
+        .slice(0, 400);
 
 /** pip, apt and Maven show only the status line, go shows the text, and npm the JSON's `error`. */
 export function errorResponse({ method }: Request, error: DrydockError, client?: Client): Response {

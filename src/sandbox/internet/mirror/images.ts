@@ -1,13 +1,15 @@
-/** Images from a mirror. The hub's own and pushed ones come first. */
+/** Images from a mirror. Pushed and frozen ones come first, and in a lesson the catalogue's. */
 import { readAll } from "../../../shared/bytes/bytes";
+import { standInWords, withoutHowToGet } from "../../../shared/domain/missing-image";
 import { DrydockError } from "../../../shared/errors";
 import { tellAct } from "../hub/act";
 import { algorithmOf, digestOf, parseDigest } from "../hub/digest";
-import { hubHosts, mirrorHost } from "../hub/hosts";
+import { hubHosts, mirrorHost, PUSHED_ONLY } from "../hub/hosts";
 import { contentOf, imageTypes, indexTypes, longestManifest } from "../hub/manifest";
+import { familiar } from "../hub/names";
 import { OciError } from "../hub/oci-error";
 import type { Internet } from "../internet";
-import { untold } from "../request-events";
+import { NOTE_HEADER, untold } from "../request-events";
 import { attempt, fileResponse, statusLine, wordsOf } from "./answers";
 import { isMissing, isOtherRegistry, RATE_LIMITED, type Mirror } from "./mirror";
 
@@ -25,35 +27,61 @@ export function pulledPath(hostname: string, path: string): string | undefined {
     return hubHosts.includes(hostname) && !isOtherRegistry(rest.split("/", 1)[0]) ? `images/${rest}` : undefined;
 }
 
+/** What the sandbox has for a pull. "unbuilt": its pack is missing. `pushedOnly`: the catalogue does not count. */
+export async function hubAnswer(
+    internet: Internet,
+    { url, signal, headers }: Request,
+    pushedOnly = headers.has(PUSHED_ONLY),
+): Promise<"own" | "stand-in" | "unbuilt" | "missing"> {
+    let standsIn = false as boolean;
+    const request = new Request(url, { method: "HEAD", signal, headers: pushedOnly ? { [PUSHED_ONLY]: "1" } : {} });
+    const { ok, status } = await internet(request, ({ kind }) => {
+        if (kind === "stand-in") standsIn = true;
+    });
+    if (ok) return standsIn ? "stand-in" : "own";
+    return status === 403 || status === 404 ? "missing" : "unbuilt";
+}
+
+interface Precedence {
+    onServer: boolean;
+    standInsOn: () => boolean;
+    isFirst: (() => boolean) | undefined;
+}
+
 /** For requests that have a `pulledPath`. */
 export function mirroredImages(
     internet: Internet,
     mirror: Mirror,
-    onServer: boolean,
-    standInsFirst: () => boolean,
+    { onServer, standInsOn, isFirst }: Precedence,
 ): Internet {
     /** Why the mirror gave no such image. The engine shows only the response to its second request, to Docker Hub. */
     const problems = new Map<string, DrydockError>();
 
-    const hubHas = async ({ url, signal }: Request): Promise<boolean> => {
-        let standsIn = false as boolean;
-        const { ok, status } = await internet(new Request(url, { method: "HEAD", signal }), ({ kind }) => {
-            if (kind === "stand-in") standsIn = true;
-        });
+    /** Only a tag chooses an image: whoever has what a digest names has the same bytes. */
+    const hubComesFirst = async (request: Request, isTag: boolean): Promise<boolean> => {
+        if (isTag && isFirst?.()) return (await hubAnswer(internet, request, true)) === "own";
+        const answer = await hubAnswer(internet, request);
         // A lesson must still get its stand-in, or the reason why its pack is missing.
-        if (onServer) return status !== 403 && status !== 404;
-        // A mirrored image lacks the sandbox's settings, so its pip, npm or apk fails where the stand-in's works.
-        return ok && (!standsIn || standInsFirst());
+        if (onServer) return answer !== "missing";
+        return answer === "own" || (answer === "stand-in" && standInsOn());
     };
 
     return async (request, tell = untold) => {
-        const { hostname, pathname } = new URL(request.url);
+        const { hostname, pathname, protocol } = new URL(request.url);
         const path = pulledPath(hostname, decodeURIComponent(pathname))!;
         const [, repository = "", verb, reference = ""] = PULL.exec(path.replace("images/", "/v2/")) ?? [];
         const isOther = isOtherRegistry(hostname);
         const head = request.method === "HEAD";
+        const isTag = verb === "manifests" && !parseDigest(reference);
+        const image = `${familiar(repository)}:${reference}`;
+        const note = (words: string): Record<string, string> =>
+            isTag && isFirst ? { [NOTE_HEADER]: statusLine(words) } : {};
+        let failure: DrydockError | undefined;
 
-        if ((hostname === mirrorHost || isOther) && !(await hubHas(request))) {
+        if ((hostname === mirrorHost || isOther) && !(await hubComesFirst(request, isTag))) {
+            // encryption costs an emulated CPU ten times as much as the transfer, and the digest proves a blob anyway
+            if (verb === "blobs" && !head && protocol === "https:")
+                return new Response(null, { status: 307, headers: { Location: `http://${hostname}${pathname}` } });
             problems.delete(path);
             const found = await attempt(mirror.open(path, request.signal));
             if (!(found instanceof DrydockError)) {
@@ -71,22 +99,27 @@ export function mirroredImages(
                 tellAct(tell, { verb: "manifest", repository, reference, does, manifest });
                 return new Response(head ? null : bytes, {
                     headers: {
+                        ...note(`${image} is the real image, from the mirror.`),
                         "Content-Type": type,
                         "Content-Length": String(bytes.byteLength),
                         "Docker-Content-Digest": digestOf(bytes, asked && algorithmOf(asked)),
                     },
                 });
             }
-            // the sandbox's own response for another registry blames the lack of a network
-            if (isOther || !isMissing(found)) problems.set(path, found);
+            failure = found;
+            if (isOther || isTag || !isMissing(found)) problems.set(path, found);
             if (problems.size > MOST_PROBLEMS) problems.delete(problems.keys().next().value!);
         }
 
         let missing = "";
+        let substitute = `${image} is Drydock's own build, from the catalogue.`;
         const own = await internet(request, told => {
-            if (told.kind === "missing-image") missing = ` ${told.image.words}`;
+            if (told.kind === "missing-image") missing = `\n${withoutHowToGet(told.image.words)}`;
+            if (told.kind === "stand-in") substitute = standInWords(told.standIn);
             tell(told);
         });
+        if (own.ok && failure)
+            for (const header of Object.entries(note(`${substitute} ${failure.message}`))) own.headers.set(...header);
         const problem = problems.get(path);
         if (problem === undefined || (own.status !== 403 && own.status !== 404)) return own;
         const words = (isMissing(problem) ? problem.message : wordsOf(problem)) + missing;

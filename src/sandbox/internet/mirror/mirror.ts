@@ -6,7 +6,7 @@ import { DrydockError } from "../../../shared/errors";
 export const MIRROR_PATH = "mirror/";
 
 /** Container registries besides Docker Hub. Their files are below "images/<host>/": no account on Docker Hub has a dot. */
-export const OTHER_REGISTRIES = ["ghcr.io", "quay.io", "registry.k8s.io"] as const;
+export const OTHER_REGISTRIES = ["ghcr.io", "quay.io", "registry.k8s.io", "gcr.io", "mcr.microsoft.com"] as const;
 export type OtherRegistry = (typeof OTHER_REGISTRIES)[number];
 
 export const isOtherRegistry = (host: string | undefined): host is OtherRegistry =>

@@ -1,6 +1,7 @@
 /** Which file of a mirror a package manager's request means. */
 import { normalizedName } from "../package-indexes/python-index";
 import type { Client } from "./answers";
+import { pulledPath } from "./images";
 
 export interface Wanted {
     path: string;
@@ -34,7 +35,29 @@ export function wantedOfAnyHost(hostname: string, path: string): Wanted | undefi
     // other vendors have a /debian too, with other packages
     const isDebian = hostname === MIRROR_HOST || hostname.split(".").includes("debian");
     if (isDebian && /^\/debian(-security)?\/(dists|pool)\//.test(path)) return { path: `debian${path}`, type: BINARY };
+    if (hostname.endsWith(".alpinelinux.org") && path.startsWith("/alpine/"))
+        return { path: path.slice(1), type: BINARY };
+    if (/(^|\.)(archive|security)\.ubuntu\.com$/.test(hostname) && /^\/ubuntu\/(dists|pool)\//.test(path))
+        return { path: path.slice(1), type: BINARY };
     return tarball(path);
+}
+
+/** The path for which `withMirror` may ask. */
+export function mirrorPathOf({ url }: Request): string | undefined {
+    const { hostname, pathname } = new URL(url);
+    const path = decoded(pathname);
+    if (path === undefined) return undefined;
+    const project = hostname === "python.lab" ? /^\/simple\/([^/]+)\/$/.exec(path)?.[1] : undefined;
+    if (project) return `pypi/${project}/index.json`;
+    return pulledPath(hostname, path) ?? (wantedOfIndex(hostname, path) ?? wantedOfAnyHost(hostname, path))?.path;
+}
+
+export function decoded(path: string): string | undefined {
+    try {
+        return decodeURIComponent(path);
+    } catch {
+        return undefined; // no package's name contains a bare percent sign
+    }
 }
 
 /** "/@scope/name/-/name-1.0.0.tgz", behind any prefix. Some registries repeat the scope before the file's name. */

@@ -7,7 +7,7 @@ import { untold, type Tell } from "../request-events";
 import { attempt, errorResponse, fileResponse } from "./answers";
 import { mirroredImages, pulledPath } from "./images";
 import { isMissing, type Mirror } from "./mirror";
-import { wantedOfAnyHost, wantedOfIndex, type Wanted } from "./paths";
+import { decoded, wantedOfAnyHost, wantedOfIndex, type Wanted } from "./paths";
 import { pythonList } from "./python-list";
 import { isWithheldNpm } from "./substitutes";
 
@@ -16,17 +16,22 @@ export interface MirrorOptions {
     onServer?: boolean | undefined;
     /** While they are on, the mirror does not displace them with something that may fail. Left out for exact versions. */
     standIns?: Readable<boolean> | undefined;
+    /**
+     * Whether the real image or package comes before the catalogue's and before any stand-in, as it does outside lessons.
+     * Where this is given, the terminal says which image answered.
+     */
+    isFirst?: (() => boolean) | undefined;
 }
 
 /** Without a mirror, `internet` itself. */
 export function withMirror(
     internet: Internet,
     mirror: Mirror | undefined,
-    { onServer = false, standIns }: MirrorOptions = {},
+    { onServer = false, standIns, isFirst }: MirrorOptions = {},
 ): Internet {
     if (!mirror) return internet;
-    const standInsOn = (): boolean => standIns?.state ?? false;
-    const images = mirroredImages(internet, mirror, onServer, standInsOn);
+    const standInsOn = (): boolean => !isFirst?.() && (standIns?.state ?? false);
+    const images = mirroredImages(internet, mirror, { onServer, standInsOn, isFirst });
 
     const fetched = async (request: Request, { path, type }: Wanted, tell: Tell): Promise<Response | DrydockError> => {
         const found = await attempt(mirror.open(path, request.signal));
@@ -68,12 +73,4 @@ export function withMirror(
         const answer = await fetched(request, elsewhere, tell);
         return answer instanceof Response ? answer : errorResponse(request, answer, elsewhere.client);
     };
-}
-
-function decoded(path: string): string | undefined {
-    try {
-        return decodeURIComponent(path);
-    } catch {
-        return undefined; // no package's name contains a bare percent sign
-    }
 }

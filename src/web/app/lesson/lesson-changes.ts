@@ -67,7 +67,7 @@ export interface LessonChangesOptions {
         editor: Pick<Workbench["editor"], "saveAll">;
         terminals: Pick<Workbench["terminals"], "restartAll">;
     };
-    session: Pick<Session, "change" | "restart" | "needs">;
+    session: Pick<Session, "change" | "restart" | "needs"> & Partial<Pick<Session, "hasRealImages">>;
     /** undefined: the guest runs on a server. */
     keeper: Pick<MachineKeeper, "unsaved" | "continues" | "flush" | "changeLesson" | "leave"> | undefined;
     openPoints: () => Promise<KeptPoints>;
@@ -196,7 +196,11 @@ export class LessonChanges {
     get #origin(): Origin {
         const { session, keeper, placement } = this.#options;
         const machine = keeper ? "vm" : placement?.onServer ? "sandbox" : "native";
-        return { lesson: this.#present.engine.state.lesson, needs: session.needs, machine };
+        return {
+            lesson: this.#present.engine.state.lesson,
+            needs: { ...session.needs, ...(session.hasRealImages && { realImages: true }) },
+            machine,
+        };
     }
 
     /** Rejects if the lesson cannot be loaded, or another tab holds it. */

@@ -1,7 +1,12 @@
 /** What serves the page's guest, wherever it runs: its internet, the packs, and the server that may host it. */
+import { siteStorage } from "../../../shared/browser/site";
+import { KeptValues } from "../../../shared/storage/saved-values";
+import { isFramed } from "../startup/framed";
+import { isLoopbackHost } from "../../../shared/domain/loopback";
 import { createHttpBundle } from "../../../sandbox/internet/http-bundle";
 import { HeldFiles } from "../prefetch/held-files";
 import type { ServerGuest } from "../server-guest/server-guest";
+import { MirrorConsent } from "../../../sandbox/internet/mirror/consent";
 import { createNetwork } from "../session/network";
 import { PagePacks } from "../session/packs";
 import { createPageInternet } from "../session/page-internet";
@@ -35,7 +40,11 @@ export async function openGuestServices(
         remote.attempt = drill?.seed;
         return { held, packs, remote, network: remote.network };
     }
+    // a page around this one could disguise the question
+    const mayAsk = config.mirrorOffer && isLoopbackHost(location.host) && !isFramed();
+    const consent = mayAsk ? rememberedConsent() : undefined;
     const internet = createPageInternet({
+        consent,
         base,
         bundle,
         held,
@@ -46,5 +55,12 @@ export async function openGuestServices(
         tell,
         openHub: drill?.openHub,
     });
-    return { held, packs, remote, network: createNetwork(internet, standIns) };
+    return { held, packs, remote, network: createNetwork(internet, standIns, consent) };
+}
+
+/** The site's and not a profile's, so that it also holds in an opened link. */
+function rememberedConsent(): MirrorConsent {
+    const [kept, key] = [new KeptValues(siteStorage), "drydock.mirror"];
+    const stored = kept.read(key, "choice about the mirror", text => (text === "on" ? "on" : "off"));
+    return new MirrorConsent(stored ?? "unasked", choice => kept.write(key, choice));
 }

@@ -1,5 +1,6 @@
 /** Builds the session and the workbench around the page's first lesson, and shows them. */
 import { mount } from "svelte";
+import { usesRealImages } from "../session/real-images";
 import { breath } from "../../../shared/async/yield";
 import { DrydockError } from "../../../shared/errors";
 import { courseOf } from "../../../course/format/lesson-address";
@@ -68,6 +69,7 @@ export async function showLesson(
         beforeStart: machineStart.beforeStart,
         native: services.remote !== undefined,
         needs: needsOf(lesson),
+        usesRealImages: () => usesRealImages(presentId(), config, services.network),
         lesson: first,
         network: services.network,
         running,

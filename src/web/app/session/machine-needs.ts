@@ -18,7 +18,7 @@ export const suffices = (has: MachineNeeds, needs: MachineNeeds): boolean =>
 
 /** Whether a lesson can continue in another lesson's VM. Not even equal clusters can: a lesson drains and stops nodes. */
 export const canTakeOver = (has: MachineNeeds, needs: MachineNeeds): boolean =>
-    !has.cluster && !needs.cluster && suffices(has, needs);
+    !has.cluster && !has.realImages && !needs.cluster && suffices(has, needs);
 
 /** `has`: what the running VM was made for. `isSaved`: it has checkpoints, from which its lessons resume. */
 export const freshQuestion = (
@@ -42,6 +42,7 @@ function whyFresh({ title, cluster, requires: { memory } }: Lesson, has: Machine
         return [`"${title}" gets a cluster of its own.`, clusterWords(kindOf(cluster), memory), memoryWarning(memory)]
             .filter(sentence => sentence !== undefined)
             .join(" ");
+    if (has.realImages) return `This machine uses real images from the mirror, and "${title}" needs the catalogue's.`;
     return has.cluster
         ? `This machine runs a cluster, and "${title}" needs one without it.`
         : `"${title}" needs a machine with ${memory} MB of memory, more than this one has.`;

@@ -7,7 +7,7 @@ import { forOlderVm } from "../../../sandbox/internet/older-vm";
 import { withOnline } from "../../../sandbox/internet/online";
 import { createPassage } from "../../../sandbox/internet/online-proxy/proxy";
 import { Traffic } from "../../../sandbox/internet/traffic";
-import type { Network } from "../../ui/sandbox";
+import type { Network, OfferedMirror } from "../../ui/sandbox";
 import type { StandInChoice } from "./stand-ins";
 
 export interface PageNetwork extends Network {
@@ -20,7 +20,7 @@ export interface PageNetwork extends Network {
 }
 
 /** Off on each visit: nobody goes online because somebody else did yesterday. */
-export function createNetwork(internet: Internet, standIns: StandInChoice): PageNetwork {
+export function createNetwork(internet: Internet, standIns: StandInChoice, mirror?: OfferedMirror): PageNetwork {
     const traffic = new Traffic();
     const online = new Store(false);
     const outdatedVm = new Store<DrydockError | undefined>(undefined);
@@ -32,6 +32,7 @@ export function createNetwork(internet: Internet, standIns: StandInChoice): Page
             current = isOutdated ? forOlderVm(usual, error => outdatedVm.set(error)) : usual;
         },
         outdatedVm,
+        mirror,
         missedImages: () => traffic.missed.state,
         exchanges: traffic,
         clear: () => traffic.clear(),

@@ -7,15 +7,17 @@ import { createHttpBundle } from "../../../sandbox/internet/http-bundle";
 import { browserStorage, memoryStorage, type HubStorage } from "../../../sandbox/internet/hub/storage/storage";
 import { createHttpMirror } from "../../../sandbox/internet/mirror/http-mirror";
 import { withDefaultIndexes } from "../../../sandbox/internet/default-indexes/with-default-indexes";
+import { withOfferedMirror } from "../../../sandbox/internet/mirror/offered-mirror";
 import { withMirror } from "../../../sandbox/internet/mirror/with-mirror";
 import { createInternet } from "../../../sandbox/internet/router";
 import type { Bundle, Internet } from "../../../sandbox/internet/internet";
 import type { BuildPack } from "../../../sandbox/internet/packs/unbuilt";
-import { usesFrozenOf } from "../../../course/format/lesson-address";
+import { PLAYGROUND, usesFrozenOf } from "../../../course/format/lesson-address";
 import type { Config } from "../startup/config";
 import { explainBundle } from "../offline/not-downloaded";
 import { escapePlus } from "../../../shared/domain/plus-in-paths";
 import type { HeldFiles } from "../prefetch/held-files";
+import type { MirrorConsent } from "../../../sandbox/internet/mirror/consent";
 
 interface PageInternetParts {
     /** Address of the image's folder, ending in "/". */
@@ -28,6 +30,8 @@ interface PageInternetParts {
     /** Of the lesson that is open. */
     presentId: () => string;
     tell: (error: DrydockError) => void;
+    /** Where the student has to agree to the mirror. */
+    consent?: MirrorConsent | undefined;
     /** For pushed images, in place of the browser's storage. */
     hub?: HubStorage | undefined;
     /** Opens another part of the browser's storage for them. */
@@ -35,7 +39,7 @@ interface PageInternetParts {
 }
 
 export function createPageInternet(parts: PageInternetParts): Internet {
-    const { base, held, config, buildPack, standIns, presentId, tell } = parts;
+    const { base, held, config, buildPack, standIns, presentId, tell, consent } = parts;
     const bundle: Bundle = {
         open: (path, signal) => parts.bundle.open(config.escapedPlus ? escapePlus(path) : path, signal),
     };
@@ -49,12 +53,14 @@ export function createPageInternet(parts: PageInternetParts): Internet {
     const frozenFor = frozenCourses(config.frozen ?? [], usesFrozenOf, folder =>
         explainBundle(held.backing(createHttpBundle(new URL(`../${folder}`, base).href), folder), tell),
     );
+    const own = withFrozen(internet, { courses: () => frozenFor(presentId()), bundle, standIns, report: tell });
+    const mirror = config.mirror || consent ? createHttpMirror(new URL("..", base)) : undefined;
+    const isFirst = (): boolean => presentId() === PLAYGROUND;
+    const mirrored = withMirror(own, mirror, { standIns, isFirst });
     return withDefaultIndexes(
-        withMirror(
-            withFrozen(internet, { courses: () => frozenFor(presentId()), bundle, standIns, report: tell }),
-            config.mirror ? createHttpMirror(new URL("..", base)) : undefined,
-            { standIns },
-        ),
+        consent
+            ? withOfferedMirror(own, mirrored, { choice: consent.choice, ask: () => consent.ask(), isFirst })
+            : mirrored,
     );
 }
 

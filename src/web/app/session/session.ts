@@ -14,6 +14,7 @@ import type { ClusterShape } from "../../../machine/guest/cluster-access/cluster
 import { onHost } from "../../../machine/guest/cluster-access/on-host";
 import { previewAddress } from "../../../machine/guest/cluster-access/preview-address";
 import { openGuest, type Guest } from "../../../machine/guest/guest";
+import { renamePreloadedImages } from "../../../machine/guest/preloaded-images";
 import { LabWatch } from "../../../sandbox/inspector/inspector-watch";
 import { definitionOf, hostOfTerminal, hostsOf } from "../../../course/format/cluster-setup/cluster";
 import { ROLE_PROBES } from "../../../course/format/cluster-setup/registry";
@@ -54,6 +55,8 @@ export interface SessionOptions extends ShellOpeners {
     /** What the machine given to `start` was made for. */
     needs: MachineNeeds;
     network: Network & Pick<PageNetwork, "internet" | "setMachine">;
+    /** Whether the open lesson gets the real images in place of the catalogue's. */
+    usesRealImages?: () => boolean;
     /** As in `Sandbox`. */
     native?: boolean;
     lesson: GuestLesson;
@@ -83,6 +86,7 @@ export class Session implements Sandbox {
     #needs: MachineNeeds;
     readonly #state = new Store<SandboxState>({ kind: "starting", stage: "emulator", loaded: 0, total: 0 });
     readonly stall = new Store<Stall | undefined>(undefined);
+    readonly outOfMemory = new Signal<void>();
     readonly cluster = new ClusterWatch(() => !document.hidden, onHost, ROLE_PROBES);
     readonly lab = new LabWatch(() => !document.hidden);
     readonly #watch = new GuestWatch(
@@ -115,6 +119,7 @@ export class Session implements Sandbox {
     /** The open lesson and its VM's base, as `prefetchListPath` takes it; no base for a prebuilt cluster. undefined while a machine starts. */
     readonly inUse = new Store<{ lesson: Lesson; base: string | undefined } | undefined>(undefined);
     #end: Stop = () => undefined;
+    #stopWarmUp: Stop = () => undefined;
 
     constructor(options: SessionOptions) {
         this.#options = options;
@@ -199,6 +204,14 @@ export class Session implements Sandbox {
         this.#end = lifetime.end;
         lifetime.add(() => void machine.stop());
         lifetime.add(machine.subscribe(state => this.#follow(state)));
+        let oomKills = 0;
+        lifetime.add(
+            machine.subscribe(state => {
+                if (state.kind !== "running" || (state.oomKills ?? 0) === oomKills) return;
+                oomKills = state.oomKills!;
+                this.outOfMemory.emit();
+            }),
+        );
         lifetime.add(() => abort.abort());
         this.#follow(machine.state);
         try {
@@ -225,6 +238,9 @@ export class Session implements Sandbox {
             this.#filesReady.resolve();
             await guest.engineReady(abort.signal);
             mark("engine");
+            await this.#makeWayForRealImages(guest);
+            const { mirror } = this.#options.network;
+            if (mirror) lifetime.add(mirror.choice.subscribe(() => void this.#makeWayForRealImages(guest)));
             this.#lesson.engineUp();
             this.#ready(machine, true);
             lifetime.add(guest.engineLost.listen(() => void this.#awaitEngine(guest, abort.signal)));
@@ -241,8 +257,9 @@ export class Session implements Sandbox {
             lifetime.add(this.#watch.start(guest));
             await abortable(this.#lesson.lesson.scenes.calm(abort.signal), abort.signal);
             this.#watch.readCluster(); // the lesson's setup may have published ports
-            // a cluster needs the CPU and the memory itself
-            if (machine.tuning && !this.#needs.cluster) lifetime.add(this.#warmUp.start(guest));
+            // a cluster needs the CPU and the memory itself, and the warm-up needs the catalogue's images
+            if (machine.tuning && !this.#needs.cluster && !this.hasRealImages)
+                lifetime.add((this.#stopWarmUp = this.#warmUp.start(guest)));
             this.#lesson.lesson.engine.checkSoon();
         } catch (thrown) {
             if (abort.signal.aborted || isAbort(thrown)) return;
@@ -266,6 +283,7 @@ export class Session implements Sandbox {
     /** Changes to another lesson on the same machine. Resolves when its files are in the guest, if there is one. */
     async change(lesson: GuestLesson): Promise<void> {
         await this.#lesson.change(lesson);
+        if (this.state.kind === "ready") await this.#makeWayForRealImages(await this.guest);
         if (this.inUse.state) this.inUse.set({ ...this.inUse.state, lesson: lesson.engine.state.lesson });
         lesson.engine.checkSoon();
     }
@@ -290,6 +308,10 @@ export class Session implements Sandbox {
         return this.#life;
     }
 
+    get hasRealImages(): boolean {
+        return this.#options.usesRealImages?.() ?? false;
+    }
+
     /** What the machine was made for. */
     get needs(): MachineNeeds {
         return this.#needs;
@@ -311,6 +333,19 @@ export class Session implements Sandbox {
     async restart(needs = this.#needs): Promise<void> {
         this.stop(needs);
         await this.start(startMachine(this.#options.createMachine(needs), undefined, this.#options.beforeStart?.()));
+    }
+
+    /** `memory`: MB. */
+    resize(memory: number): Promise<void> {
+        return this.restart({ ...this.#needs, memory });
+    }
+
+    async #makeWayForRealImages({ agent }: Guest): Promise<void> {
+        if (!this.hasRealImages) return;
+        this.#stopWarmUp();
+        await renamePreloadedImages(agent).catch((thrown: unknown) =>
+            console.warn("The preloaded images keep their names.", thrown),
+        );
     }
 
     #clusterShape(): ClusterShape {

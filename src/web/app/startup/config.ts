@@ -32,6 +32,8 @@ const configSchema = v.object({
     imagePending: v.optional(v.boolean()),
     /** The server is a pull-through cache, and /mirror/ responds. */
     mirror: v.optional(v.boolean()),
+    /** It responds too, but only to its own computer, and the student has to agree first. */
+    mirrorOffer: v.optional(v.boolean()),
     /** The image's files are stored as `escapePlus` names them. */
     escapedPlus: v.optional(v.boolean()),
     /** /prefetch/ responds. */

@@ -1,6 +1,7 @@
+import { STORAGE_FULL } from "../../../machine/errors";
 import { megabytes, percent } from "../common/format";
 import type { AwaitedPack } from "../packs/awaited-pack";
-import type { SandboxState } from "../sandbox";
+import type { SandboxState, Stall } from "../sandbox";
 
 export type BootStage = Extract<SandboxState, { kind: "starting" }>["stage"];
 
@@ -52,7 +53,8 @@ export const buildSentence = ({ state, title }: AwaitedPack): string =>
     state === "building" ? `Waiting for ${title}` : "The VM has not started";
 
 /** The machine is paused until a piece of its disk arrives. */
-export const stallWords = "Waiting for the network";
+export const stallWords = ({ error }: Stall): string =>
+    error.code === STORAGE_FULL ? "Waiting for free storage" : "Waiting for the network";
 
 /** One line for the status bar. */
 export function bootSentence(state: SandboxState): string {

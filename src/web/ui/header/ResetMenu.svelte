@@ -5,6 +5,7 @@
     import Undo from "@lucide/svelte/icons/undo-2";
     import History from "@lucide/svelte/icons/history";
     import ListRestart from "@lucide/svelte/icons/list-restart";
+    import MemoryStick from "@lucide/svelte/icons/memory-stick";
     import Power from "@lucide/svelte/icons/power";
     import Trash from "@lucide/svelte/icons/trash-2";
     import { getWorkbench } from "../context";
@@ -125,6 +126,13 @@
                     ><Icon size={15} /><span>{title}<small>{detail}</small></span></DropdownMenu.Item
                 >
             {/each}
+            {#if workbench.canChooseMemory}
+                <DropdownMenu.Item class="menu-item" onSelect={() => (workbench.memoryShown = true)}>
+                    <MemoryStick size={15} /><span
+                        >Change the memory<small>Get a fresh machine with up to 2 GB.</small></span
+                    >
+                </DropdownMenu.Item>
+            {/if}
             <div class="menu-line" role="separator"></div>
             <DropdownMenu.Item class="menu-item" onSelect={startOver}>
                 <Trash size={15} /><span>{words.all}<small>{words.allDetail}</small></span>

@@ -2,6 +2,7 @@
     import ListX from "@lucide/svelte/icons/list-x";
     import { getWorkbench } from "../context";
     import ExchangeRow from "./ExchangeRow.svelte";
+    import MirrorSwitch from "./MirrorSwitch.svelte";
     import OnlineSwitch from "./OnlineSwitch.svelte";
     import StandInSwitch from "./StandInSwitch.svelte";
     import TransferRows from "./TransferRows.svelte";
@@ -94,6 +95,7 @@
             </div>
         {/if}
     </div>
+    {#if view.mirror}<MirrorSwitch />{/if}
     <StandInSwitch />
     {#if view.canGoOnline}<OnlineSwitch />{/if}
     <div class="visually-hidden" role="status">{view.announcement}</div>

@@ -1,5 +1,6 @@
 import { standInWords, type StandIn } from "../../../shared/domain/missing-image";
 import { transfersOf, type Transfer } from "../../../sandbox/internet/hub/transfers";
+import type { MirrorChoice } from "../../../sandbox/internet/mirror/offered-mirror";
 import type { Exchange } from "../../../sandbox/internet/traffic";
 import { Watched } from "../common/watched.svelte";
 import type { Network, StandInState } from "../sandbox";
@@ -22,6 +23,8 @@ export class NetworkView {
     readonly #exchanges: Watched<readonly Exchange[]>;
     readonly #online: Watched<boolean>;
     readonly #standIns: Watched<StandInState>;
+    readonly #mirror: Watched<MirrorChoice> | undefined;
+    readonly #asksForMirror: Watched<boolean> | undefined;
     readonly #transfers = $derived.by(() => transfersOf(this.#exchanges.state, this.#now));
 
     constructor(network: Network) {
@@ -29,6 +32,8 @@ export class NetworkView {
         this.#exchanges = new Watched(network.exchanges);
         this.#online = new Watched(network.online);
         this.#standIns = new Watched(network.standIns);
+        this.#mirror = network.mirror && new Watched(network.mirror.choice);
+        this.#asksForMirror = network.mirror && new Watched(network.mirror.isAsking);
     }
 
     get now(): number {
@@ -54,6 +59,19 @@ export class NetworkView {
 
     setOnline(on: boolean): void {
         this.#network.setOnline?.(on);
+    }
+
+    /** undefined: there is nothing to choose. */
+    get mirror(): MirrorChoice | undefined {
+        return this.#mirror?.state;
+    }
+
+    get asksForMirror(): boolean {
+        return this.#asksForMirror?.state ?? false;
+    }
+
+    setMirror(on: boolean): void {
+        this.#network.mirror?.choose(on);
     }
 
     get standIns(): StandInState {

@@ -53,7 +53,7 @@
                 size={14}
                 aria-hidden="true"
             />{:else}<CircleDashed size={14} aria-hidden="true" />{/if}
-        <span>{stall ? `${stallWords} · ${elapsed(now - stall.since)}` : sentence}</span>
+        <span>{stall ? `${stallWords(stall)} · ${elapsed(now - stall.since)}` : sentence}</span>
         {#if fraction !== undefined}<progress value={fraction} max="1" aria-label="Loaded"></progress>{/if}
         {#if machine.kind === "failed"}<button class="link" onclick={() => workbench.restartMachine()}>Restart</button
             >{/if}

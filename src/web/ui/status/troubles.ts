@@ -1,7 +1,7 @@
 /** What the machine and the workspace have to say of themselves, as notices. */
 import type { DrydockError } from "../../../shared/errors";
 import type { Stop } from "../../../shared/async/lifetime";
-import { unknownInstruction } from "../../../machine/errors";
+import { STORAGE_FULL, unknownInstruction } from "../../../machine/errors";
 import type { Workspace } from "../../../course/workspace/workspace";
 import type { NoticeAction, Notices } from "../common/notices.svelte";
 import type { Network, Sandbox, SandboxState } from "../sandbox";
@@ -20,9 +20,7 @@ export function tellFallback(
         if (state.kind !== "ready" || !state.fallback || state.fallback === told) return;
         told = state.fallback;
         if (told.code === "vm.memory-differs")
-            notices.say(
-                "This lesson needs more memory than the snapshot has, so the machine booted without it, which takes longer.",
-            );
+            notices.say("This machine has more memory than the snapshot, so it booted without it, which takes longer.");
         else if (told.code.startsWith("point.")) notices.problem(told.message, told.advice, repeat());
         else
             notices.problem(
@@ -41,6 +39,17 @@ export function tellEngineEnd(sandbox: Pick<Sandbox, "state" | "subscribe">, not
         const ended = state.kind === "ready" ? state.engineEnded : undefined;
         if (ended && ended !== told) notices.problem(ended.message, ended.advice);
         told = ended;
+    });
+}
+
+/** The status line has no room for what to do about it. */
+export function reportFullStorage(
+    { stall }: Pick<Sandbox, "stall">,
+    notices: Pick<Notices, "problem">,
+    action: NoticeAction,
+): Stop {
+    return stall.subscribe(stalled => {
+        if (stalled?.error.code === STORAGE_FULL) notices.problem(stalled.error.message, stalled.error.advice, action);
     });
 }
 
@@ -70,6 +79,23 @@ export function reportOutdatedVm(
 ): Stop {
     const stop = outdatedVm?.subscribe(error => {
         if (error) notices.problem(error.message, error.advice, { label: "Restart", run: restart });
+    });
+    return () => stop?.();
+}
+
+/** `choose`: gives what opens the choice of memory, if there is one. */
+export function offerMoreMemory(
+    { outOfMemory }: Pick<Sandbox, "outOfMemory">,
+    notices: Pick<Notices, "problem">,
+    choose: () => (() => void) | undefined,
+): Stop {
+    const stop = outOfMemory?.listen(() => {
+        const run = choose();
+        notices.problem(
+            "The machine ran out of memory, so a program was killed.",
+            `Stop the containers that you do not need${run ? ", or give the machine up to 2 GB" : ""}.`,
+            run && { label: "More memory", run },
+        );
     });
     return () => stop?.();
 }

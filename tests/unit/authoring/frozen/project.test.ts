@@ -77,7 +77,7 @@ describe("its images", () => {
                 ({ message }: Error) => message.split("\n").slice(1),
             );
         expect(await named(false)).toEqual([
-            expect.stringMatching(/compose.yaml:2: mongo:7: .*postgres/),
+            expect.stringMatching(/compose.yaml:2: mongo:7: .*has no such public file\.$/),
             expect.stringMatching(/compose.yaml:3: .*exists for linux\/arm64, but not for linux\/amd64/),
             expect.stringMatching(/compose.yaml:4: .*With --stand-ins, mariadb takes its place/),
             expect.stringMatching(/compose.yaml:5: .*Only Docker Hub/),

@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { withFrozenImages } from "../../../../src/authoring/frozen/needs";
 import type { HostClients } from "../../../../src/hosting/mirror/host-clients";
 import { readHubLogin } from "../../../../src/hosting/mirror/hub-login";
-import { DOCKER_HUB, PUBLIC_REGISTRIES } from "../../../../src/hosting/mirror/public-registries";
+import { DOCKER_HUB, PUBLIC_ARCHIVES, PUBLIC_REGISTRIES } from "../../../../src/hosting/mirror/public-registries";
 import { servedMirror } from "../../../../src/hosting/mirror/route";
 import { KINDS, UpstreamClient, type Upstream } from "../../../../src/hosting/mirror/upstream";
 import { chooseUpstreams, type UpstreamChoices } from "../../../../src/hosting/mirror/upstreams";
@@ -42,7 +42,7 @@ describe("other registries", () => {
         const others = Object.fromEntries(KINDS.map(kind => [kind, other]));
         const guest = guestOf((await startMirror({ ...others, [host]: registry.upstream })).mirror);
         expect(await guest.text(`https://${host}/v2/acme/tool/manifests/1`)).toBe(manifest);
-        expect(await guest.text(`https://${host}/v2/acme/tool/blobs/${digestOf(one)}`)).toBe("one");
+        expect(await guest.text(`http://${host}/v2/acme/tool/blobs/${digestOf(one)}`)).toBe("one");
         expect(other.asked).toEqual([]);
         expect(registry.storage.asked.map(({ headers }) => headers.authorization)).toEqual([undefined, undefined]);
         for (const url of [
@@ -94,7 +94,7 @@ describe("other registries", () => {
         expect(await withFrozenImages([], course)).toEqual([{ ref: "ghcr.io/acme/tool:1", architecture: "amd64" }]);
         const courses = async () => [await readFrozen(course)];
         const internet = withFrozen(createInternet(bundle), { courses, bundle, report: () => undefined });
-        const layerAt = (host: string) => internet(new Request(`https://${host}/v2/acme/tool/blobs/${digestOf(one)}`));
+        const layerAt = (host: string) => internet(new Request(`http://${host}/v2/acme/tool/blobs/${digestOf(one)}`));
         expect(await (await layerAt("ghcr.io")).text()).toBe("one");
         expect((await layerAt("quay.io")).ok).toBe(false);
     });
@@ -146,6 +146,10 @@ describe("the choice of upstreams", () => {
             images: { ...PUBLIC_REGISTRIES.images, origins: [] },
             "ghcr.io": { ...PUBLIC_REGISTRIES["ghcr.io"], origins: [] },
             "registry.k8s.io": { ...PUBLIC_REGISTRIES["registry.k8s.io"], origins: [] },
+            "gcr.io": { ...PUBLIC_REGISTRIES["gcr.io"], origins: [] },
+            "mcr.microsoft.com": { ...PUBLIC_REGISTRIES["mcr.microsoft.com"], origins: [] },
+            alpine: { url: PUBLIC_ARCHIVES.alpine, origins: [] },
+            ubuntu: { url: PUBLIC_ARCHIVES.ubuntu, origins: [] },
         });
     });
 

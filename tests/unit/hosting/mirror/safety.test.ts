@@ -48,7 +48,7 @@ describe("the server", () => {
             expect((await fetch(`${url}mirror/maven/${JAR}`, { ...PAGE, method })).status).toBe(405);
         const internet = withMirror(createInternet(bundleOf({})), createHttpMirror(url));
         const address = `https://repo.example.org/maven2/${JAR}?secret`;
-        expect((await internet(new Request(address, { method: "PUT", body: "mine" }))).status).toBe(404);
+        expect((await internet(new Request(address, { method: "PUT", body: "mine" }))).status).toBe(424);
         expect(upstream.asked).toEqual([]);
 
         const headers = { Authorization: "secret", Cookie: "secret", "User-Agent": "secret" };

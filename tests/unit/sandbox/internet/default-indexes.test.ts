@@ -202,6 +202,6 @@ describe("JavaScript", () => {
 
 test("an absent image of another registry gets advice that can work", async () => {
     const { statusText } = await get("https://images.example/v2/tools/migrate/manifests/1");
-    expect(statusText).toContain("install migrate with apt-get, pip or npm");
+    expect(statusText).toContain("drydock bundle add image images.example/tools/migrate:1");
     expect(statusText).not.toContain("docker search");
 });

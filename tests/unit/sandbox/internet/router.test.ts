@@ -44,9 +44,15 @@ describe("hosts", () => {
         const url = "https://quay.example.com/v2/tools/web/manifests/8.0";
         const answer = await make().internet(new Request(url, { method }));
         expect(answer.status).toBe(403);
-        expect(answer.statusText).toMatch(/^quay\.example\.com is not in this sandbox[^]*install web with apt-get/);
+        expect(answer.statusText).toMatch(
+            /^quay\.example\.com is not in this sandbox[^]*bundle add image quay\.example\.com\/tools\/web:8\.0/,
+        );
         expect(await answer.text()).toBe(
-            method === "HEAD" ? "" : JSON.stringify({ errors: [{ code: "DENIED", message: answer.statusText }] }),
+            method === "HEAD"
+                ? ""
+                : JSON.stringify({
+                      errors: [{ code: "DENIED", message: answer.statusText.replace(" Whoever", "\nWhoever") }],
+                  }),
         );
     });
 

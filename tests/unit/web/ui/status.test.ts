@@ -57,7 +57,7 @@ describe("the status line", () => {
         const differs = new DrydockError("vm.memory-differs", "512 MB, not 1024 MB.", "");
         sandbox.set({ ...ready, docker: false, fallback: differs });
         sandbox.set({ ...ready, fallback: differs });
-        expect(texts()).toEqual([expect.stringContaining("needs more memory than the snapshot has")]);
+        expect(texts()).toEqual([expect.stringContaining("has more memory than the snapshot")]);
         sandbox.set({ ...ready, fallback: error });
         expect(texts()[1]).toContain("booted without its snapshot, which takes longer: The machine waits.");
     });

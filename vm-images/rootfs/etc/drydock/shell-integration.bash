@@ -57,6 +57,11 @@ __drydock_after() {
     else
         __drydock_mark '\e]633;D\a'
     fi
+    # the page's notes: see vm-images/agent/notes.go
+    if [[ -s /run/drydock-notes ]]; then
+        __drydock_mark '\e[2m%s\e[0m\n' "$(</run/drydock-notes)"
+        : >|/run/drydock-notes
+    fi
     __drydock_ran= __drydock_said=
     trap __drydock_before DEBUG
     return "$status"

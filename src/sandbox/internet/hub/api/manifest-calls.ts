@@ -1,9 +1,11 @@
 import { entryForGuest } from "../../../../shared/domain/platform";
 import { readAll, type Bytes } from "../../../../shared/bytes/bytes";
+import { statusLine } from "../../mirror/answers";
 import { isNotBuilt } from "../../packs/unbuilt";
 import { tellAct } from "../act";
 import { mediaTypeOf, mustBeAllowed, unsupported, type Call } from "./call";
 import { parseDigest } from "../digest";
+import { PUSHED_ONLY } from "../hosts";
 import { contentOf, imageTypes, isIndexType, longestManifest, parseManifest } from "../manifest";
 import { missingImage } from "../missing-image";
 import { isTag } from "../names";
@@ -42,6 +44,8 @@ async function getManifest(call: Call, reference: string): Promise<Response> {
     if ((await registry.exists(name)) || (await standIns.covers(name)))
         await gate.check(request, [{ type: "repository", name, actions: ["pull"] }]);
     mustBeReference(reference);
+    if (request.headers.has(PUSHED_ONLY))
+        return new Response(null, { status: (await registry.isPushed(name, reference)) ? 200 : 404 });
     const found = await ownOrStandIn(call, reference);
     if (!found) throw await unknown(call, reference);
     const { digest, mediaType, bytes, origin } = await forOldClients(call, reference, found);
@@ -86,7 +90,7 @@ async function unknown(call: Call, reference: string): Promise<OciError> {
         if (mirror) await askedAgain.turn(request, image.asked);
         else askedAgain.done(image.asked);
     }
-    if (mirror) return new OciError("DENIED", image.words, { reason: image.words });
+    if (mirror) return new OciError("DENIED", image.words, { reason: statusLine(image.words) });
     return (await registry.exists(name))
         ? new OciError("MANIFEST_UNKNOWN", image.words, { detail: `unknown tag=${reference}` })
         : new OciError("NAME_UNKNOWN", image.words, { detail: { name } });

@@ -66,6 +66,7 @@ export function changesFor(name: string, tag: string, answered: string): Change[
     if (distribution?.name === "Alpine" && !answered.includes("alpine-like")) return [];
     const changes = [
         ...(distribution ? commandsOf(distribution, name) : []),
+        ...(name === "debian" || name === "ubuntu" ? phpPaths(distribution!) : []),
         ...(answered.startsWith("openjdk:") ? java(name, tag) : []),
         ...(name === "node" && answered.endsWith("-slim") ? slimNode(tag) : []),
     ];
@@ -94,6 +95,21 @@ function commandsOf({ name, release }: Distribution, image: string): Change[] {
         case "Amazon Linux":
             return [...WITHOUT_APT, ...missing("yum curl", "take eclipse-temurin, where apt-get installs packages.")];
     }
+}
+
+/** The PHP that apt installs in each release. Ours is 8.4. */
+const PHP_VERSIONS: Partial<Record<string, string>> = {
+    "Debian 11": "7.4",
+    "Debian 12": "8.2",
+    "Ubuntu 20.04": "7.4",
+    "Ubuntu 22.04": "8.1",
+    "Ubuntu 24.04": "8.3",
+};
+
+/** Dockerfiles that install php-fpm name its version in paths. */
+function phpPaths({ name, release }: Distribution): Change[] {
+    const version = PHP_VERSIONS[`${name} ${release}`];
+    return version ? [link(`/etc/php/${version}`, "8.4"), link(`/usr/sbin/php-fpm${version}`, "php-fpm8.4")] : [];
 }
 
 /** vm-images/hub/alpine-like/apk undoes these as their packages are added. */

@@ -114,7 +114,7 @@ describe("an untrusted agent", () => {
         expect((await withHeader(REQUESTS.headers)).status).toBe(431);
         expect(await (await withHeader(100_000)).text()).toContain("a line without end");
         await withHeader(1);
-        await expect.poll(() => network.traffic.state).toMatchObject([{ url: JAR, status: 404 }]);
+        await expect.poll(() => network.traffic.state).toMatchObject([{ url: JAR, status: 424 }]);
     });
 
     test("a body that would be read into memory is limited, whatever length it declares", async () => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { containerImages, nameOf } from "../../../../../src/image/builder/stages/container-images";
 import {
     adviceOn,
     imageFamilies,
@@ -48,7 +47,7 @@ describe("stand-ins", () => {
         ["nginx:alpine", "nginx"],
         ["nginx:1.25", "nginx"],
         ["redis:7-alpine", "redis"],
-        ["postgres:16-alpine", "postgres"],
+        ["postgres:16-alpine", "postgres:17"],
         ["registry:3", "registry:2"],
         ["docker/dockerfile:1.4", "docker/dockerfile:1"],
         ["docker/dockerfile:1-labs", "docker/dockerfile:1"],
@@ -137,59 +136,41 @@ describe("what is said of a missing image", () => {
         return missingImage(name.includes("/") ? name : `library/${name}`, tag, shelf, on).words;
     };
     const turnOn = "which stands in for it if you turn on stand-ins in the network panel";
-    const own = (image: string) => `If you meant to build it yourself, build it first (docker build -t ${image} .).`;
-    const elsewhere = "Run this one on your own computer.";
-    const all =
-        "This sandbox has busybox, debian, docker/dockerfile, gcc, nginx, node, openjdk, postgres, python, redis, registry.";
+    const add = "Whoever runs Drydock can add it: drydock bundle add image";
 
     test.each([
-        ["ubuntu:20.04", `. Nearest: debian:trixie-slim, ${turnOn}.`],
-        ["python:2.7", ". Of python it has the tags 3.13-slim, 3.13.5-slim. Nearest: python:3.13-slim."],
-        ["alpine", ". Nearest: debian:trixie-slim."],
-        ["ngnix", `. Did you mean nginx? ${own("ngnix")}`],
-        ["ngnix:alpine", `. Did you mean nginx? ${own("ngnix:alpine")}`],
-        ["pyhton:3.9", `. Did you mean python:3.13-slim? ${own("pyhton:3.9")}`],
-        ["ubunut", `. Did you mean ubuntu? It is not here either; nearest: debian:trixie-slim. ${own("ubunut")}`],
-        ["mogno", `. Did you mean mongo? It is not here either. ${own("mogno")}`],
+        ["ubuntu:20.04", ` Nearest: debian:trixie-slim, ${turnOn}.`, `${add} ubuntu:20.04`],
         [
-            "mongo",
-            `. ${elsewhere} Where the exercise leaves you the choice, take a database that is here: postgres, mariadb, redis.`,
+            "python:2.7",
+            " Of python it has the tags 3.13-slim, 3.13.5-slim. Nearest: python:3.13-slim.",
+            `${add} python:2.7`,
         ],
-        [
-            "rust:1.75",
-            " (its compiler is too large for it). Build this one on your own computer, or do the exercise with a language that is here: gcc, python:3.13-slim, node:20-slim.",
-        ],
-        ["grafana/grafana", `. ${elsewhere}`],
+        ["alpine", " Nearest: debian:trixie-slim.", `${add} alpine`],
+        ["ngnix", " Did you mean nginx?", "Pull it: docker pull nginx"],
+        ["ngnix:alpine", " Did you mean nginx?", "Pull it: docker pull nginx"],
+        ["pyhton:3.9", " Did you mean python?", "Pull it: docker pull python:3.13-slim"],
+        ["ubunut", " Did you mean ubuntu?", `${add} ubuntu`],
+        ["mogno", " Did you mean mongo?", `${add} mongo`],
+        ["mongo", "", `${add} mongo`],
+        ["rust:1.75", "", `${add} rust:1.75`],
+        ["grafana/grafana", "", `${add} grafana/grafana`],
         // the student's own, which was never built
-        ["myapp", `. ${own("myapp")} ${all}`],
-        [
-            "student/web:1.0",
-            `. Run other people's images on your own computer. If this one is yours, build it first (docker build -t student/web:1.0 .). ${all}`,
-        ],
-    ])("%s", (image, said) => expect(words(image)).toBe(`${image} is not in this sandbox${said}`));
+        ["myapp", "", "If it is yours, build it first: docker build -t myapp ."],
+        ["student/web:1.0", " If it is yours, build or push it first.", `${add} student/web:1.0`],
+    ])("%s", (image, why, command) => expect(words(image)).toBe(`${image} is not in this sandbox.${why}\n${command}`));
 
     test("a variant that is not here of a name that is", () => {
-        expect(missingImage("library/php", "8.2-fpm", full, false).words).toBe(
-            "php:8.2-fpm is not in this sandbox (PHP is here in its variant with Apache only). Of php it has the tag 8.4-apache. Nearest: php:8.4-apache.",
+        expect(missingImage("library/php", "8.2-cli", full, false).words).toBe(
+            `php:8.2-cli is not in this sandbox (PHP is here in its variants with Apache and FPM only). Of php it has the tag 8.4-apache. Nearest: php:8.4-apache.\n${add} php:8.2-cli`,
         );
         const many = new Map([["library/own", Array.from({ length: 10 }, (_, index) => `v${index}`)]]);
         expect(missingImage("library/own", "w", many, false).words).toContain("v7 and 2 more. Nearest: own:v9.");
     });
 
-    test("what is named to do the exercise with exists", () => {
-        const offered = containerImages.flatMap(image => [image.ref, nameOf(image)]);
-        const named = imageFamilies.flatMap(
-            ({ instead = "" }) => /(?:here: |take (?!a ))([^.]*(?:\.\d[^.]*)*)\.$/.exec(instead)?.[1] ?? [],
-        );
-        const images = named.flatMap(list => list.split(/, | and /));
-        expect(images.length).toBeGreaterThan(5);
-        expect(images.filter(image => !offered.includes(image))).toEqual([]);
-    });
-
     test("stand-ins that are on are not offered", () => expect(words("ubuntu", true)).not.toContain(turnOn));
 
-    test("a hub without images says so, and the words fit a status line", () => {
-        expect(missingImage("me/app", "1", new Map(), false).words).toContain("It has no images yet.");
-        for (const { names } of imageFamilies) for (const name of names) expect(words(name)).toMatch(/^[\x20-\x7e]+$/);
+    test("each line fits a status line", () => {
+        for (const { names } of imageFamilies)
+            for (const name of names) expect(words(name)).toMatch(/^[\x20-\x7e]+\n[\x20-\x7e]+$/);
     });
 });

@@ -15,7 +15,7 @@ describe("an image that is not here", () => {
         expect(answer.status).toBe(404);
         expect(await errorOf(answer)).toEqual({
             code: "NAME_UNKNOWN",
-            message: `mongo is not in this sandbox. Run this one on your own computer. Where the exercise leaves you the choice, take a database that is here: postgres, mariadb, redis.`,
+            message: `mongo is not in this sandbox.\nWhoever runs Drydock can add it: drydock bundle add image mongo`,
             detail: { name: "library/mongo" },
         });
     });
@@ -26,7 +26,7 @@ describe("an image that is not here", () => {
         expect(answer.status).toBe(404);
         expect(await errorOf(answer)).toEqual({
             code: "MANIFEST_UNKNOWN",
-            message: `nginx:9.9 is not in this sandbox. Of nginx it has the tags latest, 1.26. Nearest: nginx, which stands in for it if you turn on stand-ins in the network panel.`,
+            message: `nginx:9.9 is not in this sandbox. Of nginx it has the tags latest, 1.26. Nearest: nginx, which stands in for it if you turn on stand-ins in the network panel.\nWhoever runs Drydock can add it: drydock bundle add image nginx:9.9`,
             detail: "unknown tag=9.9",
         });
     });
@@ -37,7 +37,7 @@ describe("an image that is not here", () => {
             const answer = await raw(method, "http://hub.lab/v2/library/ngnix/manifests/latest");
             expect([answer.status, answer.statusText]).toEqual([
                 403,
-                `ngnix is not in this sandbox. Did you mean nginx? If you meant to build it yourself, build it first (docker build -t ngnix .).`,
+                `ngnix is not in this sandbox. Did you mean nginx? Pull it: docker pull nginx`,
             ]);
         }
     });

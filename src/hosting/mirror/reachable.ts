@@ -1,0 +1,33 @@
+/** Tells a missing network from a slow upstream, so that the catalogue can answer in its place within three seconds. */
+import { once } from "node:events";
+import { connect } from "node:net";
+import { delay } from "../../shared/async/abort";
+
+/** Milliseconds: for a response, before a connection is tried; for that connection; for which its failure stands. */
+const [GRACE, CONNECT_TIMEOUT, RETRY_AFTER] = [300, 2000, 15_000];
+
+export class Reachability {
+    #failure: { error: unknown; until: number } | undefined;
+
+    /** As `request`, but rejects as soon as the URL's host turns out not to accept connections. */
+    async guard<T>(url: URL, request: () => Promise<T>): Promise<T> {
+        if (this.#failure && Date.now() < this.#failure.until) throw this.#failure.error;
+        const answered = new AbortController();
+        const response = request();
+        const probe = this.#probe(url, answered.signal).then(() => response);
+        return Promise.race([response, probe]).finally(() => answered.abort());
+    }
+
+    async #probe({ hostname, port, protocol }: URL, answered: AbortSignal): Promise<void> {
+        await delay(GRACE, answered);
+        const socket = connect(Number(port || (protocol === "https:" ? 443 : 80)), hostname.replace(/^\[|\]$/g, ""));
+        try {
+            await once(socket, "connect", { signal: AbortSignal.timeout(CONNECT_TIMEOUT) });
+        } catch (error) {
+            if (!answered.aborted) this.#failure = { error, until: Date.now() + RETRY_AFTER };
+            throw error;
+        } finally {
+            socket.destroy();
+        }
+    }
+}
