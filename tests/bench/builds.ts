@@ -1,4 +1,8 @@
 /** `bench --builds`. In each run the contestants follow each other, so they meet the same computer. */
+import { servedMirror } from "../../src/hosting/mirror/route";
+import { runRealJob } from "../real-images/run-job";
+import { startRealRegistry } from "../real-images/registry";
+import { realPrograms, type RealName } from "../real-images/programs";
 import { setUp } from "../../src/cli/set-up";
 import { ensurePage } from "../../src/hosting/server/page";
 import { startServer } from "../../src/hosting/server/server";
@@ -34,15 +38,21 @@ export type BuildResults = Record<string, Record<string, number[]>>;
 type Note = (what: string, figure: number) => void;
 
 const BUILDS = ["flask", "express", ...Object.keys(programs)];
+/** Not among "all": they need micromamba. */
+const REAL = Object.keys(realPrograms).map(name => `real/${name}`);
 const LESSON = "images/flask";
 /** The checkpoint after the last command takes a varying time to save, so the quietest of these intervals is the idle one. */
 const IDLE = { intervals: 8, milliseconds: 5_000 };
 const NODE = "docker run --rm -v /root/express:/app -w /app node:20-slim";
 
+const realIn = (builds: readonly string[]): RealName[] =>
+    builds.filter(name => REAL.includes(name)).map(name => name.slice("real/".length) as RealName);
+
 /** Prints the medians. */
 export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
     const builds = flags.builds === "all" ? BUILDS : flags.builds.split(",");
-    if (builds.some(name => !BUILDS.includes(name))) throw usage("bench", `--builds takes ${BUILDS.join(", ")} or all`);
+    const known = [...BUILDS, ...REAL];
+    if (builds.some(name => !known.includes(name))) throw usage("bench", `--builds takes ${known.join(", ")} or all`);
     const [runs, reading, against] = [runsOf(flags.runs), readingOf(flags.reading), againstOf(flags.against)];
     const withQemu = !flags["no-qemu"] && builds.includes("flask");
     if (withQemu) findQemu();
@@ -50,7 +60,11 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
     await setUp({ image: true, page: true, browser: !flags.firefox, packs: [...new Set(packs)] });
     const visit = flags.firefox ? inFirefox : inChromium;
     const image = await currentImage();
-    const server = await startServer({ port: 0, dist: await ensurePage(), image: image.folder });
+    const registry = await startRealRegistry(realIn(builds));
+    for (const [name, bytes] of Object.entries(registry.unpacked))
+        console.error(`real/${name} unpacks to ${Math.round(bytes / 1e6)} MB`);
+    const mirror = servedMirror(realIn(builds).length > 0 ? registry.mirror : undefined);
+    const server = await startServer({ port: 0, dist: await ensurePage(), image: image.folder, ...mirror });
     const results: BuildResults = {};
     const noteFor =
         (name: string): Note =>
@@ -61,11 +75,18 @@ export async function benchBuilds(flags: BuildFlags): Promise<BuildResults> {
     try {
         for (let run = 0; run < runs; run++) {
             await visit(server.url, builds, reading, noteFor("this"));
-            if (against !== undefined) await visit(against, builds, reading, noteFor("other"));
+            if (against !== undefined)
+                await visit(
+                    against,
+                    builds.filter(name => !REAL.includes(name)),
+                    reading,
+                    noteFor("other"),
+                );
             if (withQemu) await underQemu(image, noteFor("qemu"));
         }
     } finally {
         await server.close();
+        await registry.close();
     }
     const rows = Object.keys(results.this!).map(what => [
         what,
@@ -141,6 +162,10 @@ async function measure(runner: Runner, builds: readonly string[], note: Note): P
     }
     for (const [name, program] of Object.entries(programs))
         if (builds.includes(name)) noteRun(program.title, await runProgram(runner, program));
+    for (const name of realIn(builds)) {
+        noteRun(`pull of real/${name}`, await succeed(runner, `docker pull -q real/${name}`));
+        noteRun(`job of real/${name}`, await runRealJob(runner, name));
+    }
 }
 
 async function measureProcess(pid: number, note: Note): Promise<void> {

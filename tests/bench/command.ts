@@ -73,8 +73,9 @@ Measures, in one run on this machine:
                    download, memory, a listing, three replicas, recovery; "all" for swarm, kubernetes, kafka, cassandra, hdfs and spark
   --builds NAMES   instead of all this: a first visit in Chromium with the prompt, docker run, peak memory, idle CPU, and these:
                    flask (its build and first response, also under QEMU), express (npm install), java (compiles and runs a source
-                   file), go (a build), float (arithmetic in Python), jit (a hot loop in Node.js); "all" for all. It takes the
-                   next four options, and has no limits
+                   file), go (a build), float (arithmetic in Python), jit (a hot loop in Node.js); "all" for these. Also, with
+                   micromamba: real/NAME, the pull and the job of a program in tests/real-images. It takes the next four
+                   options, and has no limits
   --firefox        with --builds: in Firefox instead of Chromium, without the bytes
   --runs N         with --clusters: so many visits to each (1), of which the median counts
   --against URL    with --lessons or --clusters: also on the Drydock that is served there, such as a release

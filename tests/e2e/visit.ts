@@ -34,12 +34,14 @@ export class Visit extends LessonPage {
      * `host`: the name that the browser uses for the server.
      * `native`: for tests that are not about the emulator; they use it only where no native guest can run.
      * `courses`: served beside the page's own.
+     * `served`: further routes and settings of the server.
      */
     static async open({
         host = "localhost",
         native = false,
         touch = false,
         courses = undefined as ServerOptions["courses"],
+        served = {} as Pick<ServerOptions, "routes" | "config">,
     } = {}): Promise<Visit> {
         const { folder } = await currentImage();
         const hosted = native && nativeIfPossible ? new TestGateway() : undefined;
@@ -48,6 +50,7 @@ export class Visit extends LessonPage {
             dist: await ensurePage(),
             image: folder,
             courses,
+            ...served,
             upgrade: hosted?.upgrade,
         });
         const browser = await openBrowser({ touch });
