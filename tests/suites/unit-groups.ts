@@ -9,6 +9,9 @@ import { resolveImport, scanImports } from "../../src/image/fingerprint/imports.
 /** Vitest's stubs and IndexedDB are not among these: tests/unit/web/ui/set-up.ts resets them before each file. */
 const CHANGES_PROCESS = /\bvi\.(mock|doMock|resetModules)\(|\b(globalThis|process\.env)\.(?!indexedDB\b)\w+ = /;
 
+/** These also run or count the timers of a polling loop that an earlier file has left behind. */
+const NEEDS_ALL_TIMERS = /\bvi\.(runAllTimers|runOnlyPendingTimers|advanceTimersToNextTimer|getTimerCount)/;
+
 export interface UnitGroups {
     /** They need a process each, for their own code or for a helper's in tests/. */
     isolated: string[];
@@ -20,11 +23,11 @@ export interface UnitGroups {
 export function unitGroups(root: string, folder: string): UnitGroups {
     const read = (path: string): string => readFileSync(`${root}/${path}`, "utf8");
     const isModule = (path: string): boolean => /^tests\/.*\.(ts|svelte)$/.test(path) && existsSync(`${root}/${path}`);
-    function changesProcess(test: string): boolean {
+    function needsOwnProcess(test: string): boolean {
         const reached = new Set([test]);
         for (const path of reached) {
             const source = read(path);
-            if (CHANGES_PROCESS.test(source)) return true;
+            if (CHANGES_PROCESS.test(source) || NEEDS_ALL_TIMERS.test(source)) return true;
             for (const { specifier, typeOnly } of scanImports(source, path)) {
                 const helper = resolveImport(path, specifier, isModule);
                 if (helper && !typeOnly) reached.add(helper);
@@ -35,7 +38,7 @@ export function unitGroups(root: string, folder: string): UnitGroups {
     const tests = readdirSync(`${root}/${folder}`, { recursive: true, encoding: "utf8" })
         .map(name => posix.join(folder, name.replaceAll(sep, "/")))
         .filter(path => path.endsWith(".test.ts"));
-    const isolated = tests.filter(changesProcess);
+    const isolated = tests.filter(needsOwnProcess);
     return {
         isolated,
         dom: tests.filter(path => !isolated.includes(path) && read(path).includes("@vitest-environment happy-dom")),
