@@ -10,7 +10,7 @@ import { Access } from "./memory/tlb";
 import { gpr, Gpr, GPRS, Mode, segmentBase } from "./state";
 import { Vector } from "./system/faults";
 import { cell, Cell, pin, type Place } from "./wasm/statements";
-import { coerce, i32, i64, I64, select, typeOfSize, type Operand, type Value } from "./wasm/value";
+import { coerce, i32, i64, I64, select, typeOfSize, type Operand, type Type, type Value } from "./wasm/value";
 
 /** How control leaves an instruction, apart from faults. */
 export const enum Flow {
@@ -167,12 +167,16 @@ export class Instruction {
     offset(): Value {
         const { base, index, scale, displacement } = this.fields;
         const type = typeOfSize(this.addressSize);
-        const part = (number: Value): Value => {
-            const register: Gpr = number.immediate;
-            if (number.isConstant && register >= Gpr.None) return (register === Gpr.Ip ? this.next : i32(0)).to(type);
-            return gpr(number).to(type);
-        };
-        return part(base).add(part(index).shl(scale)).add(displacement.signed(4, type)).low(this.addressSize);
+        return this.#addressPart(base, type)
+            .add(this.#addressPart(index, type).shl(scale))
+            .add(displacement.signed(4, type))
+            .low(this.addressSize);
+    }
+
+    #addressPart(number: Value, type: Type): Value {
+        const register: Gpr = number.immediate;
+        if (number.isConstant && register >= Gpr.None) return (register === Gpr.Ip ? this.next : i32(0)).to(type);
+        return gpr(number).to(type);
     }
 
     /** A linear address, in the segment that the instruction names. */

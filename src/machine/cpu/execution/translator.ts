@@ -115,12 +115,13 @@ class RegionEmitter implements Backend {
             return pin(virtual.to(I32).add(slot.toLinear));
         }
         const linear = variable(virtual.to(I32).add(slot.toLinear));
-        const slowPath = (): void => {
-            linear.set(refill(virtual, i32(0).add(size).shl(2).or(access)));
-            this.interpretIf(linear.isZero());
-        };
-        when(misses(slot, virtual, size), slowPath, "unlikely");
+        when(misses(slot, virtual, size), () => this.#refill(linear, virtual, size, access), "unlikely");
         return linear;
+    }
+
+    #refill(linear: Place, virtual: Value, size: Operand, access: Access): void {
+        linear.set(refill(virtual, i32(0).add(size).shl(2).or(access)));
+        this.interpretIf(linear.isZero());
     }
 
     faultIf(condition: Value): void {
@@ -153,6 +154,10 @@ class RegionEmitter implements Backend {
         this.#target.set(target);
         this.#charge.set(this.#uncharged);
         branch(this.#exit);
+    }
+
+    #leaveFor(offset: number): void {
+        this.#leave(this.#at(offset - this.first.offset));
     }
 
     /** The virtual address at a distance from the entry. */
@@ -207,12 +212,11 @@ class RegionEmitter implements Backend {
     }
 
     #follow(from: Node, { node, offset }: Edge): void {
-        const exit = (): void => this.#leave(this.#at(offset - this.first.offset));
-        if (!node) return exit();
+        if (!node) return this.#leaveFor(offset);
         if (node.position <= from.position) {
             this.#chargeBudget();
             branchIf(budget.greater(0), this.#loops.get(node)!, "likely");
-            return exit();
+            return this.#leaveFor(offset);
         }
         const merge = this.#merges.get(node);
         if (!merge) return this.#emitTree(node);
