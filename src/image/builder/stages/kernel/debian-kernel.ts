@@ -54,7 +54,6 @@ export async function debianKernelStage({ workshop, lock, debian }: Inputs): Pro
             installModules(await modules.named(wanted), disk, folder);
             disk.copy(`${folder}/modules.builtin`, `${folder}/modules.builtin`, files);
             disk.copy(`/boot/config-${version}`, `/boot/config-${version}`, files);
-            disk.symlink("/usr/sbin/modprobe", "../bin/busybox");
 
             await writeFile(join(out, "bzImage"), files.read(`/boot/vmlinuz-${version}`));
             await writeFile(join(out, "initrd"), writeCpio(initrd));
