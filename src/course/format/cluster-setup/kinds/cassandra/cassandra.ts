@@ -39,6 +39,6 @@ export const cassandraCluster = {
     healthCheck: "nodetool status | grep -c ^UN | grep -x 3",
     roles: cassandra,
     downloadMegabytes: 150,
-    setupSeconds: 2_700,
+    setupSeconds: 660,
     builtOnRequest: true,
 } satisfies ClusterDefinition;

@@ -16,7 +16,7 @@ export const hdfsCluster = {
     healthCheck: "hdfs dfsadmin -report | grep 'Live datanodes (3)'",
     roles: hdfs,
     downloadMegabytes: 140,
-    setupSeconds: 2_100,
+    setupSeconds: 420,
     builtOnRequest: true,
     // A DataNode is stale after 30 s without a heartbeat, and dead after 40 s.
     longestSkipSeconds: 20,

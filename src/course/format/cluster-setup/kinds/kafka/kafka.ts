@@ -45,7 +45,7 @@ export const kafkaCluster = {
     healthCheck: "kcat -b kafka1 -m 60 -L | grep '3 brokers'",
     roles: kafka,
     downloadMegabytes: 130,
-    setupSeconds: 2_100,
+    setupSeconds: 500,
     builtOnRequest: true,
     // Kafka's timers would stand still until the clock had caught up.
     clockOnlyAdvances: true,

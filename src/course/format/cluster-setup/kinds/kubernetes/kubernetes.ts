@@ -52,7 +52,7 @@ export const kubernetesCluster = {
     kernel: ["cgroups", "bridge-netfilter"],
     healthCheck,
     downloadMegabytes: 160,
-    setupSeconds: 540,
+    setupSeconds: 350,
     // The node is NotReady if the kubelet has not heard from its runtime for 30 s.
     longestSkipSeconds: 20,
 } satisfies ClusterDefinition;

@@ -65,6 +65,6 @@ export const sparkCluster = {
     kernel: ["cgroups"],
     healthCheck: "curl -s 127.0.0.1:8080/json/ | grep 'aliveworkers. : 2'",
     downloadMegabytes: 300,
-    setupSeconds: 4_980,
+    setupSeconds: 1_860,
     builtOnRequest: true,
 } satisfies ClusterDefinition;
