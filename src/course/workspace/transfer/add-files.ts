@@ -1,4 +1,5 @@
 /** Puts files of the student's computer into the workspace. Everything is read and checked before anything changes. */
+import { gitFolderOf } from "./git-history";
 import { DrydockError } from "../../../shared/errors";
 import { sameBytes } from "../../../shared/bytes/same-bytes";
 import { foldersAbove, goodPath, isScript, KeptFiles } from "../saved-files";
@@ -47,11 +48,16 @@ export async function planAddition(workspace: Workspace, selection: Selection, o
         if (entry?.kind === "link" || entry?.kind === "other") throw linkInTheWay(path);
         return entry;
     };
-    const folders = selection.folders.map(place).filter(path => path !== "" && inTheWay(path)?.kind !== "folder");
+    // mixing two histories could orphan the commits that were made here
+    const isInOwnRepository = (path: string): boolean => there.has(gitFolderOf(`${path}/.`) ?? "");
+    const folders = selection.folders
+        .map(place)
+        .filter(path => path !== "" && !isInOwnRepository(path) && inTheWay(path)?.kind !== "folder");
     const replaced = folders.filter(path => there.has(path));
     const files: NewFile[] = [];
     for (const file of selection.files) {
         const path = goodPath(place(file.path));
+        if (isInOwnRepository(path)) continue;
         const [bytes, old] = [await file.read(), inTheWay(path)];
         const wasExecutable = old?.kind === "file" && (old.mode & 0o100) !== 0;
         const executable = isScript(bytes) || (file.executable ?? wasExecutable);
@@ -81,7 +87,8 @@ export async function add(workspace: Workspace, addition: Addition, onProgress: 
     for (const path of folders) if (!filled.has(path)) await workspace.create(path, "folder");
 }
 
-function placing({ top, files }: Selection, origin: Origin, { entries }: Listing) {
+function placing({ top, files: all }: Selection, origin: Origin, { entries }: Listing) {
+    const files = all.filter(({ path }) => !gitFolderOf(path));
     if (origin.kind === "files") {
         const { folder } = origin;
         return { into: folder, place: (path: string) => (folder === "" ? path : `${folder}/${path}`) };

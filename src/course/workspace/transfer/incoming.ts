@@ -1,8 +1,9 @@
 /** What a zip or a folder of the student's computer holds, and which of it may come into the workspace. */
+import { isHistory, requiredFolders } from "./git-history";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { foldersAbove, isPath } from "../saved-files";
-import { COUNT_LIMIT, TOTAL_LIMIT } from "../workspace";
+import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT } from "../workspace";
 
 export type Incoming =
     | { kind: "folder"; path: string }
@@ -37,7 +38,7 @@ export const GENERATED: readonly string[] = ["node_modules", ".venv", "venv", "_
 const LEFT_OUT = [...GENERATED, ".git"];
 
 /** What macOS and Windows add to a folder or a zip. */
-const LITTER = /^(__MACOSX|\.DS_Store|\._.*|Icon\r|Thumbs\.db|desktop\.ini)$/i;
+export const LITTER = /^(__MACOSX|\.DS_Store|\._.*|Icon\r|Thumbs\.db|desktop\.ini)$/i;
 
 /** The part of `path` that is one of these folders. A file of that name is not one. */
 export const folderAmong = (names: readonly string[], { path, kind }: { path: string; kind: string }) =>
@@ -50,24 +51,31 @@ export const folderAmong = (names: readonly string[], { path, kind }: { path: st
 export const isWanted = (folder: string): boolean => !LEFT_OUT.includes(folder) && !LITTER.test(folder);
 
 /**
- * Reads no file's content. `source`: its name for the student. Rejects with "transfer.outside", "transfer.bad-name",
+ * Reads no file's content. `source`: its name for the student. `withHistory`: also take the data in .git. Rejects with "transfer.outside", "transfer.bad-name",
  * "transfer.twice", "transfer.too-many" and "transfer.too-large".
  */
 export async function select(
     entries: Iterable<Incoming> | AsyncIterable<Incoming>,
     source: string,
+    { withHistory = false } = {},
 ): Promise<Selection> {
     const files = new Map<string, IncomingFile>();
     const [folders, leftOut, tops] = [new Set<string>(), new Set<string>(), new Set<string>()];
     const links: string[] = [];
+    const history = new Map<string, IncomingFile>();
     for await (const found of entries) {
         const entry = { ...found, path: cleanPath(found.path, source) };
         const parts = entry.path.split("/");
         if (entry.path === "" || parts.some(part => LITTER.test(part))) continue;
         tops.add(parts[0]!);
-        const unwanted = folderAmong(LEFT_OUT, entry);
+        const unwanted = folderAmong(withHistory ? GENERATED : LEFT_OUT, entry);
         if (unwanted) {
             leftOut.add(unwanted);
+            continue;
+        }
+        if (folderAmong([".git"], entry)) {
+            if (entry.kind === "file" && isHistory(entry.path) && isPath(entry.path) && history.size <= COUNT_LIMIT)
+                history.set(entry.path, entry);
             continue;
         }
         if (!isPath(entry.path) || parts.some(part => /\p{Cc}/u.test(part) || encodeText(part).byteLength > 255))
@@ -84,8 +92,25 @@ export async function select(
     if (both !== undefined) throw twice(both, source);
     const all = [...files.values()];
     if (totalSize(all) > TOTAL_LIMIT) throw tooLarge(all, source);
+    const [commits, paths] = [[...history.values()], [...history.keys()]];
+    // a history that the browser stores only in part would be corrupt after a reload
+    const fits =
+        all.length + commits.length <= COUNT_LIMIT &&
+        totalSize([...all, ...commits]) <= TOTAL_LIMIT &&
+        commits.every(({ size }) => size <= FILE_LIMIT);
+    if (fits && paths.some(path => path.includes(".git/objects/"))) {
+        all.push(...commits);
+        for (const folder of [...paths.flatMap(foldersAbove), ...requiredFolders(paths)]) folders.add(folder);
+    } else if (commits.length > 0) leftOut.add(".git");
     const top = tops.size === 1 ? [...tops].find(name => folders.has(name)) : undefined;
     return { files: all, folders: [...folders], top, leftOut: [...leftOut].sort(), links };
+}
+
+/** One file at a time. Rejects as their `read` does. */
+export async function readSelection({ files }: Pick<Selection, "files">): Promise<Map<string, Uint8Array>> {
+    const read = new Map<string, Uint8Array>();
+    for (const file of files) read.set(file.path, await file.read());
+    return read;
 }
 
 export const totalSize = (files: readonly { size: number }[]): number => files.reduce((sum, { size }) => sum + size, 0);

@@ -13,7 +13,7 @@ export interface TreeRow {
 
 const order = new Intl.Collator("en", { numeric: true, sensitivity: "base" });
 
-/** The workspace as the rows of a tree: folders first, sorted by name, without the content of closed folders. */
+/** The workspace as the rows of a tree: folders first, sorted by name, without .git and the content of closed folders. */
 export function treeRows(entries: readonly TreeEntry[], closed: ReadonlySet<string>): TreeRow[] {
     const children = new Map<string, TreeEntry[]>();
     const known = new Set<string>();
@@ -24,7 +24,7 @@ export function treeRows(entries: readonly TreeEntry[], closed: ReadonlySet<stri
         if (parent !== "") add({ path: parent, kind: "folder" });
         children.set(parent, [...(children.get(parent) ?? []), entry]);
     };
-    for (const entry of entries) add(entry);
+    for (const entry of entries) if (!entry.path.split("/").includes(".git")) add(entry);
     const rows: TreeRow[] = [];
     const visit = (folder: string, depth: number) => {
         const inside = children.get(folder) ?? [];

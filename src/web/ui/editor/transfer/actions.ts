@@ -31,7 +31,7 @@ export async function addPicked(parts: TransferParts, picked: readonly Picked[],
     const zip = isZip ? await readZip(first, navigator.languages) : undefined;
     const origin: Origin = zip ? { kind: "zip" } : loose ? { kind: "files", folder } : { kind: "folder" };
     const source = isZip ? first.name : loose ? "Your selection" : "The folder";
-    const selection = await select(zip?.entries ?? entriesOf(picked), source);
+    const selection = await select(zip?.entries ?? entriesOf(picked), source, { withHistory: true });
     await editor.saveAll();
     const planned = await planAddition(workspace, selection, origin);
     const texts = origin.kind === "files" ? await replacedTexts(workspace, planned) : new Map<string, string>();

@@ -15,7 +15,7 @@ export async function* entriesOf(picked: readonly Picked[], above = ""): AsyncGe
             yield fileAt(path, await readable(path, new Promise<File>((done, fail) => entry.file(done, fail))));
         } else {
             yield { kind: "folder", path };
-            if (!isWanted(one.name)) continue;
+            if (!isWanted(one.name) && one.name !== ".git") continue;
             const reader = (one as FileSystemDirectoryEntry).createReader();
             const next = () => new Promise<FileSystemEntry[]>((done, fail) => reader.readEntries(done, fail));
             // Chromium gives 100 entries at a time

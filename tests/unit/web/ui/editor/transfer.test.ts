@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { zipSync } from "fflate";
 import { expect, test, vi } from "vitest";
+import { treeRows } from "../../../../../src/web/ui/editor/tree";
 import { decodeText, encodeText } from "../../../../../src/shared/bytes/bytes";
 import { makeLesson, makeStep, makeWorkbench } from "../fakes";
 
@@ -53,6 +54,26 @@ test("a zip replaces nothing without a yes, and then keeps even unsaved text", a
         "Added 2 files to /workspace. What they replaced is in .replaced/1. Left out: .git.",
         "Links cannot be added: shop/current.",
     ]);
+});
+
+test("a zip brings its history without settings and hooks, and never into a repository that is there", async () => {
+    const { workbench, workspace, texts } = await open();
+    const upload = (commit: string) => {
+        const files = {
+            "new.py": "",
+            ".git/HEAD": commit,
+            [`.git/objects/${commit}/01`]: "",
+            ".git/config": "",
+            ".git/hooks/pre-commit": "",
+        };
+        const entries = Object.entries(files).map(([path, text]) => [`shop/${path}`, encodeText(text)]);
+        return workbench.transfer.add([new File([new Uint8Array(zipSync(Object.fromEntries(entries)))], "shop.zip")]);
+    };
+    await upload("aa");
+    await upload("bb");
+    expect(texts()).toEqual({ "app.py": "start", "new.py": "", ".git/HEAD": "aa", ".git/objects/aa/01": "" });
+    expect(workspace.files.state).toContainEqual(expect.objectContaining({ path: ".git/refs", kind: "folder" }));
+    expect(treeRows(workspace.files.state, new Set()).map(({ path }) => path)).toEqual(["app.py", "new.py"]);
 });
 
 test("one transfer runs at a time, and a refusal ends it with a message", async () => {
