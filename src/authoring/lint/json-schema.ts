@@ -67,6 +67,8 @@ function checks(): JsonSchema {
     const step = file.additionalProperties as JsonSchema;
     const { expect, why } = step.properties as Record<"expect" | "why", JsonSchema>;
     expect.items = oneCheck();
+    step.required = step.required!.filter(field => field !== "expect");
+    Object.assign(step, { if: { required: ["manual"] }, else: { required: ["expect"] } });
     why.properties = Object.fromEntries(
         [...checkKinds.values()].flatMap(({ failures }) =>
             Object.entries(failures).map(([code, meaning]) => [code, { type: "string", description: meaning }]),

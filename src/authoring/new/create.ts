@@ -1,10 +1,11 @@
-/** `new course`, `new part`, `new lesson` and `new drill`. Each returns what was written, by name, below the folder that it names. */
+/** `new course`, `new part`, `new lesson`, `new drill` and `new project`. Each returns what was written, by name, below the folder that it names. */
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { suggestion } from "../../shared/text/closest";
 import { DrydockError } from "../../shared/errors";
 import { callerPath } from "../../shared/node/caller-path";
 import { jsonSchemaOf } from "../lint/json-schema";
+import { projectFiles } from "../lint/project-skeleton";
 import { lessonFolders } from "../../course/format/read/lesson-folders";
 import { newCourseId } from "../../course/format/new-ids";
 import { drillChecks, drillMd, drillSolve } from "./drill-skeleton";
@@ -64,7 +65,7 @@ export async function newPart(id: string, options: { course?: string; title?: st
 /** `id`: "part/name". Rejects with "new.unknown-part", too. */
 export async function newLesson(
     id: string,
-    options: { course?: string; title?: string; drill?: boolean } = {},
+    options: { course?: string; title?: string; drill?: boolean; project?: boolean } = {},
 ): Promise<Created> {
     const [part = "", name, ...more] = id.split("/");
     if (name === undefined || more.length > 0)
@@ -92,7 +93,8 @@ export async function newLesson(
         );
     const made = `${partFolder}/${await nextNumber(join(folder, partFolder))}-${name}`;
     const hasSchema = present.has(`lessons/${SCHEMA_FILE}`);
-    const files = lessonFiles(id, options.title ?? titleOf(name), hasSchema, options.drill);
+    const title = options.title ?? titleOf(name);
+    const files = options.project ? projectFiles(id, title) : lessonFiles(id, title, hasSchema, options.drill);
     await writeFolder(join(folder, made), `${shown}/${made}`, files);
     return { folder: `${shown}/${made}`, files: Object.keys(files), lesson: id };
 }

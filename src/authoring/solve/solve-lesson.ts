@@ -1,7 +1,8 @@
 /** Solves one lesson under Node: in the VM, natively or on sandboxes. */
 import type { Lesson } from "../../course/format/lesson";
 import type { RanIn } from "../passes/pass";
-import { proveLesson, type HowToProve, type Proof, type ProvingOptions, type SolveNews } from "../solver/prove-lesson";
+import type { HowToProve, Proof, ProvingOptions, SolveNews } from "../solver/proof";
+import { proveLesson } from "../solver/prove-lesson";
 import type { StartSandbox } from "./sandbox-router";
 import { openTarget } from "./solve-target";
 

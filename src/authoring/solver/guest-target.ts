@@ -27,7 +27,9 @@ const LINE_TIMEOUT_MILLISECONDS = 1_200_000;
 const TEXT_TIMEOUT_MILLISECONDS = 300_000;
 
 /** `close` stops the machine. */
-export interface OpenTarget extends ProseTarget, LosableMachine {}
+export interface OpenTarget extends ProseTarget, LosableMachine {
+    guest(): Guest;
+}
 
 /** Starts a machine and opens its guest. `boot`: from a checkpoint of the one before it. */
 export type StartGuest = (options: Pick<GuestOptions, "page" | "setClock"> & { boot?: StartFrom }) => Promise<Guest>;
@@ -142,6 +144,7 @@ export async function guestTarget(
                 (thrown: unknown) => isLoss(thrown),
             ),
         agent: () => now.guest.agent,
+        guest: () => now.guest,
         instructions: () => instructionsOf(now.guest.machine),
         close: () => leave(now),
     };

@@ -1,4 +1,4 @@
-/** `new course|part|lesson|drill|step`: skeletons that lint and solve as they are. */
+/** `new course|part|lesson|drill|project|step`: skeletons that lint and solve as they are. */
 import { parseArgs } from "node:util";
 import { courseOption, newCourse, newLesson, newPart, type Created } from "../../authoring/new/create";
 import { WORKFLOW_FILE } from "../../authoring/new/github-workflow";
@@ -34,6 +34,11 @@ const kinds: Record<string, Kind> = {
         options: ["course", "title"],
         make: ([id], options) => newLesson(id!, { ...options, drill: true }),
     },
+    project: {
+        words: ["PART/NAME"],
+        options: ["course", "title"],
+        make: ([id], options) => newLesson(id!, { ...options, project: true }),
+    },
     step: {
         words: ["LESSON", "ID"],
         options: ["course", "title"],
@@ -43,17 +48,19 @@ const kinds: Record<string, Kind> = {
 
 export const create: Command = {
     name: "new",
-    summary: "begin a course, a part, a lesson, a drill or a step from a skeleton that works",
+    summary: "begin a course, a part, a lesson, a drill, a project or a step from a skeleton that works",
     help: `npm run drydock -- new course FOLDER [--id ID] [--title TITLE] [--github]
 npm run drydock -- new part ID [--course FOLDER] [--title TITLE]
 npm run drydock -- new lesson PART/NAME [--course FOLDER] [--title TITLE]
 npm run drydock -- new drill PART/NAME [--course FOLDER] [--title TITLE]
+npm run drydock -- new project PART/NAME [--course FOLDER] [--title TITLE]
 npm run drydock -- new step LESSON ID [--course FOLDER] [--title TITLE]
 
 Writes a skeleton that has no mistakes and can be solved as it is; replace it line by line. A course begins with a part
 "basics" and a lesson "basics/first". A lesson has a step with a container and a step with a question. A drill has one
-repair with three causes. A step is appended to lesson.md, checks.yaml and solve.sh. Nothing is ever overwritten. Ids are
-lower-case letters, digits and single hyphens.
+repair with three causes. A project has two visible items, a hidden one, a report and a sample submission. A step is
+appended to lesson.md, checks.yaml and solve.sh. Nothing is ever overwritten. Ids are lower-case letters, digits and single
+hyphens.
 
   --course FOLDER  the course to add to, instead of Drydock's own lessons
   --github         add a GitHub workflow that lints and solves the course, and publishes it to GitHub Pages. The course's folder

@@ -6,7 +6,7 @@ export type CourseRules = Pick<CourseAbout, "language" | "gate" | "practice" | "
 
 /** With a gate each step needs the one before it; in practice no step has points. */
 export function underRules(lesson: Lesson, { language, gate, practice, scoring }: CourseRules): Lesson {
-    const before = (index: number) => (gate && index > 0 ? [lesson.steps[index - 1]!.id] : []);
+    const before = (index: number) => (gate && !lesson.project && index > 0 ? [lesson.steps[index - 1]!.id] : []);
     return {
         ...lesson,
         language,

@@ -43,6 +43,10 @@ export interface Lesson {
     challenge?: true;
     /** A short repair with a new cause at each attempt. It is not part of the course's sequence, and earns no points. */
     drill?: true;
+    /** Its steps are the items of a rubric, which the student's final files decide in a fresh machine. */
+    project?: true;
+    /** Of a project. Students never get them. */
+    samples?: Sample[];
     /** The student starts a clock that counts down its `minutes`. */
     timed?: true;
     /** It was published without its solution: `solution` and each step's `solve` are empty. */
@@ -80,12 +84,22 @@ export interface Lesson {
     solution: FileSystemTree;
 }
 
+/** A submission to a project, with which `solve` proves the rubric. */
+export interface Sample {
+    name: string;
+    /** What the tests must give it. */
+    points: number;
+    files: FileSystemTree;
+}
+
 /** What a withheld solution uses, for which the page prepares. */
 export interface Withheld {
     files: boolean;
     compose: boolean;
     /** As `indexesUsedBy` names them. */
     indexes: string[];
+    /** Of a project. */
+    hiddenItems?: Pick<Step, "id" | "points">[];
 }
 
 export interface Step {
@@ -121,6 +135,12 @@ export interface Step {
     accepts?: OtherWay[];
     /** What `solve --prose` verifies; left out if there is nothing. */
     observe?: Observation[];
+    /** Staff give its points. */
+    manual?: true;
+    /** It stands for a project's hidden item, and has only that item's points. */
+    hiddenItem?: true;
+    /** The hidden item itself, from hidden.yaml. */
+    revealed?: Step;
     /** From hidden.yaml, which students never get; left out if it has nothing for this step. */
     hidden?: { expect: Expectation[]; wrong: WrongAnswer[] };
 }
@@ -165,6 +185,8 @@ export interface Question {
     named?: NamedChoice[];
     /** Several may be chosen; the answer is one text, see several-choices.ts. */
     several?: true;
+    /** It takes a longer text, which staff mark. */
+    written?: true;
     /** It is asked before the command that shows the answer, so a wrong answer is no mistake. */
     prediction?: true;
     /** Whether the review asks it, or in which words. Left out: src/course/practice/stands-alone.ts decides. */

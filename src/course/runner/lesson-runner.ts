@@ -142,6 +142,13 @@ class LessonEngine implements LiveEngine {
         this.#auto.request({ followUps: false });
     }
 
+    takeRun(passed: readonly string[]): void {
+        const pass = { at: this.#now(), attempts: 1 };
+        this.#progress = { ...this.#progress, passed: Object.fromEntries(passed.map(id => [id, pass])) };
+        this.#readRecords();
+        this.#keep({});
+    }
+
     choose(stepId: string): void {
         this.#chosen = this.#record(stepId).step.id;
         this.#publish();
@@ -300,6 +307,7 @@ class LessonEngine implements LiveEngine {
      * passed.
      */
     async #look(signal: AbortSignal): Promise<boolean> {
+        if (this.#lesson.project) return false;
         await this.#findRestoredWork(signal);
         for (const record of this.#records.values()) {
             if (record.passedAt !== undefined || waitsFor(record.step, this.#records).length > 0) continue;

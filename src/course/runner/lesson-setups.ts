@@ -67,7 +67,8 @@ export class LessonScenes implements Scenes {
     constructor(private readonly lesson: Lesson) {
         const all = [
             [LESSON_SCENE, lesson.prepare],
-            ...lesson.steps.map(step => [step.id, step.prepare] as const),
+            // an item's setup runs only in the machine that tests it
+            ...(lesson.project ? [] : lesson.steps).map(step => [step.id, step.prepare] as const),
         ] as const;
         this.#scenes = new Map(all.flatMap(([place, scene]) => (scene ? [[place, scene] as const] : [])));
         this.#store = new Store<ReadonlyMap<string, SceneState>>(this.#allWaiting());

@@ -24,7 +24,9 @@ export const waitsFor = (step: Step, records: Records): string[] =>
 
 export function lessonState({ lesson, progress, records, chosen, explanations, lost }: StateSources): LessonState {
     const all = [...records.values()];
-    const open = all.filter(record => record.passedAt === undefined);
+    // nothing in the page can pass these items of a project
+    const isTested = ({ step }: StepRecord): boolean => !lesson.project || !(step.manual ?? step.hiddenItem);
+    const open = all.filter(record => record.passedAt === undefined && isTested(record));
     const current = chosen === undefined ? (open[0] ?? all.at(-1)) : records.get(chosen);
     const score = scoreOf(lesson, progress);
     return {

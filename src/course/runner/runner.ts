@@ -76,6 +76,8 @@ export interface Engine extends Readable<LessonState> {
     readonly memory: EngineMemory;
     /** Continues from what was kept; what is left out stays as it is. */
     recall(memory: Partial<EngineMemory>): void;
+    /** In a project: a run of all tests has passed these items, and no others. */
+    takeRun(passed: readonly string[]): void;
     choose(stepId: string): void;
     showHint(stepId: string): void;
     /** Does nothing in a challenge. `how`: "applied" if the page runs or saves any of it for the student. */

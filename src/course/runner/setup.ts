@@ -21,6 +21,8 @@ export interface SceneFailure {
     message: string;
     /** The last lines that the command printed. */
     output: string;
+    /** The command ran to its end, so neither a timeout nor the machine is the cause. */
+    hasExited?: true;
 }
 
 export interface SceneGuest {
@@ -99,5 +101,6 @@ async function runCommand(
     return {
         message: `The command exited with code ${code}.`,
         output: output.split("\n").slice(-LINES).join("\n"),
+        hasExited: true,
     };
 }

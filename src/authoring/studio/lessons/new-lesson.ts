@@ -5,6 +5,7 @@ import { idFrom, newCourseId } from "../../../course/format/new-ids";
 import { writeYaml } from "../../../course/format/yaml/write-yaml";
 import { DrydockError } from "../../../shared/errors";
 import type { DraftFiles } from "../../../shared/storage/saved-drafts";
+import { projectFiles } from "../../lint/project-skeleton";
 import { withEdits, type Edits } from "../drafts/draft";
 import { lessonsIn, partsIn } from "./outline";
 
@@ -14,6 +15,8 @@ export interface NewLesson {
     /** The title of a part, which is created if the course lacks it. */
     part: string;
     cluster?: LessonCluster | undefined;
+    /** It starts from a skeleton, and has no steps to record. */
+    isProject?: boolean;
 }
 
 export function newCourse(title: string, lesson: NewLesson): DraftFiles {
@@ -23,7 +26,7 @@ export function newCourse(title: string, lesson: NewLesson): DraftFiles {
 
 export function newLesson(
     files: DraftFiles,
-    { title: typedTitle, summary, part: typedPart, cluster }: NewLesson,
+    { title: typedTitle, summary, part: typedPart, cluster, isProject }: NewLesson,
 ): { folder: string; edits: Edits } {
     const [title, partTitle] = [plainTitle(typedTitle), plainTitle(typedPart)];
     const edits = new Map<string, string>();
@@ -37,6 +40,11 @@ export function newLesson(
     const ids = lessonsIn(files).map(({ id }) => id);
     const name = idFrom(title, "lesson", one => ids.includes(`${part.id}/${one}`));
     const folder = nextFolder(files, `${part.folder}/`, name);
+    if (isProject) {
+        for (const [path, text] of Object.entries(projectFiles(`${part.id}/${name}`, title, summary)))
+            edits.set(`${folder}/${path}`, text);
+        return { folder, edits };
+    }
     const header = {
         id: `${part.id}/${name}`,
         title,

@@ -60,6 +60,17 @@ export function countedLessons(courses: readonly SiteCourse[], only: readonly st
             `These lessons have ${steps} steps, but SCORM 1.2 has room for the results of ${MOST_STEPS}.`,
             "Make one package for each part, with --scorm-only.",
         );
+    const marked = courses
+        .flatMap(({ id: course, index }) =>
+            index.parts.flatMap(part => part.lessons.map(one => ({ ...one, id: inCourse(course, one.id) }))),
+        )
+        .find(({ id, project, steps }) => lessons.has(id) && (project ?? steps.some(({ manual }) => manual)));
+    if (marked)
+        throw new DrydockError(
+            "scorm.needs-staff",
+            `Staff mark ${marked.id}, and a SCORM package has no way to get their marks.`,
+            "Name the other lessons with --scorm-only, or use a class server.",
+        );
     const [first] = lessons.keys();
     if (first === undefined)
         throw new DrydockError(

@@ -153,10 +153,16 @@ const indexed = ({ requires, steps, ...lesson }: Lesson): IndexedLesson => ({
     version: lesson.version,
     minutes: lesson.minutes,
     ...(lesson.challenge && { challenge: true }),
+    ...(lesson.project && { project: true }),
     objectives: lesson.objectives,
     needs: requires.lessons,
     images: requires.images,
     memory: requires.memory,
     ...(lesson.cluster && { cluster: kindOf(lesson.cluster) }),
-    steps: steps.map(({ id, title, points }) => ({ id, title, points })),
+    steps: steps.map(({ id, title, points, manual, questions }) => ({
+        id,
+        title,
+        points,
+        ...(manual && { manual, written: questions.map(question => question.id) }),
+    })),
 });

@@ -24,6 +24,7 @@ const lessonSchema = v.object({
     version: v.number(),
     minutes: v.number(),
     challenge: v.optional(v.boolean()),
+    project: v.exactOptional(v.literal(true)),
     /** What the student will be able to do. */
     objectives: v.array(v.string()),
     /** Ids of lessons that come before it. */
@@ -34,7 +35,16 @@ const lessonSchema = v.object({
     memory: v.optional(v.number(), USUAL_MEMORY),
     cluster: v.optional(v.picklist(CLUSTER_KINDS)),
     /** In order. */
-    steps: v.array(v.object({ id: v.string(), title: v.string(), points: v.number() })),
+    steps: v.array(
+        v.object({
+            id: v.string(),
+            title: v.string(),
+            points: v.number(),
+            manual: v.exactOptional(v.literal(true)),
+            /** The ids of the questions of a step that staff mark. */
+            written: v.exactOptional(v.array(v.string())),
+        }),
+    ),
 });
 
 const indexSchema = v.object({

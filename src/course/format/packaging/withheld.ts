@@ -7,7 +7,13 @@ export const WITHHELD_FILE = "withheld.json";
 const withheldSchema = v.pipe(
     v.string(),
     v.parseJson(),
-    v.object({ format: v.literal(1), files: v.boolean(), compose: v.boolean(), indexes: v.array(v.string()) }),
+    v.object({
+        format: v.literal(1),
+        files: v.boolean(),
+        compose: v.boolean(),
+        indexes: v.array(v.string()),
+        hiddenItems: v.exactOptional(v.array(v.object({ id: v.string(), points: v.number() }))),
+    }),
 );
 
 export const writeWithheld = (withheld: Withheld): string => JSON.stringify({ format: 1, ...withheld });
@@ -16,6 +22,7 @@ export const writeWithheld = (withheld: Withheld): string => JSON.stringify({ fo
 export function readWithheld(text: string | undefined): Withheld | undefined {
     if (text === undefined) return undefined;
     const read = v.safeParse(withheldSchema, text);
-    const { files, compose, indexes } = read.success ? read.output : { files: true, compose: true, indexes: [] };
-    return { files, compose, indexes };
+    if (!read.success) return { files: true, compose: true, indexes: [] };
+    const { format: _format, ...withheld } = read.output;
+    return withheld;
 }

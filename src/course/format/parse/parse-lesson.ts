@@ -1,12 +1,11 @@
 /** Parses one lesson's folder. Everything wrong with it becomes a problem; if all fields are readable, the lesson is returned too. */
-import { suggestion } from "../../../shared/text/closest";
 import { isAhead } from "./prebuilt";
 import { checkHints, checkRecap } from "./markdown-fields";
 import { checkChallenge } from "./challenge";
 import { checkDrill } from "./drill";
 import { onCluster } from "../cluster-setup/on-cluster";
 import { unknownHosts } from "../cluster-setup/unknown-hosts";
-import { parseDocument, type LessonDocument } from "../markdown/document";
+import { parseDocument } from "../markdown/document";
 import { textOf, treeOf, type FileContent } from "../file-tree";
 import { isNewerFormat } from "../format";
 import { withChoiceIds } from "./choices";
@@ -23,20 +22,30 @@ import {
     parseExpectations,
     parseQuestions,
     readableChecks,
+    withWrittenAnswers,
 } from "./parse-step";
+import {
+    checkItems,
+    checkProject,
+    hiddenPlaceholder,
+    hiddenSetups,
+    parseHiddenItems,
+    parseSamples,
+    SAMPLES_FOLDER,
+} from "./project";
 import { parseAccepts, parseWrong } from "./parse-wrong";
 import { checkMarkdown, type LessonFiles, type Reference } from "../markdown/check-references";
 import { parseScene, unusedSources, type SceneContext } from "./parse-setup";
 import { checkAnswers, readSolve } from "./parse-solve";
+import { checkHeadings, readSteps } from "./read-steps";
 import { ScriptFiles } from "./script-files";
 import { LIMITS } from "../read/limits";
-import { checksSchema, headerSchema, stepSchema, type LessonHeader, type StepFields } from "../schema/schema";
+import { headerSchema, LONGEST_LESSON, type LessonHeader, type StepFields } from "../schema/schema";
 import { savedPaths } from "../solve-script";
 import { chooseVariables, substitute, substitutedLength, type Variables } from "../variables";
 import { readWithheld, WITHHELD_FILE } from "../packaging/withheld";
 import { YamlFile } from "../yaml/yaml-file";
 import { isFields } from "../yaml/yaml-shape";
-import * as v from "valibot";
 
 export interface ParsedLesson {
     lesson: Lesson | undefined;
@@ -76,7 +85,16 @@ export function parseLesson(
     if (raw("lesson.md") === undefined)
         missing("lesson.md", "Add it: front matter between two lines of ---, then the prose.");
     const header = headerYaml?.value === undefined ? undefined : headerYaml.check(headerSchema);
-    if (header && partStandIns) header.requires.standIns = true;
+    const isProject = isFields(headerYaml?.value) && headerYaml.value.project === true;
+    // students choose a project's images themselves
+    if (header && (partStandIns || isProject)) header.requires.standIns = true;
+    if (header && !isProject && header.minutes > LONGEST_LESSON)
+        headerYaml!.problem(
+            ["minutes"],
+            "lesson.bad-value",
+            `"minutes" must be ${LONGEST_LESSON} or less.`,
+            'Split the lesson, or make it a project with "project: true".',
+        );
     const variables = chooseVariables(header?.vars ?? {}, seed);
     const added = [...base.values(), ...files.values()].reduce(
         (sum: number, content) => sum + (typeof content === "string" ? substitutedLength(content, variables) : 0),
@@ -119,8 +137,9 @@ export function parseLesson(
     if (header)
         for (const { memory = 0 } of fields.values()) header.requires.memory = Math.max(header.requires.memory, memory);
 
-    const solveText = text("solve.sh");
-    if (solveText === undefined) missing("solve.sh", 'Add it: "## step: <id>" and the lines that pass that step.');
+    const solveText = isProject ? undefined : text("solve.sh");
+    if (solveText === undefined && !isProject)
+        missing("solve.sh", 'Add it: "## step: <id>" and the lines that pass that step.');
     const solve =
         solveText === undefined ? undefined : readSolve(at("solve.sh"), solveText, stepIds, solution, problems);
 
@@ -130,7 +149,8 @@ export function parseLesson(
     const steps: Step[] = [];
     const asked = new Set<string>();
     for (const [place, { id, title, prose, after }] of document.steps.entries()) {
-        const step = id === undefined ? undefined : fields.get(id);
+        const written = id === undefined ? undefined : fields.get(id);
+        const step = written && withWrittenAnswers(written);
         if (id === undefined) continue;
         const context = { id, stepIds, kinds, scriptFiles, yaml: checks };
         if (!step) {
@@ -149,7 +169,7 @@ export function parseLesson(
         const wrong = parseWrong(step.wrong, typed);
         const accepts = parseAccepts(step.accepts, typed);
         const observe = parseObservations(step.observe, { ...typed, document, place, file: at("lesson.md"), problems });
-        const questions = parseQuestions(step, predictionsOf(document, place));
+        const questions = parseQuestions(written, predictionsOf(document, place));
         steps.push({
             id,
             title,
@@ -160,6 +180,7 @@ export function parseLesson(
             mode,
             needs,
             ...(scene && { prepare: scene }),
+            ...(step.manual && { manual: true }),
             ...(step.open && { open: step.open }),
             why,
             hints,
@@ -171,6 +192,13 @@ export function parseLesson(
             ...(observe.length > 0 && { observe }),
         });
         checkStepReferences(step, context);
+        if (step.expect.length === 0 && !isProject)
+            checks.problem(
+                [id],
+                "lesson.step-without-check",
+                `Nothing tells when the step "${id}" is done.`,
+                'Add a question without choices, or "expect".',
+            );
         for (const question of typed.questions) {
             if (asked.has(question))
                 checks.note(
@@ -186,17 +214,22 @@ export function parseLesson(
     const scene = header && headerYaml && parseScene(header.prepare, sceneIn(headerYaml, ["prepare"]));
     const ahead = header && headerYaml && isAhead(header, headerYaml, { files, base, variables });
     const hidden = text(HIDDEN_FILE);
-    if (hidden !== undefined)
+    const hiddenYaml = hidden === undefined ? undefined : new YamlFile(at(HIDDEN_FILE), hidden).noteSurprises();
+    const hiddenItems =
+        isProject && hiddenYaml
+            ? parseHiddenItems(hiddenYaml, steps, { kinds, scriptFiles, sources })
+            : (withheld?.hiddenItems ?? []).map(hiddenPlaceholder);
+    if (hiddenYaml)
         problems.push(
-            ...addHidden(new YamlFile(at(HIDDEN_FILE), hidden).noteSurprises(), steps, {
-                header,
-                stepIds,
-                kinds,
-                scriptFiles,
-                solution,
-            }),
+            ...(isProject
+                ? hiddenYaml.problems
+                : addHidden(hiddenYaml, steps, { header, stepIds, kinds, scriptFiles, solution })),
         );
-    const setups = [header?.prepare, ...[...fields.values()].map(step => step.prepare)];
+    const setups = [
+        header?.prepare,
+        ...[...fields.values()].map(step => step.prepare),
+        ...(isProject ? hiddenSetups(hiddenYaml) : []),
+    ];
     if (header)
         for (const path of unusedSources(sources, setups, header.vars))
             if (!scriptFiles.used.has(path))
@@ -208,7 +241,12 @@ export function parseLesson(
                     advice: 'Name it in "files" of a "prepare", or remove it.',
                     note: true,
                 });
-    checkHeldBefore(steps, checks);
+    if (isProject) checkItems(steps, [], checks);
+    else checkHeldBefore(steps, checks);
+    if (header?.project) checkProject(header, solution.size > 0 || withheld !== undefined, headerYaml!);
+    const samples =
+        header?.project &&
+        parseSamples(header.samples ?? {}, below(files, `${SAMPLES_FOLDER}/`, variables), headerYaml!);
     if (header && headerYaml) problems.push(...checkChallenge(header, steps, { header: headerYaml, checks, document }));
     if (header && headerYaml) checkDrill(header, steps, headerYaml);
     const circle = findCircle(new Map(steps.map(step => [step.id, step.needs])));
@@ -280,7 +318,13 @@ export function parseLesson(
 
     problems.push(...(headerYaml?.problems ?? []), ...checks.problems);
     const whole = header !== undefined && steps.length > 0 && steps.length === stepIds.length;
-    const { format: _format, vars = {}, prepare: _prepare, ...kept } = header ?? ({} as LessonHeader);
+    const {
+        format: _format,
+        vars = {},
+        prepare: _prepare,
+        samples: _samples,
+        ...kept
+    } = header ?? ({} as LessonHeader);
     const variants = Object.entries(vars).flatMap(([name, one]) =>
         "variants" in one ? [[name, one.variants.length] as const] : [],
     );
@@ -293,13 +337,16 @@ export function parseLesson(
               ...(withheld && { withheld }),
               ...(variants.length > 0 && { variants: Object.fromEntries(variants) }),
               introduction: document.introduction,
-              steps,
+              steps: [...steps, ...hiddenItems],
+              ...(samples && { samples }),
               start: treeOf(start),
               solution: treeOf(solution),
           }
         : undefined;
     if (lesson && headerYaml) problems.push(...unknownHosts(lesson, headerYaml));
-    return { lesson: lesson && onCluster(lesson), problems, images, references };
+    // no page offers Check for an item
+    const relevant = problems.filter(({ code }) => !isProject || code !== "lesson.check-acts");
+    return { lesson: lesson && onCluster(lesson), problems: relevant, images, references };
 }
 
 function readHeader(file: string, text: string | undefined): YamlFile | undefined {
@@ -334,66 +381,3 @@ function below(
 }
 
 const foldersAbove = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
-
-/** The ids of the steps, in order. */
-function checkHeadings(file: string, document: LessonDocument, problems: Problem[]): string[] {
-    const ids: string[] = [];
-    for (const { id, title, afterId, line } of document.steps) {
-        const problem = (code: string, message: string, advice: string) =>
-            problems.push({ file, line, code, message, advice });
-        if (afterId) problem("lesson.text-after-id", `"${afterId}" follows the step's id.`, `Put {#${id}} last.`);
-        if (id === undefined)
-            problem(
-                "lesson.missing-id",
-                `The heading "${title}" has no id.`,
-                `Write "## ${title} {#some-id}"; a heading that is not a step begins with ###.`,
-            );
-        else if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id))
-            problem(
-                "lesson.bad-value",
-                `"${id}" is not a valid step id.`,
-                "Use lower-case letters, digits and single hyphens.",
-            );
-        else if (ids.includes(id))
-            problem("lesson.duplicate-id", `There are two steps "${id}".`, "Give each step its own id.");
-        else ids.push(id);
-    }
-    return ids;
-}
-
-function readSteps(
-    checks: YamlFile,
-    stepIds: readonly string[],
-    document: LessonDocument,
-    lessonFile: string,
-    problems: Problem[],
-): Map<string, StepFields> {
-    const steps = new Map<string, StepFields>();
-    const { value } = checks;
-    if (value === undefined) return steps;
-    if (typeof value !== "object" || value === null || Array.isArray(value)) {
-        checks.check(checksSchema);
-        return steps;
-    }
-    for (const [id, fields] of Object.entries(value)) {
-        if (!stepIds.includes(id))
-            checks.problem(
-                [id],
-                "lesson.unknown-step",
-                `lesson.md has no step "${id}".`,
-                stepIds.length > 0 ? suggestion(id, stepIds) : 'Add "## Title {#id}" there.',
-            );
-        const step = checks.check<v.InferOutput<typeof stepSchema>>(stepSchema, [id], fields);
-        if (step) steps.set(id, step);
-    }
-    for (const { id, line } of document.steps)
-        if (id !== undefined && !Object.hasOwn(value, id))
-            problems.push({
-                file: lessonFile,
-                line,
-                code: "lesson.step-without-check",
-                message: `The step "${id}" has no checks.`,
-                advice: `Add "${id}:" with goal, expect and hints to checks.yaml.`,
-            });
-    return steps;
-}

@@ -70,7 +70,24 @@ function withoutPlace(written: unknown): { on?: unknown; spec: unknown } {
     return { on, spec };
 }
 
+/** In a step that staff mark, a typed question without a check of its own takes any text. */
+export function withWrittenAnswers(fields: StepFields): StepFields {
+    const written = writtenQuestions(fields);
+    return {
+        ...fields,
+        expect: [...fields.expect, ...written.map(question => ({ answer: { question, matches: "." } }))],
+    };
+}
+
+export const writtenQuestions = ({ manual, questions, expect }: StepFields): string[] =>
+    Object.keys(manual ? questions : {}).filter(
+        id =>
+            Object.keys(questions[id]!.choices).length === 0 &&
+            !expect.some(({ answer }) => isFields(answer) && String(answer.question) === id),
+    );
+
 export function parseQuestions(fields: StepFields, predictions: readonly string[]): Question[] {
+    const written = writtenQuestions(fields);
     return Object.entries(fields.questions).map(([id, question]) => ({
         id,
         ask: question.ask,
@@ -79,6 +96,7 @@ export function parseQuestions(fields: StepFields, predictions: readonly string[
         ...(question.several && { several: true as const }),
         ...(predictions.includes(id) && { prediction: true as const }),
         ...(question.review !== undefined && { review: question.review }),
+        ...(written.includes(id) && { written: true as const, review: false }),
     }));
 }
 

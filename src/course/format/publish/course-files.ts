@@ -53,15 +53,15 @@ export function publishCourse(
 
     const lessons = course.parts.flatMap(part => part.lessons);
     const secrets = new Set<FileContent>();
-    for (const { id, challenge } of lessons)
+    for (const { id, challenge, project } of lessons)
         for (const [path, content] of inFolders.get(folders.get(id)!)!)
-            if ((withholdsAll || challenge) && path.startsWith("solution/")) secrets.add(content);
+            if ((withholdsAll || challenge || project) && path.startsWith("solution/")) secrets.add(content);
 
     for (const lesson of lessons) {
         const folder = folders.get(lesson.id)!;
         const own = inFolders.get(folder)!;
         const base = bases.get(folder) ?? new Map<string, FileContent>();
-        const withhold = withholdsAll || lesson.challenge === true;
+        const withhold = withholdsAll || lesson.challenge === true || lesson.project === true;
         const published = publishLesson(lesson, own, base, withhold, course.about?.exam);
         if (!published) {
             publication.problems.push(notSeparable(folder));

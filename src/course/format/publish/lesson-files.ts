@@ -3,6 +3,7 @@ import { parseDocument } from "../markdown/document";
 import { textOf, type FileContent } from "../file-tree";
 import type { Lesson } from "../lesson";
 import { isPublishedBeside, uncommented } from "../markdown/markdown";
+import { SAMPLES_FOLDER } from "../parse/project";
 import { headerSchema } from "../schema/schema";
 import { continuedLines } from "../solve-script";
 import { usesCompose } from "../requirements/uses-compose";
@@ -50,6 +51,7 @@ export function publishLesson(
     if (isExam) checks?.remove(["*"], field => field === "hints");
     if (isExam) header?.remove([], field => field === "recap");
     if (lesson.challenge) header?.remove(["recap"], field => field === "commands");
+    header?.remove([], field => field === "samples");
     // a hint must not be empty
     checks?.editTexts(["*", "hints", "*"], hint => uncommented(hint).text.trim() || "<!---->");
     const solve = withoutRemarks(textOf(files.get("solve.sh")));
@@ -66,13 +68,21 @@ export function publishLesson(
     if (withhold) {
         removeUnusedFields(header!, vars, [body, headerText, ...published.values()]);
         const uses = { files: usesFiles(lesson), compose: usesCompose(lesson), indexes: indexesUsedBy(lesson) };
-        published.set(WITHHELD_FILE, writeWithheld(uses));
+        const hiddenItems = lesson.steps.flatMap(({ id, points, hiddenItem }) => (hiddenItem ? { id, points } : []));
+        published.set(WITHHELD_FILE, writeWithheld({ ...uses, ...(hiddenItems.length > 0 && { hiddenItems }) }));
     } else if (files.has("solve.sh")) published.set("solve.sh", solve);
     published.set("lesson.md", `---\n${(header?.toString() ?? headerText).replace(/\n$/, "")}\n---\n${body}`);
 
     const known = ["lesson.md", "checks.yaml", "solve.sh", "hidden.yaml"];
+    const isForMarking = (path: string): boolean =>
+        lesson.project === true && (path.startsWith("prepare/") || path.startsWith(`${SAMPLES_FOLDER}/`));
     const unused = [...files.keys()].filter(
-        path => !known.includes(path) && !isUsed(path) && !isWithheld(path) && !path.endsWith("/.keep"),
+        path =>
+            !known.includes(path) &&
+            !isUsed(path) &&
+            !isWithheld(path) &&
+            !isForMarking(path) &&
+            !path.endsWith("/.keep"),
     );
     return { files: published, unused };
 }

@@ -4,7 +4,7 @@ import { FROZEN_LOCK, isFrozenPart } from "../../../shared/domain/frozen-paths";
 export const LESSON_FILES = ["lesson.md", "checks.yaml", "solve.sh"];
 
 /** Folders of a lesson whose files go into the VM, byte for byte. */
-const TREES = ["start", "solution", "prepare"];
+const TREES = ["start", "solution", "prepare", "sample-submissions"];
 
 /** The files that the parser reads, by the number of folders above them. */
 const PARSED = [

@@ -92,6 +92,10 @@ const variableSchema = v.pipe(
     v.transform(fields => fields as Variable),
 );
 
+/** Minutes. */
+export const LONGEST_LESSON = 90;
+const LONGEST_PROJECT = 200 * 60;
+
 export const headerSchema = v.strictObject({
     format: formatField,
     id: v.pipe(lessonId, v.description('Stable: "part/name".')),
@@ -104,7 +108,10 @@ export const headerSchema = v.strictObject({
         ),
     ),
     difficulty: v.pipe(v.picklist(["beginner", "intermediate", "advanced"]), v.description("Who the lesson is for.")),
-    minutes: v.pipe(wholeNumber(1, 90), v.description("How many minutes the lesson takes.")),
+    minutes: v.pipe(
+        wholeNumber(1, LONGEST_PROJECT),
+        v.description(`How many minutes of work it takes: at most ${LONGEST_LESSON}, except in a project.`),
+    ),
     challenge: v.pipe(
         v.optional(v.literal(true)),
         v.description(
@@ -116,6 +123,16 @@ export const headerSchema = v.strictObject({
         v.description(
             "true: a short repair for the practice page, which earns no points. Each attempt draws one of the variants of `vars.cause`. It practises the lessons in `requires.lessons`.",
         ),
+    ),
+    project: v.pipe(
+        v.optional(v.literal(true)),
+        v.description(
+            "true: its steps are the items of a rubric, and are tested on the student's final files in a fresh machine. It needs solution/, and no solve.sh.",
+        ),
+    ),
+    samples: v.pipe(
+        v.optional(v.record(name, v.pipe(v.number(), v.minValue(0, "must be 0 or more")))),
+        v.description("In a project: for each folder in sample-submissions/, the points that the tests must give it."),
     ),
     timed: v.pipe(
         v.optional(v.literal(true)),
@@ -263,6 +280,12 @@ const points = v.pipe(
 export const stepSchema = v.strictObject({
     goal: v.pipe(line, v.description("What to do, in one line.")),
     points: v.pipe(v.optional(points, 1), v.description("Points for passing; halves and quarters too: 0.5.")),
+    manual: v.pipe(
+        v.optional(v.literal(true)),
+        v.description(
+            "true: staff give the points. It needs no `expect`, and a question without choices or a check becomes a written answer.",
+        ),
+    ),
     memory: v.pipe(
         v.optional(wholeNumber(128, 2000)),
         v.description(
@@ -313,6 +336,11 @@ export const stepSchema = v.strictObject({
         v.optional(v.pipe(v.array(text), v.maxLength(3, "must have at most three hints")), []),
         v.description("Up to three hints, from vague to exact. The solution is offered after the last."),
     ),
+});
+
+export const manualStepSchema = v.strictObject({
+    ...stepSchema.entries,
+    expect: v.optional(v.array(stepSchema.entries.expect.item), []),
 });
 
 /** checks.yaml: each step by its id. */

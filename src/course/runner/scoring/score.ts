@@ -4,7 +4,7 @@ import { helpCounts, helpUsed, totalHelp, type HelpSource, type HelpUsed } from 
 
 /** What a score is computed against. */
 export interface ScoredLesson {
-    steps: readonly { id: string; points: number }[];
+    steps: readonly { id: string; points: number; manual?: true }[];
     /** Without it, help costs nothing. */
     scoring?: Scoring | undefined;
 }
@@ -12,7 +12,7 @@ export interface ScoredLesson {
 export interface StepScore {
     /** Its points less the deductions so far. */
     worth: number;
-    /** 0 until it has passed. */
+    /** 0 until it has passed, and if staff give its points. */
     earned: number;
     help: HelpUsed;
 }
@@ -39,10 +39,10 @@ function worthOf(points: number, help: HelpUsed, scoring: Scoring | undefined): 
 }
 
 export function scoreOf({ steps, scoring }: ScoredLesson, progress: HelpSource): Score {
-    const scored = steps.map(({ id, points }) => {
+    const scored = steps.map(({ id, points, manual }) => {
         const help = helpUsed(progress, id);
         const worth = worthOf(points, help, scoring);
-        return { id, help, worth, earned: progress.passed[id] ? worth : 0 };
+        return { id, help, worth, earned: progress.passed[id] && !manual ? worth : 0 };
     });
     return {
         earned: sumPoints(scored.map(({ earned }) => earned)),

@@ -29,6 +29,7 @@ export async function embeddedLesson(
     const lesson = common.drill ? (await lessons.load(id, undefined, String(Math.random()))).lesson : common;
     if (lesson.challenge || lesson.timed)
         throw refusal("embed.no-lesson", "Challenges and timed lessons cannot be embedded.");
+    if (lesson.project) throw refusal("embed.no-lesson", "Projects cannot be embedded.");
     const step = stepId === undefined ? lesson.steps[0] : lesson.steps.find(one => one.id === stepId);
     if (!step && stepId !== undefined) {
         const ids = lesson.steps.map(one => one.id).join(", ") || "none";

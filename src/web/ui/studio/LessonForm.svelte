@@ -22,10 +22,11 @@
     let summary = $state("");
     let part = $state(untrack(() => parts?.at(-1) ?? "Basics"));
     let playground = $state("");
+    let isProject = $state(false);
 
     function create(): Promise<unknown> {
         const cluster = clusters.find(one => one.id === playground)?.cluster;
-        return oncreate({ title: title.trim(), summary: summary.trim(), part: part.trim(), cluster });
+        return oncreate({ title: title.trim(), summary: summary.trim(), part: part.trim(), cluster, isProject });
     }
 </script>
 
@@ -65,9 +66,12 @@
             >{#each parts as one, index (index)}<option value={one}></option>{/each}</datalist
         >
     {/if}
+    <label class="form-choice"
+        ><input type="checkbox" bind:checked={isProject} />A project, with a rubric instead of steps</label
+    >
     <label class="form-field"
         >Runs on
-        <select class="form-input" bind:value={playground}>
+        <select class="form-input" disabled={isProject} bind:value={playground}>
             <option value="">Docker and Compose</option>
             {#each clusters as one (one.id)}<option value={one.id}>{definitionOf(one.cluster)?.title}</option>{/each}
         </select>

@@ -141,6 +141,8 @@ export class Studio {
         const { bench } = this.parts;
         await this.editor.saveAll();
         if (mode === "Try" && bench.user.state !== "student") return this.tryAsStudent();
+        if (mode === "Record" && this.course.lesson?.project)
+            return bench.workbench.notices.say("A project has no steps to record. Write its items under Edit.");
         if (mode === "Record" && this.holder === "Prove") return this.#sayHeld();
         this.#mode = mode;
         if (mode === "Record" && bench.user.state !== "author" && !this.recording.take) await this.recording.goToEnd();

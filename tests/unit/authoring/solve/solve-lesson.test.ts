@@ -22,6 +22,7 @@ async function solvedIn(...machines: ("good" | "lost" | "silent" | "broken")[]) 
             ...fakeTarget(kind === "good" ? {} : { type: () => Promise.reject(agentGone()) }),
             terminal: () => Promise.reject(new Error("not needed")),
             pause: () => Promise.reject(new Error("not needed")),
+            guest: () => expect.unreachable(),
             isLost: async () => kind === "lost",
             close: async () => void closed++,
         };
@@ -77,6 +78,7 @@ test.each([1, 2])("with room for %d machines it uses as many, and tells of one r
             ...fakeTarget(),
             terminal: () => Promise.reject(new Error("not needed")),
             pause: () => Promise.reject(new Error("not needed")),
+            guest: () => expect.unreachable(),
             isLost: async () => false,
             close: async () => void open--,
         };

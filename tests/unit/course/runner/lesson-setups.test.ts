@@ -278,6 +278,7 @@ describe("a scene that fails", () => {
                 act: { kind: "run", command: "pull" },
                 message: "The command exited with code 1.",
                 output: "pull said",
+                hasExited: true,
             },
         });
         await scenes.calm();

@@ -54,6 +54,7 @@ test("a failing command ends it, with what it printed", async () => {
         act: { kind: "run", command: "docker pull busybox" },
         message: "The command exited with code 1.",
         output: "first\nlast",
+        hasExited: true,
     });
     expect(place.log.at(-1)).toContain("docker pull");
 });

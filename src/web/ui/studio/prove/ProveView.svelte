@@ -13,6 +13,7 @@
 
     function verdictOf({ accepts, wrong }: Step, run: Run): string {
         if (run === "text") return "Works";
+        if (course.lesson?.project) return "The reference solution passes";
         const way = accepts?.[run - 2];
         return (
             (way ? `Accepts "${way.name}"` : "Fails before, passes after") +
@@ -24,8 +25,10 @@
 <main class="studio-sheet">
     <h1>Prove {course.heading?.title ?? "the lesson"}</h1>
     <p>
-        In fresh machines, each step must fail before its solution and pass after it, accept its other right ways and
-        refuse its wrong ones. The last run follows the text, block by block. This takes minutes; you can edit
+        {#if course.lesson?.project}In fresh machines, the reference solution must pass every test, the starter files
+            must not, and each sample must earn its points.
+        {:else}In fresh machines, each step must fail before its solution and pass after it, accept its other right ways
+            and refuse its wrong ones. The last run follows the text, block by block.{/if} This takes minutes; you can edit
         meanwhile.
     </p>
     {#if mistakes.length > 0}
@@ -57,7 +60,8 @@
                         <th scope="row">{index + 1}. {step.title}</th>
                         {#each runs as run (run)}
                             {@const report = reports.find(one => one.run === run && one.step === step.id)}
-                            {#if !report}<td>{proof.task.isBusy ? "Waiting" : "Not run"}</td>
+                            {#if lesson.project && step.manual}<td>Marked by hand</td>
+                            {:else if !report}<td>{proof.task.isBusy ? "Waiting" : "Not run"}</td>
                             {:else if report.problem === undefined}<td class="passed">{verdictOf(step, run)}</td>
                             {:else}<td class="failed">Broken</td>{/if}
                         {/each}
@@ -68,7 +72,7 @@
                 {/each}
             </tbody>
         </table>
-        <details>
+        <details open={lesson.project && passed === false}>
             <summary>Commands and times</summary>
             <pre class="studio-code">{log.trim()}</pre>
         </details>

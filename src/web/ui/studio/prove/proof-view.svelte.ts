@@ -1,4 +1,5 @@
-import { proveLesson, type SolveNews } from "../../../../authoring/solver/prove-lesson";
+import type { SolveNews } from "../../../../authoring/solver/proof";
+import { proveLesson } from "../../../../authoring/solver/prove-lesson";
 import { runsForAlternatives } from "../../../../authoring/solver/runs";
 import { classmateSeed, furtherSeeds } from "../../../../authoring/solver/students/seeds";
 import { readLesson } from "../../../../authoring/studio/lessons/read-lesson";
@@ -76,7 +77,10 @@ export class ProofView {
             let proved: Proved = {
                 files,
                 lesson,
-                runs: [...Array.from({ length: runs }, (_, at) => at + 1), "text"],
+                runs: [
+                    ...Array.from({ length: runs }, (_, at) => at + 1),
+                    ...(lesson.project ? [] : ["text" as const]),
+                ],
                 reports: [],
                 log: "",
             };

@@ -1,0 +1,38 @@
+/** The checks run in the same machine as the submission. A container that reaches the machine's own files could fake their results. */
+import type { Agent } from "../../machine/agent/agent";
+import { followHostAccess, type HostAccess } from "../../machine/docker/host-access";
+
+/** Where the machine has its programs, their settings, and the engine's socket and data. */
+const SYSTEM = /^\/($|(s?bin|lib\w*|usr|etc|root|run|var|proc|sys|dev|opt)(\/|$))/;
+const HARMLESS = /^\/(etc\/(localtime|timezone)$|var\/tmp\/)/;
+
+async function isUnsafe(files: Pick<Agent["files"], "stat">, path: string): Promise<boolean> {
+    const names = path.split("/").filter(name => name !== "" && name !== ".");
+    if (!path.startsWith("/") || names.includes("..")) return true;
+    const plain = `/${names.join("/")}`;
+    if (SYSTEM.test(plain) && !HARMLESS.test(plain)) return true;
+    if (plain.startsWith("/etc/")) return false;
+    // another container may have put a link there
+    for (const depth of names.keys())
+        if ((await files.stat(`/${names.slice(0, depth + 1).join("/")}`))?.kind === "link") return true;
+    return false;
+}
+
+async function escapeOf({ files }: Agent, { container, options, binds }: HostAccess): Promise<string | undefined> {
+    if (options.length > 0) return `The container ${container} ran with ${options[0]}`;
+    for (const path of binds) if (await isUnsafe(files, path)) return `The container ${container} mounted ${path}`;
+    return undefined;
+}
+
+/** Resolves once it is watching. Calls `onEscape` with a sentence, also if it cannot watch until `signal` aborts. */
+export async function guardMachine(agent: Agent, signal: AbortSignal, onEscape: (why: string) => void): Promise<void> {
+    const containers = await followHostAccess(agent, signal);
+    const watch = async (): Promise<void> => {
+        for await (const access of containers) {
+            const escape = await escapeOf(agent, access);
+            if (escape) return onEscape(`${escape}, which lets it change the machine that tests it.`);
+        }
+        throw new Error("the events have ended");
+    };
+    watch().catch(() => signal.aborted || onEscape("The Docker engine stopped responding during the tests."));
+}

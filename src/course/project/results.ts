@@ -1,0 +1,31 @@
+/** What a run of a project's rubric found. Class servers and `grades` store it. */
+import * as v from "valibot";
+
+export const itemResultSchema = v.object({
+    /** "not-run": an item that it needs has failed. "review": the run proves nothing, so a person decides. */
+    status: v.picklist(["passed", "failed", "not-run", "review"]),
+    /** Only of a hidden item, whose own title students do not have. */
+    title: v.exactOptional(v.string()),
+    why: v.exactOptional(v.string()),
+    /** The end of what a command or a check printed. */
+    log: v.exactOptional(v.string()),
+});
+export type ItemResult = v.InferOutput<typeof itemResultSchema>;
+
+export const rubricRunSchema = v.object({
+    /** By item id. Those that are marked by hand are absent, and so are hidden ones if the lesson lacks their checks. */
+    items: v.record(v.string(), itemResultSchema),
+    /** Sentences on what differed from the student's own computer, such as an image that stood in for another. */
+    notes: v.array(v.string()),
+});
+export type RubricRun = v.InferOutput<typeof rubricRunSchema>;
+
+export const STATUS_WORDS: Record<ItemResult["status"], string> = {
+    passed: "passed",
+    failed: "failed",
+    "not-run": "not run",
+    review: "needs review",
+};
+
+export const needsReview = ({ items }: RubricRun): boolean =>
+    Object.values(items).some(({ status }) => status === "review");

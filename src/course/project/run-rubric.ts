@@ -1,0 +1,178 @@
+/** Tests a project's files in a fresh machine. The page, `check`, `solve`, `grades` and class servers all do it here. */
+import { isBusy } from "../../machine/busy";
+import type { Guest } from "../../machine/guest/guest";
+import { isSandboxBusy } from "../../machine/guest/sandbox-busy";
+import { abortable } from "../../shared/async/abort";
+import { DrydockError, messageOf } from "../../shared/errors";
+import { plainText } from "../../shared/text/plain-text";
+import { filesOf } from "../format/file-tree";
+import type { Lesson, Step } from "../format/lesson";
+import type { Scene } from "../format/setup";
+import { checkInTime } from "../runner/check-in-time";
+import { setScene, type SceneFailure, type SceneGuest } from "../runner/setup";
+import { createStepChecker } from "../runner/step-checker";
+import { WORKSPACE } from "../workspace/workspace";
+import { guardMachine } from "./escape-guard";
+import { RequestWatch } from "./request-watch";
+import type { ItemResult, RubricRun } from "./results";
+import { layIn, type ProjectFiles } from "./submitted-files";
+
+export interface RubricOptions {
+    /** When it aborts, the remaining items need review, with its reason. */
+    signal: AbortSignal;
+    /** The one that the guest's internet goes through. */
+    requests?: RequestWatch;
+    /** Called before each item, with the results so far. */
+    onItem?: ((item: Step, items: RubricRun["items"]) => void) | undefined;
+}
+
+/** Characters. */
+const [LONGEST_REASON, LONGEST_LOG] = [600, 4_000];
+
+/** An item that took this long, and leaves the machine busy for so many seconds, may have failed only by being slow. */
+const SLOW = { milliseconds: 10_000, busySeconds: 5 };
+
+/** The items that a run has a result for, in order. */
+export const testedItems = ({ steps }: Pick<Lesson, "steps">): Step[] =>
+    steps.filter(step => !step.manual && (!step.hiddenItem || step.revealed));
+
+/** Every item needs review for this reason, unless it has a result already. */
+export function unfinishedRun(
+    lesson: Lesson,
+    reason: unknown,
+    { items, notes }: RubricRun = { items: {}, notes: [] },
+): RubricRun {
+    const why = reason instanceof DrydockError ? `${reason.message} ${reason.advice}` : messageOf(reason);
+    const all = testedItems(lesson).map(
+        step => [step.id, items[step.id] ?? titled(step, result("review", why))] as const,
+    );
+    return { items: Object.fromEntries(all), notes };
+}
+
+/** Never rejects. `guest` must be fresh, and is of no use afterwards. */
+export async function runRubric(
+    lesson: Lesson,
+    files: ProjectFiles,
+    guest: Guest,
+    { signal: outer, requests = new RequestWatch(), onItem }: RubricOptions,
+): Promise<RubricRun> {
+    const ended = new AbortController();
+    const signal = AbortSignal.any([outer, ended.signal]);
+    const tester = new ItemTester(guest, requests, signal);
+    const items: RubricRun["items"] = {};
+    let escape: DrydockError | undefined;
+    const onEscape = (why: string): void =>
+        ended.abort((escape = new DrydockError("project.escape", why, "So no result of this run counts.")));
+    const runAll = async (): Promise<void> => {
+        await tester.setUp(lesson, files);
+        await guardMachine(guest.agent, signal, onEscape);
+        for (const step of testedItems(lesson)) {
+            onItem?.(step, { ...items });
+            const item = step.revealed ?? step;
+            const found = blocked(item, lesson, items) ?? (await tester.test(item));
+            signal.throwIfAborted();
+            items[step.id] = titled(step, found);
+        }
+    };
+    try {
+        await abortable(runAll(), signal);
+        return { items, notes: requests.notes };
+    } catch (thrown) {
+        return unfinishedRun(lesson, escape ?? thrown, { items: escape ? {} : items, notes: requests.notes });
+    } finally {
+        ended.abort();
+    }
+}
+
+const titled = ({ revealed }: Step, found: ItemResult): ItemResult =>
+    revealed ? { ...found, title: revealed.title } : found;
+
+/** Part of the reason and the log comes from the student's programs, and goes to an instructor's terminal. */
+function result(status: ItemResult["status"], why: string, log = ""): ItemResult {
+    return {
+        status,
+        why: plainText(why).slice(0, LONGEST_REASON),
+        ...(log && { log: plainText(log).slice(-LONGEST_LOG) }),
+    };
+}
+
+function blocked({ needs }: Step, { steps }: Lesson, items: RubricRun["items"]): ItemResult | undefined {
+    const unmet = steps.filter(({ id }) => needs.includes(id) && items[id]?.status !== "passed");
+    const failed = unmet.find(({ id }) => items[id]?.status !== "review");
+    if (failed) return result("not-run", `It needs "${failed.title}", which did not pass.`);
+    return unmet[0] && result("review", `It needs "${unmet[0].title}", which needs review.`);
+}
+
+class ItemTester {
+    readonly #checker = createStepChecker();
+    readonly #sceneGuest: SceneGuest;
+
+    constructor(
+        private readonly guest: Guest,
+        private readonly requests: RequestWatch,
+        private readonly signal: AbortSignal,
+    ) {
+        const { agent } = guest;
+        this.#sceneGuest = { agent, write: (path, content) => agent.files.write(`${WORKSPACE}/${path}`, content) };
+    }
+
+    /** The project's own setup sees the starter files, so no submission can make it fail. */
+    async setUp({ prepare, start }: Lesson, files: ProjectFiles): Promise<void> {
+        const { guest, signal } = this;
+        await guest.engineReady(signal);
+        if (prepare) await layIn(guest.agent, filesOf(start), signal);
+        const failure = await this.#set(prepare);
+        if (failure)
+            throw new DrydockError(
+                "project.setup-failed",
+                `The project's own setup failed: ${failure.message} ${failure.output.slice(-300)}`,
+                "Its author can check it with `solve`.",
+            );
+        await layIn(guest.agent, files, signal);
+        this.#checker.attach(guest);
+    }
+
+    async test(item: Step): Promise<ItemResult> {
+        const began = performance.now();
+        const found = await this.#run(item);
+        if (found.status === "passed") this.requests.forgetMissingImage();
+        if (found.status !== "failed") return found;
+        const isSlow = performance.now() - began >= SLOW.milliseconds;
+        const doubt =
+            this.requests.obstacle ??
+            (isSlow && (await this.#staysBusy())
+                ? "The machine was still busy, so it may have been too slow."
+                : undefined);
+        return doubt ? result("review", `${doubt} The test said: ${found.why}`, found.log) : found;
+    }
+
+    async #run(item: Step): Promise<ItemResult> {
+        const failure = await this.#set(item.prepare);
+        if (failure) {
+            const { act, message, output, hasExited } = failure;
+            const what = act.kind === "run" ? `\`${act.command}\` failed.` : `${act.path} could not be written.`;
+            return result(hasExited ? "failed" : "review", `${what} ${message}`, output);
+        }
+        const observed = { commands: [], answers: new Map<string, string>(), began: 0 };
+        const results = await checkInTime(this.#checker.check, item, observed, {
+            signal: this.signal,
+            stopAtFailure: true,
+        });
+        const first = results.find(one => one.result.status !== "pass")?.result;
+        if (!first) return { status: "passed" };
+        if (first.status !== "fail") return result("review", first.message);
+        const isOurs = first.code.endsWith(".timeout") || first.code === "script.cannot-start";
+        return result(isOurs ? "review" : "failed", first.message, first.excerpt);
+    }
+
+    async #set(scene: Scene | undefined): Promise<SceneFailure | undefined> {
+        return scene && setScene(scene, this.#sceneGuest, { signal: this.signal });
+    }
+
+    async #staysBusy(): Promise<boolean> {
+        const { machine, agent } = this.guest;
+        for (let second = 0; second < SLOW.busySeconds; second++)
+            if (!(await (machine.tuning ? isBusy(machine.tuning) : isSandboxBusy(agent)))) return false;
+        return true;
+    }
+}
