@@ -39,6 +39,17 @@ const allowed: Record<string, readonly string[]> = {
         "shared/storage",
         "shared",
     ],
+    "course/project": [
+        "course/runner",
+        "course/workspace",
+        "course/format",
+        "sandbox/internet",
+        "machine/guest",
+        "machine/docker",
+        "machine/agent",
+        "machine",
+        "shared",
+    ],
     "course/practice": ["course/runner", "course/checks", "course/format", "shared/storage", "shared"],
     "image/fingerprint": ["shared/node"],
     "image/store": ["sandbox/internet", "machine", "shared/node", "shared"],
@@ -57,6 +68,7 @@ const allowed: Record<string, readonly string[]> = {
     "image/headless": ["image/store", "sandbox/internet", "machine/guest", "machine", "shared/node", "shared"],
     "authoring/lint": ["course/checks", "course/format", "sandbox/internet", "shared"],
     "authoring/solver": [
+        "course/project",
         "course/runner",
         "course/checks",
         "course/workspace",
@@ -161,6 +173,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "classroom/api": [
+        "course/project",
         "classroom/hand-in",
         "course/practice",
         "course/runner",
@@ -170,8 +183,14 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "classroom/scorm": ["course/runner", "shared/storage", "shared"],
+    "classroom/git": ["course/project", "course/workspace", "shared"],
     "classroom/outline": ["course/runner", "course/format", "shared/storage", "shared"],
     "classroom/grades": [
+        "classroom/git",
+        "classroom/api",
+        "course/project",
+        "course/workspace",
+        "shared/node",
         "classroom/outline",
         "classroom/hand-in",
         "course/runner",
@@ -181,6 +200,8 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "classroom/lti": ["classroom/api", "shared"],
     "classroom/server": [
+        "classroom/git",
+        "course/project",
         "classroom/outline",
         "classroom/lti",
         "classroom/grades",
@@ -198,6 +219,8 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "classroom/verify": [
+        "shared/node",
+        "course/project",
         "classroom/outline",
         "classroom/grades",
         "classroom/hand-in",
@@ -223,6 +246,7 @@ const allowed: Record<string, readonly string[]> = {
     "web/offline": ["hosting/site", "course/format", "sandbox/internet", "machine", "shared"],
     "web/embed": ["shared"],
     "web/ui": [
+        "course/project",
         "course/links",
         "web/offline",
         "classroom/api",
@@ -258,6 +282,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     "web/app": [
+        "course/project",
         "course/links",
         "web/embed",
         "web/ui/studio",
@@ -290,6 +315,9 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     cli: [
+        "course/runner",
+        "course/workspace",
+        "course/project",
         "classroom/scorm/package",
         "classroom/verify",
         "classroom/server",

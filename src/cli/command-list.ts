@@ -24,6 +24,7 @@ export const commands: Commands = {
     solve: async () => (await import("./commands/solve")).solve,
     preview: async () => (await import("./commands/preview")).preview,
     "try-check": async () => (await import("./commands/try-check")).tryCheck,
+    check: async () => (await import("./commands/check")).check,
     grades: async () => (await import("./commands/grades")).grades,
     bench: () => fromTests("bench/command.ts", "bench"),
     page: async () => (await import("./commands/page")).page,

@@ -1,5 +1,6 @@
 /** The file in a board's export that carries what the server knows, and the hand-ins do not, to `grades`. */
 import * as v from "valibot";
+import { assessmentSchema } from "./marking/assessment";
 import { decodeText, encodeText, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
 import { decisionSchema, flagSchema } from "../hand-in/copy-flags";
@@ -31,6 +32,7 @@ const evidenceSchema = v.object({
     decisions: v.record(v.string(), decisionSchema),
     accepted: v.optional(v.array(v.string())),
     arrivals: arrivalsSchema,
+    assessment: v.optional(assessmentSchema),
 });
 export type BoardEvidence = v.InferOutput<typeof evidenceSchema>;
 

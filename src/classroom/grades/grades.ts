@@ -176,6 +176,7 @@ function graded(
     const marks = new Map([...all].map(([lesson, found]) => [lesson, found.at(-1)!]));
     const notes = [...student.notes];
     for (const [lesson, found] of all) {
+        problems.push(...(found.at(-1)!.submission.project?.notes ?? []));
         if (found.length === 1) continue;
         const reported = found.map(mark => pointsOf(mark).reported);
         const better =

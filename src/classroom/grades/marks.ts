@@ -1,4 +1,7 @@
 /** A hand-in's evidence for one lesson, and its mark in the words of the report. */
+import type { Comment } from "../api/feedback";
+import type { RubricRun } from "../../course/project/results";
+import { submittedEvidence } from "./marking/assessment";
 import { isExamLesson } from "../../course/format/lesson-address";
 import { readProgress } from "../../course/runner/progress/progress";
 import type { HelpUsed } from "../../course/runner/scoring/help";
@@ -32,10 +35,19 @@ export interface Mark {
     /** From a board's export. */
     arrivals: Arrivals | undefined;
     late: LatePolicy;
+    /** Of a project's tests. */
+    run?: RubricRun;
+    /** Staff's, by step id. */
+    comments?: Record<string, Comment[]>;
 }
 
 export type Label =
-    "self-reported" | "verified" | "failed verification" | "self-reported, could not be verified" | ReviewLabel;
+    | "tested"
+    | "self-reported"
+    | "verified"
+    | "failed verification"
+    | "self-reported, could not be verified"
+    | ReviewLabel;
 
 export interface StepPoints extends Adjustment {
     id: string;
@@ -49,6 +61,8 @@ export interface StepPoints extends Adjustment {
     verdict: ReturnType<typeof shownVerdict> | undefined;
     unverified: UnverifiedState | undefined;
     copy: CopyState | undefined;
+    marked?: number;
+    unmarked?: true;
 }
 
 export interface MarkPoints {
@@ -87,6 +101,7 @@ function evidenceIn(
     return {
         versions,
         verdicts: {},
+        ...(lesson.project && submittedEvidence(lesson, undefined, submission.at)),
         received: {},
         outages,
         due: null,
@@ -138,7 +153,9 @@ export function pointsOf({ lesson, evidence, late }: Mark): MarkPoints {
         points,
         reported,
         possible,
-        label: reviewLabel(steps) ?? labelOf(steps, Object.keys(evidence.verdicts).length > 0),
+        label:
+            reviewLabel(steps) ??
+            (lesson.project ? "tested" : labelOf(steps, Object.keys(evidence.verdicts).length > 0)),
         held: held !== null,
         help,
         steps: steps.map(({ timing: _, verdict, lateness, override, ...step }) => ({
@@ -181,8 +198,9 @@ export function reasonsOf({ lesson, evidence, late, arrivals }: Mark): string[] 
     const byReason = new Map<string, StepMark[]>();
     for (const step of steps) {
         const { verdict } = step;
-        if (!verdict || verdict.status === "verified") continue;
-        const reason = `${verdict.status === "failed" ? "failed" : "could not be verified"}. ${tidy(verdict.why)}`;
+        // a project's failing test needs no decision
+        if (!verdict || verdict.status === "verified" || (lesson.project && !step.unmarked)) continue;
+        const reason = `${verdict.status === "failed" ? "failed" : lesson.project ? "needs review" : "could not be verified"}. ${tidy(verdict.why)}`;
         byReason.set(reason, [...(byReason.get(reason) ?? []), step]);
     }
     const advice = arrivals ? "Decide on the board, and export again." : "Decide with --accept or --refuse.";

@@ -119,7 +119,7 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
         student.submissions.push(submission);
         const { group, doubt, by } = match?.student ? match : {};
         if (doubt !== undefined) addOnce(student.doubts, doubt);
-        student.isSelfIdentified ||= by === "typed";
+        student.isSelfIdentified ||= by === "typed" && !submission.project;
         const named = find?.(submission.student).student;
         if (group) addOnce(student.groups, group.name);
         else student.id ||= submission.student.id;
@@ -128,7 +128,8 @@ export function groupByStudent(submissions: readonly Submission[], roster: Roste
             : named && onRoster
               ? named !== onRoster
               : (onRoster ? hasName(onRoster) : !roster) && isOtherName(student, submission);
-        if (isOther) student.flags.push(`${submission.path} was saved under the name ${submission.student.name}.`);
+        if (isOther && !submission.project)
+            student.flags.push(`${submission.path} was saved under the name ${submission.student.name}.`);
     }
     for (const student of students) {
         student.submissions = inOrder(student.submissions);

@@ -1,7 +1,16 @@
 /** Signs that work may not be the student's own, and their wording. The board and `drydock grades` share both. */
 import * as v from "valibot";
 
-export const FLAG_KINDS = ["copied", "same-seed", "shared", "deleted", "variant", "source", "same-time"] as const;
+export const FLAG_KINDS = [
+    "copied",
+    "same-seed",
+    "shared",
+    "deleted",
+    "variant",
+    "source",
+    "same-time",
+    "similar",
+] as const;
 export type FlagKind = (typeof FLAG_KINDS)[number];
 
 /** One finding in one student's lesson. `Who` identifies a classmate. */
@@ -23,7 +32,7 @@ export type Decision = v.InferOutput<typeof decisionSchema>;
 const NAMES_SHOWN = 5;
 export const OTHERS_LIMIT = NAMES_SHOWN + 1;
 
-/** Equal times do not hold a mark: they cannot tell the author from the copier, and would hold the author's too. */
+/** Equal times and similar files do not hold a mark: they cannot tell the author from the copier, and would hold the author's too. */
 export const holdsMark = (kind: FlagKind): boolean => ["copied", "same-seed", "shared", "deleted"].includes(kind);
 
 /** Being copied from raises no question about a student's own mark. */
@@ -46,6 +55,7 @@ const SENTENCES: Record<FlagKind, (work: string, names: string) => string> = {
     variant: work => `${work} was done in another variant of the exam, and earns no points.`,
     source: (work, names) => `${work} was also handed in by ${names}.`,
     "same-time": (work, names) => `${work} passed in the same millisecond as that of ${names}, more than once.`,
+    similar: (work, names) => `${work} has nearly the same files as that of ${names}, apart from the starter files.`,
 };
 
 /** `place`: the lessons or steps, as the reader knows them. */

@@ -12,7 +12,16 @@ export const outlineSchema = v.object({
     title: v.string(),
     version: v.number(),
     challenge: v.boolean(),
-    steps: v.array(v.object({ id: v.string(), title: v.string(), points: v.pipe(v.number(), v.minValue(0)) })),
+    project: v.optional(v.literal(true)),
+    steps: v.array(
+        v.object({
+            id: v.string(),
+            title: v.string(),
+            points: v.pipe(v.number(), v.minValue(0)),
+            manual: v.optional(v.literal(true)),
+            written: v.optional(v.array(v.string())),
+        }),
+    ),
     scoring: v.optional(scoringSchema),
     /** Oldest first. Left out if the lesson has only ever had this version and these steps. */
     revisions: v.optional(v.array(revisionSchema)),

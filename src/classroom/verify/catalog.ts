@@ -79,7 +79,7 @@ export const lessonInFiles = (
     id: string,
 ): SourceLesson | undefined =>
     lessonsIn({ about, files, shown: about.id, folder: "", problems: [] }, false).find(
-        one => id === one.id || id === inCourse(examCourseId(about.id), one.localId),
+        one => id === one.id || id === one.localId || id === inCourse(examCourseId(about.id), one.localId),
     );
 
 function lessonsIn({ files, about, shown, folder: root }: CourseFolder, isOwn: boolean): SourceLesson[] {
@@ -87,7 +87,19 @@ function lessonsIn({ files, about, shown, folder: root }: CourseFolder, isOwn: b
     return course.parts
         .flatMap(part => part.lessons)
         .map((parsed): SourceLesson => {
-            const { id, title, version, challenge = false, steps, scoring } = underRules(parsed, about);
+            const {
+                id,
+                title,
+                version,
+                challenge = false,
+                project,
+                steps: parsedSteps,
+                scoring,
+            } = underRules(parsed, about);
+            const steps = parsedSteps.map(step => ({
+                ...step,
+                ...(step.manual && { written: step.questions.map(question => question.id) }),
+            }));
             const folder = folders.get(id)!;
             const own = new Map(
                 [...files].flatMap(([path, content]) =>
@@ -96,6 +108,7 @@ function lessonsIn({ files, about, shown, folder: root }: CourseFolder, isOwn: b
             );
             return {
                 ...{ id: inCourse(isOwn ? undefined : about.id, id), title, version, challenge, steps, scoring },
+                ...(project && { project }),
                 localId: id,
                 courseId: about.id,
                 drill: parsed.drill,

@@ -1,9 +1,13 @@
 /** `grades FOLDER|ZIP`: marks from students' hand-ins. */
+import { existsSync } from "node:fs";
 import { mkdir, readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { packsOfFrozen } from "../../authoring/frozen/needs";
-import { packsOfLesson } from "../../authoring/lesson-packs";
+import { writeFeedback } from "../../classroom/grades/report/feedback-files";
+import { MARKS_FILE, MarksSheet } from "../../classroom/grades/marks-sheet";
+import { flagSimilar, projectsOf } from "../../classroom/verify/class-projects";
+import { mirrorFlags, mirrorHelp, mirrorSettings } from "../mirror";
+import { findSubmissions, preparePacks, testAll } from "../grade-projects";
 import { SANDBOX_JOBS, SandboxRouter } from "../../authoring/solve/sandbox-router";
 import { suggestion } from "../../shared/text/closest";
 import { asDrydockError, DrydockError } from "../../shared/errors";
@@ -17,40 +21,52 @@ import {
     type Grades,
 } from "../../classroom/grades/grades";
 import { LATE_POLICIES } from "../../classroom/grades/marking/lateness";
-import { pointsOf } from "../../classroom/grades/marks";
+import { pointsOf, type Mark } from "../../classroom/grades/marks";
 import { reportHtml } from "../../classroom/grades/report/html";
 import { summaryOf } from "../../classroom/grades/report/summary";
 import { gradebookOf, gradesCsv, gradesJson } from "../../classroom/grades/report/tables";
 import { writeWork } from "../../classroom/grades/report/work";
 import { idKey, nameKey } from "../../classroom/grades/roster/names";
 import { readRoster, type Roster } from "../../classroom/grades/roster/roster";
-import { readSubmissions } from "../../classroom/grades/submissions/submissions";
 import { HAND_IN_ENDING } from "../../classroom/hand-in/hand-in";
 import { callerPath, writeOutput } from "../../shared/node/caller-path";
-import { currentImage } from "../../image/store/current-image";
 import { roomForMachines } from "../../shared/node/vm-capacity";
-import { readFrozen } from "../../image/headless/frozen/folder";
 import { usage } from "../../shared/node/usage";
 import { readCatalog, type SourceCatalog, type SourceLesson } from "../../classroom/verify/catalog";
 import type { Command } from "../command";
 import { sandboxFlags, sandboxHelp, sandboxSettings, withSandboxMachines } from "../sandboxes";
 import { jobsOf, timeLimitOf } from "../replay-flags";
 
-const FILES = { grades: "grades.csv", report: "report.html", gradebook: "gradebook.csv", verdicts: "verdicts.json" };
+const FILES = {
+    grades: "grades.csv",
+    report: "report.html",
+    gradebook: "gradebook.csv",
+    verdicts: "verdicts.json",
+    marks: MARKS_FILE,
+};
 
 export const grades: Command = {
     name: "grades",
-    summary: "turn students' hand-ins into marks, a report and a filled-in gradebook",
-    help: `npm run drydock -- grades FOLDER|ZIP [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
+    summary: "turn students' hand-ins or projects into marks, a report and a filled-in gradebook",
+    help: `npm run drydock -- grades FOLDER|ZIP|LIST [--course FOLDER]… [--lesson ID]… [--roster FILE [--column TITLE] [--out-of N]]
                           [--late POLICY] [--accept NAME]… [--refuse NAME]… [--accept-unverified] [--output FOLDER] [--work] [--json]
                           [--verify [--student NAME]… [--jobs N] [--time-limit MINUTES] [--sandboxes DRIVER]]
+                          [--due TIME] [--mirror]
 
 Reads the ${HAND_IN_ENDING} files in a folder or a zip, as your LMS or the board delivers it, and writes ${FILES.grades} and ${FILES.report}.
 Points come from your copy of the lessons; a zip from the board gets the board's marks. If a student handed in a lesson twice, the latest
 counts. A damaged file is named, and the others still count. A possible copy is flagged, and its mark is held until you decide. A mark
 that is not verified is self-reported: a student can edit their file. An exam's is held until it is verified or accepted.
 
-Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a step failed --verify or could not be verified.
+For a project, name it with --lesson. FOLDER or ZIP then has a folder or a zip for each student, or is your LMS's download. LIST
+is a text or CSV file with a name and a git address in each line. Each submission is tested in a fresh machine, and --student,
+--jobs, --time-limit and --sandboxes need no --verify. Results are saved in runs/, so a second run continues the first.
+
+What staff must mark or review is listed in ${MARKS_FILE}, and holds the mark. Fill in its Points and Comment, and run the command
+again. Each finished mark then has a file for its student in feedback/.
+
+Exits with status 0 if it wrote the marks. Exits with 1 if it could not, if a step failed --verify or could not be verified, or if
+a project's test needs review.
 
   --course FOLDER       the course that the students took, unless it is Drydock's own; may be repeated
   --lesson ID           grade only this lesson; may be repeated. Default: every lesson in any hand-in
@@ -66,6 +82,8 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
   --accept NAME         count this student's flagged work as their own, by name or ID; may be repeated
   --refuse NAME         give no points for this student's flagged steps; may be repeated
   --accept-unverified   count exam steps that no replay has confirmed as reported, instead of holding their marks
+  --due TIME            for git addresses: mark the last commit before this time, such as 2027-03-01T23:59 (local time, unless it
+                        ends in Z or an offset). Students set their commits' dates themselves
   --output FOLDER       where the results go (default: grades)
   --work                also write each student's workspace and transcript into work/ there
   --json                print the marks as JSON in place of the summary
@@ -75,12 +93,14 @@ Exits with status 0 if it wrote the marks. Exits with 1 if it could not, or if a
                         Verdicts are saved in ${FILES.verdicts}, so a second run replays only what is new, changed or not verified
   --student NAME        replay only this student, by name or ID, even if they were verified before; may be repeated
   --jobs N              how many VMs at a time (default 1); each needs a CPU core and about 1 GB. "auto": as many as there is room for
-  --time-limit MINUTES  for one student's challenge (default 30)
+  --time-limit MINUTES  for one student's challenge or project (default 30)
 
 With --sandboxes, --verify replays on a server, ${SANDBOX_JOBS.usual} challenges at a time unless --jobs says otherwise (at most ${SANDBOX_JOBS.most}). A challenge that
 needs more than a sandbox has is replayed in the VM, with the reason. Use it if your students worked on sandboxes.
 
-${sandboxHelp}`,
+${sandboxHelp}
+
+${mirrorHelp}`,
 
     async run(argv) {
         const options = gradesOptions(argv);
@@ -89,16 +109,27 @@ ${sandboxHelp}`,
         const catalog = await readCatalog(options.course);
         const only =
             options.lesson.length === 0 ? undefined : [...new Set(options.lesson.map(id => lessonIn(catalog, id)))];
-        const submissions = await readSubmissions(callerPath(options.source), output);
+        const submissions = await findSubmissions(callerPath(options.source), catalog, {
+            only,
+            output,
+            due: options.due,
+        });
         const graded = gradeClass(submissions, catalog, { roster, only, late: options.late });
         if (submissions.read.length === 0) {
             console.error(summaryOf({ ...graded, missing: [] }, []).join("\n"));
             throw new DrydockError(
                 "grades.no-hand-ins",
                 `${options.source} holds no hand-in that can be read.`,
-                `Students save a ${HAND_IN_ENDING} file with "Hand in", in a lesson's menu of steps.`,
+                `Students save a ${HAND_IN_ENDING} file with "Hand in", in a lesson's menu of steps. For a project, name it with --lesson.`,
             );
         }
+        const projects = projectsOf(graded.students, catalog);
+        if (options.stray && !options.verify && projects.length === 0)
+            throw usage("grades", `--${options.stray} needs --verify`);
+        await flagSimilar(projects);
+        const marksPath = join(output, FILES.marks);
+        const readSheet = async () => new MarksSheet(existsSync(marksPath) ? await readFile(marksPath) : undefined);
+        (await readSheet()).applyTo(graded.students);
         applyDecisions(graded, options);
         if (options["accept-unverified"]) graded.students.forEach(acceptUnverified);
         const column = options.column ?? (roster && onlyColumn(roster));
@@ -122,20 +153,38 @@ ${sandboxHelp}`,
                 verifyAll(graded, catalog, output, options, machines && new SandboxRouter(machines)),
             );
 
+        if (projects.length > 0)
+            await testAll(projects, {
+                ...options,
+                folder: join(output, "runs"),
+                only: options.student?.flatMap(word => studentsNamed(graded, word)),
+                milliseconds: options.minutes * 60_000,
+            });
+
+        // staff may have saved it during the tests
+        const sheet = await readSheet();
+        sheet.applyTo(graded.students);
+        const toMark = sheet.write(graded.students);
         const gradebook = fillIn();
         const notes = gradebook?.notes ?? [];
         const written = [
             await writeOutput(join(output, FILES.grades), gradesCsv(graded)),
             await writeOutput(join(output, FILES.report), reportHtml(graded, notes, Date.now())),
             ...(gradebook ? await writeGradebooks(output, FILES.gradebook, gradebook) : []),
+            ...(toMark ? [await writeOutput(marksPath, toMark)] : []),
+            ...((await writeFeedback(join(output, "feedback"), graded.students)) ? [join(output, "feedback")] : []),
             ...(options.work ? [join(output, "work")] : []),
         ];
         if (options.work)
             for (const problem of await writeWork(join(output, "work"), graded.students)) console.error(problem);
         if (options.json) console.log(JSON.stringify(gradesJson(graded, notes), undefined, 2));
         else console.log([...summaryOf(graded, notes), "", ...written.map(path => `Wrote ${path}`)].join("\n"));
-        const steps = graded.students.flatMap(({ marks }) => [...marks.values()].flatMap(mark => pointsOf(mark).steps));
-        return options.verify && steps.some(({ verdict }) => verdict && verdict.status !== "verified") ? 1 : 0;
+        const isOpen = (mark: Mark): boolean =>
+            mark.lesson.project
+                ? pointsOf(mark).label === "held: needs review"
+                : options.verify &&
+                  pointsOf(mark).steps.some(({ verdict }) => verdict && verdict.status !== "verified");
+        return graded.students.some(({ marks }) => [...marks.values()].some(isOpen)) ? 1 : 0;
     },
 };
 
@@ -161,7 +210,9 @@ function gradesOptions(argv: string[]) {
             student: { type: "string", multiple: true },
             jobs: { type: "string" },
             "time-limit": { type: "string" },
+            due: { type: "string" },
             ...sandboxFlags,
+            ...mirrorFlags,
         },
     });
     const [source] = positionals;
@@ -177,12 +228,27 @@ function gradesOptions(argv: string[]) {
     const late = LATE_POLICIES.find(policy => policy === values.late);
     if (late !== values.late) throw usage("grades", `--late takes one of ${LATE_POLICIES.join(", ")}`);
     const stray = (["student", "jobs", "time-limit", "sandboxes"] as const).find(name => values[name] !== undefined);
-    if (stray && !values.verify) throw usage("grades", `--${stray} needs --verify`);
+    // only a --course can have a project
+    if (stray && !values.verify && values.course.length === 0) throw usage("grades", `--${stray} needs --verify`);
+    const due = values.due === undefined ? undefined : new Date(values.due);
+    if (due && (!/^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(values.due!) || Number.isNaN(due.getTime())))
+        throw usage("grades", "--due takes a date and a time, such as 2027-03-01T23:59");
 
     const sandboxes = sandboxSettings("grades", values);
     const { usual, most } = sandboxes ? SANDBOX_JOBS : { usual: 1, most: 16 };
     const jobs = values.jobs === "auto" ? roomForMachines() : jobsOf("grades", values.jobs ?? usual, most);
-    return { ...values, source, outOf, late, jobs, sandboxes, minutes: timeLimitOf("grades", values["time-limit"]) };
+    return {
+        ...values,
+        source,
+        outOf,
+        late,
+        jobs,
+        sandboxes,
+        stray,
+        due,
+        mirror: mirrorSettings("grades", values),
+        minutes: timeLimitOf("grades", values["time-limit"]),
+    };
 }
 
 async function openRoster(named: string, output: string): Promise<Roster> {
@@ -273,15 +339,6 @@ async function verifyAll(
         jobs: options.jobs,
         milliseconds: options.minutes * 60_000,
         say: line => console.error(line),
-        async prepare(lessons) {
-            const frozen = await Promise.all(lessons.map(({ course }) => readFrozen(course)));
-            const ofFrozen = frozen.flatMap(({ projects }) => packsOfFrozen(projects));
-            const packs = [
-                ...new Set([...lessons.flatMap(({ withSeed }) => packsOfLesson(withSeed(""))), ...ofFrozen]),
-            ];
-            const built = (await currentImage()).manifest.packs;
-            if (built !== undefined && packs.some(name => !built.some(pack => pack.name === name)))
-                await (await import("../set-up")).setUp({ image: true, packs });
-        },
+        prepare: preparePacks,
     });
 }

@@ -2,6 +2,7 @@
  * The one way from evidence to a mark. The board, its exports, the LMS and `drydock grades` gather the evidence in their
  * own ways, and all get their points from here.
  */
+import { assessedTotal, type Assessment } from "./assessment";
 import type { HelpUsed } from "../../../course/runner/scoring/help";
 import { scoreOf, sumPoints } from "../../../course/runner/scoring/score";
 import type { VersionProgress } from "../../../shared/storage/stores";
@@ -48,6 +49,7 @@ export interface Evidence<Who> {
     isExam: boolean;
     /** The passes that an instructor has accepted without verification, by `passKey`. */
     accepted: readonly string[];
+    assessment?: Assessment | undefined;
 }
 
 export interface MarkRules {
@@ -78,6 +80,10 @@ export interface StepMark {
     unverified: UnverifiedState | undefined;
     copy: CopyState | undefined;
     override: StepOverride | undefined;
+    /** The points that staff gave it. */
+    marked?: number;
+    /** It earns nothing until staff have marked it. */
+    unmarked?: true;
     points: number;
 }
 
@@ -88,7 +94,7 @@ export interface LessonMark {
     help: HelpUsed;
     steps: StepMark[];
     /** Why `points` must not be passed on yet. They leave out the steps in question. */
-    held: "copy" | "not-verified" | null;
+    held: "copy" | "unmarked" | "not-verified" | null;
     /** The student's first answers, by question id. */
     predictions: Record<string, string>;
 }
@@ -104,8 +110,9 @@ export const countedIn = (
 
 export const possibleIn = ({ steps }: Pick<Outline, "steps">): number => sumPoints(steps.map(({ points }) => points));
 
-interface Flagged extends Pick<StepMark, "copy" | "unverified"> {
+interface Flagged extends Pick<StepMark, "copy" | "unverified" | "unmarked"> {
     override: object | undefined;
+    verdict?: Pick<Verdict, "status"> | undefined;
 }
 
 export const isHeld = ({ copy, override }: Flagged): boolean => copy === "held" && !override;
@@ -118,8 +125,13 @@ export const countsAsPassed = ({ passedAt, override, verdict, copy }: StepMark):
     (passedAt !== undefined && verdict?.status !== "failed" && copy !== "held" && !isRejected(copy));
 
 /** Only the student's browser vouches for this pass, and a replay could still change its points. */
-export const isSelfReported = ({ passedAt, override, verdict, copy }: StepMark): boolean =>
-    passedAt !== undefined && !override && !isRejected(copy) && (!verdict || verdict.status === "not-verified");
+export const isSelfReported = ({ passedAt, override, verdict, copy, marked, unmarked }: StepMark): boolean =>
+    passedAt !== undefined &&
+    !override &&
+    marked === undefined &&
+    !unmarked &&
+    !isRejected(copy) &&
+    (!verdict || verdict.status === "not-verified");
 
 function copyStateOf({ flags, decisions }: Evidence<unknown>, step: string): CopyState | undefined {
     const kinds = flags.flatMap(({ kind, steps }) => (steps.includes(step) ? kind : []));
@@ -154,14 +166,27 @@ const awaitsVerification = (step: StepMark, { verifiedOnly }: MarkRules): boolea
 function pointsFor(step: StepMark, worth: number, rules: MarkRules): number {
     const { override, verdict, copy } = step;
     if (override) return Math.min(step.possible, override.points ?? (override.passed ? worth : 0));
-    if (copy === "held" || isRejected(copy) || verdict?.status === "failed") return 0;
-    return isDropped(step.lateness, rules.late) || awaitsVerification(step, rules) ? 0 : step.reported;
+    if (copy === "held" || isRejected(copy) || isDropped(step.lateness, rules.late)) return 0;
+    if (step.marked !== undefined) return Math.min(step.possible, step.marked);
+    return verdict?.status === "failed" || step.unmarked || awaitsVerification(step, rules) ? 0 : step.reported;
 }
+
+/** In a project, a test without a usable result is left to staff too. */
+const awaitsStaff = (
+    { passedAt, override, verdict, copy, marked }: StepMark,
+    isManual: boolean,
+    { project }: Outline,
+): boolean =>
+    passedAt !== undefined &&
+    !override &&
+    marked === undefined &&
+    !isRejected(copy) &&
+    (isManual ? verdict?.status !== "failed" : project === true && verdict?.status === "not-verified");
 
 export function markLesson(lesson: Outline, evidence: Evidence<unknown>, rules: MarkRules): LessonMark {
     const counted = countedIn(lesson, evidence);
     const score = scoreOf(lesson, counted.progress);
-    const steps = lesson.steps.map(({ id, title, points: possible }): StepMark => {
+    const steps = lesson.steps.map(({ id, title, points: possible, manual = false }): StepMark => {
         const { earned: reported, worth, help } = score.steps[id]!;
         const passedAt = own(counted.progress.passed, id)?.at;
         const timing = timingOf(evidence, counted, id);
@@ -181,27 +206,43 @@ export function markLesson(lesson: Outline, evidence: Evidence<unknown>, rules: 
             override: own(evidence.overrides, id),
             points: 0,
         };
+        const marked = own(evidence.assessment?.marks, id);
+        if (marked !== undefined) step.marked = marked;
+        if (awaitsStaff(step, manual, lesson)) step.unmarked = true;
+        if (lesson.project && step.verdict?.status !== "verified") step.reported = 0;
         if (lesson.challenge && isSelfReported(step))
             step.unverified = unverifiedStateOf(evidence, counted.sources[id]!);
         return { ...step, points: pointsFor(step, worth, rules) };
     });
     const isPending = steps.some(step => awaitsVerification(step, rules));
     return {
-        points: sumPoints(steps.map(({ points }) => points)),
-        reported: score.earned,
+        points: assessedTotal(sumPoints(steps.map(({ points }) => points)), score.possible, evidence.assessment ?? {}),
+        reported: sumPoints(steps.map(({ reported }) => reported)),
         possible: score.possible,
         help: score.help,
         steps,
-        held: steps.some(isHeld) ? "copy" : isPending ? "not-verified" : null,
+        held: steps.some(isHeld)
+            ? "copy"
+            : steps.some(({ unmarked }) => unmarked)
+              ? "unmarked"
+              : isPending
+                ? "not-verified"
+                : null,
         predictions: counted.progress.predictions ?? {},
     };
 }
 
-export type ReviewLabel = "held: possible copy" | "held: not verified" | "refused: not own work";
+export type ReviewLabel =
+    "held: possible copy" | "held: needs review" | "held: not marked" | "held: not verified" | "refused: not own work";
 
 /** What a gradebook says instead of a verdict, since "verified" would make a copy look like the student's own work. */
 export function reviewLabel(steps: readonly Flagged[]): ReviewLabel | undefined {
     if (steps.some(isHeld)) return "held: possible copy";
+    const unmarked = steps.filter(step => step.unmarked);
+    if (unmarked.length > 0)
+        return unmarked.some(({ verdict }) => verdict?.status === "not-verified")
+            ? "held: needs review"
+            : "held: not marked";
     if (steps.some(({ unverified }) => unverified === "held")) return "held: not verified";
     return steps.some(({ copy, override }) => isRejected(copy) && !override) ? "refused: not own work" : undefined;
 }

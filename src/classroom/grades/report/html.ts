@@ -1,4 +1,5 @@
 /** The report: one HTML file without scripts that loads nothing. */
+import { STATUS_WORDS } from "../../../course/project/results";
 import type { HelpUsed } from "../../../course/runner/scoring/help";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
 import { possibleIn, reviewLabel } from "../marking/mark";
@@ -29,6 +30,9 @@ section td, section th { width: 25%; }
 const TONES: Record<Label, string> = {
     "self-reported": "",
     verified: "good",
+    tested: "",
+    "held: not marked": "open",
+    "held: needs review": "open",
     "failed verification": "bad",
     "self-reported, could not be verified": "open",
     "held: possible copy": "open",
@@ -118,9 +122,9 @@ function details(student: GradedStudent, place: number, { lessons }: Grades): Ma
         const { points, possible, label, held, steps } = pointsOf(mark);
         return markup`
 <table><caption><b>${mark.lesson.title}</b>: ${held ? "–" : points} of ${possible}, <span class="${TONES[label]}">${label}</span>
-<small>${mark.submission.path}, saved ${time(mark.submission.at)}, seed ${mark.submission.seed}</small></caption>
+<small>${mark.submission.path}${!mark.submission.project && `, saved ${time(mark.submission.at)}, seed ${mark.submission.seed}`}</small></caption>
 <thead><tr><th scope="col">Step</th><th scope="col">Points</th><th scope="col">Result</th><th scope="col">Help used</th></tr></thead>
-<tbody>${steps.map(stepRow)}</tbody></table>`;
+<tbody>${steps.map(step => (mark.lesson.project ? itemRow(step, mark) : stepRow(step)))}</tbody></table>`;
     };
     return markup`
 <section id="student-${place}"><h3><bdi>${student.name}</bdi><small>${student.id}</small></h3>
@@ -128,14 +132,36 @@ ${list([...student.flags, ...notesOf(student)])}
 ${lessons.map(lesson => student.marks.has(lesson) && table(student.marks.get(lesson)!))}</section>`;
 }
 
-function stepRow({ title, points, possible, passedAt, verdict, unverified, copy, override, help }: StepPoints): Markup {
+function itemRow({ id, title, points, possible, verdict, unmarked, marked }: StepPoints, { run }: Mark): Markup {
+    const result = run?.items[id];
+    const tested = result
+        ? STATUS_WORDS[result.status]
+        : verdict && { verified: "passed", failed: "failed", "not-verified": "needs review" }[verdict.status];
+    const words = marked === undefined ? (tested ?? "not marked") : "marked by hand";
+    return markup`
+<tr><th scope="row">${result?.title ?? title}</th><td>${unmarked ? "–" : points} of ${possible}</td><td>${words}<small>${verdict?.why}</small></td><td></td></tr>`;
+}
+
+function stepRow({
+    title,
+    points,
+    possible,
+    passedAt,
+    verdict,
+    unverified,
+    unmarked,
+    copy,
+    override,
+    help,
+}: StepPoints): Markup {
     const results = {
         verified: "verified",
         failed: "failed verification",
         "not-verified": "self-reported, could not be verified",
     } as const;
     const label =
-        reviewLabel([{ unverified, copy, override }]) ?? (verdict ? results[verdict.status] : "self-reported");
+        reviewLabel([{ unverified, copy, override, ...(unmarked && { unmarked }) }]) ??
+        (verdict ? results[verdict.status] : "self-reported");
     const result =
         passedAt === undefined
             ? "not passed"

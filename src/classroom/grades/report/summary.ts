@@ -1,3 +1,4 @@
+import { sumPoints } from "../../../course/runner/scoring/score";
 import { totalOf, type GradedStudent, type Grades } from "../grades";
 import { pointsOf } from "../marks";
 import { describe } from "../roster/match";
@@ -16,6 +17,9 @@ export function summaryOf(grades: Grades, gradebookNotes: readonly string[]): st
         const points = totalOf(student);
         const held = (["held: possible copy", "held: not verified"] as const).find(label => labels.has(label));
         if (held) return held;
+        const open = (["held: needs review", "held: not marked"] as const).find(label => labels.has(label));
+        const soFar = sumPoints([...student.marks.values()].map(mark => pointsOf(mark).points));
+        if (open) return `${soFar} of ${possibleTotal(grades)} so far, ${open}`;
         return points === undefined ? "no mark" : `${points} of ${possibleTotal(grades)}, ${[...labels].join("; ")}`;
     };
     return [

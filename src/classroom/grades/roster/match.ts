@@ -182,6 +182,9 @@ export function matcher({ students, kind }: Pick<Roster, "students" | "kind">): 
         const typed = byTyped(person);
         const identified = ids.get(idKey(name));
         const inFolder = identified ?? byName(name);
+        const group = inFolder.length === 0 && groupNamed(name);
+        // a project's folder has no other name than its own, which may be a team's
+        if (group && person.name === name) return { student: group.members[0]!, by: "name", group };
         const named = inFolder.length > 0 ? inFolder : [...new Set(hints.flatMap(byName))];
         if (named.length === 0) return typed;
         // the folder "3" may be the third lab's

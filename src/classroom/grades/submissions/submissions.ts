@@ -26,6 +26,8 @@ export interface Submission extends Omit<HandIn, "lessons"> {
     classNumber?: number | undefined;
     /** `versions`: the readable part of `progress`. `recorded`: from the lesson's recordings. */
     lessons: { id: string; progress: unknown; versions: VersionProgress[]; recorded: PassSource[] }[];
+    /** If it is a project's files. `notes`: sentences. `unreadable`: why there are none. */
+    project?: { notes: string[]; unreadable: string | undefined };
     /** Reads all of it. */
     open(): Promise<HandIn>;
 }

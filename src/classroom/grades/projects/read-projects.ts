@@ -1,0 +1,98 @@
+/** Reads the submissions to one project as hand-ins, so that the rest of `grades` treats both alike. */
+import { createHash } from "node:crypto";
+import { readFile, stat } from "node:fs/promises";
+import { basename, join } from "node:path";
+import pLimit from "p-limit";
+import { noProgress } from "../../../course/runner/progress/progress";
+import { asDrydockError, DrydockError, messageOf } from "../../../shared/errors";
+import { HAND_IN_ENDING } from "../../hand-in/hand-in";
+import type { Outline } from "../../outline/outline";
+import { ADJUSTMENTS_FILE } from "../adjustments";
+import { tidy } from "../roster/names";
+import type { Submission, Submissions } from "../submissions/submissions";
+import { folderEntries, zipFileEntries } from "./entries";
+import { uploadsListed } from "./git-list";
+import { findProject, type WantedProject } from "./project-files";
+import { uploadsIn, type Upload } from "./uploads";
+
+export interface ProjectSource extends WantedProject {
+    lesson: Outline;
+    /** The folder of the results. It is not read, and takes the clones. */
+    output: string;
+    /** For a list of git addresses. */
+    due: Date | undefined;
+}
+
+/** Submissions in memory at once. */
+const READERS = 4;
+
+/** Of the files as they are, whatever zip or commit they came in. */
+export function digestOfFiles(files: ReadonlyMap<string, Uint8Array>): string {
+    const hash = createHash("sha256");
+    for (const path of [...files.keys()].sort())
+        hash.update(`${path}\0${files.get(path)!.byteLength}\0`).update(files.get(path)!);
+    return hash.digest("hex");
+}
+
+async function submissionOf(upload: Upload, order: number, project: ProjectSource): Promise<Submission> {
+    const { lesson } = project;
+    const { submitter, path } = upload;
+    const found = async () => findProject(await upload.entries(), project);
+    const first = await found().then(
+        ({ files, notes }) => ({ digest: digestOfFiles(files), notes, unreadable: undefined }),
+        (thrown: unknown) => ({ digest: `unreadable ${path}`, notes: [], unreadable: tidy(messageOf(thrown)) }),
+    );
+    const progress = noProgress(lesson);
+    const head = {
+        student: { name: submitter.name ?? submitter.letters ?? submitter.lmsId ?? "", id: "" },
+        // one for each account, as a browser's is
+        seed: submitter.lmsId ?? submitter.name ?? path,
+        at: order,
+    };
+    return {
+        ...head,
+        path: tidy(path),
+        submitter,
+        digest: first.digest,
+        project: { notes: first.notes.map(tidy), unreadable: first.unreadable },
+        lessons: [{ id: lesson.id, progress, versions: [], recorded: [] }],
+        async open() {
+            const read = first.unreadable === undefined ? await found() : undefined;
+            const files = new Map(read && [...read.files, ...(await read.history())]);
+            return { ...head, lessons: [{ id: lesson.id, progress, transcript: [], files, recordings: [] }] };
+        },
+    };
+}
+
+/** undefined for hand-ins, which name their students themselves. */
+async function uploadsAt(source: string, project: ProjectSource): Promise<ReturnType<typeof uploadsIn> | undefined> {
+    const isFolder = (await stat(source)).isDirectory();
+    if (source.endsWith(HAND_IN_ENDING)) return undefined;
+    if (!isFolder && !/\.zip$/i.test(source))
+        return uploadsListed(await readFile(source), join(project.output, "clones"), project.due);
+    if (project.due)
+        throw new DrydockError("grades.due", "--due applies only to a list of git addresses.", "Leave it out.");
+    const entries = isFolder ? await folderEntries(source, project.output) : await zipFileEntries(source);
+    const isExport = entries.some(({ path }) => path === ADJUSTMENTS_FILE);
+    return isExport || entries.every(({ path }) => path.endsWith(HAND_IN_ENDING))
+        ? undefined
+        : uploadsIn(entries, basename(source), project);
+}
+
+/** undefined if `source` is for `readSubmissions`. A submission that cannot be read says why, and never stops the others. */
+export async function readProjects(source: string, project: ProjectSource): Promise<Submissions | undefined> {
+    const found = await uploadsAt(source, project).catch((thrown: unknown) => {
+        throw asDrydockError(
+            thrown,
+            "grades.missing",
+            `${source} cannot be read.`,
+            "Name a folder, a zip, or a list of git addresses.",
+        );
+    });
+    if (!found) return undefined;
+    const inTurn = pLimit(READERS);
+    const read = await Promise.all(
+        found.uploads.map((upload, order) => inTurn(() => submissionOf(upload, order, project))),
+    );
+    return { read, damaged: [], ignored: found.ignored, submitterOf: () => ({}) };
+}

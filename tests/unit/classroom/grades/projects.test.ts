@@ -1,0 +1,266 @@
+/** `grades` on projects as students submit them. The machine is faked: the hidden item passes if the Dockerfile names a user. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { createServer, type AddressInfo } from "node:net";
+import { join } from "node:path";
+import { zipSync } from "fflate";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { grades } from "../../../../src/cli/commands/grades";
+import type { Lesson } from "../../../../src/course/format/lesson";
+import { forLinux } from "../../../../src/course/project/submitted-files";
+import { decodeText, encodeText } from "../../../../src/shared/bytes/bytes";
+import { commit, git, projectCourse, projectSources, rightFiles, writeFiles } from "../../../class/project-course";
+import { temporaryFolder } from "../server/test-class";
+
+const tested: string[][] = [];
+beforeEach(() => void tested.splice(0));
+
+vi.mock("../../../../src/image/store/current-image", () => ({ currentImage: async () => ({ manifest: {} }) }));
+vi.mock("../../../../src/cli/build/on-demand", () => ({ buildPack: undefined }));
+vi.mock("../../../../src/classroom/verify/test-project", () => ({
+    async testProject({ steps }: Lesson, files: Map<string, Uint8Array>) {
+        tested.push([...files.keys()].sort());
+        const dockerfile = decodeText(files.get("Dockerfile") ?? new Uint8Array());
+        if (dockerfile.includes("CRASH")) throw new Error("The VM did not start.");
+        const passes = (isHidden: boolean) => dockerfile.includes(isHidden ? "USER" : "FROM");
+        const items = steps.map(({ id, hiddenItem = false }) => [
+            id,
+            { status: passes(hiddenItem) ? "passed" : "failed" },
+        ]);
+        return { items: Object.fromEntries(items.filter(([id]) => id !== "report")), notes: [] };
+    },
+}));
+
+type Files = Record<string, string | Uint8Array>;
+const asRoot = { ...rightFiles, Dockerfile: "FROM busybox\n" };
+const PATHS = Object.keys(rightFiles).sort();
+
+const below = (prefix: string, files: Files): Files =>
+    Object.fromEntries(Object.entries(files).map(([path, content]) => [prefix + path, content]));
+const zip = (files: Files): Uint8Array =>
+    zipSync(
+        Object.fromEntries(
+            Object.entries(files).map(([path, content]) => [
+                path,
+                typeof content === "string" ? encodeText(content) : content,
+            ]),
+        ),
+    );
+const messy = (files: Files): Uint8Array =>
+    zip({
+        ...below("my site/", { ...files, "node_modules/x/Dockerfile": "", ".DS_Store": "" }),
+        "__MACOSX/my site/._Dockerfile": "",
+    });
+
+async function grade(source: string, output = temporaryFolder(), ...flags: string[]) {
+    const log = vi.spyOn(console, "log").mockImplementation(() => undefined);
+    const error = vi.spyOn(console, "error").mockImplementation(() => undefined);
+    try {
+        const course = writeFiles(temporaryFolder(), projectSources);
+        const status = await grades.run([
+            source,
+            "--course",
+            course,
+            "--lesson",
+            "work/site",
+            "--json",
+            "--output",
+            output,
+            ...flags,
+        ]);
+        const { students } = JSON.parse(log.mock.calls[0]![0]) as {
+            students: {
+                name: string;
+                total: number | null;
+                marks: { points: number; label: string }[];
+                problems: string[];
+                flags: string[];
+            }[];
+        };
+        return {
+            status,
+            students,
+            points: Object.fromEntries(students.map(({ name, marks }) => [name, marks[0]?.points])),
+        };
+    } finally {
+        log.mockRestore();
+        error.mockRestore();
+    }
+}
+
+const downloaded = (files: Files): string =>
+    join(writeFiles(temporaryFolder(), { "download.zip": zip(files) }), "download.zip");
+
+const LAYOUTS: Record<string, Files> = {
+    folders: { ...below("all/Ada Aho/", rightFiles), ...below("all/Ben Bo/work/v2/", asRoot) },
+    zips: { "Ada Aho.zip": messy(rightFiles), "Ben Bo.zip": zip({ "inner.zip": zip(asRoot) }) },
+    Canvas: {
+        "ahoada_11_501_site.zip": zip(asRoot),
+        "ahoada_11_507_site-1.zip": messy(rightFiles),
+        "boben_LATE_12_503_site.zip": zip({ Dockerfile: asRoot.Dockerfile, "site/index.html": "" }),
+        "boben_LATE_12_504_REPORT-2.md": "Late.",
+    },
+    Moodle: {
+        "Ada Aho_11_assignsubmission_file/site.zip": messy(rightFiles),
+        ...below("Ben Bo_12_assignsubmission_file/", asRoot),
+    },
+    Blackboard: {
+        "Site_aaho_attempt_2027-01-02-10-00-00_site.zip": zip(asRoot),
+        "Site_aaho_attempt_2027-01-03-10-00-00.txt": "Receipt",
+        "Site_aaho_attempt_2027-01-03-10-00-00_site.zip": messy(rightFiles),
+        "Site_bbo_attempt_2027-01-02-11-00-00_site.zip": messy(asRoot),
+    },
+    Brightspace: {
+        "11-5 - Ada Aho - Jan 3, 2027 914 AM/site.zip": messy(rightFiles),
+        "11-5 - Ada Aho - Dec 30, 2026 914 AM/site.zip": zip(asRoot),
+        "12-5 - Ben Bo - Jan 2, 2027 914 AM/site.zip": zip(asRoot),
+        "index.html": "",
+    },
+};
+
+test.each(Object.keys(LAYOUTS))("%s: each student's last attempt is found, zipped or unpacked", async layout => {
+    const roster = join(
+        writeFiles(temporaryFolder(), { "r.csv": "Name,Email\nAda Aho,aaho@example.org\nBen Bo,bbo@example.org\n" }),
+        "r.csv",
+    );
+    for (const source of [downloaded(LAYOUTS[layout]!), writeFiles(temporaryFolder(), LAYOUTS[layout]!)]) {
+        const { points, students, status } = await grade(source, undefined, "--roster", roster);
+        expect(points).toEqual({ "Ada Aho": 80, "Ben Bo": 60 });
+        expect(students.map(({ total, marks }) => [total, marks[0]!.label])).toEqual(
+            Array(2).fill([null, "held: not marked"]),
+        );
+        expect(status).toBe(0);
+    }
+    expect(tested).toEqual(Array(4).fill(PATHS));
+});
+
+test("one project, and a team's folder, are submissions too", async () => {
+    expect(Object.values((await grade(writeFiles(temporaryFolder(), rightFiles))).points)).toEqual([80]);
+    expect((await grade(writeFiles(temporaryFolder(), below("Ada/", rightFiles)))).points).toEqual({ Ada: 80 });
+    const roster = join(
+        writeFiles(temporaryFolder(), { "r.csv": "Name,Group\nAda Aho,Team 1\nBen Bo,Team 1\nCem Can,Team 2\n" }),
+        "r.csv",
+    );
+    const source = writeFiles(temporaryFolder(), { ...below("team-1/", rightFiles), ...below("team-2/", asRoot) });
+    expect((await grade(source, undefined, "--roster", roster)).points).toEqual({
+        "Ada Aho": 80,
+        "Ben Bo": 80,
+        "Cem Can": 60,
+    });
+    expect(tested).toHaveLength(4);
+});
+
+test("bombs, escaping paths and our own failures need review, links are left out, and the others are marked", async () => {
+    const bomb = zip({ ...rightFiles, zeros: new Uint8Array(30 << 20) });
+    const liar = Buffer.from(bomb);
+    liar.writeUInt32LE(10, liar.lastIndexOf("PK\x01\x02") + 24);
+    const source = writeFiles(temporaryFolder(), {
+        "bomb.zip": bomb,
+        "liar.zip": liar,
+        "nested.zip": zip({ "a.zip": zip({ "b.zip": zip({ "c.zip": zip(rightFiles) }) }) }),
+        "outside.zip": zip({ ...rightFiles, "../escape": "" }),
+        "tarball.tar.gz": "",
+        "crash/Dockerfile": "CRASH",
+        ...below("honest/", rightFiles),
+        "linked/site/index.html": "",
+    });
+    symlinkSync(join(source, "honest/Dockerfile"), join(source, "linked/Dockerfile"));
+    symlinkSync(source, join(source, "linked/loop"));
+    const { students, points, status } = await grade(source);
+    const toReview = students.filter(({ marks }) => marks[0]!.label === "held: needs review").map(({ name }) => name);
+    expect(toReview).toEqual(["bomb", "crash", "liar", "nested", "outside", "tarball"]);
+    expect(points).toMatchObject({ honest: 80, linked: 0 });
+    expect(students.find(({ name }) => name === "linked")!.problems).toEqual([
+        "Left out: 2 links, such as Dockerfile.",
+    ]);
+    expect(status).toBe(1);
+});
+
+test("a second run tests only what changed, takes the marks from the sheet, and writes the feedback", async () => {
+    const [source, output] = [writeFiles(temporaryFolder(), LAYOUTS.zips!), temporaryFolder()];
+    await grade(source, output);
+    const sheet = join(output, "marks.csv");
+    const empty = readFileSync(sheet, "utf8");
+    writeFileSync(sheet, empty.replaceAll(",20,,,", ",20,21,,"));
+    await expect(grade(source, output)).rejects.toThrow("must be a number from 0 to 20");
+    // as a German spreadsheet saves it
+    writeFileSync(sheet, empty.replaceAll(",", ";").replaceAll(";20;;;", ";20;12,5;Too short;"));
+    writeFiles(source, { "Ben Bo.zip": zip({ ...rightFiles, more: "" }) });
+    expect((await grade(source, output)).students.map(({ total }) => total)).toEqual([92.5, null]);
+    expect(tested).toHaveLength(3);
+    expect(readFileSync(sheet, "utf8")).toMatch(/Ben Bo.*Not counted.*Too short/);
+    const feedback = join(output, "feedback/web-work-site");
+    expect(readdirSync(feedback)).toEqual(["ada-aho.txt"]);
+    expect(readFileSync(join(feedback, "ada-aho.txt"), "utf8")).toContain("Your report: 12.5 of 20\n  Too short");
+});
+
+test("near-identical submissions are flagged, and can be refused", async () => {
+    const essay = (word: string) => Array.from({ length: 300 }, (_, index) => word + index).join(" ");
+    const source = writeFiles(temporaryFolder(), {
+        ...below("Ada/", { ...rightFiles, "REPORT.md": essay("a") }),
+        ...below("Ben/", { ...rightFiles, "notes.md": `By Ben.\r\n${essay("A")}` }),
+        ...below("Cem/", { ...rightFiles, "REPORT.md": essay("c") }),
+    });
+    const { students, points } = await grade(source, undefined, "--refuse", "Ben");
+    expect(students.map(({ flags }) => /that of (\w+)/.exec(flags.join())?.[1])).toEqual(["Ben", "Ada", undefined]);
+    expect(points).toEqual({ Ada: 80, Ben: 0, Cem: 80 });
+});
+
+test("a list of git addresses is marked at the due date, and --work keeps each history without its settings", async () => {
+    const repository = temporaryFolder();
+    await git(repository, ["init", "--initial-branch=main"]);
+    const inTime = await commit(repository, asRoot, { GIT_COMMITTER_DATE: "2027-01-01T10:00:00Z" });
+    await commit(repository, rightFiles, { GIT_COMMITTER_DATE: "2027-01-03T10:00:00Z" });
+    const server = createServer(socket => {
+        const daemon = spawn("git", [
+            "daemon",
+            "--inetd",
+            "--export-all",
+            "--log-destination=none",
+            join(repository, ".git"),
+        ]);
+        socket.on("error", () => daemon.kill()).pipe(daemon.stdin.on("error", () => socket.destroy()));
+        daemon.stdout.pipe(socket);
+    }).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    const host = `git://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const list = writeFiles(temporaryFolder(), {
+        "list.txt": `Ada Aho ${host}${repository}/.git\r\nBen Bo ${host}/none\r\nCem ${repository}\r\n`,
+    });
+    const output = temporaryFolder();
+    const { points, students } = await grade(join(list, "list.txt"), output, "--due", "2027-01-02T00:00Z", "--work");
+    expect(points).toEqual({ "Ada Aho": 60, "Ben Bo": 0 });
+    expect(students[1]!.marks[0]!.label).toBe("held: needs review");
+    expect(await git(join(output, "work/ada-aho/web-work-site/workspace"), ["rev-parse", "HEAD"])).toBe(inTime);
+
+    writeFiles(repository, { ".git/hooks/post-checkout": "#!/bin/sh\n" });
+    await grade(repository, output, "--work");
+    const copy = join(
+        output,
+        "work",
+        readdirSync(join(output, "work")).find(name => name.startsWith("drydock"))!,
+        "web-work-site/workspace",
+    );
+    expect(await git(copy, ["rev-list", "--count", "HEAD"])).toBe("2");
+    expect(["config", "hooks"].filter(name => existsSync(join(copy, ".git", name)))).toEqual([]);
+});
+
+test("scripts get their line ends and modes back, and data stays as it is", () => {
+    expect(forLinux("run", encodeText("\ufeff#!/bin/sh\r\ntrue\r\n"))).toEqual({
+        content: "#!/bin/sh\ntrue\n",
+        mode: 0o755,
+    });
+    expect(forLinux("data.csv", "a\r\n")).toEqual({ content: "a\r\n", mode: 0o644 });
+});
+
+test("a published project has nothing of its hidden item, solution or samples", () => {
+    expect(projectCourse.problems.filter(({ note }) => !note)).toEqual([]);
+    const published = [...projectCourse.files.values()]
+        .map(file => (typeof file === "string" ? file : decodeText(file)))
+        .join();
+    expect(published).toContain("It serves the site");
+    for (const secret of ["as root", "id -u", "USER nobody", "runs-as-root", "httpd"])
+        expect(published).not.toContain(secret);
+});
