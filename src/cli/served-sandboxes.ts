@@ -2,8 +2,9 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { lessonsOf } from "../authoring/lesson-packs";
 import { readCourses } from "../authoring/course-folder";
-import { PLAYGROUND, usesFrozenOf } from "../course/format/lesson-address";
+import { inCourse, PLAYGROUND, usesFrozenOf } from "../course/format/lesson-address";
 import type { SandboxService } from "../hosting/sandboxes/service";
 import type { ServedPacks } from "../hosting/server/pack-routes";
 import { readFrozen } from "../image/headless/frozen/folder";
@@ -30,8 +31,12 @@ export async function openSandboxes(
 ): Promise<SandboxService | undefined> {
     if (!settings) return undefined;
     const { openService } = await import("../hosting/sandboxes/open");
+    const read = courses.length > 0 ? await readCourses(courses) : [];
+    const projects = read.flatMap(course =>
+        lessonsOf(course).flatMap(({ id, project }) => (project ? inCourse(course.about.id, id) : [])),
+    );
     const frozen = await Promise.all(
-        (courses.length > 0 ? await readCourses(courses) : []).map(async course => ({
+        read.map(async course => ({
             id: course.about.id,
             ...(await readFrozen(course)),
         })),
@@ -41,7 +46,7 @@ export async function openSandboxes(
         settings,
         {
             mirror,
-            prefersMirror: lesson => lesson === PLAYGROUND,
+            prefersMirror: lesson => lesson === PLAYGROUND || projects.includes(lesson),
             frozenFor: async lesson => frozen.filter(({ id }) => usesFrozenOf(lesson, id)),
             buildPack: packs && (pack => awaitPack(packs, pack)),
         },

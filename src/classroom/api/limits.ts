@@ -66,6 +66,15 @@ export const LIMITS = {
     transcriptText: 4_000,
     /** A student's recordings of challenges. */
     recordingBytes: 20 << 20,
+    /** One push to a repository, in bytes. */
+    pushBytes: 20 << 20,
+    /** All pushes to a repository together, in bytes. */
+    repositoryBytes: 50 << 20,
+    /** To one repository. */
+    pushes: 2_000,
+    /** Reusable ones, for one item. */
+    comments: 100,
+    commentsPerMark: 50,
     /** Unresolved reports per student. */
     reports: 20,
 

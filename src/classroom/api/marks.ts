@@ -18,6 +18,10 @@ const markChangeSchema = v.variant("kind", [
     }),
     v.object({ kind: v.literal("verdict"), step: shortId, verdict: verdictSchema }),
     v.object({ kind: v.literal("verify-again") }),
+    /** null: the mark was removed. */
+    v.object({ kind: v.literal("marked"), step: shortId, points: v.nullable(v.number()) }),
+    v.object({ kind: v.literal("adjustment"), points: v.number(), note: v.string() }),
+    v.object({ kind: v.literal("release"), released: v.boolean() }),
     /** Of an exam's unverified passes. */
     v.object({ kind: v.literal("acceptance"), accepted: v.boolean() }),
     /** null: it was removed. */

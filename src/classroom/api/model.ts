@@ -75,7 +75,17 @@ export const boardLessonSchema = v.object({
     part: v.string(),
     version: count,
     challenge: v.boolean(),
-    steps: v.array(v.object({ id: shortId, title: v.string(), points: v.number() })),
+    project: v.optional(v.literal(true)),
+    steps: v.array(
+        v.object({
+            id: shortId,
+            title: v.string(),
+            points: v.number(),
+            manual: v.optional(v.literal(true)),
+            /** The ids of the questions whose answers staff mark. */
+            written: v.optional(v.array(shortId)),
+        }),
+    ),
 });
 export type BoardLesson = v.InferOutput<typeof boardLessonSchema>;
 
@@ -124,6 +134,7 @@ export const boardStudentSchema = v.object({
     /** The id of the conversation's latest message, and how many of the student's are unread. Left out without any. */
     messages: v.exactOptional(v.object({ latest: count, unread: count })),
     section: v.exactOptional(v.string()),
+    team: v.exactOptional(v.string()),
     extensions: v.exactOptional(v.array(v.object({ lesson: lessonId, due: time }))),
 });
 export type BoardStudent = v.InferOutput<typeof boardStudentSchema>;
@@ -176,6 +187,10 @@ export const stepResultSchema = v.object({
     unverified: v.exactOptional(v.picklist(["held", "accepted", "counted"])),
     /** Of a flagged pass. Only "accepted" earns points, unless the step is overridden. */
     copy: v.exactOptional(v.picklist(["held", "accepted", "refused", "other-variant"])),
+    /** It earns nothing until staff have marked it. */
+    unmarked: v.exactOptional(v.literal(true)),
+    /** Staff gave its points. */
+    isMarked: v.exactOptional(v.literal(true)),
 });
 export type StepResult = v.InferOutput<typeof stepResultSchema>;
 
@@ -193,7 +208,7 @@ export const resultSchema = v.object({
     predictions: v.record(v.string(), v.string()),
     /** Signs of copying; left out if there are none. Classmates are numbers, since an assistant may not see them all. */
     flags: v.exactOptional(v.array(flagSchema(studentId))),
-    /** The mark is in no gradebook while a step's `copy` or `unverified` is held. `earned` leaves those steps out. */
+    /** The mark is in no gradebook while a step's `copy` or `unverified` is held, or it is `unmarked`. `earned` leaves those steps out. */
     held: v.exactOptional(v.literal(true)),
 });
 export type Result = v.InferOutput<typeof resultSchema>;

@@ -24,6 +24,8 @@ export const REFUSALS = {
     "class.name-taken": 409,
     /** A colleague is answering this raised hand. */
     "class.claimed": 409,
+    /** The work or its mark has changed since the board loaded it. */
+    "class.outdated": 409,
     /** A limit on students, lessons, reports or the size of progress. */
     "class.quota": 409,
     "class.too-large": 413,

@@ -12,6 +12,7 @@
  * WebSockets do not count towards the six; see live/protocol.ts.
  */
 import * as v from "valibot";
+import { projectRoutes } from "./projects";
 import { recordingSchema } from "../hand-in/recording";
 import {
     code,
@@ -310,6 +311,7 @@ export const routes = {
     ...liveRoutes,
     ...statisticsRoutes,
     ...practiceRoutes,
+    ...projectRoutes,
 };
 
 type Routes = typeof routes;

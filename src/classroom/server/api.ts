@@ -1,5 +1,9 @@
 /** Everything below /class/: authorizes a request by the route table, applies the limits, and calls its handler. */
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { GIT_PATH } from "../../shared/domain/class-git";
+import type { GitEndpoint } from "./projects/git-endpoint";
+import { projectHandlers } from "./projects/project-handlers";
+import { markingHandlers } from "./projects/marking-handlers";
 import { DrydockError, messageOf } from "../../shared/errors";
 import { LIMITS } from "../api/limits";
 import { REFUSALS, type RefusalCode } from "../api/refusals";
@@ -43,6 +47,7 @@ export interface ApiOptions {
     log: Log;
     lti: LtiService;
     live: LiveEndpoint;
+    git: GitEndpoint;
 }
 
 const handlers = {
@@ -55,6 +60,8 @@ const handlers = {
     ...messageHandlers,
     ...statisticsHandlers,
     ...practiceHandlers,
+    ...projectHandlers,
+    ...markingHandlers,
 };
 
 /** A refused body up to this size is read and dropped: closing during the upload would hide the refusal from a browser. */
@@ -126,6 +133,7 @@ export class ClassApi {
         // a monitor may use any host name
         if (path === "health" && ["GET", "HEAD"].includes(request.method!)) return sendHealth(classes, response);
         refuseForeign(request, this.options.addresses);
+        if (request.url!.startsWith(`/${GIT_PATH}`)) return this.options.git.handle(request, response);
         if (path === "about" && request.method === "GET")
             return (classes.byId(new URLSearchParams(query).get("class") ?? "") ?? classes.main).about();
         if (!Object.hasOwn(routes, path) || request.method !== "POST")

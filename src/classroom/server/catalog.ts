@@ -47,6 +47,7 @@ export function lessonsIn(course: string | undefined, { course: about, parts }: 
             part: part.title,
             version: lesson.version,
             challenge: lesson.challenge ?? false,
+            ...(lesson.project && { project: true }),
             steps: lesson.steps.map(step => ({ ...step, points: about?.practice ? 0 : step.points })),
             ...(about?.scoring && { scoring: about.scoring }),
         })),

@@ -1,4 +1,6 @@
 /** A running class: its data, and what the pages are told of it. */
+import { releasedAt } from "./projects/data/settings";
+import { GitStore } from "./projects/git-store";
 import { isExamLesson } from "../../course/format/lesson-address";
 import type { Stop } from "../../shared/async/lifetime";
 import { Signal } from "../../shared/state/store";
@@ -52,7 +54,7 @@ interface Verification {
     covers(lesson: string): boolean;
     consider(room: Classroom, key: WorkKey): void;
     repeat(room: Classroom, key: WorkKey): void;
-    onBoard(room: Classroom): Verifying;
+    onBoard(room: Classroom): Verifying | undefined;
 }
 
 export interface ClassroomParts {
@@ -83,6 +85,7 @@ export class Classroom {
     readonly feeds = new Feeds();
     readonly live = new LiveClass();
     readonly stepTimes: StepTimes;
+    readonly repositories: GitStore;
     readonly #results = new Signal<WorkKey>();
     /** The settings that change without a request, as the timer last sent them; "" if a board got others since. */
     #published = "";
@@ -95,6 +98,7 @@ export class Classroom {
         this.roster = parts.roster;
         this.sandboxes = parts.sandboxes;
         this.stepTimes = new StepTimes(parts.db);
+        this.repositories = new GitStore(parts.db);
     }
 
     now(): number {
@@ -146,8 +150,10 @@ export class Classroom {
             this.publishSettings();
         });
         const stopUptime = watchUptime(this);
+        this.repositories.clear();
         return () => {
             stopUptime();
+            this.repositories.clear();
             clearInterval(timer);
             clearInterval(flushing);
             void this.stepTimes.flush();
@@ -179,8 +185,12 @@ export class Classroom {
             seed,
             // a removed lesson stays assigned for its marks, but cannot be opened
             assignments: assignmentsOf(this.db, id).filter(({ lesson }) => this.catalog.current(lesson)),
-            // those in an exam come with its released results
-            overrides: overridesOf(this.db, id).filter(({ lesson }) => !isExamLesson(lesson)),
+            // those in an exam or a project come with its released results
+            overrides: overridesOf(this.db, id).filter(
+                ({ lesson }) =>
+                    !isExamLesson(lesson) &&
+                    (!this.catalog.lesson(lesson)?.project || releasedAt(this.db, { student: id, lesson })),
+            ),
             ...(exams.length > 0 && { exams }),
             hand: placeInQueue(this.db, id),
             ...(hand?.message && { question: hand.message }),
@@ -199,6 +209,7 @@ export class Classroom {
         const { verification, backups } = this.classes;
         const problem = this.db.problem.state ?? (this.isMain ? backups.problem : undefined);
         const dues = sectionDues(this.db);
+        const verifying = verification?.onBoard(this);
         const courseChanges = this.catalog.changedTargets.length;
         return {
             about: this.about(),
@@ -209,7 +220,7 @@ export class Classroom {
             problem: problem ? `${problem.message} ${problem.advice}` : null,
             ...(this.sandboxes && { sandboxes: this.sandboxes.onBoard() }),
             ...(courseOf(this.db) && { lms: { failedGrades: countFailed(this.db) } }),
-            ...(verification && { verifying: verification.onBoard(this) }),
+            ...(verifying && { verifying }),
             ...(dues.length > 0 && { sectionDues: dues }),
             ...(courseChanges > 0 && { courseChanges }),
         };
@@ -272,7 +283,7 @@ export class Classroom {
         });
     }
 
-    #onBoard({ id, name, entry, joinedAt, section }: Student): BoardStudent {
+    #onBoard({ id, name, entry, joinedAt, section, team }: Student): BoardStudent {
         const extensions = extensionsOf(this.db, id);
         return {
             id,
@@ -283,6 +294,7 @@ export class Classroom {
             hand: handOf(this.db, id),
             ...messagesOnBoard(this.db, id),
             ...(section !== null && { section }),
+            ...(team && { team }),
             ...(extensions.length > 0 && { extensions }),
         };
     }

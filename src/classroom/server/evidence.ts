@@ -1,4 +1,6 @@
 /** Gathers from a class's database what `markLesson` marks, and tells whose marks depend on a student's work. */
+import { assessedWork, projectEvidence } from "./projects/assessed-work";
+import { needsStaff } from "../grades/marking/assessment";
 import { isExamLesson } from "../../course/format/lesson-address";
 import { versionsOf } from "../../course/runner/progress/merge-progress";
 import type { Override } from "../api/model";
@@ -56,7 +58,8 @@ export function evidenceOf(
     lesson: CatalogLesson,
 ): Evidence<number> & { overrides: Record<string, Override> } {
     const key = { student: id, lesson: lesson.id };
-    const graded = loadRecord(db, key);
+    const assessed = needsStaff(lesson) ? assessedWork(db, id, lesson) : undefined;
+    const graded = lesson.project ? undefined : loadRecord(db, key);
     const passes = {
         versions: graded ? versionsOf(graded.record) : [],
         verdicts: graded ? verdictsByVersion(db, key) : {},
@@ -72,9 +75,11 @@ export function evidenceOf(
         due: dueOf(db, key),
         overrides: Object.fromEntries(overrides.map(({ step, lesson: _, ...override }) => [step, override])),
         flags,
-        decisions: graded ? decisionsOf(db, key, lesson.version) : {},
+        decisions: graded || lesson.project ? decisionsOf(db, key, lesson.version) : {},
         isExam,
         accepted: isExam ? acceptedPasses(db, key) : [],
+        ...(assessed && { assessment: assessed.assessment }),
+        ...(assessed && lesson.project && projectEvidence(db, lesson, assessed)),
     };
 }
 

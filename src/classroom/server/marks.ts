@@ -1,4 +1,6 @@
 /** A student's mark in one lesson or several, for an LMS and for an exam's results. */
+import { releasedAt } from "./projects/data/settings";
+import { needsStaff } from "../grades/marking/assessment";
 import { hadHelp } from "../../course/runner/scoring/help";
 import { sumPoints } from "../../course/runner/scoring/score";
 import { basisOf, type Basis } from "../grades/marking/basis";
@@ -17,9 +19,11 @@ export interface ClassMark {
     /**
      * Why the mark must not be passed on yet; `earned` leaves the steps in question out. "copy": some of the work may be
      * a classmate's, and the instructor has not decided. "not-verified": a pass in an exam, or with
-     * `verifiedOnly`, may yet count.
+     * `verifiedOnly`, may yet count. "unmarked" and "unreleased": staff have yet to do that.
      */
-    held: LessonMark["held"];
+    held: LessonMark["held"] | "unreleased";
+    /** All its lessons are projects, which end with their release however many tests pass. */
+    isFinal: boolean;
     /** When the last of the counted work was done, in milliseconds since 1970; null if no pass counts. */
     workedAt: number | null;
 }
@@ -38,6 +42,12 @@ export function markOf(
         const failures = failuresOf(db, { student, lesson: id });
         return steps.some(step => failures.has(step.id));
     });
+    const isUnreleased = lessons.some(
+        (lesson, at) =>
+            needsStaff(lesson) &&
+            marks[at]!.steps.some(({ marked, timing }) => (lesson.project ? timing : marked !== undefined)) &&
+            releasedAt(db, { student, lesson: lesson.id }) === undefined,
+    );
     const times = steps.flatMap(({ timing, points }) => (timing && points > 0 ? timing.doneAt : []));
     return {
         earned: sumPoints(marks.map(({ points }) => points)),
@@ -45,7 +55,10 @@ export function markOf(
         isBegun: hasFailedCheck || steps.some(({ timing, override, help }) => timing ?? override ?? hadHelp(help)),
         isComplete: steps.every(countsAsPassed),
         basis: basisOf(steps),
-        held: (["copy", "not-verified"] as const).find(why => marks.some(({ held }) => held === why)) ?? null,
+        held:
+            (["copy", "unmarked", "not-verified"] as const).find(why => marks.some(({ held }) => held === why)) ??
+            (isUnreleased ? "unreleased" : null),
+        isFinal: lessons.every(({ project }) => project),
         workedAt: times.length > 0 ? Math.max(...times) : null,
     };
 }

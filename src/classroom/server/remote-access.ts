@@ -34,6 +34,7 @@ export function classAccessAt(url: string): Access {
     return {
         kind: "class",
         addresses: [],
+        git: { site, send: fetch },
         async ownerOf(credential) {
             if (!v.is(token, credential)) return undefined;
             const owner =

@@ -1,4 +1,7 @@
 /** The roster of a class, with a key for each entry that stays the same when the file is exported again. */
+import { personName } from "../api/fields";
+import { setTeam } from "./projects/data/teams";
+import * as v from "valibot";
 import { DrydockError } from "../../shared/errors";
 import { LIMITS } from "../api/limits";
 import type { RosterChoice } from "../api/model";
@@ -9,7 +12,7 @@ import { idKey, nameKey } from "../grades/roster/names";
 import { readRoster, type Roster, type RosterStudent } from "../grades/roster/roster";
 import type { ClassDatabase } from "./data/database";
 import { rosterFile, rosterSalt, setRosterFile, type RosterFile } from "./data/settings";
-import { allStudents, claimedEntries, setEntries, setSection } from "./data/students";
+import { allStudents, claimedEntries, setEntries, setSection, type Student } from "./data/students";
 import { hashOf } from "./secrets";
 import { sectionIn } from "./sections";
 
@@ -78,13 +81,25 @@ export class ClassRoster {
         const student = this.students.get(entry ?? "");
         return student ? sectionIn(this.list, student) : null;
     }
+
+    /** Their first group. */
+    teamOf(entry: string | null | undefined): string | null {
+        const parsed = v.safeParse(personName, valueOf(this.students.get(entry ?? "")?.groups[0]));
+        return parsed.success ? parsed.output : null;
+    }
+}
+
+/** For those whose team nothing has decided: they have just joined, or did so before there were teams. Inside a `write`. */
+export function takeTeams(db: ClassDatabase, roster: ClassRoster | undefined, students: readonly Student[]): void {
+    for (const { id, entry, team } of students)
+        if (team === null && roster?.teamOf(entry)) setTeam(db, id, roster.teamOf(entry), undefined);
 }
 
 /**
  * Stores `file` as the roster, and gives those who have joined their entries in it. Inside a `write`. Returns the names
  * of those who have none; they keep their work and stay in the class.
  */
-export function replaceRoster(db: ClassDatabase, file: RosterFile | null): string[] {
+export function replaceRoster(db: ClassDatabase, file: RosterFile | null, now: number = Date.now()): string[] {
     const before = storedRoster(db);
     const roster = file && new ClassRoster(file, rosterSalt(db));
     setRosterFile(db, file);
@@ -117,6 +132,8 @@ export function replaceRoster(db: ClassDatabase, file: RosterFile | null): strin
     }
     setEntries(db, entries);
     for (const { id, entry, section } of students) {
+        const team = roster?.teamOf(entries.get(id));
+        if (team && team !== before?.teamOf(entry)) setTeam(db, id, team, now);
         const listed = roster?.sectionOf(entries.get(id));
         // a move on the board stands until the roster itself moves the student
         if (listed && (section === null || listed !== before?.sectionOf(entry))) setSection(db, id, listed);

@@ -1,6 +1,7 @@
 /** Starts a class: opens its data folder, and adds its routes to the one server. */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { GitEndpoint } from "./projects/git-endpoint";
 import { isExamLesson } from "../../course/format/lesson-address";
 import type { Stop } from "../../shared/async/lifetime";
 import { DrydockError } from "../../shared/errors";
@@ -23,7 +24,7 @@ import { LiveEndpoint } from "./live/endpoint";
 import { LtiService } from "./lti/service";
 import type { Log } from "./operations/log";
 import { publishedLessons } from "./published-lessons";
-import { replaceRoster } from "./roster";
+import { replaceRoster, takeTeams } from "./roster";
 import { ownerOfToken } from "./sandboxes";
 import type { Verifier } from "./verification/queue";
 
@@ -107,7 +108,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
             // the last course is the instructor's own, if they gave one
             ensureClass(db, catalog.lessons.findLast(({ id }) => !isExamLesson(id))?.course ?? "Class");
             if (options.title !== undefined) setTitle(db, options.title);
-            const unlisted = options.roster === undefined ? [] : replaceRoster(db, options.roster);
+            const unlisted = options.roster === undefined ? [] : replaceRoster(db, options.roster, now());
             if (unlisted.length > 0)
                 tell(`These students have joined, but match no single entry of the roster: ${unlisted.join("; ")}.`);
             return addInstructorSecret(db, options.revokeLinks ?? false);
@@ -122,6 +123,7 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         for (const room of classes.all()) {
             await loadCourses(room, tell);
             await loadOutline(room);
+            await room.db.write(() => takeTeams(room.db, room.roster, allStudents(room.db)));
             if (room.catalog.changedTargets.length > 0)
                 tell(
                     `The course has changed, and ${room.about().title} keeps its marks as they were. ` +
@@ -132,7 +134,16 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         stopOutages = classes.each(room => watchOutages({ db: room.db, now, tell }));
         const lti = new LtiService(classes, () => addresses()[0]!, tell);
         const live = new LiveEndpoint();
-        const api = new ClassApi(classes, { addresses: named, bodySeconds: options.bodySeconds, tell, log, lti, live });
+        const git = new GitEndpoint(classes, tell);
+        const api = new ClassApi(classes, {
+            addresses: named,
+            bodySeconds: options.bodySeconds,
+            tell,
+            log,
+            lti,
+            live,
+            git,
+        });
         const served: ServerOptions = {
             ...withClassCourses(options.server, classes),
             host,
@@ -145,7 +156,13 @@ export async function startClass(options: ClassOptions): Promise<RunningClass> {
         };
         const ownerOf = async (token: string): Promise<string | undefined> =>
             ownerOfToken(classes.byToken(token)?.db ?? db, token);
-        const withSandboxes = service?.serve(served, { kind: "class", ownerOf, addresses: named }) ?? served;
+        const withSandboxes =
+            service?.serve(served, {
+                kind: "class",
+                ownerOf,
+                addresses: named,
+                git: { site: "http://localhost/", send: request => git.serve(request) },
+            }) ?? served;
         const server = await startServer({ ...withSandboxes, upgrade: live.before(withSandboxes.upgrade) });
         url = server.url;
         classes.start();

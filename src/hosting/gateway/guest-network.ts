@@ -1,11 +1,14 @@
 /** The server's side of a guest's Network panel: the page's settings, and the list of requests. */
 import * as v from "valibot";
+import type { ClassGit } from "../../sandbox/internet/class-git";
 import type { Stop } from "../../shared/async/lifetime";
 import { Store } from "../../shared/state/store";
 import { networkCommandSchema, type NetworkUpdate } from "../../sandbox/internet/remote-network";
 import { Traffic, type Exchange } from "../../sandbox/internet/traffic";
 
 export class GuestNetwork {
+    /** Set while the guest is a student's in a class. */
+    git: ClassGit | undefined;
     readonly traffic = new Traffic();
     readonly standIns = new Store(false);
     /** The id of the lesson that the page shows. */

@@ -1,4 +1,5 @@
 /** Sandboxes as a server sees them. Only types: the portable folder's server has no drivers. */
+import type { ClassGit } from "../../sandbox/internet/class-git";
 import type { ServerOptions } from "../server/server";
 
 export interface Access {
@@ -10,6 +11,8 @@ export interface Access {
     ownerOf(credential: string): Promise<string | undefined>;
     /** The page's addresses, where a proxy does not pass the Host header on. */
     addresses: readonly string[];
+    /** Reaches the class's repositories. */
+    git?: Omit<ClassGit, "token">;
 }
 
 export interface SandboxOverview {

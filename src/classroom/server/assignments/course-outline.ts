@@ -37,8 +37,13 @@ export const costOfHelp = (scoring: Scoring | undefined): string =>
     [scoring?.hint ?? 0, scoring?.solution ?? 0, scoring?.wrongGuess ?? 0].join();
 
 /** Equal for two lessons that give the same marks. Titles and the order of the steps do not matter. */
-export const markingOf = ({ version, challenge, steps, scoring }: CatalogLesson): string =>
-    JSON.stringify([version, challenge, steps.map(({ id, points }) => `${id}=${points}`).sort(), costOfHelp(scoring)]);
+export const markingOf = ({ version, challenge, project, steps, scoring }: CatalogLesson): string =>
+    JSON.stringify([
+        version,
+        project ? "project" : challenge,
+        steps.map(({ id, points, manual }) => `${id}=${points}${manual ? " by hand" : ""}`).sort(),
+        costOfHelp(scoring),
+    ]);
 
 const revisionOf = ({ version, steps }: CatalogLesson): Revision => ({ version, steps: steps.map(({ id }) => id) });
 

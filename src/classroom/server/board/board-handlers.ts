@@ -1,4 +1,5 @@
 /** The board's routes. */
+import { deleteOrphanedRepositories, keysOf, projectsInUse, teamOf } from "../projects/data/teams";
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { DrydockError } from "../../../shared/errors";
 import { plural } from "../../../shared/text/plural";
@@ -131,9 +132,12 @@ export const boardHandlers: Handlers<"staff" | "instructor"> & HandlersOf<typeof
             const own = lessonsOf(room.db, student).map(lesson => ({ student, lesson }));
             const others = deleted ? dependentWork(room.db, deleted) : [];
             if (deleted) retireSeeds(room.db, deleted);
+            const teams = projectsInUse(room.db).map(lesson => teamOf(room.db, { student, lesson }));
             deleteStudent(room.db, student);
-            return { own, others };
+            deleteOrphanedRepositories(room.db, teams);
+            return { own, others: [...others, ...teams.flatMap(keysOf).filter(key => key.student !== student)] };
         });
+        room.repositories.clear();
         for (const key of changed.own) room.classes.verification?.consider(room, key);
         for (const key of changed.others) room.publishResult(key);
         if (deleted) void room.sandboxes?.end(deleted);

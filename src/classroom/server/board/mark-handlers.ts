@@ -1,3 +1,4 @@
+import { keysOf, teamOf } from "../projects/data/teams";
 import { markLesson } from "../../grades/marking/mark";
 import type { markRoutes } from "../../api/marks";
 import { stepsToDecide } from "../../hand-in/copy-flags";
@@ -25,6 +26,7 @@ export const markHandlers: HandlersOf<typeof markRoutes> = {
     async "board/decide-copy"({ steps: named, decision, note, ...key }, { room, staff }) {
         const { db } = room;
         const lesson = lessonOf(room, key.lesson);
+        const keys = lesson.project ? keysOf(teamOf(db, key)) : [key];
         await changeStudent(room, key.student, () => {
             const { flags, decisions } = evidenceOf(db, key.student, lesson);
             const flagged = new Set([...flags.flatMap(({ steps }) => steps), ...Object.keys(decisions)]);
@@ -35,14 +37,16 @@ export const markHandlers: HandlersOf<typeof markRoutes> = {
                     "This work is not flagged as a possible copy.",
                     "To change its points, override its steps.",
                 );
-            for (const step of steps) setDecision(db, key, { version: lesson.version, step }, decision);
-            addMarkEvent(db, key, {
-                at: room.now(),
-                by: staff.name,
-                change: { kind: "decision", steps, decision, note },
-            });
+            for (const one of keys) {
+                for (const step of steps) setDecision(db, one, { version: lesson.version, step }, decision);
+                addMarkEvent(db, one, {
+                    at: room.now(),
+                    by: staff.name,
+                    change: { kind: "decision", steps, decision, note },
+                });
+            }
         });
-        room.publishResult(key);
+        for (const one of keys) room.publishResult(one);
         return {};
     },
 };

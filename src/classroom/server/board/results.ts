@@ -36,6 +36,8 @@ export function resultOf(db: ClassDatabase, student: number, lesson: CatalogLess
             ...(verdict && { verdict: shownVerdict(verdict) }),
             ...(unverified && { unverified }),
             ...(copy && { copy }),
+            ...(step.unmarked && { unmarked: true }),
+            ...(step.marked !== undefined && { isMarked: true }),
             ...(override && { override: evidence.overrides[id]! }),
         };
     }

@@ -1,3 +1,6 @@
+import { outdateRun } from "../projects/data/runs";
+import { repositoryOf } from "../projects/data/repositories";
+import { keysOf, teamOf } from "../projects/data/teams";
 import type { ResponseOf } from "../../api/routes";
 import type { termRoutes } from "../../api/term-routes";
 import { setAccepted } from "../data/accepted-passes";
@@ -63,22 +66,28 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
         return {};
     },
 
-    async "board/extension"({ due, ...key }, { room, staff }) {
-        await changeStudent(room, key.student, () => {
-            const before = extensionsOf(room.db, key.student).find(({ lesson }) => lesson === key.lesson)?.due ?? null;
-            if (due !== before)
-                addMarkEvent(room.db, key, { at: room.now(), by: staff.name, change: { kind: "extension", due } });
-            setExtension(room.db, key, null);
+    async "board/extension"({ due, ...named }, { room, staff }) {
+        const { db } = room;
+        const keys = room.catalog.lesson(named.lesson)?.project ? keysOf(teamOf(db, named)) : [named];
+        await changeStudent(room, named.student, () => {
+            for (const key of keys) {
+                const before = extensionsOf(db, key.student).find(({ lesson }) => lesson === key.lesson)?.due ?? null;
+                if (due !== before)
+                    addMarkEvent(db, key, { at: room.now(), by: staff.name, change: { kind: "extension", due } });
+                setExtension(db, key, null);
+            }
             if (due === null) return;
-            const usual = dueOf(room.db, key);
+            const usual = dueOf(db, named);
             if (usual === null)
                 throw refusal("class.bad-request", "This lesson has no due date.", "Set one under Assignments first.");
             if (due <= usual)
                 throw refusal("class.bad-request", "An extension must end after the due date.", "Choose a later time.");
-            setExtension(room.db, key, due);
+            for (const key of keys) setExtension(db, key, due);
         });
-        room.publishStudent(key.student);
-        if (lessonsOf(room.db, key.student).includes(key.lesson)) room.publishResult(key);
+        for (const key of keys) {
+            room.publishStudent(key.student);
+            if (lessonsOf(db, key.student).includes(key.lesson)) room.publishResult(key);
+        }
         return {};
     },
 
@@ -131,14 +140,19 @@ export const termHandlers: HandlersOf<typeof termRoutes> = {
 
     async "board/verify-again"({ lesson, student }, { room, staff }) {
         const { verification } = room.classes;
-        if (!verification?.covers(lesson))
+        const isProject = room.catalog.lesson(lesson)?.project === true;
+        if (!verification || !(isProject || verification.covers(lesson)))
             throw refusal("class.bad-request", "This server does not verify this lesson.", "Start it with --verify.");
-        if (!lessonOf(room, lesson).challenge)
+        if (!isProject && !lessonOf(room, lesson).challenge)
             throw refusal("class.bad-request", "Only a challenge can be verified.", "Choose another lesson.");
         const students = student === undefined ? allStudents(room.db) : [requireStudent(room, student)];
-        const keys = students.map(({ id }) => ({ student: id, lesson }));
+        const own = students.map(({ id }) => ({ student: id, lesson }));
+        const teams = isProject ? own.map(key => teamOf(room.db, key)) : [];
+        const keys = isProject ? teams.map(team => keysOf(team)[0]!) : own;
         const asked = { by: staff.name, at: room.now() };
         const withdrawn = await room.db.write(() => {
+            for (const repository of teams.flatMap(team => repositoryOf(room.db, team) ?? []))
+                outdateRun(room.db, repository);
             for (const key of keys) outdateVerdicts(room.db, key, asked);
             return keys.filter(key => setAccepted(room.db, key, false, asked));
         });

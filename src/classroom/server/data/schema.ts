@@ -1,4 +1,5 @@
 /** The tables of class.sqlite. Its `user_version` is the number of migrations that it has had. */
+import { projectTables } from "../projects/tables";
 import { assignmentTables } from "../assignments/tables";
 import { examTables } from "../exams/tables";
 import { announcementTables } from "../help/tables";
@@ -145,4 +146,5 @@ export const migrations: readonly string[] = [
     markTables + assignmentTables + accessTables + scoreTables + helpTables,
     practiceTables,
     markingTables + announcementTables,
+    projectTables,
 ];

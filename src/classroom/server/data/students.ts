@@ -12,10 +12,12 @@ export interface Student {
     seed: string;
     joinedAt: number;
     section: string | null;
+    /** "" or null: none. */
+    team: string | null;
 }
 
 /** Hidden accounts are left out everywhere, as if they were deleted. */
-const SELECT = "SELECT id, name, entry, seed, joined_at AS joinedAt, section FROM students WHERE NOT is_staff";
+const SELECT = "SELECT id, name, entry, seed, joined_at AS joinedAt, section, team FROM students WHERE NOT is_staff";
 
 export const allStudents = (db: ClassDatabase): Student[] => db.all<Student>(`${SELECT} ORDER BY id`);
 
@@ -28,6 +30,12 @@ export const studentByCode = (db: ClassDatabase, code: string): Student | undefi
 
 export const studentByToken = (db: ClassDatabase, token: string): Student | undefined =>
     db.get<Student>(`${SELECT} AND id = (SELECT student FROM devices WHERE hash = ?)`, hashOf(token));
+
+export const studentByGitPassword = (db: ClassDatabase, password: string): Student | undefined =>
+    db.get<Student>(`${SELECT} AND git_hash = ?`, hashOf(password));
+
+export const setGitPassword = (db: ClassDatabase, student: number, password: string): void =>
+    void db.run("UPDATE students SET git_hash = ? WHERE id = ?", hashOf(password), student);
 
 /** Their LMS no longer lists them. They keep their account and their work, but get no exams and no sandbox. */
 export const hasLeft = (db: ClassDatabase, student: number): boolean =>
@@ -95,7 +103,7 @@ export const signOut = (db: ClassDatabase, token: string): void =>
 /** Returns the new code. */
 export function resetCode(db: ClassDatabase, student: number): string {
     const code = randomCode(PERSONAL_CODE_LENGTH);
-    db.run("UPDATE students SET code_hash = ? WHERE id = ?", hashOf(code), student);
+    db.run("UPDATE students SET code_hash = ?, git_hash = NULL WHERE id = ?", hashOf(code), student);
     db.run("DELETE FROM devices WHERE student = ?", student);
     return code;
 }

@@ -43,12 +43,22 @@ interface Row {
 /** Characters of notes in a header. By default, nginx refuses a response whose headers exceed 4 KiB. */
 const NOTES_LIMIT = 2_500;
 
-function basisOf(marks: readonly LessonMark[]): string {
+function basisOf(lessons: readonly CatalogLesson[], marks: readonly LessonMark[]): string {
     const steps = marks.flatMap(mark => mark.steps);
     const label = reviewLabel(steps);
     if (label) return label;
-    if (steps.some(step => step.verdict?.status === "failed" && !step.override)) return "failed verification";
-    if (!steps.some(step => step.verdict?.status === "verified")) return "self-reported";
+    // a project's failing test refutes no claim
+    const claimed = marks.flatMap((mark, at) => (lessons[at]!.project ? [] : mark.steps));
+    if (claimed.some(step => step.verdict?.status === "failed" && !step.override)) return "failed verification";
+    if (
+        !steps.some(
+            step =>
+                step.verdict &&
+                step.verdict.status !== "not-verified" &&
+                !(step.override && step.verdict.status === "failed"),
+        )
+    )
+        return "self-reported";
     return steps.some(isSelfReported) ? "partly verified" : "verified";
 }
 
@@ -114,7 +124,7 @@ function ownCsv(lessons: readonly CatalogLesson[], rows: readonly Row[], roster:
         where(marks, ({ steps }) => worstLateness(steps) === "late"),
         where(marks, ({ steps }) => worstLateness(steps) === "reported-on-time"),
         where(marks, ({ steps }) => steps.some(step => step.override)),
-        basisOf(marks),
+        basisOf(lessons, marks),
     ]);
     const missing = absent.map(([, { name, ids }]) => [name, ids[0], ...header.slice(3).map(() => ""), "not joined"]);
     const table = [header, ...joined, ...missing];
@@ -200,6 +210,8 @@ export async function gradebookFile(
         rows.push({ student, marks, flags });
         if (marks.some(({ held }) => held === "copy"))
             notes.push(`The mark of ${student.name} is held until you decide under Possible copies.`);
+        if (marks.some(({ held }) => held === "unmarked"))
+            notes.push(`The mark of ${student.name} is held until all its items are marked, under Marking.`);
         // our own file has a column for them
         if (roster) notes.push(...flags.map(flag => `${student.name}: ${flag}`));
         notes.push(...lessons.flatMap((lesson, at) => versionNotes(room, student, lesson, marks[at]!)));

@@ -4,10 +4,13 @@ import type { ServerResponse } from "node:http";
 import { isDeepStrictEqual } from "node:util";
 import { Zip, ZipPassThrough } from "fflate";
 import * as v from "valibot";
+import { readSelection } from "../../../course/workspace/transfer/incoming";
+import { assessedWork } from "../projects/assessed-work";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { HISTORY_FORMAT } from "../../../course/practice/history";
 import { noProgress } from "../../../course/runner/progress/progress";
+import type { VersionProgress } from "../../../shared/storage/stores";
 import { ADJUSTMENTS_FILE, writeAdjustments, type Adjustments, type BoardEvidence } from "../../grades/adjustments";
 import type { LatePolicy } from "../../grades/marking/lateness";
 import { markLesson } from "../../grades/marking/mark";
@@ -54,6 +57,21 @@ export function handedLesson(db: ClassDatabase, student: number, lesson: Catalog
         files: new Map(listFiles(db, key).map(({ path }) => [path, readFile(db, key, path)!.content])),
         recordings: loadRecordings(db, key),
     };
+}
+
+/** A project's has the submitted files, and the claim that `submittedEvidence` makes for them. */
+async function exportedLesson(
+    { db, repositories }: Classroom,
+    student: number,
+    lesson: CatalogLesson,
+    [claimed]: readonly VersionProgress[],
+): Promise<HandedLesson> {
+    const handed = handedLesson(db, student, lesson);
+    if (!lesson.project) return handed;
+    const { submission } = assessedWork(db, student, lesson);
+    // Marking says why files are beyond the limits, and one team must not stop the export
+    const files = submission && (await repositories.filesOf(submission).then(readSelection, () => undefined));
+    return { ...handed, progress: { ...noProgress(lesson), ...claimed }, files: files ?? new Map() };
 }
 
 const FILES_LEFT_OUT =
@@ -103,7 +121,10 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             // Not the time of the export: unchanged work keeps its digest, so `--verify` does not replay it again.
             const at = Math.max(joinedAt, ...Object.values(received));
             // One lesson in each file, so that none is too large and only one workspace is in memory.
-            const files = await filesOf({ student, seed, at }, handedLesson(db, id, lesson));
+            const files = await filesOf(
+                { student, seed, at },
+                await exportedLesson(room, id, lesson, evidence.versions),
+            );
             // No folders: `grades` would take a folder's name for the submitter's, over the name in the file.
             for (const [ending, bytes] of files) add(`${fileName(name)}-${id}-${fileName(lesson.id)}${ending}`, bytes);
             const digest = createHash("sha256").update(files[0]![1]).digest("hex");
@@ -118,6 +139,7 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
                 decisions,
                 accepted,
                 arrivals,
+                assessment: evidence.assessment,
             };
             outlines.set(lesson.id, v.parse(outlineSchema, lesson));
             yield* ready.splice(0);
@@ -131,8 +153,9 @@ async function* zipped(room: Classroom, selection: Selection): AsyncGenerator<Ui
             );
     }
     const hasEvidence = Object.values(exported).some(
-        ({ due, verdicts, overrides, flags, decisions, accepted = [] }) =>
+        ({ due, verdicts, overrides, flags, decisions, accepted = [], assessment }) =>
             due !== null ||
+            assessment !== undefined ||
             [verdicts, overrides, flags, decisions, accepted].some(found => Object.keys(found).length > 0),
     );
     const isCurrent = (outline: Outline): boolean => {

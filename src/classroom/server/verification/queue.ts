@@ -1,4 +1,7 @@
-/** Replays challenges as their results arrive, in one queue for all classes. */
+/** Replays challenges and tests projects as they arrive, in one queue for all classes. */
+import type { ProjectFiles } from "../../../course/project/submitted-files";
+import type { Tested } from "../projects/data/runs";
+import { testSubmission, untested, type Untested } from "./untested";
 import { courseOf, isExamLesson } from "../../../course/format/lesson-address";
 import type { Stop } from "../../../shared/async/lifetime";
 import type { Bytes } from "../../../shared/bytes/bytes";
@@ -23,6 +26,8 @@ export interface Verifier {
     jobs: number;
     /** Other challenges are not replayed. */
     examsOnly?: boolean;
+    /** Nor are there exams. */
+    projectsOnly?: boolean;
     /** If the replay could not run, it rejects or gives verdicts with a `fault`. */
     verify(
         work: { handed: HandedLesson; progress: StoredProgress; seed: string; arrivals: Arrivals },
@@ -30,6 +35,12 @@ export interface Verifier {
         /** The lesson's course as a .drydock file, if it was published from the board. */
         uploaded?: Bytes,
     ): Promise<Verdicts>;
+    /** Rejects if the tests could not start. */
+    testProject?(
+        submission: { lesson: string; files: ProjectFiles },
+        signal: AbortSignal,
+        uploaded?: Bytes,
+    ): Promise<Tested>;
 }
 
 /**
@@ -56,6 +67,11 @@ interface Entry {
 }
 
 const nameOf = (room: Classroom, { student, lesson }: WorkKey): string => `${room.id} ${student} ${lesson}`;
+
+function uploadedCourse({ db, courses }: Classroom, lesson: string): Bytes | undefined {
+    const course = courseOf(lesson) ?? "";
+    return courses.has(course) ? packageOf(db, course) : undefined;
+}
 
 export class VerificationQueue {
     /** One for each student and lesson, so that nobody can fill the queue. */
@@ -88,14 +104,14 @@ export class VerificationQueue {
 
     /** Queues the work if it needs a replay. */
     consider(room: Classroom, key: WorkKey, wait?: number): void {
-        if (!this.covers(key.lesson)) return;
-        const due = unverified(room, key);
+        const due = this.#due(room, key);
         const queued = this.#entries.get(nameOf(room, key));
         if (!due && !queued?.running) this.#entries.delete(nameOf(room, key));
         if (!due) return;
         // every save comes here, and must not cut the back-off short
         if (wait === undefined && queued?.failure?.work === due.work) return;
-        const isFinished = Object.keys(due.progress.passed).length === due.lesson.steps.length;
+        const isFinished =
+            "submission" in due ? due.isFinished : Object.keys(due.progress.passed).length === due.lesson.steps.length;
         const notBefore = this.now() + (wait ?? (isFinished ? WAIT.finished : WAIT.unfinished));
         if (queued) queued.notBefore = Math.min(queued.notBefore, notBefore);
         else this.#entries.set(nameOf(room, key), { room, key, notBefore });
@@ -107,7 +123,9 @@ export class VerificationQueue {
         this.consider(room, key, 0);
     }
 
-    onBoard(room: Classroom): Verifying {
+    /** undefined if the class has nothing that the server would run. */
+    onBoard(room: Classroom): Verifying | undefined {
+        if (this.verifier.projectsOnly && !room.catalog.lessons.some(({ project }) => project)) return undefined;
         const now = this.now();
         const times = [...this.#times.values()];
         const usual = times.reduce((sum, time) => sum + time, 0) / times.length;
@@ -135,6 +153,11 @@ export class VerificationQueue {
         await Promise.all(running.map(({ ended }) => ended));
     }
 
+    #due(room: Classroom, key: WorkKey): Unverified | Untested | undefined {
+        if (room.catalog.current(key.lesson)?.project) return this.verifier.testProject && untested(room, key);
+        return this.covers(key.lesson) ? unverified(room, key) : undefined;
+    }
+
     #inOrder(): Entry[] {
         const rank = ({ running, notBefore }: Entry): number => (running ? 0 : notBefore);
         return [...this.#entries.values()].sort((one, other) => rank(one) - rank(other));
@@ -150,12 +173,15 @@ export class VerificationQueue {
 
     async #run(entry: Entry, signal: AbortSignal): Promise<void> {
         const { room, key } = entry;
-        const due = unverified(room, key);
+        const due = this.#due(room, key);
         const before = entry.failure?.work === due?.work ? entry.failure : undefined;
         const { count = 0, runs = 0 } = before ?? {};
         let failure: Entry["failure"];
         try {
-            const fault = await (due && this.#replay(entry, due, runs + 1 < RUN_ATTEMPTS, signal));
+            const fault = await (due &&
+                ("submission" in due
+                    ? this.#test(entry, due, signal)
+                    : this.#replay(entry, due, runs + 1 < RUN_ATTEMPTS, signal)));
             if (due && fault)
                 failure = { work: due.work, why: fault.why, count: count + 1, runs: runs + Number(fault.hasRun) };
         } catch (thrown) {
@@ -170,6 +196,19 @@ export class VerificationQueue {
         room.publishSettings();
     }
 
+    async #test({ room, key }: Entry, due: Untested, signal: AbortSignal): Promise<undefined> {
+        const began = this.now();
+        const test = (files: ProjectFiles): Promise<Tested> =>
+            this.verifier.testProject!({ lesson: key.lesson, files }, signal, uploadedCourse(room, key.lesson));
+        await testSubmission(room, due, test, signal);
+        this.#noteTime(room, key, this.now() - began);
+    }
+
+    #noteTime(room: Classroom, key: WorkKey, milliseconds: number): void {
+        this.#times.set(key.lesson, 0.75 * (this.#times.get(key.lesson) ?? milliseconds) + 0.25 * milliseconds);
+        room.log("replayed", { ...key, seconds: Math.round(milliseconds / 1_000) });
+    }
+
     /** Saves what it finds. Resolves to the fault, if there is one for which the replay is to be repeated. */
     async #replay(
         { room, key }: Entry,
@@ -179,12 +218,11 @@ export class VerificationQueue {
     ): Promise<{ why: string; hasRun: boolean } | undefined> {
         const { db } = room;
         const { seed } = studentById(db, key.student)!;
-        const course = courseOf(lesson.id) ?? "";
         const began = this.now();
         const found = await this.verifier.verify(
             { handed: handedLesson(db, key.student, lesson), progress, seed, arrivals: loadArrivals(db, key) },
             signal,
-            room.courses.has(course) ? packageOf(db, course) : undefined,
+            uploadedCourse(room, lesson.id),
         );
         const milliseconds = Math.max(0, this.now() - began);
         const [fault] = Object.values({ ...found, ...kept }).flatMap(verdict =>
@@ -206,10 +244,7 @@ export class VerificationQueue {
                         change: { kind: "verdict", step, verdict: shownVerdict(verdict) },
                     });
         });
-        if (!fault) {
-            this.#times.set(lesson.id, 0.75 * (this.#times.get(lesson.id) ?? milliseconds) + 0.25 * milliseconds);
-            room.log("replayed", { ...key, seconds: Math.round(milliseconds / 1_000) });
-        }
+        if (!fault) this.#noteTime(room, key, milliseconds);
         room.publishResult(key);
         return fault;
     }

@@ -43,7 +43,7 @@ ${sandboxServerHelp}`,
         if (values.restore !== undefined) return restore(values.restore, settings);
         const mirror = mirrorSettings("class", values);
         const sandboxes = sandboxSettings("class", values);
-        const openVerifier = verifierFor(values, sandboxes);
+        const openVerifier = verifierFor(values, sandboxes, mirror);
         if (!sandboxes) saveMemory(); // a gateway needs the speed
         const { runInPackage } = await import("./in-package");
         await runInPackage(settings, values.course, publishSettings(values), mirror, sandboxes, openVerifier);

@@ -1,5 +1,10 @@
-/** The process of one replay for `class --verify`. */
+/** The process of one replay, or one run of a project's tests, for `class`. */
 import { once } from "node:events";
+import type { Tested } from "../../../classroom/server/projects/data/runs";
+import { openMirror } from "../../mirror";
+import { filesOf } from "../../../course/format/file-tree";
+import { fingerprintOf } from "../../../classroom/grades/marking/similarity";
+import { testProject } from "../../../classroom/verify/test-project";
 import { SandboxRouter } from "../../../authoring/solve/sandbox-router";
 import type { Verdicts } from "../../../classroom/grades/marking/verdicts";
 import { lessonInFiles, lessonInPackage, readCatalog, type SourceLesson } from "../../../classroom/verify/catalog";
@@ -21,33 +26,46 @@ const openUnlessStopped: typeof openVm = async (lesson, signal, start) => {
     return openVm(lesson, AbortSignal.any([signal, stopped.signal]), start);
 };
 
-async function findLesson({ work: { handed }, courses, inMemory }: ReplayRequest): Promise<SourceLesson | undefined> {
-    if (!inMemory) return (await readCatalog(courses)).find(handed.id);
-    return inMemory instanceof Uint8Array ? lessonInPackage(inMemory, handed.id) : lessonInFiles(inMemory, handed.id);
+async function findLesson(id: string, { courses, inMemory }: ReplayRequest): Promise<SourceLesson | undefined> {
+    if (!inMemory) return (await readCatalog(courses)).find(id);
+    return inMemory instanceof Uint8Array ? lessonInPackage(inMemory, id) : lessonInFiles(inMemory, id);
 }
 
-async function replay(request: ReplayRequest): Promise<Verdicts> {
-    const { work, inMemory, sandboxes, milliseconds } = request;
+async function run(
+    lesson: SourceLesson,
+    { work, mirror: mirrored, milliseconds }: ReplayRequest,
+    sandboxes: SandboxRouter | undefined,
+): Promise<Verdicts | Tested> {
+    if ("handed" in work)
+        return verifyRouted(
+            { ...work, withSeed: lesson.withSeed },
+            { openVm: openUnlessStopped, milliseconds, sandboxes },
+            () => undefined,
+        );
+    const [project, mirror] = [lesson.withSeed(""), await openMirror(mirrored)];
+    return {
+        run: await testProject(project, work.files, { sandboxes, mirror, milliseconds, signal: stopped.signal }),
+        fingerprint: fingerprintOf(work.files, filesOf(project.start)),
+    };
+}
+
+async function replay(request: ReplayRequest): Promise<Verdicts | Tested> {
+    const { work, inMemory, sandboxes } = request;
     await currentImage(); // a missing image is the server's problem, not a verdict
-    const lesson = await findLesson(request);
-    if (lesson?.version !== work.progress.version)
-        throw new Error(`The server no longer has this version of ${work.handed.id}.`);
-    const verdicts = await withFrozenCourses(inMemory ? [] : [await readFrozen(lesson.course)], () =>
-        withSandboxMachines(sandboxes, machines =>
-            verifyRouted(
-                { ...work, withSeed: lesson.withSeed },
-                { openVm: openUnlessStopped, milliseconds, sandboxes: machines && new SandboxRouter(machines) },
-                () => undefined,
-            ),
-        ),
+    const id = "handed" in work ? work.handed.id : work.lesson;
+    const lesson = await findLesson(id, request);
+    if (!lesson || ("handed" in work && lesson.version !== work.progress.version))
+        throw new Error(`The server no longer has this version of ${id}.`);
+    const found = await withFrozenCourses(inMemory ? [] : [await readFrozen(lesson.course)], () =>
+        withSandboxMachines(sandboxes, machines => run(lesson, request, machines && new SandboxRouter(machines))),
     );
     stopped.signal.throwIfAborted();
-    return verdicts;
+    return found;
 }
 
 const [request] = (await once(process, "message")) as [ReplayRequest];
 const response: ReplayResponse = await replay(request).then(
-    verdicts => ({ verdicts }),
+    found => ({ found }),
     (thrown: unknown) => ({ problem: messageOf(thrown) }),
 );
 process.send!(response, () => process.exit());

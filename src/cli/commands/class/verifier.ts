@@ -3,6 +3,9 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import type { parseArgs } from "node:util";
+import type { MirrorSettings } from "../../mirror";
+import type { ProjectFiles } from "../../../course/project/submitted-files";
+import type { Tested } from "../../../classroom/server/projects/data/runs";
 import type { CourseFolder } from "../../../authoring/course-folder";
 import type { Verdicts } from "../../../classroom/grades/marking/verdicts";
 import type { Verifier } from "../../../classroom/server/verification/queue";
@@ -24,21 +27,20 @@ export const verifyFlags = {
 } as const;
 
 export const verifyHelp = `  --verify          replay all challenges as their results arrive, as \`grades --verify\` does; with --sandboxes, on those.
-                    By default, only those of exams are replayed
-  --no-verify       replay nothing. An exam's marks are then held until you accept them on the board
+                    By default, only those of exams are replayed, and projects are tested
+  --no-verify       replay and test nothing. The marks of exams and projects are then held until you decide them on the board
   --jobs N          replays at a time (default 1, at most ${MOST_JOBS}). Without sandboxes, each needs a CPU core and about 1 GB
   --time-limit MINUTES  for one replay (default 30)`;
 
 type ExamSource = Pick<CourseFolder, "about" | "files">;
 
 /** `published`: folders. `examSources`: as they were read at the start, so that editing a folder changes no exam's marks. */
-export type OpenVerifier = (courses: {
-    published: readonly string[];
-    examSources: readonly ExamSource[];
-}) => Verifier | undefined;
+export type OpenVerifier = (courses: { published: readonly string[]; examSources: readonly ExamSource[] }) => Verifier;
 
 export interface ReplayRequest {
-    work: Parameters<Verifier["verify"]>[0];
+    work: Parameters<Verifier["verify"]>[0] | { lesson: string; files: ProjectFiles };
+    /** Only for a project. */
+    mirror?: MirrorSettings | undefined;
     /** Folders. They are read for each replay, so that a corrected check takes effect. */
     courses: string[];
     /** The lesson's course, if it is an exam's or was published from the board. */
@@ -47,12 +49,12 @@ export interface ReplayRequest {
     milliseconds: number;
 }
 
-export type ReplayResponse = { verdicts: Verdicts } | { problem: string };
+export type ReplayResponse = { found: Verdicts | Tested } | { problem: string };
 
 /** Milliseconds that the process gets beyond the replay's own limit, to start and to stop. */
 const GRACE = 5 * 60_000;
 
-async function replay(request: ReplayRequest, signal: AbortSignal): Promise<Verdicts> {
+async function replay<Found extends Verdicts | Tested>(request: ReplayRequest, signal: AbortSignal): Promise<Found> {
     const child = fork(join(root, "src/cli/commands/class/replay-main.ts"), {
         cwd: root,
         execArgv: ["--import", "tsx", "--disable-warning=ExperimentalWarning"],
@@ -66,7 +68,7 @@ async function replay(request: ReplayRequest, signal: AbortSignal): Promise<Verd
     child.send(request, () => undefined); // if the process has died, its exit says more
     signal.addEventListener("abort", () => child.kill(), { once: true });
     const [status, killedBy] = (await once(child, "close")) as [number | null, string | null];
-    if (response && "verdicts" in response) return response.verdicts;
+    if (response && "found" in response) return response.found as Found;
     throw new Error(response?.problem ?? `The replay's process exited with ${killedBy ?? `status ${status}`}.`);
 }
 
@@ -74,25 +76,27 @@ async function replay(request: ReplayRequest, signal: AbortSignal): Promise<Verd
 export function verifierFor(
     values: ReturnType<typeof parseArgs<{ options: typeof verifyFlags }>>["values"] & { course?: string[] | undefined },
     sandboxes: SandboxSettings | undefined,
+    mirror?: MirrorSettings,
 ): OpenVerifier | undefined {
     const stray = (["jobs", "time-limit"] as const).find(name => values[name] !== undefined);
     if (values.verify && values["no-verify"]) throw usage("class", "give either --verify or --no-verify");
     const examsOnly = !values.verify;
     // only a --course can be an exam's
-    if (values["no-verify"] || (examsOnly && !values.course)) {
-        if (stray) throw usage("class", `--${stray} needs --verify`);
-        return undefined;
-    }
+    if (stray && (values["no-verify"] || (examsOnly && !values.course)))
+        throw usage("class", `--${stray} needs --verify`);
+    if (values["no-verify"]) return undefined;
     const jobs = jobsOf("class", values.jobs ?? 1, MOST_JOBS);
     const milliseconds = timeLimitOf("class", values["time-limit"]) * 60_000;
     return ({ published, examSources }) => {
-        if (examsOnly && examSources.length === 0) return undefined;
+        const courses = published.map(folder => callerPath(folder));
         return {
             jobs,
             examsOnly,
+            projectsOnly: examsOnly && examSources.length === 0,
+            testProject: (work, signal, inMemory) =>
+                replay({ work, courses, inMemory, sandboxes, mirror, milliseconds }, signal),
             verify(work, signal, uploaded) {
                 const exam = examSources.find(({ about }) => examCourseId(about.id) === courseOf(work.handed.id));
-                const courses = published.map(folder => callerPath(folder));
                 return replay({ work, courses, inMemory: exam ?? uploaded, sandboxes, milliseconds }, signal);
             },
         };

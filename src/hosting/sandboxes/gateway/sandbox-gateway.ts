@@ -76,6 +76,7 @@ export class SandboxGateway {
 
         const uplink = this.#uplinks.get(sandbox) ?? new Uplink(sandbox, sources, tell);
         this.#uplinks.set(sandbox, uplink);
+        uplink.network.git = access.git && { ...access.git, token: hello.secret };
         const opened = await sandbox.open({ op: "page", stream: hello.stream, resumeAt: hello.resumeAt });
         connection.lifetime.add(opened.link.close);
         // only now: a page that the launcher refuses must not take the downloads from another gateway

@@ -1,5 +1,6 @@
 /** A sandbox has no network. The gateway answers its requests from the catalogue, frozen projects and the mirror. */
 import type { Duplex } from "node:stream";
+import { withClassGit } from "../../../sandbox/internet/class-git";
 import { abortable } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
 import type { Agent } from "../../../machine/agent/agent";
@@ -136,5 +137,6 @@ function internetOf(
     );
     const frozen = withFrozen(bundled, { ...guest, bundle, courses });
     const isFirst = (): boolean => sources.prefersMirror?.(network.lesson) ?? false;
-    return withDefaultIndexes(withMirror(frozen, sources.mirror && metered(sources.mirror), { ...guest, isFirst }));
+    const mirrored = withMirror(frozen, sources.mirror && metered(sources.mirror), { ...guest, isFirst });
+    return withClassGit(withDefaultIndexes(mirrored), () => network.git);
 }

@@ -16,7 +16,7 @@ import { installedDependencies, packageIn } from "./installed-packages";
 import { unpackedDebianStage } from "./unpacked-debian";
 
 /** The mirror runs xz, and `kubectl cp` runs tar. */
-const PACKAGES = ["nodejs", "ca-certificates", "dash", "coreutils", "tar", "xz-utils"];
+const PACKAGES = ["nodejs", "ca-certificates", "dash", "coreutils", "git", "tar", "xz-utils"];
 
 /** The chart names it too. */
 const USER = 10001;

@@ -33,6 +33,8 @@ interface Started {
 const HELD = {
     copy: "The work may be a classmate's. Decide on the board.",
     "not-verified": "Not verified.",
+    unmarked: "An item is not marked yet.",
+    unreleased: "The mark is not released.",
 };
 
 function problemOf(link: Link, lessons: readonly string[], points: number): string | null {
@@ -56,8 +58,8 @@ export function planOf(room: Classroom): Plan {
     const links = linksOf(room.db).map(link => {
         const target = targets.find(({ id }) => id === link.target);
         const all = target?.lessons ?? [];
-        const challenges = all.filter(id => room.catalog.lesson(id)?.challenge);
-        // only challenges are verified, so a part's other lessons would hold its mark for ever
+        const challenges = all.filter(id => room.catalog.lesson(id)?.challenge || room.catalog.lesson(id)?.project);
+        // only challenges and projects are verified, so a part's other lessons would hold its mark for ever
         const lessons = policy.verifiedOnly && challenges.length > 0 ? challenges : all;
         const points = pointsOf(room, lessons);
         const isWithheld = target?.isWithheld ?? false;
@@ -102,7 +104,7 @@ export function queueMarks(room: Classroom, student: number, { policy, links }: 
             ...key,
             earned: grading === "completion" && !isComplete ? 0 : mark.earned,
             possible: mark.possible,
-            complete: Number(isComplete || isExam),
+            complete: Number(isComplete || isExam || mark.isFinal),
             workedAt: mark.workedAt ?? attempt?.startedAt ?? null,
             basis: mark.basis,
         };

@@ -38,7 +38,7 @@ async function setUp() {
     const room = await openClass({ server, verifier, exams: [midterm] });
     const ada = await join(room, "Ada", ADA);
     let awaited = 0;
-    const queue = () => room.classes.verification!.onBoard(room.classes.main).queue;
+    const queue = () => room.classes.verification!.onBoard(room.classes.main)!.queue;
     return {
         room,
         ada,

@@ -101,8 +101,9 @@ test("`class` verifies exams unless it is told otherwise", async () => {
         verifierFor(values, undefined)?.(await separateExams(values.course ?? []));
     expect(await opened({ course: [exam], jobs: "2" })).toMatchObject({ examsOnly: true, jobs: 2 });
     expect(await opened({ course: [exam], verify: true })).toMatchObject({ examsOnly: false });
-    for (const values of [{}, { course: [other] }, { course: [exam], "no-verify": true }])
-        expect(await opened(values)).toBeUndefined();
+    for (const values of [{}, { course: [other] }])
+        expect(await opened(values)).toMatchObject({ examsOnly: true, projectsOnly: true });
+    expect(await opened({ course: [exam], "no-verify": true })).toBeUndefined();
     for (const values of [{ jobs: "2" }, { verify: true, "no-verify": true }])
         await expect(opened(values)).rejects.toMatchObject({ code: "cli.usage" });
 });

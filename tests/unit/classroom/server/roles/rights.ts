@@ -22,6 +22,7 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
     const { joinCode } = access;
     const { student } = bo.view;
     const work = { student, lesson };
+    const item = { lesson, step: "port" };
     const recording = { seed: bo.view.seed, version: 1, events: [] };
     const times = { opens: START, closes: START + 120 * MINUTE, minutes: 60 };
     const problem = { step: "write", message: "", results: [] };
@@ -49,6 +50,9 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". YY. ... .. .", "send-message", draft, 400],
         [". YY. ... .. .", "read-inbox", { message: 0, announcement: 0 }],
         [". YY. ... .. .", "live"],
+        // git's own requests are in ../projects.test.ts
+        [". YY. ... .. .", "git-password"],
+        [". YY. ... .. .", "own-work", { lesson }, 404],
         // a gateway serves all classes, and gets the caller's own owner
         [". Y.Y ... .. .", "sandboxOwner"],
 
@@ -80,6 +84,11 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". ... YY. Y. Y", "board/announcements"],
         [". ... Yx. Y. Y", "board/announce", { section: null, ...draft }],
         [". ... Yx. Y. Y", "board/remove-announcement", () => ({ id: announce() })],
+        [". ... YY. Y. Y", "board/marking", item, 404],
+        [". ... YY. Y. Y", "board/add-comment", { ...item, text: "Short", deduction: 1 }, 404],
+        [". ... Yx. Y. Y", "board/submitted", work, 404],
+        [". ... Yx. Y. Y", "board/submitted-file", { ...work, path: "a" }, 404],
+        [". ... Yx. Y. Y", "board/mark-item", { ...work, ...item, revision: "", version: 0, mark: null }, 404],
         // each gets the figures of the students whom they may see
         [". ... YY. Y. Y", "board/practice"],
         [". ... YY. Y. Y", "board/statistics", { lesson }],
@@ -88,6 +97,11 @@ export function classRoutes({ room, access, lms, exam, released, bo, report, pub
         [". ... xx. Y. Y", "board/override", { ...work, step: "port", override: null }],
         [". ... xx. Y. Y", "board/decide-copy", { ...work, decision: "accepted" }, 400],
         [". ... xx. Y. Y", "board/verify-again", { lesson: REPAIR }, 400],
+        [". ... xx. Y. Y", "board/change-comment", { id: 1, comment: null }, 404],
+        [". ... xx. Y. Y", "board/project-settings", { lesson, latePercent: 10, isIndividual: false }, 404],
+        [". ... xx. Y. Y", "board/adjust-member", { ...work, adjustment: null }, 404],
+        [". ... xx. Y. Y", "board/release", { lesson, released: true }, 404],
+        [". ... xx. Y. Y", "board/team", { students: [student], team: "Red" }],
         [". ... xx. Y. Y", "board/assign", { lesson, due: START }],
         [". ... xx. Y. Y", "board/section-due", { section: "Monday", lesson, due: null }],
         [". ... xx. Y. Y", "board/extension", { ...work, due: START + 1 }],

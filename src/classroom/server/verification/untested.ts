@@ -1,0 +1,55 @@
+/** Which submissions to projects need a run of their tests. It follows from the database alone, so a restart loses no queue. */
+import { untestable } from "../../grades/marking/assessment";
+import type { ProjectFiles } from "../../../course/project/submitted-files";
+import { readSelection } from "../../../course/workspace/transfer/incoming";
+import { DrydockError } from "../../../shared/errors";
+import type { CatalogLesson } from "../catalog";
+import type { Classroom } from "../classroom";
+import type { WorkKey } from "../data/progress";
+import { membersOf, submissionOf, type Submission } from "../projects/data/repositories";
+import { runOf, saveRun, type Tested } from "../projects/data/runs";
+import { teamDue, teamOf } from "../projects/data/teams";
+
+export interface Untested {
+    lesson: CatalogLesson;
+    submission: Submission;
+    /** Changes with the submission. */
+    work: string;
+    /** The due date has passed, so few pushes will follow. */
+    isFinished: boolean;
+}
+
+/** A team's work is queued under its first member. */
+export function untested(room: Classroom, key: WorkKey): Untested | undefined {
+    const { db, catalog } = room;
+    // by the version that the class marks by, so that a revised course changes no mark until it is accepted
+    const lesson = catalog.lesson(key.lesson);
+    const team = lesson?.project && teamOf(db, key);
+    const submission = team && team.members[0] === key.student && submissionOf(db, team);
+    if (!submission || runOf(db, submission)?.version === lesson.version) return undefined;
+    return { lesson, submission, work: submission.commit, isFinished: (teamDue(db, team) ?? Infinity) < room.now() };
+}
+
+/** Saves and publishes what `test` finds. Rejects if the tests could not start. */
+export async function testSubmission(
+    room: Classroom,
+    { lesson, submission }: Untested,
+    test: (files: ProjectFiles) => Promise<Tested>,
+    signal: AbortSignal,
+): Promise<void> {
+    const { db } = room;
+    const tested = await room.repositories.filesOf(submission).then(
+        async selection => test(await readSelection(selection)),
+        (thrown: unknown): Tested => {
+            // files beyond the limits are so every time
+            if (!(thrown instanceof DrydockError) || thrown.code === "git.missing") throw thrown;
+            return { run: untestable(lesson, thrown.message), fingerprint: [] };
+        },
+    );
+    const changed = await db.write(() => {
+        signal.throwIfAborted();
+        return saveRun(db, submission, lesson.version, tested);
+    });
+    for (const student of changed.flatMap(repository => membersOf(db, repository)))
+        room.publishResult({ student, lesson: lesson.id });
+}
