@@ -1,4 +1,8 @@
 /** What the interface is made of, and the lessons that its menu lists. */
+import type { ProjectFiles } from "../../course/project/submitted-files";
+import type { RubricOptions } from "../../course/project/run-rubric";
+import type { RubricRun } from "../../course/project/results";
+import type { Lesson } from "../../course/format/lesson";
 import type { Readable } from "../../shared/state/store";
 import type { CourseIndex } from "../../course/format/packaging/packed-course";
 import type { AuthorNews } from "./author/news";
@@ -35,6 +39,12 @@ export interface WorkbenchOptions {
     kept?: KeptMachines;
     /** Set if the page was loaded for a drill. */
     drill?: OpenDrill | undefined;
+    /** In a fresh VM. Rejects if that does not start. Left out where no project can be opened. */
+    testProject?: (
+        project: Lesson,
+        files: ProjectFiles,
+        options: Pick<RubricOptions, "signal" | "onItem">,
+    ) => Promise<RubricRun>;
     /** Terminals of the kept machine that the page continues. */
     terminals?: readonly RecalledTerminal[] | undefined;
     /** Only in an author's preview. */

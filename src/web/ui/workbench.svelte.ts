@@ -78,6 +78,7 @@ export class Workbench {
     shareShown = $state(false);
     readonly startPage: WorkbenchOptions["startPage"];
     readonly drill: WorkbenchOptions["drill"];
+    readonly testProject: WorkbenchOptions["testProject"];
     readonly author: WorkbenchOptions["author"];
     #startShown = $state(false);
     /** Id of the step that the student came to last. */
@@ -103,6 +104,7 @@ export class Workbench {
         this.#pictureOf = options.picture;
         this.startPage = options.startPage;
         this.drill = options.drill;
+        this.testProject = options.testProject;
         this.author = options.author;
         this.#sandbox = sandbox;
         this.#navigate = navigate;
@@ -418,7 +420,9 @@ export class Workbench {
 
     async checkCurrent(): Promise<void> {
         const { current } = this.lesson;
-        if (current) await this.lesson.check(current);
+        if (this.lesson.lesson.project)
+            await (await import("./project/project-view.svelte")).projectViewOf(this).runAll();
+        else if (current) await this.lesson.check(current);
     }
 
     /** A cluster's prebuilt checkpoint fits only its own size. */

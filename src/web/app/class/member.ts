@@ -71,6 +71,10 @@ export class Member extends Store<Omit<Membership, "name" | "personalCode" | "co
         return remote && own ? mergeProgress(remote, own, "incoming") : remote;
     }
 
+    get client(): SyncParts["client"] {
+        return this.parts.client;
+    }
+
     stop(): void {
         this.sync.stop();
         this.presence.stop();

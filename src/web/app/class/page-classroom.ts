@@ -1,5 +1,7 @@
 /** The class in the student's page: who is signed in, and how their lessons are connected to the server. */
 import * as v from "valibot";
+import type { OwnWork } from "../../../classroom/api/projects";
+import type { ClassGit } from "../../../sandbox/internet/class-git";
 import { delay } from "../../../shared/async/abort";
 import { DrydockError } from "../../../shared/errors";
 import type { Stop } from "../../../shared/async/lifetime";
@@ -70,6 +72,19 @@ export class PageClassroom extends Store<ClassState> implements Classroom {
     /** The signed-in student's. */
     get token(): string | undefined {
         return this.#account?.token;
+    }
+
+    get git(): ClassGit | undefined {
+        const { token } = this;
+        return token === undefined ? undefined : { site: this.parts.site, token, send: request => fetch(request) };
+    }
+
+    async ownWork(lesson: string): Promise<OwnWork> {
+        return this.#signedIn().client.call("own-work", { lesson });
+    }
+
+    async gitPassword(): Promise<string> {
+        return (await this.#signedIn().client.call("git-password", {})).password;
     }
 
     /** Call it at the start, and when another tab may have signed in or out. False if the page must be loaded anew. */

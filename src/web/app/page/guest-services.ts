@@ -1,4 +1,10 @@
 /** What serves the page's guest, wherever it runs: its internet, the packs, and the server that may host it. */
+import { Store } from "../../../shared/state/store";
+import { memoryStorage } from "../../../sandbox/internet/hub/storage/storage";
+import type { Lesson } from "../../../course/format/lesson";
+import type { Internet } from "../../../sandbox/internet/internet";
+import { isOwnWork } from "../session/real-images";
+import { withClassGit } from "../../../sandbox/internet/class-git";
 import { siteStorage } from "../../../shared/browser/site";
 import { KeptValues } from "../../../shared/storage/saved-values";
 import { isFramed } from "../startup/framed";
@@ -20,11 +26,13 @@ export interface GuestServices {
     /** undefined: the guest runs in the VM. */
     remote: ServerGuest | undefined;
     network: ServerGuest["network"] | ReturnType<typeof createNetwork>;
+    /** For a VM that tests this project. It sees none of the student's pushed images. */
+    testInternet: (project: Lesson) => { internet: Internet; hasRealImages: boolean };
 }
 
 export async function openGuestServices(
     { opening: { base, nativeSecret }, tell }: Page,
-    { config }: Site,
+    { config, inClass }: Site,
     { sandbox, standIns, presentLesson }: Claim,
     { drill }: Visit,
 ): Promise<GuestServices> {
@@ -36,26 +44,33 @@ export async function openGuestServices(
         nativeSecret === undefined
             ? sandbox
             : new (await import("../server-guest/native-guest")).NativeGuest(nativeSecret, standIns, presentId);
-    if (remote) {
-        remote.attempt = drill?.seed;
-        return { held, packs, remote, network: remote.network };
-    }
     // a page around this one could disguise the question
     const mayAsk = config.mirrorOffer && isLoopbackHost(location.host) && !isFramed();
     const consent = mayAsk ? rememberedConsent() : undefined;
-    const internet = createPageInternet({
-        consent,
-        base,
-        bundle,
-        held,
-        config,
-        buildPack: packs.build,
+    const parts = { consent, base, bundle, held, config, buildPack: packs.build, tell };
+    const testInternet: GuestServices["testInternet"] = ({ id }) => ({
+        internet: createPageInternet({
+            ...parts,
+            standIns: new Store(true),
+            presentId: () => id,
+            prefersMirror: () => true,
+            hub: memoryStorage(),
+        }),
+        hasRealImages: config.mirror === true || consent?.choice.state === "on",
+    });
+    if (remote) {
+        remote.attempt = drill?.seed;
+        return { held, packs, remote, network: remote.network, testInternet };
+    }
+    const own = createPageInternet({
+        ...parts,
         standIns: standIns.on,
         presentId,
-        tell,
+        prefersMirror: () => isOwnWork(presentLesson()),
         openHub: drill?.openHub,
     });
-    return { held, packs, remote, network: createNetwork(internet, standIns, consent) };
+    const internet = withClassGit(own, () => inClass?.classroom.git);
+    return { held, packs, remote, network: createNetwork(internet, standIns, consent), testInternet };
 }
 
 /** The site's and not a profile's, so that it also holds in an opened link. */

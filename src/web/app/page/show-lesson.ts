@@ -69,7 +69,7 @@ export async function showLesson(
         beforeStart: machineStart.beforeStart,
         native: services.remote !== undefined,
         needs: needsOf(lesson),
-        usesRealImages: () => usesRealImages(presentId(), config, services.network),
+        usesRealImages: () => usesRealImages(claim.presentLesson(), config, services.network),
         lesson: first,
         network: services.network,
         running,
@@ -109,6 +109,11 @@ export async function showLesson(
         webContainers: config.webContainers,
         kept: keeper && checkpointList(page, keeper, present),
         drill: visit.drill,
+        testProject: async (...args) => {
+            // the warm-up of the student's own VM would compete for the CPU
+            void session.giveWay();
+            return (await import("../project/test-in-tab")).testInTab(opening, services, ...args);
+        },
         terminals: recalledTerminals(lesson.id, machineStart.memory),
         settings,
         picture: (id, path) => site.content.picture(id, path),

@@ -12,7 +12,7 @@ import { withMirror } from "../../../sandbox/internet/mirror/with-mirror";
 import { createInternet } from "../../../sandbox/internet/router";
 import type { Bundle, Internet } from "../../../sandbox/internet/internet";
 import type { BuildPack } from "../../../sandbox/internet/packs/unbuilt";
-import { PLAYGROUND, usesFrozenOf } from "../../../course/format/lesson-address";
+import { usesFrozenOf } from "../../../course/format/lesson-address";
 import type { Config } from "../startup/config";
 import { explainBundle } from "../offline/not-downloaded";
 import { escapePlus } from "../../../shared/domain/plus-in-paths";
@@ -29,6 +29,8 @@ interface PageInternetParts {
     standIns: Readable<boolean>;
     /** Of the lesson that is open. */
     presentId: () => string;
+    /** Whether the mirror's images come before the catalogue's now. */
+    prefersMirror?: () => boolean;
     tell: (error: DrydockError) => void;
     /** Where the student has to agree to the mirror. */
     consent?: MirrorConsent | undefined;
@@ -55,7 +57,7 @@ export function createPageInternet(parts: PageInternetParts): Internet {
     );
     const own = withFrozen(internet, { courses: () => frozenFor(presentId()), bundle, standIns, report: tell });
     const mirror = config.mirror || consent ? createHttpMirror(new URL("..", base)) : undefined;
-    const isFirst = (): boolean => presentId() === PLAYGROUND;
+    const isFirst = (): boolean => parts.prefersMirror?.() ?? false;
     const mirrored = withMirror(own, mirror, { standIns, isFirst });
     return withDefaultIndexes(
         consent

@@ -1,4 +1,5 @@
 /** The student's session and workbench, for a draft. Nothing of their files and progress is stored. */
+import { runRubric } from "../../../course/project/run-rubric";
 import type { OpenTarget } from "../../../authoring/solver/guest-target";
 import type { Lesson } from "../../../course/format/lesson";
 import { createEngine } from "../../../course/runner/lesson-runner";
@@ -66,6 +67,10 @@ export class PageBench implements Bench {
             course,
             sandbox: this.session,
             webContainers: config.webContainers,
+            testProject: async (project, files, options) => {
+                const target = await this.openTarget(project, options.signal);
+                return runRubric(project, files, target.guest(), options).finally(() => target.close());
+            },
         });
         this.workbench.start();
     }

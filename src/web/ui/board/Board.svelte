@@ -2,6 +2,7 @@
     import "../forms/forms.css";
     import { onMount, untrack } from "svelte";
     import { MediaQuery } from "svelte/reactivity";
+    import Later from "../common/Later.svelte";
     import type { Settings } from "../common/settings.svelte";
     import Tabs from "../forms/Tabs.svelte";
     import BoardHeader from "./BoardHeader.svelte";
@@ -76,6 +77,10 @@
 {:else if board && dialog?.kind === "export"}<ExportDialog {board} {onclose} />
 {:else if board && dialog?.kind === "announcements"}<AnnouncementsDialog {board} {onclose} />
 {:else if board && dialog?.kind === "statistics"}<StatisticsDialog {board} {onclose} />
+{:else if board && dialog?.kind === "marking"}<Later
+        load={() => import("./marking/MarkingDialog.svelte")}
+        props={{ board, onclose }}
+    />
 {:else if board && dialog?.kind === "present"}<PresentDialog {onclose} />
 {:else if board && dialog?.kind === "help" && student}
     {#key student.id}<HelpDialog {board} {student} report={dialog.report} {settings} {onclose} />{/key}

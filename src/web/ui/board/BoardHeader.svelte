@@ -24,6 +24,11 @@
             <button class="button" onclick={() => (view.dialog = { kind: "exams" })}>Exams</button>
             <button class="button" onclick={() => (view.dialog = { kind: "announcements" })}>Announcements</button>
             <button class="button" onclick={() => (view.dialog = { kind: "statistics" })}>Statistics</button>
+            {#if board.lessons.some(({ project, steps }) => project ?? steps.some(({ manual }) => manual))}
+                <button class="button" disabled={view.projector} onclick={() => (view.dialog = { kind: "marking" })}
+                    >Marking</button
+                >
+            {/if}
             {#if view.isInstructor}
                 <button class="button" onclick={() => (view.dialog = { kind: "present" })}>Present</button>
                 <button class="button" onclick={() => (view.dialog = { kind: "courses" })}>Courses</button>

@@ -14,7 +14,7 @@ import { inSection, sectionsOf } from "./model/sections";
 
 export type BoardDialog =
     | { kind: "join" | "assignments" | "courses" | "exams" | "export" | "people" }
-    | { kind: "announcements" | "present" | "statistics" }
+    | { kind: "announcements" | "present" | "statistics" | "marking" }
     | { kind: "help"; student: number; report?: string | undefined }
     | { kind: "student"; student: number; lesson: string | undefined; step?: string | undefined };
 

@@ -6,6 +6,7 @@ import ClassTools from "./ClassTools.svelte";
 import { CLASS_VIEW, type ClassView } from "./class-view.svelte";
 import ExamPage from "./exams/ExamPage.svelte";
 import PresentedTerminal from "./live/PresentedTerminal.svelte";
+import OwnWorkPanel from "./project/OwnWorkPanel.svelte";
 import { CLASS_SLOTS, type ClassSlots } from "./slots";
 
 /** For Svelte's `mount`: it fills the page's slots. */
@@ -17,6 +18,7 @@ export function classContext(view: ClassView): Map<unknown, unknown> {
         Status: ClassStatus,
         Card: ClassCard,
         Notes: ClassNotes,
+        OwnWork: OwnWorkPanel,
         Exam: ExamPage,
         get name() {
             return view.member?.name;

@@ -1,4 +1,5 @@
 /** What the student's page shows of a class, and what can be done in it. */
+import type { OwnWork } from "../../../classroom/api/projects";
 import type { DrydockError } from "../../../shared/errors";
 import type { Readable } from "../../../shared/state/store";
 import type { ExpectationResult } from "../../../course/checks/check";
@@ -84,4 +85,8 @@ export interface Classroom extends Readable<ClassState> {
     hand(message: string | null): Promise<void>;
     /** Resolves when the report is stored. It is sent with the rest of the work. */
     report(report: CheckReport): Promise<void>;
+    /** For a project, or a lesson with written answers. */
+    ownWork(lesson: string): Promise<OwnWork>;
+    /** A new one, for git on the student's own computer. */
+    gitPassword(): Promise<string>;
 }

@@ -15,6 +15,8 @@ export interface ClassSlots {
     readonly Card: Component;
     /** Below a lesson's title, or with `step` in that step. */
     readonly Notes: Component<{ lesson: string; step?: string }>;
+    /** In a lesson that staff mark: its feedback, and a project's repository. */
+    readonly OwnWork: Component<{ lesson: string }>;
     /** The page of one exam. */
     readonly Exam: Component<{ id: string }>;
     /** The signed-in student's; undefined before joining. */

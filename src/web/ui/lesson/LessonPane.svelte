@@ -35,13 +35,15 @@
     const points = $derived(pointsWords(view.state.points.earned, view.state.points.possible));
     const allSteps = $derived(lesson.steps.length === 1 ? "the only step" : `all ${lesson.steps.length} steps`);
     const facts = $derived([
-        plural(lesson.minutes, "minute"),
+        lesson.project
+            ? `project · ${plural(Math.ceil(lesson.minutes / 60), "hour")}`
+            : plural(lesson.minutes, "minute"),
         lesson.difficulty,
         lesson.practice
             ? lesson.drill
                 ? "drill"
                 : "practice"
-            : view.passed > 0 && !isExam
+            : view.passed > 0 && !isExam && !lesson.project
               ? points
               : plural(view.state.points.possible, "point"),
         ...(help ? [help] : []),
@@ -99,18 +101,25 @@
                 </ul>
             </details>
         {/if}
+        {#if inClass && (lesson.project ?? lesson.steps.some(step => step.manual))}<inClass.OwnWork
+                lesson={lesson.id}
+            />{/if}
         {#if lesson.prepare}<SceneNote {view} place={LESSON_SCENE} scene={lesson.prepare} />{/if}
         {#if view.timer}<TimerNote {view} timer={view.timer} />{/if}
     </header>
     <div class="steps" hidden={view.timer?.phase.kind === "waiting"}>
-        {#each lesson.steps as step, index (step.id)}
-            <StepSection {step} number={index + 1} />
-        {/each}
+        {#if lesson.project}<Later load={() => import("../project/Rubric.svelte")} />
+        {:else}
+            {#each lesson.steps as step, index (step.id)}
+                <StepSection {step} number={index + 1} />
+            {/each}
+        {/if}
     </div>
     {#if lesson.drill}
         {#if workbench.drill}
             <Later load={() => import("../practice/DrillEnd.svelte")} props={{ drill: workbench.drill }} />
         {/if}
+    {:else if lesson.project}<!-- it is complete when it is submitted -->
     {:else if view.state.finished && isExam}
         <footer>
             <h2 id="lesson-end" tabindex="-1">Challenge complete</h2>
@@ -121,6 +130,7 @@
             <h2 id="lesson-end" tabindex="-1">Lesson complete</h2>
             <p>
                 You passed {allSteps}{lesson.practice ? "" : ` and earned ${points}`}.
+                {#if lesson.steps.some(step => step.manual)}Staff give the points for your written answers.{/if}
                 {#if help}Help used: {help}.{/if}
             </p>
             {#if lesson.recap}

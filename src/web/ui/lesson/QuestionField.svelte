@@ -21,6 +21,21 @@
     const mark = (choice: string, on: boolean) =>
         onanswer(joinChoices(question.choices.filter(one => (one === choice ? on : chosen.includes(one)))));
 
+    /** A transcript keeps no more of an answer. */
+    const LONGEST_WRITTEN = 4_000;
+
+    /** A long answer is saved in each pause, so that a reload does not lose it. */
+    let pause: ReturnType<typeof setTimeout> | undefined;
+    function typeWritten(text: string): void {
+        ontype?.(text);
+        clearTimeout(pause);
+        pause = setTimeout(() => saveWritten(text), 2_000);
+    }
+    function saveWritten(text: string): void {
+        clearTimeout(pause);
+        onanswer(text);
+    }
+
     /** Arrow keys select each radio button that they pass, and passing a choice is no guess. */
     let byArrow = false;
     let reached: string | undefined;
@@ -75,6 +90,15 @@
                 <span><Sentence text={choice} /></span>
             </label>
         {/each}
+    {:else if question.written}
+        <p class="note">Staff mark this answer. At most {LONGEST_WRITTEN.toLocaleString("en")} characters.</p>
+        <textarea
+            rows="6"
+            maxlength={LONGEST_WRITTEN}
+            aria-label="Your answer"
+            value={answer}
+            oninput={event => typeWritten(event.currentTarget.value)}
+            onchange={event => saveWritten(event.currentTarget.value)}></textarea>
     {:else}
         <input
             class="text"
@@ -139,6 +163,16 @@
         background: var(--paper);
         font-family: var(--mono);
         font-size: var(--text-code);
+    }
+    textarea {
+        width: 100%;
+        padding: 6px 9px;
+        border: 1px solid var(--ink-3);
+        border-radius: var(--radius);
+        background: var(--paper);
+        color: inherit;
+        font: inherit;
+        resize: vertical;
     }
     fieldset :global(code) {
         font-size: 0.92em;

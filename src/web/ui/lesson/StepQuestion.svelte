@@ -13,7 +13,7 @@
     const note = $derived(
         question.prediction
             ? "This is a prediction: a wrong one costs nothing."
-            : price > 0
+            : price > 0 && !question.written
               ? `Each wrong ${question.choices.length > 0 ? "choice that you select" : "answer"} costs ${plural(price, "point")}.`
               : undefined,
     );

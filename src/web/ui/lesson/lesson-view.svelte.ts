@@ -177,6 +177,10 @@ export class LessonView {
         this.#pending = pending;
     }
 
+    takeRun(passed: readonly string[]): void {
+        this.engine.takeRun(passed);
+    }
+
     choose(step: string): void {
         this.#open = step;
         this.engine.choose(step);

@@ -103,7 +103,8 @@
                     Students' browsers report these results. <code>drydock grades --verify</code> regrades the challenges
                     in the hand-ins, and keeps your overrides and your choice for late steps.{/if}
                 {#if board.results.some(({ held, lesson }) => held && lessons.includes(lesson))}
-                    Possible copies and unverified exam marks are held, and left out until you decide on them.
+                    Possible copies, unmarked work and unverified exam marks are held, and left out until you decide on
+                    them.
                 {/if}
                 {#if board.settings.roster.length === 0}
                     To get your LMS's gradebook export back filled in, start the class with <code>--roster</code>.

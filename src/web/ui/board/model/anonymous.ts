@@ -40,7 +40,9 @@ export function anonymous(board: Board, lessonWords: readonly string[] = []): Bo
     // who may have copied is not for the room, even by number
     const result = ({ flags: _flags, held: _held, ...one }: Result): Result => ({
         ...one,
-        ...(hasUnverified(one, "held") && { held: true }),
+        ...((hasUnverified(one, "held") || Object.values(one.steps).some(({ unmarked }) => unmarked)) && {
+            held: true,
+        }),
         steps: mapValues(one.steps, step),
         predictions: mapValues(one.predictions, withoutNames),
     });
@@ -48,7 +50,7 @@ export function anonymous(board: Board, lessonWords: readonly string[] = []): Bo
         settings: { ...board.settings, roster: board.settings.roster.map(() => ({ entry: "", name: "" })) },
         lessons: board.lessons,
         drills: board.drills,
-        students: board.students.map(student => ({
+        students: board.students.map(({ team: _team, ...student }) => ({
             ...student,
             name: anonymousName(student.id),
             entry: null,

@@ -14,7 +14,7 @@ import { helpWords } from "../../common/score-words";
 import { hasUnverified } from "./unverified";
 import { copyWords, latenessWords, minutes, unverifiedWords, verdictWords } from "./words";
 
-/** Both passed in the student's browser. "failed": verification or an instructor refused it. "held": it may be a copy. */
+/** Both passed in the student's browser. "failed": verification or an instructor refused it. "held": it may be a copy, or waits for staff. */
 export type CellStatus = ReturnType<typeof stepStatus> | "failed" | "held";
 
 export interface Column {
@@ -75,6 +75,19 @@ export function stepCell(
     now: number,
 ): Cell {
     const step = result?.steps[id];
+    if (step?.unmarked || (step?.isMarked && !step.override && !step.copy)) {
+        const [status, words] = step.unmarked
+            ? (["held", "not marked yet"] as const)
+            : (["passed", `marked by hand: ${plural(step.earned, "point")}`] as const);
+        return {
+            status,
+            isUnverified: false,
+            text: step.unmarked ? "to mark" : String(step.earned),
+            help: 0,
+            words,
+            rank: RANKS[status],
+        };
+    }
     const time = timeAt(student, lesson, id, now);
     const isOpen = !hasPassed(step);
     const copy = step?.override ? undefined : step?.copy;
@@ -129,10 +142,17 @@ function lessonCell(student: BoardStudent, lesson: BoardLesson, result: Result |
     )?.copy;
     const refusal = refused ? copyWords[refused].long : verdictWords.failed;
     const unverified = hasUnverified(result) && verdictWords["not-verified"];
+    const isUnmarked = Object.values(result?.steps ?? {}).some(({ unmarked }) => unmarked);
     const remarks = status === "held" ? ["held"] : [unverified, lateness && "late"];
     const help = cells.reduce((sum, cell) => sum + cell.help, 0);
     const words = [
-        status === "held" ? copyWords.held.long : status === "failed" ? refusal : status !== "open" && status,
+        status === "held"
+            ? isUnmarked
+                ? "not marked yet"
+                : copyWords.held.long
+            : status === "failed"
+              ? refusal
+              : status !== "open" && status,
         `${passed} of ${plural(cells.length, "step")}`,
         unverified,
         lateness,

@@ -10,6 +10,8 @@ import { copyWords, latenessWords, unverifiedWords, verdictWords } from "./words
 
 /** What leads from a step's points to those earned. `reported`: its points after the cost of help. */
 export function stepReasons(possible: number, reported: number, step: StepResult | undefined): string {
+    if (step?.unmarked) return "Not marked yet";
+    if (step?.isMarked && !step.override && !step.copy) return "Marked by hand";
     const help = step && helpWords(step.help);
     const cost = step?.pass ? sumPoints([possible, -reported]) : 0;
     const verdict = step?.verdict ? verdictWords[step.verdict.status] : "self-reported";
@@ -53,6 +55,23 @@ function describe(change: MarkChange, by: string, titleOf: (step: string) => str
             const { status, why = "" } = change.verdict;
             return { text: `Replay of ${titleOf(change.step)}: ${verdictWords[status]}.`, detail: why };
         }
+        case "marked": {
+            const { step, points } = change;
+            return {
+                text:
+                    points === null
+                        ? `${by} removed the mark of ${titleOf(step)}.`
+                        : `${by} gave ${plural(points, "point")} for ${titleOf(step)}.`,
+                detail: "",
+            };
+        }
+        case "adjustment":
+            return {
+                text: `${by} set this student's adjustment to ${plural(change.points, "point")}.`,
+                detail: change.note,
+            };
+        case "release":
+            return { text: `${by} ${change.released ? "released the mark" : "withdrew the release"}.`, detail: "" };
         case "verify-again":
             return { text: `${by} asked for a new replay.`, detail: "" };
         case "acceptance": {

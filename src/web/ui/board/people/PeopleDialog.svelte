@@ -8,6 +8,7 @@
     let { board, onclose }: { board: Board; onclose: () => void } = $props();
     const tabs = [
         ["sections", "Sections"],
+        ["teams", "Teams"],
         ["staff", "Staff"],
     ] as const;
     let tab = $state<(typeof tabs)[number][0]>("sections");
@@ -15,6 +16,9 @@
 
 <Modal title="People" {onclose}>
     <Tabs label="People" {tabs} bind:chosen={tab}>
-        {#if tab === "sections"}<Sections students={board.students} />{:else}<Staff settings={board.settings} />{/if}
+        {#if tab === "sections"}<Sections kind="section" students={board.students} />{:else if tab === "teams"}<Sections
+                kind="team"
+                students={board.students}
+            />{:else}<Staff settings={board.settings} />{/if}
     </Tabs>
 </Modal>

@@ -1,3 +1,4 @@
+<!-- Sorts students into sections, or into teams. -->
 <script lang="ts">
     import { SvelteSet } from "svelte/reactivity";
     import { LIMITS } from "../../../../classroom/api/limits";
@@ -8,14 +9,18 @@
     import { getBoardView } from "../board-view.svelte";
     import { hasWords } from "../model/arrange";
 
-    let { students }: { students: BoardStudent[] } = $props();
+    let { students, kind }: { students: BoardStudent[]; kind: "section" | "team" } = $props();
     const view = getBoardView();
     const submission = new Submission();
     const list = $props.id();
     const ticked = new SvelteSet<number>();
     let search = $state("");
-    let section = $state("");
-    const sectionOf = (student: BoardStudent): string => student.section ?? "no section";
+    let name = $state("");
+    let retroactive = $state(false);
+    const names = $derived(
+        kind === "section" ? view.sections : [...new Set(students.flatMap(({ team }) => team ?? []))].sort(),
+    );
+    const sectionOf = (student: BoardStudent): string => student[kind] ?? `no ${kind}`;
     const shown = $derived(
         students
             .filter(one => hasWords(`${one.name} ${sectionOf(one)}`, search))
@@ -30,22 +35,28 @@
     }
 
     async function move(): Promise<void> {
-        await view.client.call("board/section", { students: chosen, section: section.trim() || null });
+        const target = name.trim() || null;
+        await (kind === "section"
+            ? view.client.call("board/section", { students: chosen, section: target })
+            : view.client.call("board/team", { students: chosen, team: target, retroactive }));
         ticked.clear();
     }
 </script>
 
 <div class="form">
     <p class="form-note">
-        A section can have its own due dates and assistants. A roster's Section column sorts students as they join.
+        {#if kind === "section"}A section can have its own due dates and assistants. A roster's Section column sorts
+            students as they join.
+        {:else}A team shares a project's repository, mark and extension. A roster's Group column sorts students as they
+            join. A student who moves gets the new team's work instead of their own.{/if}
     </p>
     {#if students.length === 0}<p>Nobody has joined yet.</p>
     {:else}
         <input
             class="form-input"
             type="search"
-            aria-label="Find by name or section"
-            placeholder="Find by name or section"
+            aria-label="Find by name or {kind}"
+            placeholder="Find by name or {kind}"
             bind:value={search}
         />
         <div class="students" role="group" aria-label="Students">
@@ -70,12 +81,16 @@
         </div>
         <form class="form" onsubmit={submission.submit(move)}>
             <label class="form-field">
-                Move to section (empty for none)
-                <input class="form-input" {list} maxlength={LIMITS.name} bind:value={section} />
+                Move to {kind} (empty for none)
+                <input class="form-input" {list} maxlength={LIMITS.name} bind:value={name} />
             </label>
             <datalist id={list}
-                >{#each view.sections as one (one)}<option value={one}></option>{/each}</datalist
+                >{#each names as one (one)}<option value={one}></option>{/each}</datalist
             >
+            {#if kind === "team"}<label class="form-choice"
+                    ><input type="checkbox" bind:checked={retroactive} />Also in projects that are past their due date
+                    or released</label
+                >{/if}
             <Problem text={submission.problem} />
             <div><button class="button primary">Move {plural(chosen.length, "student")}</button></div>
         </form>

@@ -19,6 +19,11 @@
     const toReview = $derived(
         board.results.flatMap(result => {
             const { student, lesson, steps } = result;
+            // a project's failing test needs no decision
+            if (board.lessons.some(({ id, project }) => project && id === lesson))
+                return !isQueued(board, result) && Object.values(steps).some(one => one.unmarked && one.verdict)
+                    ? { student, lesson, words: "needs review, under Marking" }
+                    : [];
             if (hasUnverified(result, "held") && !isQueued(board, result))
                 return { student, lesson, words: unverifiedWords.held };
             const step = Object.values(steps).find(

@@ -1,0 +1,33 @@
+/** Runs a project's tests in a second VM, so that nothing but the files can make them pass. */
+import type { Lesson } from "../../../course/format/lesson";
+import { RequestWatch } from "../../../course/project/request-watch";
+import type { RubricRun } from "../../../course/project/results";
+import { runRubric, type RubricOptions } from "../../../course/project/run-rubric";
+import type { ProjectFiles } from "../../../course/project/submitted-files";
+import { openGuest } from "../../../machine/guest/guest";
+import { renamePreloadedImages } from "../../../machine/guest/preloaded-images";
+import { abortable } from "../../../shared/async/abort";
+import type { GuestServices } from "../page/guest-services";
+import { needsOf } from "../session/machine-needs";
+import type { Opening } from "../startup/opening";
+
+/** Rejects if the VM does not start. */
+export async function testInTab(
+    opening: Opening,
+    { packs, testInternet }: GuestServices,
+    project: Lesson,
+    files: ProjectFiles,
+    { signal, onItem }: Pick<RubricOptions, "signal" | "onItem">,
+): Promise<RubricRun> {
+    await abortable(packs.forLiveSetup(project), signal);
+    const { internet, hasRealImages } = testInternet(project);
+    const requests = new RequestWatch();
+    const machine = opening.createMachine(needsOf(project));
+    try {
+        const guest = await openGuest(machine, { internet: requests.watch(internet), signal });
+        if (hasRealImages) await guest.engineReady(signal).then(() => renamePreloadedImages(guest.agent, signal));
+        return await runRubric(project, files, guest, { signal, onItem, requests }).finally(guest.close);
+    } finally {
+        await machine.stop();
+    }
+}
