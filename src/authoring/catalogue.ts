@@ -56,6 +56,7 @@ function packageRows(wishes: Wishes, lock: ImageLock): string[][] {
         ),
         row("npm", "node.lab", "node", wishes.npm, lock.npm.length),
         row("go", "go.lab", "go", wishes.goModules, modules.length),
+        row("micromamba", "conda.lab", "conda", [...new Set(wishes.conda.flat())], lock.conda?.length ?? 0),
     ];
 }
 

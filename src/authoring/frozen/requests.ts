@@ -9,6 +9,7 @@ const INDEXES = new Map([
     ["debian.lab", "debian"],
     ["node.lab", "node"],
     ["go.lab", "go"],
+    ["conda.lab", "conda"],
 ]);
 
 function indexOf({ hostname, pathname }: URL): string | undefined {

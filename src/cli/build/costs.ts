@@ -1,7 +1,7 @@
 /** What `start` builds by itself, what it builds only when asked, and how long each takes. */
 import { packsOfLesson } from "../../authoring/lesson-packs";
 import type { BuiltImage } from "../../image/store/current-image";
-import { CORE, GENERAL_PACKS, withNeeds } from "../../image/builder/packs/list";
+import { CONDA, CORE, GENERAL_PACKS, withNeeds } from "../../image/builder/packs/list";
 import { BUILD_SECONDS, packSeconds } from "../../image/builder/progress/build-times";
 import { CLUSTERS, isLargeKind, kindOf, type LargeKind } from "../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../course/format/lesson";
@@ -13,8 +13,9 @@ export const isDataSystem = (name: string): boolean => isLargeKind(name) && CLUS
 
 /** In the order of the lessons. */
 export function backgroundPacks(lessons: readonly Lesson[]): string[] {
-    const wanted = lessons.filter(({ cluster }) => !cluster || !isDataSystem(kindOf(cluster)));
-    return [...new Set([...wanted.flatMap(packsOfLesson), ...GENERAL_PACKS])];
+    // these need further tools on the host
+    const wanted = lessons.map(packsOfLesson).filter(packs => !packs.some(one => one === CONDA || isDataSystem(one)));
+    return [...new Set([...wanted.flat(), ...GENERAL_PACKS])];
 }
 
 /** For these packs and those that they need, without the `built` ones. */

@@ -15,6 +15,7 @@ import { readPins, type Pins } from "./pins/pins";
 import { prefetchStage } from "./prefetch/stage";
 import { baseStage } from "./stages/base";
 import { compressedBaseStage } from "./stages/compressed-base";
+import { condaStage } from "./stages/conda";
 import { pinnedRefsOf } from "./stages/container-image";
 import { repositoryOf, type ContainerImage } from "./stages/container-images";
 import { hubStage } from "./stages/containers";
@@ -95,6 +96,7 @@ export async function planImage(workshop: Planning, pins?: Pins): Promise<Plan> 
         debian: debsStage(inputs, trust, await imageDebsStage(inputs, images)),
         node: npmPackagesStage(inputs),
         go: goModulesStage(inputs),
+        conda: condaStage(inputs),
     };
     const added = bundle.items.filter(item => item.kind === "image");
     const offeredRefs = [...images.keys()].flatMap(image => pinnedRefsOf(image, inputs));

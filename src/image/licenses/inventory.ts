@@ -36,7 +36,7 @@ export async function readInventory(folder: string, packs?: readonly string[]): 
         const inventory: Inventory = { id: manifest.id, base, packs: [] };
         for (const { name, images, index } of wanted.map(packNamed)) {
             if (manifest.packs && !manifest.packs.some(pack => pack.name === name)) continue;
-            if (index === "pip" && !manifest.internet.pip) continue;
+            if (index && !manifest.internet[index]) continue;
             const sections = name === ADDED_IMAGES ? containers.added() : [];
             for (const image of images) sections.push(...(await containers.sectionsOf(image)));
             if (index) sections.push(await readIndexSection(index, folder, lock));

@@ -71,6 +71,7 @@ export interface ImageManifest {
         /** .deb files */ debian: ImageFile;
         /** npm's tarballs */ node: ImageFile;
         /** Go modules */ go: ImageFile;
+        /** conda's packages; absent in images of earlier releases */ conda?: ImageFile;
         /** Docker Hub's images */ hub: ImageFile;
     };
     /** The packs that it has, each with a hash of its content. An image from before there were packs has them all. */

@@ -35,7 +35,15 @@ const base = v.object({
 const manifest = v.object({
     ...base.entries,
     id: v.string(),
-    internet: v.object({ python: file, pip: v.exactOptional(file), debian: file, node: file, go: file, hub: file }),
+    internet: v.object({
+        python: file,
+        pip: v.exactOptional(file),
+        debian: file,
+        node: file,
+        go: file,
+        conda: v.exactOptional(file),
+        hub: file,
+    }),
     packs: v.optional(v.array(v.object({ name: v.string(), id: v.string(), bytes: count }))),
     bareBase: v.optional(base),
 });

@@ -8,6 +8,7 @@ import type { Hono } from "hono";
 import { asDrydockError, DrydockError, messageOf } from "../../shared/errors";
 import { ownPythonHost } from "./own-host";
 import type { Readable } from "../../shared/state/store";
+import { condaLab } from "./package-indexes/conda-lab";
 import { debianLab } from "./package-indexes/debian-lab";
 import { withDefaultIndexes } from "./default-indexes/with-default-indexes";
 import { installerHost, installerScript } from "./docker-installer";
@@ -35,6 +36,7 @@ const hosts: Record<string, Host> = {
     "debian.lab": { what: "Debian packages for apt (list at http://debian.lab/)", open: debianLab },
     "node.lab": { what: "JavaScript packages for npm (list at http://node.lab/)", open: nodeLab },
     "go.lab": { what: "Go modules for go get (list at http://go.lab/)", open: goLab },
+    "conda.lab": { what: "conda packages for micromamba (list at http://conda.lab/)", open: condaLab },
 };
 
 /** The bundle's images and packages. It holds nothing of a guest, so guests can share it and its parsed indexes. */

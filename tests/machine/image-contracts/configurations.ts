@@ -298,6 +298,21 @@ export const configurations: readonly PromisedConfiguration[] = [
         variables: { HAPROXY_VERSION: "$VERSION" },
     },
     {
+        ref: "mambaorg/micromamba:2",
+        entrypoint: ["/usr/local/bin/_entrypoint.sh"],
+        command: ["/bin/bash"],
+        user: "mambauser",
+        folder: "/tmp",
+        variables: {
+            ENV_NAME: "base",
+            MAMBA_EXE: "/bin/micromamba",
+            MAMBA_ROOT_PREFIX: "/opt/conda",
+            MAMBA_USER: "mambauser",
+            MAMBA_USER_ID: "57439",
+            MAMBA_USER_GID: "57439",
+        },
+    },
+    {
         ref: "memcached:1.6",
         entrypoint: ["docker-entrypoint.sh"],
         command: ["memcached"],

@@ -1,5 +1,5 @@
 /** The promises of the images that programs are made in: systems, languages, compilers. */
-// @tests-packs core alpine-like apt python-full node gcc golang go-modules openjdk ruby
+// @tests-packs core alpine-like apt python-full node gcc golang go-modules openjdk ruby conda
 import { keepPromises } from "./test-contracts";
 import { alpineCommands, debiansAdduser, has } from "./contracts";
 
@@ -140,6 +140,14 @@ keepPromises([
                 "cd /tmp/web && printf 'package main\\nimport \"testing\"\\nfunc TestIt(t *testing.T) {}\\n' >main_test.go && go test . | grep ok",
             "modules come from go.lab, with everybody's hashes":
                 "cd /tmp/web && go get github.com/gorilla/mux && grep 'mux v1.8.1 h1:TuBL49tXwgrFYWhqrNgrUNEY92u81SPhu7sTdzQEiWY=' go.sum",
+        },
+    },
+    {
+        ref: "mambaorg/micromamba:2",
+        inside: {
+            "an ordinary user installs from conda.lab into the base environment":
+                "[ $(id -un) = mambauser ] && micromamba install -y -n base libzlib && ls /opt/conda/lib/libz.so.1",
+            "the entrypoint activates it": "[ $(_entrypoint.sh printenv CONDA_PREFIX) = /opt/conda ]",
         },
     },
     {

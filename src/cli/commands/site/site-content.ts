@@ -5,7 +5,15 @@ import { packsOfFrozen } from "../../../authoring/frozen/needs";
 import { packsOfLesson } from "../../../authoring/lesson-packs";
 import { ServedCourses } from "../../../authoring/served-courses";
 import { readFrozen, verifyFrozen } from "../../../image/headless/frozen/folder";
-import { CORE, packs as allPacks, packsOfImages, PIP, SAMPLES, withNeeds } from "../../../image/builder/packs/list";
+import {
+    CONDA,
+    CORE,
+    packs as allPacks,
+    packsOfImages,
+    PIP,
+    SAMPLES,
+    withNeeds,
+} from "../../../image/builder/packs/list";
 import { isLargeKind, kindOf, LARGE_KINDS, packWithCheckpoint } from "../../../course/format/cluster-setup/registry";
 import type { Lesson } from "../../../course/format/lesson";
 import { isPlayground } from "../../../course/format/lesson-address";
@@ -18,10 +26,12 @@ import { select, unusedCheckpoints } from "../../../authoring/selection";
 const APT = "apt";
 
 /** These do not fit into a default site, so their lessons are published only on request. */
-const LARGE_PACKS = [...LARGE_KINDS, "postgres", "prometheus"];
+const LARGE_PACKS = [...LARGE_KINDS, "postgres", "prometheus", CONDA];
 
 const comesWith = (pack: string, lesson: Lesson): boolean =>
-    isLargeKind(pack) ? Boolean(lesson.cluster?.[pack]) : packsOfImages(lesson.requires.images).includes(pack);
+    isLargeKind(pack) && lesson.cluster
+        ? Boolean(lesson.cluster[pack])
+        : packsOfImages(lesson.requires.images).includes(pack);
 
 /** What students install unasked, to look around in a container: 11 MB with their dependencies. */
 const EVERYDAY_DEBS = ["curl", "nano", "procps", "iputils-ping", "tree", "jq"];

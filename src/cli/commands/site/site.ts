@@ -38,7 +38,7 @@ ${publishHelp}
                     come with "core" or any --course. "kubernetes" adds the Kubernetes lessons and playground, which are
                     otherwise left out, and the prebuilt checkpoints of swarms, whose lessons otherwise take minutes to start.
                     "kafka", "cassandra", "hdfs" and "spark" each add that system's lesson and playground, "postgres"
-                    the lesson on Flask with PostgreSQL, and "prometheus" the one on monitoring
+                    what uses PostgreSQL, "conda" the lesson on conda, and "prometheus" the one on monitoring
   --prune DAYS      delete the files that have been out of use for this many days; 0 deletes all of them. A checkpoint on a deleted
                     base does not resume: its student continues in a fresh VM, with files and progress
   --no-build        use the current VM image as it is; fail if it lacks a pack

@@ -6,8 +6,9 @@ const clients = {
     debian: /\b(apt|apt-get|apk) (-\S+ )*(update|install|add)\b/,
     node: /\b(npm (install|i|ci|add)|npx|yarn|pnpm|corepack)\b/,
     go: /\bgo (get|install|mod)\b/,
+    conda: /\bmicromamba (install|create)\b/,
     // what Drydock's own lessons install beyond the core's Python packages, and the tools that need the published wheels
-    pip: /\b(prometheus[-_]client|uvx|(uv|poetry) (add|install|lock|pip|run|sync))\b/,
+    pip: /\b(prometheus[-_]client|cassandra-driver|uvx|(uv|poetry) (add|install|lock|pip|run|sync))\b/,
 };
 
 /** The indexes that a command anywhere in the lesson asks. The core's Python index is left out: every image has it. */

@@ -35,6 +35,7 @@ export const EMPTY_INDEXES: Record<PackageIndex, object> = {
     debian: { files: {}, packages: [] },
     node: { packages: {} },
     go: { modules: {} },
+    conda: { packages: [] },
 };
 
 /** The manifest, as far as it is known without assembling the image. The id depends on content alone. */
@@ -91,6 +92,7 @@ export async function assemble(folder: string, content: ImageContent): Promise<v
             debian: await index("debian"),
             node: await index("node"),
             go: await index("go"),
+            conda: await index("conda"),
             hub: await fileInPlace(folder, "internet/hub/catalogue.json"),
         },
     };

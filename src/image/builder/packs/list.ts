@@ -4,7 +4,7 @@ import { parseImage } from "../../../shared/domain/image-reference";
 import { nameOf, offeredImages, repositoryOf, type ContainerImage } from "../stages/container-images";
 
 /** The package indexes of the sandbox's internet, by their folders in an image. */
-export type PackageIndex = "python" | "pip" | "debian" | "node" | "go";
+export type PackageIndex = "python" | "pip" | "debian" | "node" | "go" | "conda";
 
 export interface Pack {
     name: string;
@@ -25,6 +25,9 @@ export const PIP = "pip";
 
 /** Stand-ins for the images of the Kubernetes tutorials. */
 export const SAMPLES = "samples";
+
+/** micromamba and a part of conda-forge. Only this pack needs micromamba on the host. */
+export const CONDA = "conda";
 
 const ALPINE_LIKE = "alpine-like";
 
@@ -55,7 +58,8 @@ export const packs: readonly Pack[] = [
     { name: "apt", summary: "Debian packages for apt", images: [], index: "debian", needs: [] },
     { name: "npm", summary: "JavaScript packages for npm", images: [], index: "node", needs: [] },
     { name: "go-modules", summary: "Go modules for go get", images: [], index: "go", needs: [] },
-    ...[...new Set(offeredImages.map(packNameOf))].filter(name => name !== CORE).map(imagePack),
+    ...[...new Set(offeredImages.map(packNameOf))].filter(name => name !== CORE && name !== CONDA).map(imagePack),
+    { ...imagePack(CONDA), summary: "micromamba, with Python and NumPy from conda-forge", index: "conda" },
     { name: ADDED_IMAGES, summary: "the images of `bundle add image`", images: [], needs: [] },
 ];
 

@@ -10,7 +10,16 @@ import { refuseNewerLock } from "./lock-format";
 import { root } from "../../../shared/node/project";
 import { fileLine } from "./archive/pinned-files";
 import type { Versions } from "./debian";
-import { jarPins, jarWishes, npmPackage, pipPins, pipWishes, wheel, type PinnedNpmPackage } from "./pinned";
+import {
+    condaPackage,
+    jarPins,
+    jarWishes,
+    npmPackage,
+    pipPins,
+    pipWishes,
+    wheel,
+    type PinnedNpmPackage,
+} from "./pinned";
 
 const versions = v.record(v.string(), v.string());
 
@@ -49,6 +58,8 @@ const wishesSchema = v.object({
     npm: v.array(v.string()),
     /** What go.lab offers, each with its version: the newest may need a newer Go than the golang image's. */
     goModules: v.array(v.pipe(v.string(), v.regex(/^\S+@v\d\S+$/))),
+    /** What conda.lab offers of conda-forge. Each list is solved as an environment of its own. */
+    conda: v.array(v.array(v.string())),
 });
 
 /** The optional fields are absent in the locks of earlier releases. */
@@ -74,6 +85,7 @@ const lockSchema = v.object({
     npm: v.array(npmPackage),
     /** Lines of go.sum. */
     goModules: v.array(v.string()),
+    conda: v.optional(v.array(condaPackage)),
     npmProgram: npmPackage,
     yarnProgram: v.optional(npmPackage),
     corepackProgram: v.optional(npmPackage),
@@ -163,6 +175,7 @@ export function differences(before: ImageLock | undefined, after: ImageLock): st
             ...[...Object.entries(lock.imageWheels ?? {}), ...Object.entries(lock.imageSources ?? {})].flatMap(
                 ([folder, pins]) => pins.map(({ filename, sha256 }) => [`${folder}: ${filename}`, sha256] as const),
             ),
+            ...(lock.conda ?? []).map(({ fn }) => [`conda: ${fn}`, "pinned"] as const),
             ...lock.goModules.map(line => {
                 const [path, version] = line.split(" ");
                 return [`go: ${path}@${version}`, version] as [string, string];

@@ -44,3 +44,21 @@ export type PipWishes = v.InferOutput<typeof pipWishes>;
 export type PipPins = v.InferOutput<typeof pipPins>;
 export type PinnedWheel = v.InferOutput<typeof wheel>;
 export type PinnedNpmPackage = v.InferOutput<typeof npmPackage>;
+
+/** A package's record in its channel's repodata.json, with `fn` for its file and `subdir` for its platform. */
+export const condaPackage = v.object({
+    name: v.string(),
+    version: v.string(),
+    build: v.string(),
+    build_number: v.number(),
+    depends: v.array(v.string()),
+    constrains: v.array(v.string()),
+    license: v.string(),
+    size: v.number(),
+    md5: v.string(),
+    sha256: wheel.entries.sha256,
+    subdir: v.picklist(["linux-64", "noarch"]),
+    fn: v.pipe(v.string(), v.regex(/^\w[\w.+!-]*$/)),
+});
+
+export type CondaPackage = v.InferOutput<typeof condaPackage>;

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import satisfies from "semver/functions/satisfies";
 import { DrydockError } from "../../../shared/errors";
 import { openDebian } from "./archive/open";
+import { resolveConda } from "./conda";
 import { refuseOlderPins } from "./downgrades";
 import { resolveGoModules } from "./go-modules";
 import { resolveJars } from "./jars";
@@ -57,6 +58,7 @@ export async function writeLock(
         pip,
         npm: await addNpmPackages(kept?.npm ?? [], wishes.npm, context),
         goModules,
+        conda: kept?.conda ?? (await resolveConda(wishes.conda, context)),
         npmProgram: await resolveNpmProgram(wishes.npmProgram, context),
         yarnProgram: await resolveNpmProgram(wishes.yarnProgram, context),
         corepackProgram: await resolveNpmProgram(wishes.corepackProgram, context),

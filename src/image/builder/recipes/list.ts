@@ -18,6 +18,7 @@ import { labstore } from "./labstore";
 import { mariadb } from "./mariadb";
 import { maven } from "./maven";
 import { memcached } from "./memcached";
+import { micromamba } from "./micromamba";
 import { nats } from "./nats";
 import { networkTools } from "./network-tools";
 import { nginx } from "./nginx";
@@ -86,4 +87,5 @@ export const recipes: Readonly<Record<string, PlanRecipe>> = {
     cassandra,
     hadoop,
     spark,
+    micromamba,
 };

@@ -16,6 +16,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
     [/^npm-packages$/, "Fetching npm packages"],
     [/^npm-programs$/, "Fetching npm and yarn"],
     [/^go-modules$/, "Fetching Go modules"],
+    [/^conda-packages$/, "Fetching conda packages"],
     [/^jars-.+$/, "Fetching Java libraries"],
     [/^kubernetes-programs$/, "Compiling Kubernetes"],
     [/^disk$/, "Writing the VM's disk"],

@@ -396,6 +396,15 @@ export const containerImages: readonly ContainerImage[] = [
         preloaded: "nothing",
     },
     {
+        ref: "mambaorg/micromamba:2",
+        folder: "micromamba",
+        pack: "conda",
+        version: "2.9.0",
+        tags: ["latest", "2.9"],
+        contents: "the conda package manager micromamba from conda-forge, on Debian 13",
+        preloaded: "nothing",
+    },
+    {
         ref: "docker/dockerfile:1",
         folder: "dockerfile",
         on: "scratch",

@@ -31,6 +31,7 @@ const REMARKS: Partial<Record<string, string>> = {
         "Apache-2.0; Traefik is under the MIT license. Compiled by Drydock, with the changes in vm-images/hub/kubernetes/edits.json.",
     node: "npm (Artistic-2.0), Corepack and libnode (both MIT) are changed by Drydock's recipe for this image. ICU's data is cut to fewer languages.",
     openjdk: `GPL-2.0 with the Classpath exception. ${JAVA_REMARK}`,
+    micromamba: "conda-forge's build, unchanged. /usr/share/doc/micromamba has its licenses.",
     uv: UV_REMARK,
     "uv-python": UV_REMARK,
 };

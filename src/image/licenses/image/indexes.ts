@@ -6,6 +6,7 @@ import { createFileBundle } from "../../store/file-bundle";
 import type { PackageIndex } from "../../builder/packs/list";
 import { SUITE } from "../../builder/pins/debian";
 import type { ImageLock } from "../../builder/pins/lock";
+import { readCondaIndex } from "../../../sandbox/internet/package-indexes/conda-lab";
 import { readGoIndex } from "../../../sandbox/internet/package-indexes/go-index";
 import { NODE_FOLDER, readNodeIndex } from "../../../sandbox/internet/package-indexes/node-index";
 import {
@@ -18,7 +19,7 @@ import type { Component, Section } from "../components";
 import { debianPackages } from "../dpkg";
 
 export const readIndexSection = (index: PackageIndex, folder: string, pins: ImageLock): Promise<Section> =>
-    ({ python, pip, debian, node, go })[index](folder, pins);
+    ({ python, pip, debian, node, go, conda })[index](folder, pins);
 
 const python = (folder: string): Promise<Section> => wheels(folder, PYTHON_FOLDER);
 
@@ -81,4 +82,16 @@ async function go(folder: string, { goModules }: ImageLock): Promise<Section> {
         }),
     );
     return { title: "Modules for go", remark: "Unchanged.", components };
+}
+
+async function conda(folder: string): Promise<Section> {
+    const components = (await readCondaIndex(createFileBundle(folder))).map(
+        ({ name, version, license }): Component => ({
+            kind: "other",
+            name,
+            version,
+            why: `${license}; info/recipe in its package has its build scripts and the address of its source`,
+        }),
+    );
+    return { title: "Packages for conda", remark: "From conda-forge, unchanged.", components };
 }
