@@ -65,9 +65,10 @@ refuse:
     majority:
       ask: "Anna's laptop can still reach Cleo's. What will it do with a sentence that she adds?"
       choices:
-        confirm: "Confirm the write"
+        confirm: "Acknowledge the write"
         refuse: "Refuse it, because Ben can't get a copy"
         wait: "Wait until Ben is back"
+      formerly: { confirm: ["Confirm the write"] }
       review:
         ask: "Anna, Ben and Cleo replicate a text on their three laptops, and every write needs two of them. Ben's is cut off, but Anna's still reaches Cleo's. What does Anna's do with a sentence that she adds?"
         explain: "Two of three is a quorum, so the majority side keeps working."
@@ -139,7 +140,7 @@ refuse:
       docker exec ben labctl append one "Nobody answered."
       ```
 
-      Anna's sentence is confirmed and Ben's is refused, which answers both questions. Reconnect Ben, and retry until his is confirmed too:
+      Anna's sentence is acknowledged and Ben's is refused, which answers both questions. Reconnect Ben, and retry until his is acknowledged too:
 
       ```bash run
       docker network connect cafe ben
@@ -152,11 +153,11 @@ accept:
   needs: [refuse]
   questions:
     ending:
-      ask: "Both endings were confirmed, Anna's first and Ben's second. What will the chapter contain after the laptops reconnect?"
+      ask: "Both endings were acknowledged, Anna's first and Ben's second. What will the chapter contain after the laptops reconnect?"
       choices: ["Both endings", "Only Anna's ending", "Only Ben's ending", "Each laptop keeps its own"]
       review:
         ask: "A store accepts writes on both sides of a partition, and the last write wins. On laptops with accurate clocks, Anna saves an ending to a chapter, and then Ben saves another. What does the chapter contain after they reconnect?"
-        explain: "The write with the later timestamp replaces the other, although both were confirmed."
+        explain: "The write with the later timestamp replaces the other, although both were acknowledged."
   expect:
     - history: { in: anna, key: two, holds: [{ kind: put, node: anna, outcome: done, missing: ben }, { kind: put, node: ben, outcome: done, missing: anna }] }
     - link: { between: [anna, ben], state: open }
@@ -166,7 +167,7 @@ accept:
         accept: "Only Ben's ending"
         explain: "The store keeps the write with the later timestamp. Whose was that? (If your chapter has both endings, they weren't written during the same partition. Get fresh laptops with `docker compose down -t 1` and `docker compose up -d`, and repeat this step.)"
   why:
-    history.missing: "Anna and Ben each need a confirmed write during the partition. Set `partition=ap` before you cut Ben off, so that the setting reaches his laptop too."
+    history.missing: "Anna and Ben each need an acknowledged write during the partition. Set `partition=ap` before you cut Ben off, so that the setting reaches his laptop too."
     history.not-lost: "No write has been lost yet. Have both of them write during the partition, then reconnect Ben and wait a few seconds."
     link.cut: "Ben is still cut off. Once both endings are written, reconnect him with `docker network connect cafe ben`, or click the cut links in the Cluster tab."
   observe:

@@ -12,7 +12,7 @@ docker exec anna labctl append one 'It rang again.'
 docker exec ben labctl append one 'Nobody answered.'
 docker network connect cafe ben
 docker exec ben labctl wait append one 'Nobody answered.'
-# a write is confirmed before its third copy has arrived
+# a write is acknowledged before its third copy has arrived
 docker exec anna labctl wait check converged
 #: answer cut = refuse
 #: answer majority = confirm

@@ -197,6 +197,8 @@ settings:
       prints: ["Today: Lentil soup", "Supplier key: set"]
       within: 60
     still-soup:
+      # a student reads on for longer than the old Pod responds
+      first: ["until [ $(kubectl get pods -l app=menu --no-headers | wc -l) = 1 ]; do sleep 1; done"]
       prints: ["configmap/menu patched", "Today: Lentil soup"]
       proves: { stale: "Lentil soup, until the container is replaced" }
     decoded:
@@ -238,23 +240,22 @@ orders:
           [ -n "$page" ] || { echo "The menu isn't responding on port 30080."; exit 1; }
           echo "A test order didn't end up on the volume. Is the volume mounted at the folder that menu.cgi writes to?"
           exit 1
+    - kubernetes: { kind: Deployment, name: menu, fields: { spec.strategy.type: Recreate } }
   wrong:
     - name: a claim that no Pod mounts
       run: ["#: save claim.yaml", "kubectl apply -f claim.yaml"]
       code: script.failed
   observe:
     ordered:
-      # the Pod without the volume can respond for another second, which is less than it takes to read on
-      first: ["until [ $(kubectl get pods -l app=menu --no-headers | wc -l) = 1 ]; do sleep 1; done"]
       prints: ["test-", "ada"]
     kept:
       prints: ["Orders:", "ada"]
       within: 60
   hints:
-    - "You need a new manifest for the claim, and two additions to deployment.yaml. Apply both files."
+    - "You need a new manifest for the claim, and three additions to deployment.yaml. Apply both files."
     - "`volumes` lines up with `containers`, and `volumeMounts` with `image`. Both use the same `name`. Mount the volume at the folder that contains `/data/orders`."
     - |
-      Save the example claim as claim.yaml, with `name: orders`. Add this at the end of deployment.yaml:
+      Save the example claim as claim.yaml, with `name: orders`. Put `strategy: { type: Recreate }` below `replicas`, and add this at the end of deployment.yaml:
 
       ```yaml copy
                 volumeMounts:
