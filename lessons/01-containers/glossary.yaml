@@ -11,4 +11,7 @@ data-centre:
   definition: "A building that houses many servers, with a fast network between them and redundant power and cooling."
 collocation:
   term: collocation
-  definition: "Running several workloads on the same machine, to use its capacity fully or to keep programs that talk to each other close. Also spelled colocation."
+  definition: "Running several workloads on the same machine, to use its capacity fully. Also spelled colocation."
+veth:
+  term: veth pair
+  definition: "Two virtual network interfaces that are joined like the ends of a cable. With one end in each, the pair connects two network [namespaces](glossary:namespace)."

@@ -1,3 +1,3 @@
 id: algorithms
 title: Distributed algorithms
-summary: Watch Raft elect a leader, then write a gossip protocol and a replicated counter, and test them on a network that fails.
+summary: Watch Raft elect a leader, write a gossip protocol and a replicated counter, make retries safe, and commit across two databases.

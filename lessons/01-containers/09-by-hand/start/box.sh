@@ -1,0 +1,3 @@
+# shellcheck shell=sh
+# Usage: sh box.sh COMMAND [ARGUMENT...]
+chroot /srv/box "$@"
