@@ -36,6 +36,7 @@ export async function solveLesson(
     const proof = await proveLesson(lesson, how, news, {
         open: one => openTarget(one, { native, startSandbox, signal: options.signal }),
         where: startSandbox ? " on a sandbox" : "",
+        native,
         ...options,
     });
     return { ...proof, ranIn: startSandbox ? "sandbox" : native ? "native" : "vm" };

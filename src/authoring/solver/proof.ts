@@ -49,6 +49,8 @@ export interface ProvingOptions {
     open: (lesson: Lesson) => Promise<OpenTarget>;
     /** For the verdict: " on a sandbox". */
     where?: string;
+    /** `open` makes native guests. */
+    native?: boolean | undefined;
     /** The later runs take these in turn. */
     variants?: readonly Lesson[] | undefined;
     /** Whose solution must not complete the challenge. */

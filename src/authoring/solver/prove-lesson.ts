@@ -18,9 +18,10 @@ export async function proveLesson(
     lesson: Lesson,
     { runs, prose: wantsProse, pause = 0, reloads, verbose }: HowToProve,
     { say, progress, onStep }: SolveNews,
-    { signal, open, where = "", inRoom = pLimit(1), variants = [], classmate }: ProvingOptions,
+    { signal, open, where = "", native, inRoom = pLimit(1), variants = [], classmate }: ProvingOptions,
 ): Promise<Proof> {
-    if (lesson.project) return proveProject(lesson, runs, { say, progress, onStep }, { signal, open, where, inRoom });
+    if (lesson.project)
+        return proveProject(lesson, runs, { say, progress, onStep }, { signal, open, where, native, inRoom });
     let milliseconds = 0;
     const machines = new FreshMachines(open, () =>
         say(

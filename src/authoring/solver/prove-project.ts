@@ -12,14 +12,14 @@ interface Trial extends Omit<Sample, "points"> {
     points: number | undefined;
 }
 
-type Options = Pick<ProvingOptions, "open" | "signal"> & Required<Pick<ProvingOptions, "inRoom" | "where">>;
+type Options = Pick<ProvingOptions, "open" | "signal" | "native"> & Required<Pick<ProvingOptions, "inRoom" | "where">>;
 
 /** The reference solution runs `runs` times, and everything else once. */
 export async function proveProject(
     lesson: Lesson,
     runs: number,
     { say, progress, onStep }: SolveNews,
-    { open, inRoom, where, signal = new AbortController().signal }: Options,
+    { open, inRoom, where, native, signal = new AbortController().signal }: Options,
 ): Promise<Proof> {
     const items = testedItems(lesson);
     const possible = sumPoints(items.map(({ points }) => points));
@@ -43,6 +43,7 @@ export async function proveProject(
         try {
             return await runRubric(lesson, filesOf(files), target.guest(), {
                 signal,
+                native,
                 onItem: ({ title }) => progress(`${name}: ${title}`),
             });
         } finally {

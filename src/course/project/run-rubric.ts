@@ -22,6 +22,8 @@ export interface RubricOptions {
     signal: AbortSignal;
     /** The one that the guest's internet goes through. */
     requests?: RequestWatch;
+    /** The guest shares this computer's kernel and its CPU counters, which say nothing about whether it is busy. */
+    native?: boolean | undefined;
     /** Called before each item, with the results so far. */
     onItem?: ((item: Step, items: RubricRun["items"]) => void) | undefined;
 }
@@ -54,11 +56,11 @@ export async function runRubric(
     lesson: Lesson,
     files: ProjectFiles,
     guest: Guest,
-    { signal: outer, requests = new RequestWatch(), onItem }: RubricOptions,
+    { signal: outer, requests = new RequestWatch(), native = false, onItem }: RubricOptions,
 ): Promise<RubricRun> {
     const ended = new AbortController();
     const signal = AbortSignal.any([outer, ended.signal]);
-    const tester = new ItemTester(guest, requests, signal);
+    const tester = new ItemTester(guest, requests, signal, native);
     const items: RubricRun["items"] = {};
     let escape: DrydockError | undefined;
     const onEscape = (why: string): void =>
@@ -111,6 +113,7 @@ class ItemTester {
         private readonly guest: Guest,
         private readonly requests: RequestWatch,
         private readonly signal: AbortSignal,
+        private readonly native: boolean,
     ) {
         const { agent } = guest;
         this.#sceneGuest = { agent, write: (path, content) => agent.files.write(`${WORKSPACE}/${path}`, content) };
@@ -137,7 +140,7 @@ class ItemTester {
         const found = await this.#run(item);
         if (found.status === "passed") this.requests.forgetMissingImage();
         if (found.status !== "failed") return found;
-        const isSlow = performance.now() - began >= SLOW.milliseconds;
+        const isSlow = !this.native && performance.now() - began >= SLOW.milliseconds;
         const doubt =
             this.requests.obstacle ??
             (isSlow && (await this.#staysBusy())
