@@ -95,6 +95,10 @@ jobs:
             arguments: lessons/06-data
           - name: lessons-kubernetes
             arguments: lessons/07-kubernetes
+          - name: lessons-projects
+            arguments: lessons/10-projects/01-ship lessons/10-projects/03-kv-store
+          - name: lessons-project-pipeline
+            arguments: lessons/10-projects/02-pipeline
     steps:
       - uses: actions/checkout@v6
         with:

@@ -11,6 +11,7 @@ const TRUSTING = /(?:^|[\s;&|(])(?:\.|source|sh|bash|awk|cmp|diff|cp)\s([^;&|)\n
 
 /** `folder`: the lesson's, among the course's `files`. */
 export function setupFileNotes(lesson: Lesson, folder: string, files: ReadonlyMap<string, FileContent>): Problem[] {
+    if (lesson.project) return []; // its tests run in a fresh machine
     // what is in the workspace is there for the student to edit
     const installed = new Set(
         [lesson, ...lesson.steps]

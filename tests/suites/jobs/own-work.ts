@@ -10,6 +10,7 @@ export function stepsWithoutBlocks(lesson: Lesson): string[] {
 
 /** `ownWork`: ids of the steps that clicking and guessing did not pass in a run by the lesson's text. */
 export function ownWorkProblems(lesson: Lesson, ownWork: readonly string[]): string[] {
+    if (lesson.project) return []; // all of it is own work, and its samples are its wrong answers
     // a drill's block only shows its symptom
     const withoutBlocks = lesson.drill ? lesson.steps.map(({ id }) => id) : stepsWithoutBlocks(lesson);
     const unguarded = lesson.steps.filter(

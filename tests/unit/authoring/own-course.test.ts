@@ -4,7 +4,16 @@ import { ownWorkProblems, stepsWithoutBlocks } from "../../suites/jobs/own-work"
 import { lessonsToSolve } from "./cached-course";
 
 // own-drills.test.ts has the rules for drills
-const lessons = lessonsToSolve().filter(({ drill }) => !drill);
+const lessons = lessonsToSolve().filter(({ drill, project }) => !drill && !project);
+const projects = lessonsToSolve().filter(({ project }) => project);
+
+test.each(["ship", "pipeline", "kv-store"])("the project %s has hidden items, a report and three samples", name => {
+    const { steps, samples } = projects.find(({ id }) => id === `projects/${name}`)!;
+    expect(steps.filter(({ hiddenItem }) => hiddenItem).length).toBeGreaterThan(0);
+    expect(steps.filter(({ manual }) => manual).map(({ id }) => id)).toEqual(["report"]);
+    expect(steps.reduce((sum, { points }) => sum + points, 0)).toBe(100);
+    expect(samples).toHaveLength(3);
+});
 
 test("each part ends with a challenge, but for those whose lessons share no system", () => {
     const last = new Map(lessons.map(lesson => [lesson.id.split("/")[0], lesson]));
