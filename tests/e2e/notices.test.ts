@@ -23,7 +23,7 @@ afterAll(async () => server?.close());
 test.each([
     ["the page", "svelte"],
     ["a worker", "zstddec"],
-    ["a worker", "@wasm-fmt/ruff_fmt"],
+    ["the editor", "@astral-sh/ruff-wasm-web"],
     ["the image", "v86"],
 ])("has the version and the licence text of what runs in %s: %s", (_where, name) => {
     const read = (file: string) => readFileSync(join(root, "node_modules", name, file), "utf8");

@@ -28,10 +28,9 @@ const loaders: Readonly<Record<string, () => Promise<Format>>> = {
     markdown: prettier("markdown", async () => [await import("prettier/plugins/markdown")]),
     yaml: prettier("yaml", async () => [await import("prettier/plugins/yaml")]),
     python: async () => {
-        const ruff = await import("@wasm-fmt/ruff_fmt/vite");
-        await ruff.default();
-        return (text, { tabSize, insertSpaces }) =>
-            ruff.format(text, "file.py", { indent_style: insertSpaces ? "space" : "tab", indent_width: tabSize });
+        const ruff = await import("./programs/ruff");
+        await ruff.init();
+        return (text, { tabSize, insertSpaces }) => ruff.formatPython(text, tabSize, insertSpaces);
     },
     shell: async () => {
         const shfmt = await import("@wasm-fmt/shfmt/vite");

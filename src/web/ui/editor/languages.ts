@@ -31,6 +31,8 @@ const byExtension: Readonly<Record<string, Language>> = {
     json,
     js: javascript,
     mjs: javascript,
+    cjs: javascript,
+    jsx: javascript,
     html,
     htm: html,
     css,

@@ -20,6 +20,7 @@ export function markProblems(
         onPause(model, look);
         if (model.getValue().trim() !== "") look(); // an empty file is not an error yet
     };
+    monaco.editor.getModels().forEach(follow);
     monaco.editor.onDidCreateModel(follow);
     monaco.editor.onDidChangeModelLanguage(({ model }) => {
         monaco.editor.setModelMarkers(model, owner, []);

@@ -5,6 +5,7 @@ import type { SchemaSource } from "./kubernetes/cluster-schemas";
 import { languageOf } from "./languages";
 import { colourise, monaco, useTheme } from "./monaco";
 import type { OpenFile } from "./open-file.svelte";
+import { helpWithProgram, isProgram } from "./programs/program-help";
 import { suggestionOptions } from "./suggestions";
 import type { FileSchema, YamlHelp } from "./yaml-language";
 
@@ -173,6 +174,7 @@ export class Surface {
             bracketColorizationOptions: plainBrackets,
         });
         this.#followYaml();
+        this.#followProgram();
         this.#reveal();
     }
 
@@ -193,7 +195,9 @@ export class Surface {
     relabel(file: OpenFile): void {
         const shown = this.#shown.get(file);
         const { id } = languageOf(file.path, file.text);
-        if (shown && shown.model.getLanguageId() !== id) monaco.editor.setModelLanguage(shown.model, id);
+        if (!shown || shown.model.getLanguageId() === id) return;
+        monaco.editor.setModelLanguage(shown.model, id);
+        this.#followProgram();
     }
 
     /**
@@ -214,6 +218,11 @@ export class Surface {
         if (this.#helps) return;
         this.#helps = true;
         this.#followYaml();
+        this.#followProgram();
+    }
+
+    #followProgram(): void {
+        if (this.#helps && this.model) helpWithProgram(monaco, this.model.getLanguageId());
     }
 
     #followYaml(): void {
@@ -239,6 +248,8 @@ export class Surface {
             shown.lifetime.end();
             this.#shown.delete(file);
         }
+        // names are completed from the models, also of tabs that have not been shown since a reload
+        for (const file of files) if (!this.#shown.has(file) && isProgram(languageOf(file.path).id)) this.#open(file);
     }
 
     /** Of the file on show. */
