@@ -20,6 +20,7 @@ export const commands: Commands = {
     import: async () => (await import("./commands/import")).importLessons,
     docs: async () => (await import("./commands/docs")).docs,
     course: async () => (await import("./commands/course")).course,
+    link: async () => (await import("./commands/link")).link,
     sources: async () => (await import("./commands/sources")).sources,
     solve: async () => (await import("./commands/solve")).solve,
     preview: async () => (await import("./commands/preview")).preview,

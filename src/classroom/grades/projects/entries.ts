@@ -26,7 +26,8 @@ export async function folderEntries(folder: string, skip?: string): Promise<Inco
             const name = raw.toString(isUtf8(raw) ? "utf8" : "latin1");
             const [inner, path] = [Buffer.concat([place, Buffer.from(sep), raw]), prefix + name];
             const found = await lstat(inner);
-            if (found.isFile()) entries.push({ kind: "file", path, size: found.size, read: () => readFile(inner) });
+            const [size, executable] = [found.size, (found.mode & 0o100) !== 0];
+            if (found.isFile()) entries.push({ kind: "file", path, size, executable, read: () => readFile(inner) });
             else if (!found.isDirectory()) entries.push({ kind: "link", path });
             else if ((isWanted(name) || name === ".git") && inner.toString() !== skip)
                 // reading it is an error of that one submission
