@@ -200,6 +200,7 @@ const allowed: Record<string, readonly string[]> = {
     ],
     "classroom/lti": ["classroom/api", "shared"],
     "classroom/server": [
+        "authoring",
         "classroom/git",
         "course/project",
         "classroom/outline",

@@ -8,7 +8,9 @@ import { COURSE_FILE, readCourseFile } from "../course/format/parse/course-file"
 import type { CourseAbout } from "../course/format/schema/course-schema";
 import type { FileContent } from "../course/format/file-tree";
 import type { Problem } from "../course/format/lesson";
+import { CourseFiles } from "../course/format/read/course-files";
 import { lessonFolders } from "../course/format/read/lesson-folders";
+import { REMIX_FILE } from "../course/format/read/names";
 import { lessonsFolder, readLessons } from "./read-lessons";
 import { shellWord } from "../shared/text/shell-word";
 
@@ -109,6 +111,12 @@ export function refuseExam({ shown, about }: { shown: string; about: CourseAbout
 /** Throws "course.no-lessons": a command that has looked at no lesson must not report success. */
 export function refuseEmpty({ shown, files }: CourseFolder): void {
     if (lessonFolders(files).size > 0) return;
+    const read = CourseFiles.from(files);
+    const cause = read.has(REMIX_FILE) && read.problems.find(({ note }) => !note);
+    if (cause) {
+        const { file, line, message, advice } = inCourse(shown, read.located(cause));
+        throw new DrydockError("course.no-lessons", `${file}:${line}: ${message}`, advice);
+    }
     const near = [...files.keys()].find(path => /^lessons\/.+\/[^/]*lesson[^/]*$/i.test(path));
     throw new DrydockError(
         "course.no-lessons",
@@ -120,7 +128,7 @@ export function refuseEmpty({ shown, files }: CourseFolder): void {
 /** The problem with its file as the person would name it. */
 export function inCourse(shown: string, problem: Problem): Problem {
     const named = (text: string) =>
-        text.replace(/(^|[\s"'(])lessons\/(?=\d\d-|(?:course|glossary)\.yaml)/g, `$1${shown}/`);
+        text.replace(/(^|[\s"'(])lessons\/(?=\d\d-|(?:course|glossary|remix)\.yaml)/g, `$1${shown}/`);
     return { ...problem, file: problem.file.replace(/^lessons/, () => shown), message: named(problem.message) };
 }
 

@@ -3,6 +3,7 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { delay } from "../shared/async/abort";
 import { listCourse } from "./list-course";
+import { sourceFolder } from "./read-lessons";
 
 /**
  * Milliseconds between two looks. The file system's own notices miss files that an editor replaces instead of writing,
@@ -10,11 +11,16 @@ import { listCourse } from "./list-course";
  */
 const LOOK_EVERY = 300;
 
-/** Another text when a file has come, gone or been written. */
+const pathsIn = async (folder: string): Promise<string[]> =>
+    (await listCourse(folder)).filter(({ kind }) => kind !== "link").map(({ path }) => path);
+
+/** Another text when a file has come, gone or been written, also in the course that it is a remix of. */
 export async function stateOf(folder: string): Promise<string> {
-    const files = (await listCourse(folder))
-        .filter(({ kind }) => kind !== "link")
-        .map(({ path }) => join(folder, path));
+    const paths = await pathsIn(folder);
+    const source = await sourceFolder(folder, paths);
+    // the parser reports a source that is missing
+    const borrowed = source === undefined ? [] : await pathsIn(source).catch(() => []);
+    const files = [...paths.map(path => join(folder, path)), ...borrowed.map(path => join(source!, path))];
     const states = await Promise.all(
         files.map(async path => {
             const { mtimeMs, size } = await stat(path);

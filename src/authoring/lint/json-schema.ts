@@ -7,6 +7,7 @@ import * as v from "valibot";
 import { checkKinds } from "../../course/checks/registry";
 import { placeField } from "../../course/format/cluster-setup/cluster";
 import { glossarySchema } from "../../course/format/glossary/schema";
+import { remixSchema } from "../../course/format/remix/schema";
 import { courseSchema } from "../../course/format/schema/course-schema";
 import { checksSchema, headerSchema, partSchema } from "../../course/format/schema/schema";
 
@@ -15,6 +16,7 @@ const makers = {
     lesson: () => titled("The front matter of lesson.md", convert(headerSchema)),
     part: () => titled("part.yaml: a part of a course", convert(partSchema)),
     course: () => titled("course.yaml: what a course says about itself", convert(courseSchema)),
+    remix: () => titled("remix.yaml: the source of a remix, and its changes", convert(remixSchema)),
     glossary: () => titled("glossary.yaml: the terms of a course or a part", convert(glossarySchema)),
 } satisfies Record<string, () => JsonSchema>;
 

@@ -33,6 +33,12 @@ export async function newStep(
             `The course in ${shown} has no lesson "${lesson}".`,
             suggestion(lesson, [...lessons.keys()]),
         );
+    if (files.originOf(place))
+        throw new DrydockError(
+            "new.unknown-lesson",
+            `The course in ${shown} takes "${lesson}" from another course, so it cannot add a step to it.`,
+            "Replace one of its steps in remix.yaml, or copy its folder into the part.",
+        );
     const onDisk = (name: string) => files.savedAs(`${place}/${name}`).slice("lessons/".length);
     // as they are on disk, so that nothing changes but their end
     const saved = new Map<string, string>();

@@ -45,6 +45,7 @@ export function lessonsIn(course: string | undefined, { course: about, parts }: 
             title: lesson.title,
             course: about?.title ?? course ?? "Lessons",
             part: part.title,
+            ...(!lesson.id.startsWith(`${part.id}/`) && { partId: inCourse(course, part.id) }),
             version: lesson.version,
             challenge: lesson.challenge ?? false,
             ...(lesson.project && { project: true }),

@@ -7,6 +7,7 @@ import {
     inCourse as shownIn,
     type CourseFolder,
 } from "../../authoring/course-folder";
+import { readUploaded } from "../../authoring/read-lessons";
 import { DrydockError } from "../../shared/errors";
 import { checkKinds } from "../../course/checks/registry";
 import type { Catalog } from "../grades/grades";
@@ -17,7 +18,6 @@ import type { Lesson } from "../../course/format/lesson";
 import { courseOf, examCourseId, inCourse, withoutCopyNumber } from "../../course/format/lesson-address";
 import { parseCourse } from "../../course/format/parse/parse";
 import { parseLesson } from "../../course/format/parse/parse-lesson";
-import { readPackage } from "../../course/format/packaging/course-package";
 import type { Bytes } from "../../shared/bytes/bytes";
 
 export interface SourceLesson extends GradedLesson {
@@ -69,9 +69,9 @@ export async function readCatalog(folders: readonly string[]): Promise<SourceCat
     };
 }
 
-/** `content`: a .drydock file, which has no folder. Rejects as `readPackage` does. */
+/** `content`: a .drydock file, which has no folder. Rejects as `readUploaded` does. */
 export const lessonInPackage = async (content: Bytes, id: string): Promise<SourceLesson | undefined> =>
-    lessonInFiles(await readPackage(new Blob([content])), id);
+    lessonInFiles(await readUploaded(content), id);
 
 /** From a course that is in memory, whatever has become of its folder. */
 export const lessonInFiles = (

@@ -2,9 +2,10 @@ import { zipSync } from "fflate";
 import { PACKAGE_ENDING, writePackage } from "../../../course/format/packaging/course-package";
 import type { Publication } from "../../../course/format/publish/course-files";
 import { standardPath } from "../../../course/format/read/names";
+import { listedLessons } from "../../../course/format/remix/borrow";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import type { DraftFiles } from "../../../shared/storage/saved-drafts";
-import { aboutCourse, lessonsIn, type Heading } from "../lessons/outline";
+import { aboutCourse, aboveLessons, lessonsIn, type Heading } from "../lessons/outline";
 import { isEmptyLesson } from "../lessons/read-lesson";
 
 const nameOf = (files: DraftFiles): string => aboutCourse(files)?.id ?? "course";
@@ -23,7 +24,10 @@ export function withoutEmptyLessons(draft: DraftFiles): { files: DraftFiles; les
     const lessons = all.filter(one => !empty.includes(one));
     const dropped = empty.map(({ folder }) => {
         const part = `${folder.split("/")[0]}/`;
-        return lessons.some(other => other.folder.startsWith(part)) ? `${folder}/` : part;
+        const isUsed =
+            lessons.some(other => other.folder.startsWith(part)) ||
+            listedLessons(aboveLessons(draft)).some(({ file }) => file.startsWith(`lessons/${part}`));
+        return isUsed ? `${folder}/` : part;
     });
     const files = new Map(
         [...draft].filter(([path]) => !dropped.some(folder => standardPath(path).startsWith(folder))),

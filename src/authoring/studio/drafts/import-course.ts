@@ -1,15 +1,11 @@
 /** A draft's first files, from a folder, a zip, a packed course or a lesson of the site. Nothing in them runs here. */
-import { withoutDiagramStyle } from "../../../course/format/diagrams/diagram-style";
-import { asText, type FileContent } from "../../../course/format/file-tree";
 import { writeGlossary } from "../../../course/format/glossary/write-glossary";
-import { lessonPath, picturePath } from "../../../course/format/lesson-address";
-import { parseDocument } from "../../../course/format/markdown/document";
-import { publishedName } from "../../../course/format/markdown/links";
+import { lessonPath } from "../../../course/format/lesson-address";
 import { isPublishedBeside } from "../../../course/format/markdown/markdown";
 import { idFrom, newCourseId } from "../../../course/format/new-ids";
 import { readPackage } from "../../../course/format/packaging/course-package";
 import { readPacked } from "../../../course/format/packaging/packed-course";
-import { readBack } from "../../../course/format/packaging/written-content";
+import { publishedFiles, type LoadFile } from "../../../course/format/packaging/published-files";
 import { SizeLimits } from "../../../course/format/read/limits";
 import { isIgnored, isInTree, isParsedName, standardPath } from "../../../course/format/read/names";
 import { removeInYaml } from "../../../course/format/yaml/edit-yaml";
@@ -85,12 +81,11 @@ function completed(files: DraftFiles, rules: object = {}): DraftFiles {
 }
 
 /** `id`: within the page. `load`: a file below the site. The copy refers to no other lesson. */
-export async function copyLesson(id: string, load: (path: string) => Promise<Response>): Promise<Imported> {
+export async function copyLesson(id: string, load: LoadFile): Promise<Imported> {
     const packed = readPacked(await (await load(lessonPath(id))).json());
     const folder = packed.id.replace(/(^|\/)/g, "$101-");
-    const own = new Map<string, FileContent>(
-        Object.entries(packed.files).map(([path, content]) => [`${folder}/${path}`, readBack(content)]),
-    );
+    const published = await publishedFiles(id, packed, load);
+    const own = new Map([...published].map(([path, content]) => [`${folder}/${path}`, content]));
     if (packed.terms) own.set("glossary.yaml", writeGlossary(packed.terms));
     const edit = new LessonEdit(withEdits(new Map(), own), folder);
     edit.header(yaml =>
@@ -98,16 +93,6 @@ export async function copyLesson(id: string, load: (path: string) => Promise<Res
     );
     for (const name of ["lesson.md", "checks.yaml"])
         edit.change(name, text => text.replace(/\[([^[\]]*)\]\(lesson:[^()]*\)/g, "$1"));
-    const { pictures, links } = parseDocument(edit.text("lesson.md"));
-    const named = [...pictures.map(({ path }) => path), ...links.map(({ address }) => address)].filter(
-        path => !path.includes(":") && isPublishedBeside(path),
-    );
-    for (const path of new Set(named.map(decodeURI))) {
-        const response = await load(picturePath(id, publishedName(path)));
-        const bytes = new Uint8Array(await response.arrayBuffer());
-        const svg = /\.svg$/i.test(path) ? asText(bytes) : undefined;
-        edit.put(path, svg === undefined ? bytes : withoutDiagramStyle(svg));
-    }
     requireValid(edit.files);
     return {
         files: completed(edit.files, { ...packed.rules, ...(packed.standIns && { standIns: true }) }),

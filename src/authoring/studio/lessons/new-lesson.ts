@@ -24,19 +24,25 @@ export function newCourse(title: string, lesson: NewLesson): DraftFiles {
     return withEdits(new Map(), new Map([["course.yaml", about], ...newLesson(new Map(), lesson).edits]));
 }
 
+export function newPart(
+    files: DraftFiles,
+    title: string,
+    summary: string,
+): { id: string; folder: string; edits: Map<string, string> } {
+    const id = idFrom(title, "part", one => partsIn(files).some(other => other.id === one));
+    const folder = nextFolder(files, "", id);
+    return { id, folder, edits: new Map([[`${folder}/part.yaml`, writeYaml({ id, title, summary })]]) };
+}
+
 export function newLesson(
     files: DraftFiles,
     { title: typedTitle, summary, part: typedPart, cluster, isProject }: NewLesson,
 ): { folder: string; edits: Edits } {
     const [title, partTitle] = [plainTitle(typedTitle), plainTitle(typedPart)];
-    const edits = new Map<string, string>();
-    const parts = partsIn(files);
-    let part: { id: string; folder: string } | undefined = parts.find(one => plainTitle(one.title) === partTitle);
-    if (!part) {
-        const id = idFrom(partTitle, "part", one => parts.some(other => other.id === one));
-        part = { id, folder: nextFolder(files, "", id) };
-        edits.set(`${part.folder}/part.yaml`, writeYaml({ id, title: partTitle, summary }));
-    }
+    const found = partsIn(files).find(one => plainTitle(one.title) === partTitle);
+    const { edits, ...part } = found
+        ? { ...found, edits: new Map<string, string>() }
+        : newPart(files, partTitle, summary);
     const ids = lessonsIn(files).map(({ id }) => id);
     const name = idFrom(title, "lesson", one => ids.includes(`${part.id}/${one}`));
     const folder = nextFolder(files, `${part.folder}/`, name);

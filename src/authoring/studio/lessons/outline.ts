@@ -24,6 +24,10 @@ export interface Heading {
 export const courseFilesOf = (files: Iterable<[string, Uint8Array]>): CourseFiles =>
     CourseFiles.from(new Map([...files].map(([path, bytes]) => [`lessons/${path}`, bytes])));
 
+/** Only the files of the course itself and of its parts, which is quick. */
+export const aboveLessons = (files: DraftFiles): CourseFiles =>
+    courseFilesOf([...files].filter(([path]) => path.split("/").length < 3));
+
 export const aboutCourse = (files: DraftFiles): CourseAbout | undefined =>
     readCourseFile(courseFilesOf([...files].filter(([path]) => standardPath(path) === "course.yaml")), []);
 

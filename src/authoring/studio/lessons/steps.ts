@@ -1,7 +1,7 @@
 /** Adds a step to a lesson's files, or takes one out. */
 import type { Lesson } from "../../../course/format/lesson";
-import { parseDocument } from "../../../course/format/markdown/document";
-import { solveActions, splitSolveScript } from "../../../course/format/solve-script";
+import { solveActions } from "../../../course/format/solve-script";
+import { ofProse, ofSolution, withSection, type Sections } from "../../../course/format/step-sections";
 import { removeInYaml, setInYaml } from "../../../course/format/yaml/edit-yaml";
 import type { LessonEdit } from "./lesson-edit";
 
@@ -13,12 +13,6 @@ export interface WrittenStep {
     fields: object;
     solve: readonly string[];
 }
-
-/** Where each step begins; lines count from 1. */
-type Sections = (text: string) => { id: string | undefined; line: number }[];
-
-const ofProse: Sections = text => parseDocument(text).steps;
-const ofSolution: Sections = text => splitSolveScript(text).sections.map(({ step, line }) => ({ id: step, line }));
 
 /** `index`: its place among the steps. */
 export function insertStep(
@@ -46,18 +40,8 @@ export function insertStep(
 
 export function removeStep(edit: LessonEdit, { steps }: Lesson, index: number): void {
     const { id, needs, solve, accepts = [], wrong = [] } = steps[index]!;
-    const removed = (sections: Sections) => (text: string) => {
-        const all = sections(text);
-        const at = all.findIndex(one => one.id === id);
-        if (at < 0) return text;
-        const { line } = all[at]!;
-        return text
-            .split("\n")
-            .toSpliced(line - 1, (all[at + 1]?.line ?? Infinity) - line)
-            .join("\n");
-    };
-    edit.change("lesson.md", removed(ofProse));
-    edit.change("solve.sh", removed(ofSolution));
+    edit.change("lesson.md", text => withSection(text, ofProse, id, undefined));
+    edit.change("solve.sh", text => withSection(text, ofSolution, id, undefined));
     for (const name of ["checks.yaml", "hidden.yaml"]) edit.change(name, text => removeInYaml(text, [id]));
     for (const other of steps.filter(one => one.needs.includes(id))) {
         const inherited = new Set(other.needs.flatMap(one => (one === id ? needs : one)));

@@ -79,7 +79,7 @@ function lessonChange(room: Classroom, pinned: CatalogLesson): CourseChange {
     const { db, catalog } = room;
     const current = catalog.current(pinned.id);
     const exam = examWith(db, pinned.id);
-    const part = partTarget(pinned.id);
+    const part = partTarget(pinned);
     const targets = [
         ...(current ? [lessonTarget(pinned.id)] : []),
         ...(catalog.outline.parts[part]?.includes(pinned.id) ? [part] : []),

@@ -7,6 +7,8 @@ import type { Revision } from "../../outline/outline";
 
 export interface CatalogLesson extends BoardLesson {
     scoring?: Scoring;
+    /** Within the page, for a lesson of a remix: its id names the part that it came from. */
+    partId?: string;
     /** See `Outline`. */
     revisions?: Revision[];
 }
@@ -17,16 +19,17 @@ export interface CourseOutline {
     parts: Record<string, string[]>;
 }
 
-/** Ids as in a `Target`. Both take a lesson's id. */
+/** Ids as in a `Target`. */
 export const lessonTarget = (lesson: string): string => `lesson:${lesson}`;
-export const partTarget = (lesson: string): string => `part:${lesson.slice(0, lesson.lastIndexOf("/"))}`;
+export const partTarget = ({ id, partId }: Pick<CatalogLesson, "id" | "partId">): string =>
+    `part:${partId ?? id.slice(0, id.lastIndexOf("/"))}`;
 
 export const maximumOf = (lessons: readonly CatalogLesson[]): number =>
     sumPoints(lessons.flatMap(({ steps }) => steps.map(({ points }) => points)));
 
 export function outlineOf(lessons: readonly CatalogLesson[]): CourseOutline {
     const parts: CourseOutline["parts"] = {};
-    for (const { id } of lessons) if (!isExamLesson(id)) (parts[partTarget(id)] ??= []).push(id);
+    for (const lesson of lessons) if (!isExamLesson(lesson.id)) (parts[partTarget(lesson)] ??= []).push(lesson.id);
     return { lessons: [...lessons], parts };
 }
 
@@ -49,14 +52,16 @@ const revisionOf = ({ version, steps }: CatalogLesson): Revision => ({ version, 
 
 /** The marking of `pinned` with the titles of `current`, whose work counts from now on too. */
 function keepMarking(pinned: CatalogLesson, current: CatalogLesson): CatalogLesson {
-    const { revisions = [] } = pinned;
+    const { revisions = [], partId: _moved, ...kept } = pinned;
     if (markingOf(pinned) === markingOf(current)) return { ...current, ...(revisions.length > 0 && { revisions }) };
     const revision = revisionOf(current);
     const isKnown = [revisionOf(pinned), ...revisions].some(
         ({ version, steps }) => version === revision.version && haveSameIds(steps, revision.steps),
     );
     return {
-        ...pinned,
+        ...kept,
+        ...(revisions.length > 0 && { revisions }),
+        ...(current.partId !== undefined && { partId: current.partId }),
         title: current.title,
         course: current.course,
         part: current.part,

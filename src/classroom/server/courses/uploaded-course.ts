@@ -1,12 +1,11 @@
 /** A course from the board, as students get it: without solutions and hidden checks. */
+import { readUploaded } from "../../../authoring/read-lessons";
 import { checkKinds } from "../../../course/checks/registry";
 import type { FileContent } from "../../../course/format/file-tree";
-import type { Problem } from "../../../course/format/lesson";
 import { INDEX_PATH } from "../../../course/format/lesson-address";
-import { readPackage } from "../../../course/format/packaging/course-package";
 import { packCourse } from "../../../course/format/packaging/pack-course";
 import { readIndex } from "../../../course/format/packaging/packed-course";
-import { WITHHELD_FILE } from "../../../course/format/packaging/withheld";
+import { comesFromWithholding } from "../../../course/format/packaging/withheld";
 import type { Bytes } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import type { ClassCourse } from "../../api/course-routes";
@@ -22,7 +21,7 @@ const refuse = (message: string, advice: string): DrydockError => refusal("class
 
 /** `content`: a .drydock file. Rejects with "class.bad-request". */
 export async function openUploaded(content: Bytes, publishedAt: number): Promise<UploadedCourse> {
-    const { about, files: sources } = await readPackage(new Blob([content])).catch((thrown: unknown) => {
+    const { about, files: sources } = await readUploaded(content).catch((thrown: unknown) => {
         throw thrown instanceof DrydockError ? refuse(thrown.message, thrown.advice) : thrown;
     });
     const { id, title } = about;
@@ -48,13 +47,6 @@ export async function openUploaded(content: Bytes, publishedAt: number): Promise
         files,
         bytes: [...files.values()].reduce((sum, { length }) => sum + length, 0),
     };
-}
-
-/** A .drydock file may lack a lesson's solution, and the parser then misses it and what it refers to. No check is lost. */
-function comesFromWithholding({ file, code }: Problem, sources: ReadonlyMap<string, FileContent>): boolean {
-    const folder = file.split("/", 3).join("/");
-    if (!sources.has(`${folder}/${WITHHELD_FILE}`) || sources.has(`${folder}/solve.sh`)) return false;
-    return file === `${folder}/solve.sh` || code === "lesson.unused-observation" || code === "lesson.dead-link";
 }
 
 const inFolder = (path: string): string => path.replace(/^lessons\//, "");

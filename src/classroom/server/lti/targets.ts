@@ -32,13 +32,14 @@ export function targetsOf({ db, catalog }: Classroom): Target[] {
     const { lessons, parts } = catalog.outline;
     const isRemoved = (ids: readonly string[]): boolean => !ids.some(id => catalog.current(id));
     const listed = new Set<string>();
-    for (const { id, title, course, part } of lessons.filter(lesson => !isExamLesson(lesson.id))) {
+    for (const lesson of lessons.filter(one => !isExamLesson(one.id))) {
+        const { id, title, course, part } = lesson;
         const add = (target: Pick<Target, "id" | "kind" | "title" | "lessons">): void =>
             void targets.push({ ...target, group: `${course}: ${part}`, isRemoved: isRemoved(target.lessons) });
-        const ofPart = parts[partTarget(id)];
-        if (ofPart && !listed.has(partTarget(id)))
-            add({ id: partTarget(id), kind: "part", title: part, lessons: ofPart });
-        listed.add(partTarget(id));
+        const ofPart = parts[partTarget(lesson)];
+        if (ofPart && !listed.has(partTarget(lesson)))
+            add({ id: partTarget(lesson), kind: "part", title: part, lessons: ofPart });
+        listed.add(partTarget(lesson));
         add({ id: lessonTarget(id), kind: "lesson", title, lessons: [id] });
     }
     return targets;

@@ -1,6 +1,7 @@
 /** The file that stands in a published lesson in place of its solution. */
 import * as v from "valibot";
-import type { Withheld } from "../lesson";
+import type { FileContent } from "../file-tree";
+import type { Problem, Withheld } from "../lesson";
 
 export const WITHHELD_FILE = "withheld.json";
 
@@ -25,4 +26,11 @@ export function readWithheld(text: string | undefined): Withheld | undefined {
     if (!read.success) return { files: true, compose: true, indexes: [] };
     const { format: _format, ...withheld } = read.output;
     return withheld;
+}
+
+/** A published lesson may lack its solution, and the parser then misses it and what it refers to. No check is lost. */
+export function comesFromWithholding({ file, code }: Problem, sources: ReadonlyMap<string, FileContent>): boolean {
+    const folder = file.split("/", 3).join("/");
+    if (!sources.has(`${folder}/${WITHHELD_FILE}`) || sources.has(`${folder}/solve.sh`)) return false;
+    return file === `${folder}/solve.sh` || code === "lesson.unused-observation" || code === "lesson.dead-link";
 }

@@ -10,10 +10,11 @@ import { findCircle } from "./needs";
 import { startFiles, type StartFiles } from "./start-from";
 import type { ImageUse } from "../requirements/image-uses";
 import { parseLesson, type ParsedLesson } from "./parse-lesson";
+import { comesFromWithholding } from "../packaging/withheld";
 import { CourseFiles } from "../read/course-files";
 import { LIMITS } from "../read/limits";
 import { recapCommands } from "../recap/cheat-sheet";
-import { lessonFolderOf, plainName } from "../read/names";
+import { BORROWED, lessonFolderOf, plainName, REMIX_FILE } from "../read/names";
 import { partSchema } from "../schema/schema";
 import { YamlFile } from "../yaml/yaml-file";
 
@@ -84,7 +85,7 @@ export function parseCourse(
             images.push(...one.images);
             if (!one.lesson) continue;
             const { id } = one.lesson;
-            if (part && !id.startsWith(`${part.id}/`))
+            if (part && !id.startsWith(`${part.id}/`) && !part.lessons.includes(id))
                 problems.push({
                     file: `${folder}/lesson.md`,
                     line: 2,
@@ -98,6 +99,18 @@ export function parseCourse(
         }
         if (!part) continue;
         const { id, title, summary, cheatSheet } = part;
+        const placeOf = ({ id: lesson }: Lesson): number => [...part.lessons, lesson].indexOf(lesson);
+        lessons.sort((one, other) => placeOf(one) - placeOf(other));
+        // in a remix, `borrowLessons` has said what is missing
+        if (!files.has(REMIX_FILE) && foldersOfPart.size === lessons.length)
+            for (const lesson of part.lessons.filter(one => !lessons.some(other => other.id === one)))
+                problems.push({
+                    file,
+                    line: 1,
+                    code: "lesson.unknown-lesson",
+                    message: `This part has no lesson "${lesson}".`,
+                    advice: 'To take it from Drydock\'s course, add a remix.yaml beside course.yaml, with "from: drydock".',
+                });
         parts.push({ id, title, summary, ...(cheatSheet && { cheatSheet }), lessons });
         const commands = recapCommands(lessons).flat().length;
         if (!cheatSheet && commands > LIMITS.cheatSheet)
@@ -151,7 +164,10 @@ export function parseCourse(
             advice: "Remove one of these from requires.lessons.",
         });
 
-    const located = problems.map(problem => files.located(problem));
+    const isAuthors = (problem: Problem): boolean =>
+        !files.originOf(problem.file) ||
+        (problem.code !== "lesson.unused-file" && !comesFromWithholding(problem, files));
+    const located = problems.filter(isAuthors).map(problem => files.located(problem));
     located.sort((one, other) => byText(one.file, other.file) || one.line - other.line);
     return {
         course: { about, parts },
@@ -219,7 +235,7 @@ function sortIntoFolders(files: ReadonlyMap<string, FileContent>, problems: Prob
             continue;
         }
         if (!part.lessons.has(second)) {
-            numbered(second, `lessons/${partFolder}/`);
+            if (!second.startsWith(BORROWED)) numbered(second, `lessons/${partFolder}/`);
             part.lessons.set(second, new Map());
         }
         part.lessons.get(second)!.set(rest.join("/"), content);

@@ -7,6 +7,7 @@ import { textOf, type FileContent } from "../file-tree";
 import type { Problem } from "../lesson";
 import type { ParsedCourse } from "../parse/parse";
 import { writeGlossary } from "../glossary/write-glossary";
+import { BORROWED, REMIX_FILE } from "../read/names";
 import { publishLesson } from "./lesson-files";
 import { YamlTemplate } from "./yaml-template";
 
@@ -48,7 +49,7 @@ export function publishCourse(
             publication.files.set(path, YamlTemplate.read(textOf(content))?.toString() ?? content);
         else if (glossary.files.get(path)?.length)
             publication.files.set(path, writeGlossary(glossary.files.get(path)!));
-        else publication.unused.push(path);
+        else if (path !== REMIX_FILE) publication.unused.push(path);
     }
 
     const lessons = course.parts.flatMap(part => part.lessons);
@@ -68,7 +69,8 @@ export function publishCourse(
             continue;
         }
         for (const [path, content] of published.files) publication.files.set(`${folder}/${path}`, content);
-        publication.unused.push(...published.unused.map(path => `${folder}/${path}`));
+        if (!folder.includes(`/${BORROWED}`))
+            publication.unused.push(...published.unused.map(path => `${folder}/${path}`));
         publication.solutions[withhold ? "withheld" : "published"].push(lesson.id);
         const paths = [...base].flatMap(([path, one]) => (secrets.has(one) && !own.has(`start/${path}`) ? [path] : []));
         if (paths.length > 0) publication.revealed.push({ lesson: lesson.id, paths });

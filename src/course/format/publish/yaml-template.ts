@@ -75,13 +75,24 @@ export class YamlTemplate {
         }
     }
 
-    /** Sets a field of the maps at `pattern`. */
-    set(pattern: Pattern, field: string, text: string): void {
+    /** Sets a field of the maps at `pattern`, to plain data or to what `nodeAt` gave. */
+    set(pattern: Pattern, field: string, value: unknown): void {
         for (const node of this.#nodesAt(pattern)) {
             if (!isMap(node)) continue;
-            node.set(field, this.#document.createNode(text));
+            node.set(field, this.#document.createNode(value));
             this.#changed = true;
         }
+    }
+
+    /** The first value at `pattern`, as it is written. */
+    nodeAt(pattern: Pattern): Node | undefined {
+        return this.#nodesAt(pattern).find(isNode);
+    }
+
+    /** The same as plain data. */
+    valueAt(pattern: Pattern): unknown {
+        const node = this.nodeAt(pattern);
+        return node && JSON.parse(unmask(JSON.stringify(node)));
     }
 
     /** Without comments. */

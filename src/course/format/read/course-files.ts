@@ -8,11 +8,17 @@ import { decodeFile } from "./decode";
 import { isIgnored, isInTree, isParsedName, standardPath } from "./names";
 import { tidy } from "./tidy";
 
+/** A borrowed lesson, and the line of the remix that its problems are reported at. */
+interface Origin extends Pick<Problem, "file" | "line"> {
+    id: string;
+}
+
 /** By standard path, with "lessons/" in front. */
 export class CourseFiles extends Map<string, FileContent> {
-    /** About names and encodings. */
+    /** About names, encodings and remix.yaml. */
     readonly problems: Problem[] = [];
     readonly #savedAs = new Map<string, string>();
+    readonly #borrowed = new Map<string, Origin>();
 
     /** `files`: as they were saved, with paths below a folder `lessons/` ("../../lessons/…" too). */
     static from(files: ReadonlyMap<string, FileContent>): CourseFiles {
@@ -42,7 +48,22 @@ export class CourseFiles extends Map<string, FileContent> {
 
     /** The problem with the name that its file has on disk. */
     located(problem: Problem): Problem {
-        return { ...problem, file: this.savedAs(problem.file) };
+        const origin = this.originOf(problem.file);
+        if (!origin) return { ...problem, file: this.savedAs(problem.file) };
+        const { column: _column, ...rest } = problem;
+        const message = `In ${[origin.id, ...problem.file.split("/").slice(3)].join("/")}: ${problem.message}`;
+        return { ...rest, file: this.savedAs(origin.file), line: origin.line, message };
+    }
+
+    /** Adds a lesson of another course. `files`: by path in its folder. */
+    borrow(folder: string, files: ReadonlyMap<string, FileContent>, origin: Origin): void {
+        for (const [path, content] of files) this.set(`${folder}/${path}`, content);
+        this.#borrowed.set(folder, origin);
+    }
+
+    /** undefined for what is in the course's own folder. */
+    originOf(path: string): Origin | undefined {
+        return this.#borrowed.get(path.split("/", 3).join("/"));
     }
 
     #add(standard: string, path: string, content: FileContent): void {

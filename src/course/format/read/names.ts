@@ -3,12 +3,18 @@ import { FROZEN_LOCK, isFrozenPart } from "../../../shared/domain/frozen-paths";
 
 export const LESSON_FILES = ["lesson.md", "checks.yaml", "solve.sh"];
 
+/** As `parseCourse` takes it. */
+export const REMIX_FILE = "lessons/remix.yaml";
+
+/** In place of a number, it begins the folder's name of a lesson that a remix has taken from another course. */
+export const BORROWED = "@";
+
 /** Folders of a lesson whose files go into the VM, byte for byte. */
 const TREES = ["start", "solution", "prepare", "sample-submissions"];
 
 /** The files that the parser reads, by the number of folders above them. */
 const PARSED = [
-    ["course.yaml", "glossary.yaml"],
+    ["course.yaml", "glossary.yaml", "remix.yaml"],
     ["part.yaml", "glossary.yaml"],
     [...LESSON_FILES, "hidden.yaml"],
 ];

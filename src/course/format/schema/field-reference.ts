@@ -4,6 +4,7 @@ import { PLACES } from "../../../shared/domain/hosts";
 import { courseSchema } from "./course-schema";
 import { termSchema } from "../glossary/schema";
 import { fenceLanguages } from "../markdown/fences";
+import { remixSchema } from "../remix/schema";
 import { headerSchema, partSchema, stepSchema } from "./schema";
 
 interface AnySchema extends v.GenericSchema {
@@ -24,6 +25,8 @@ export function lessonReference(): string {
         ...table(courseSchema as AnySchema),
         "## part.yaml",
         ...table(partSchema as AnySchema),
+        "## remix.yaml",
+        ...table(remixSchema as AnySchema),
         "## glossary.yaml, each term by its id",
         ...table(termSchema as AnySchema),
         "## lesson.md, front matter",

@@ -42,6 +42,19 @@ export const partSchema = v.strictObject({
         v.description("true: the same as requires.standIns in each lesson of the part."),
     ),
     cheatSheet: cheatSheetField,
+    lessons: v.pipe(
+        v.optional(
+            v.pipe(
+                v.array(line),
+                v.maxLength(200, "can have at most 200 lessons"),
+                v.check(ids => new Set(ids).size === ids.length, "must not name a lesson twice"),
+            ),
+            [],
+        ),
+        v.description(
+            "Ids of lessons, in order: the part's own, and those of the course that remix.yaml names. Own lessons that it leaves out follow them.",
+        ),
+    ),
 });
 
 /** MB of guest memory for a lesson that does not say. */

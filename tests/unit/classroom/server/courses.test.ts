@@ -176,3 +176,41 @@ test("a portable folder serves the course, and nothing beside it", async () => {
     expect((await lessonAt(room)).status).toBe(200);
     expect((await fetch(`${room.url}%63ourses/midterm/..%2f..%2findex.html`)).status).toBe(404);
 });
+
+test("an uploaded remix gets Drydock's lessons with their hidden checks, and keeps its marks when one moves", async () => {
+    const remix = async (first: string, second: string, from = "drydock") =>
+        base64(
+            await writePackage(
+                asCourse({
+                    "course.yaml": "id: mine\ntitle: Mine\nsummary: A remix.\n",
+                    "remix.yaml": `from: ${from}`,
+                    "01-a/part.yaml": `id: a\ntitle: A\nsummary: First.\nlessons: [${first}]\n`,
+                    "02-b/part.yaml": `id: b\ntitle: B\nsummary: Second.\nlessons: [${second}]\n`,
+                }),
+            ),
+        );
+    const lesson = "@mine/containers/limits";
+    const room = await openClass();
+    await publish(room.instructor, await remix("images/flask, containers/limits", "containers/challenge"));
+    expect(room.classes.main.catalog.outline.parts).toMatchObject({
+        "part:@mine/a": ["@mine/images/flask", lesson],
+        "part:@mine/b": ["@mine/containers/challenge"],
+    });
+    const challenge = await lessonInPackage(packageOf(room.classes.main.db, "mine")!, "@mine/containers/challenge");
+    expect(challenge!.steps.some(step => "hidden" in step)).toBe(true);
+
+    const student = await join(room, "Ada");
+    await student.client.call("save", {
+        lesson,
+        progress: { progress: progressIn(lesson, { memory: room.clock.now }), base: null },
+    });
+    const { results } = await room.snapshot();
+    expect(results).toHaveLength(1);
+    expect(
+        await publish(room.instructor, await remix("images/flask", "containers/limits, containers/challenge")),
+    ).toMatchObject({ isPublished: true });
+    expect(room.classes.main.catalog.outline.parts["part:@mine/b"]).toContain(lesson);
+    expect((await room.snapshot()).results).toEqual(results);
+
+    await expect(publish(room.instructor, await remix("a/b", "", "../other"))).rejects.toThrow(/folder \.\.\/other/);
+}, 60_000);
