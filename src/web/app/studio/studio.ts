@@ -5,6 +5,8 @@ import { DraftCopies } from "../../../authoring/studio/drafts/draft-copies";
 import { Draft } from "../../../authoring/studio/drafts/draft";
 import { copyLesson } from "../../../authoring/studio/drafts/import-course";
 import { aboutCourse } from "../../../authoring/studio/lessons/outline";
+import { SiteSource } from "../../../authoring/studio/remix/site-source";
+import type { LoadFile } from "../../../course/format/packaging/published-files";
 import { playground } from "../../../course/format/playground/playground";
 import { profileName } from "../../../shared/browser/profile";
 import { secureContext } from "../../../shared/browser/secure-context";
@@ -61,10 +63,9 @@ export async function openStudio(parts: StudioParts): Promise<void> {
     }
 }
 
-function showHome({ opening, site, settings, target }: StudioParts, saved: SavedDrafts, problem?: string): void {
-    history.replaceState(null, "", STUDIO_ADDRESS);
+function siteFiles({ opening, site }: Pick<StudioParts, "opening" | "site">): LoadFile {
     const fetchFile = site.opened.fetchFrom(opening.fetchFile);
-    const load = async (path: string): Promise<Response> => {
+    return async (path: string): Promise<Response> => {
         const response = await explainLesson(fetchFile(path));
         if (response.ok) return response;
         throw new DrydockError(
@@ -73,6 +74,11 @@ function showHome({ opening, site, settings, target }: StudioParts, saved: Saved
             "Check the connection to the server, then try again.",
         );
     };
+}
+
+function showHome({ opening, site, settings, target }: StudioParts, saved: SavedDrafts, problem?: string): void {
+    history.replaceState(null, "", STUDIO_ADDRESS);
+    const load = siteFiles({ opening, site });
     const library = new Library(saved, {
         copy: id => copyLesson(id, load),
         cleanUp: async id => {
@@ -129,6 +135,7 @@ async function showDraft(
         bench,
         machine,
         images,
+        source: new SiteSource(siteFiles({ opening, site })),
         playgrounds: site.config.playgrounds,
     });
     await studio.open(folder);

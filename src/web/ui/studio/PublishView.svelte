@@ -3,8 +3,8 @@
     import { lintPackage } from "../../../authoring/lint/lint-package";
     import { folderZip, packageFile, withoutEmptyLessons } from "../../../authoring/studio/drafts/export-course";
     import { LessonEdit } from "../../../authoring/studio/lessons/lesson-edit";
-    import { courseFilesOf } from "../../../authoring/studio/lessons/outline";
     import { inDraft } from "../../../authoring/studio/lessons/read-lesson";
+    import { listedLessons } from "../../../course/format/remix/borrow";
     import { setInYaml } from "../../../course/format/yaml/edit-yaml";
     import { saveBlob } from "../common/save-file";
     import Problem from "../forms/Problem.svelte";
@@ -16,9 +16,11 @@
     const { course, proof } = $derived(studio);
     const submission = new Submission();
     const { files, lessons, empty } = $derived(withoutEmptyLessons(course.files));
-    const { publication, problems, blocking } = $derived(lintPackage(courseFilesOf(files), course.images));
-    const shown = $derived(lessons.length > 0 ? course.certain(problems).map(inDraft) : []);
-    const canPack = $derived(course.about && lessons.length > 0 && course.certain(blocking).length === 0);
+    const resolved = $derived(course.remix.resolve(files));
+    const { publication, problems, blocking } = $derived(lintPackage(resolved, course.images));
+    const hasLessons = $derived(lessons.length > 0 || listedLessons(resolved).length > 0);
+    const shown = $derived(hasLessons && !course.remix.isLoading ? course.certain(problems).map(inDraft) : []);
+    const canPack = $derived(course.about && hasLessons && course.certain(blocking).length === 0);
     const failed = $derived(lessons.filter(({ folder }) => proof.hasPassed(folder) === false));
     const unproved = $derived(lessons.filter(({ folder }) => proof.hasPassed(folder) === undefined));
     const titles = (some: readonly { title: string }[]): string => some.map(({ title }) => title).join(", ");
@@ -36,7 +38,7 @@
 
 <main class="studio-sheet">
     <h1>Publish {course.about?.title ?? "the course"}</h1>
-    <Problem text={submission.problem} />
+    <Problem text={submission.problem ?? course.remix.failure} />
     <section class="studio-card">
         <h2>For students</h2>
         <p>
@@ -64,7 +66,14 @@
         {#if failed.length > 0}<p class="studio-note bad">
                 The proof failed, so students may be unable to finish: {titles(failed)}. See why under Prove.
             </p>{/if}
-        {#if lessons.length === 0}<p class="studio-note bad">Record at least one step first.</p>
+        {#if course.remix.isRemix}<p class="form-note">
+                The file holds copies of the lessons that you picked, as they are today. For later corrections and
+                hidden checks, upload the folder's zip to your class instead.
+            </p>{/if}
+        {#if !hasLessons}<p class="studio-note bad">
+                {course.remix.isRemix ? "Add a lesson under Remix first." : "Record at least one step first."}
+            </p>
+        {:else if course.remix.isLoading}<p class="studio-note">Loading the lessons…</p>
         {:else if !course.about}<p class="studio-note bad">This needs a course.yaml without mistakes.</p>
         {:else if !canPack}<p class="studio-note bad">Correct the problems below first.</p>
         {:else if unproved.length > 0}<p class="studio-note">

@@ -19,6 +19,7 @@
     import MachineView from "./MachineView.svelte";
     import ProveView from "./prove/ProveView.svelte";
     import PublishView from "./PublishView.svelte";
+    import RemixView from "./remix/RemixView.svelte";
     import { MODES, type Studio } from "./studio.svelte";
     import StudioHeader from "./StudioHeader.svelte";
 
@@ -59,6 +60,7 @@
         <select
             class="form-input"
             aria-label="Lesson"
+            hidden={course.lessons.length === 0}
             value={course.folder}
             onchange={async ({ currentTarget }) => {
                 await studio.changeLesson(currentTarget.value);
@@ -94,6 +96,7 @@
         </p>
     {/if}
     {#if studio.mode === "Edit"}<EditView {studio} />
+    {:else if studio.mode === "Remix"}<RemixView {studio} />
     {:else if studio.mode === "Prove"}<ProveView {studio} />
     {:else if studio.mode === "Publish"}<PublishView {studio} />
     {:else}<MachineView {studio} />{/if}

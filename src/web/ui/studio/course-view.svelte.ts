@@ -3,9 +3,11 @@ import type { Draft } from "../../../authoring/studio/drafts/draft";
 import { findLesson, referenceTo, type LessonReference } from "../../../authoring/studio/lessons/lesson-reference";
 import { aboutCourse, lessonsIn } from "../../../authoring/studio/lessons/outline";
 import { lessonProblems, readLesson } from "../../../authoring/studio/lessons/read-lesson";
+import type { SiteSource } from "../../../authoring/studio/remix/site-source";
 import type { Lesson, Problem } from "../../../course/format/lesson";
 import { DrydockError } from "../../../shared/errors";
 import type { DraftFiles } from "../../../shared/storage/saved-drafts";
+import { Remix } from "./remix/remix.svelte";
 
 /** A draft as it is saved, and the lesson that its author is working on. */
 export class CourseView {
@@ -14,21 +16,27 @@ export class CourseView {
     readonly about = $derived(aboutCourse(this.#files));
     readonly lessons = $derived(lessonsIn(this.#files));
     readonly heading = $derived(this.lessons.find(({ folder }) => folder === this.folder));
-    readonly lesson = $derived(this.heading && readLesson(this.#files, this.folder));
-    readonly problems = $derived.by(() =>
-        this.heading ? this.certain(lessonProblems(this.#files, this.folder, this.images)) : [],
-    );
+    readonly remix: Remix;
+    readonly lesson = $derived.by(() => this.heading && readLesson(this.remix.readable, this.folder));
+    readonly problems = $derived.by(() => [
+        ...(this.heading ? this.certain(lessonProblems(this.remix.readable, this.folder, this.images)) : []),
+        ...this.remix.problems,
+    ]);
 
     /** `images`: none if the site does not tell. */
     constructor(
         readonly draft: Draft,
         readonly images: readonly BundledImage[],
+        site: SiteSource,
     ) {
         this.#files = draft.files.state;
+        this.remix = new Remix(() => this.#files, site);
+        if (this.remix.isRemix) void this.remix.load();
         draft.files.subscribe(files => {
             const { reference } = this;
             this.#files = files;
             if (reference) this.follow(reference);
+            if (this.remix.isRemix) void this.remix.load();
         });
     }
 
@@ -56,6 +64,12 @@ export class CourseView {
     /** Throws "studio.unreadable". */
     requireLesson(): Lesson {
         if (this.lesson) return this.lesson;
+        if (!this.heading && this.remix.isRemix)
+            throw new DrydockError(
+                "studio.unreadable",
+                "Record, Try and Prove are for your own lessons, and this course has none yet.",
+                "To try the remix, download it under Publish, and open that file on the start page.",
+            );
         throw new DrydockError("studio.unreadable", "The lesson cannot be read.", "Correct its problems under Edit.");
     }
 }

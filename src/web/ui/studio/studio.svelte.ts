@@ -3,6 +3,7 @@ import type { Draft } from "../../../authoring/studio/drafts/draft";
 import type { DraftCopies } from "../../../authoring/studio/drafts/draft-copies";
 import { DraftWorkspace } from "../../../authoring/studio/drafts/draft-workspace";
 import { newLesson, type NewLesson } from "../../../authoring/studio/lessons/new-lesson";
+import type { SiteSource } from "../../../authoring/studio/remix/site-source";
 import type { Problem } from "../../../course/format/lesson";
 import { SizeLimits } from "../../../course/format/read/limits";
 import { DrydockError } from "../../../shared/errors";
@@ -16,7 +17,7 @@ import { ProofView } from "./prove/proof-view.svelte";
 import { Recording } from "./record/recording.svelte";
 import { SavedTake } from "./record/saved-take";
 
-export const MODES = ["Edit", "Record", "Try", "Prove", "Publish"] as const;
+export const MODES = ["Edit", "Remix", "Record", "Try", "Prove", "Publish"] as const;
 export type Mode = (typeof MODES)[number];
 
 interface StudioParts {
@@ -27,6 +28,7 @@ interface StudioParts {
     bench: Bench;
     machine: RecordingMachine;
     images: readonly BundledImage[];
+    source: SiteSource;
     /** As in config.json. */
     playgrounds: readonly string[] | undefined;
 }
@@ -43,7 +45,7 @@ export class Studio {
     constructor(readonly parts: StudioParts) {
         const { record, draft, saved, bench, machine, images } = parts;
         const { notices, question } = bench.workbench;
-        this.course = new CourseView(draft, images);
+        this.course = new CourseView(draft, images, parts.source);
         const files = new DraftWorkspace(draft, parts.copies);
         this.editor = new Editor(
             files,
@@ -86,6 +88,7 @@ export class Studio {
         this.select(this.recording.take?.folder ?? folder);
         if (this.course.lesson) await this.parts.bench.show(this.course.lesson, this.course.folder);
         if (this.recording.take) this.#mode = "Record";
+        else if (!this.course.heading && this.course.remix.isRemix) this.#mode = "Remix";
     }
 
     /** The first lesson, if there is none in that folder. */
@@ -131,7 +134,7 @@ export class Studio {
         await this.course.draft.edit(new Map(added));
     }
 
-    async showProblem({ file, line }: Problem): Promise<void> {
+    async showProblem({ file, line }: Pick<Problem, "file" | "line">): Promise<void> {
         this.#mode = "Edit";
         if (this.course.files.has(file)) await this.editor.show(file, { line });
     }

@@ -17,6 +17,7 @@ export const lessonSchemas: readonly FileSchema[] = [
     schemaFor("checks", /(checks|hidden)\.yaml$/),
     schemaFor("part", /part\.yaml$/),
     schemaFor("glossary", /glossary\.yaml$/),
+    schemaFor("remix", /remix\.yaml$/),
     schemaFor("course", /course\.yaml$/),
 ];
 

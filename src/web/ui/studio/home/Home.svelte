@@ -1,6 +1,7 @@
 <script lang="ts">
     import { importEntries, importFile, type Imported } from "../../../../authoring/studio/drafts/import-course";
     import { newCourse, type NewLesson } from "../../../../authoring/studio/lessons/new-lesson";
+    import { newRemix } from "../../../../authoring/studio/remix/arrange";
     import { leftOutOfCourse } from "../../common/left-out";
     import type { Settings } from "../../common/settings.svelte";
     import type { CourseList } from "../../course-pages/course-list";
@@ -14,6 +15,7 @@
     import CopyForm from "./CopyForm.svelte";
     import DraftList from "./DraftList.svelte";
     import { canEditFolders, type Library } from "./library";
+    import RemixForm from "./RemixForm.svelte";
 
     /** `problem`: why the draft in the address did not open. */
     let {
@@ -23,7 +25,7 @@
         problem,
     }: { library: Library; list: CourseList; settings: Settings; problem: string | undefined } = $props();
     const submission = new Submission();
-    let dialog = $state<"new" | "copy">();
+    let dialog = $state<"new" | "remix" | "copy">();
     let title = $state("");
     let isOnDisk = $state(false);
     let partial = $state.raw<{ id: string; leftOut: string[] }>();
@@ -78,6 +80,7 @@
         </p>
         <div class="form-row">
             <button class="button primary" onclick={() => (dialog = "new")}>New course</button>
+            <button class="button" onclick={() => (dialog = "remix")}>Remix Drydock's course</button>
             <button class="button" onclick={() => (dialog = "copy")}>Copy a lesson</button>
             <button class="button" onclick={() => fileChooser.click()}>Import a zip or .drydock file</button>
             <button class="button" onclick={() => folderChooser.click()}>Import a folder</button>
@@ -128,6 +131,10 @@
                     ><input type="checkbox" bind:checked={isOnDisk} />Save it in a folder on disk, for git</label
                 >{/if}
         </LessonForm>
+    </Modal>
+{:else if dialog === "remix"}
+    <Modal title="New remix" onclose={() => (dialog = undefined)}>
+        <RemixForm oncreate={(name, summary) => begin({ files: newRemix(name, summary), leftOut: [] })} />
     </Modal>
 {:else if dialog === "copy"}
     <Modal title="Copy a lesson" onclose={() => (dialog = undefined)}>

@@ -1,0 +1,72 @@
+<script lang="ts">
+    import type { Edits } from "../../../../authoring/studio/drafts/draft";
+    import { aboveLessons } from "../../../../authoring/studio/lessons/outline";
+    import { changeOf, includeStep, replaceStep } from "../../../../authoring/studio/remix/arrange";
+    import { readRemix } from "../../../../course/format/remix/schema";
+    import { plural } from "../../common/format";
+    import type { Studio } from "../studio.svelte";
+
+    let { studio, id, save }: { studio: Studio; id: string; save: (edits: () => Edits) => Promise<void> } = $props();
+    const { course } = $derived(studio);
+    const original = $derived(course.remix.original(id));
+    const steps = $derived(original?.steps.flatMap(step => (step.id ? { id: step.id, title: step.title } : [])) ?? []);
+    const { without, replace } = $derived(changeOf(course.files, id));
+    const changes = $derived(without.length + Object.keys(replace).length);
+
+    async function include(box: HTMLInputElement, step: string): Promise<void> {
+        await save(() => includeStep(course.files, id, step, box.checked));
+        box.checked = !without.includes(step);
+    }
+
+    async function edit(step: string, what: "text" | "checks"): Promise<void> {
+        await save(() => replaceStep(course.files, id, step, what, original!));
+        const files = aboveLessons(course.files);
+        const line = readRemix(files).remix?.yaml.lineOf(["changes", id, "replace", step, what]) ?? 1;
+        await studio.showProblem({ file: files.savedAs("lessons/remix.yaml").slice("lessons/".length), line });
+    }
+</script>
+
+{#if steps.length > 0}
+    <details>
+        <summary>{plural(steps.length, "step")}{changes > 0 ? `, ${plural(changes, "change")}` : ""}</summary>
+        <ul class="studio-list">
+            {#each steps as step (step.id)}
+                {@const isIn = !without.includes(step.id)}
+                <li>
+                    <label class="form-choice"
+                        ><input
+                            type="checkbox"
+                            checked={isIn}
+                            disabled={isIn && steps.every(one => one === step || without.includes(one.id))}
+                            onchange={({ currentTarget }) => include(currentTarget, step.id)}
+                        />{step.title}</label
+                    >
+                    {#each ["text", "checks"] as const as what (what)}
+                        {@const label = `${replace[step.id]?.[what] === undefined ? "Replace" : "Edit"} ${what}`}
+                        <button
+                            class="button quiet"
+                            aria-label="{label} of {step.title}"
+                            disabled={!isIn}
+                            onclick={() => edit(step.id, what)}>{label}</button
+                        >
+                    {/each}
+                </li>
+            {/each}
+        </ul>
+    </details>
+{/if}
+
+<style>
+    details {
+        margin-left: 19px;
+    }
+    li {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 0 4px;
+    }
+    label {
+        flex: 1 1 200px;
+    }
+</style>
