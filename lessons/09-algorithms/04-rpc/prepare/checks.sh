@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 fail() { echo "$1"; exit 1; }
 
+# shellcheck disable=SC2120 # the checks pass options
 charges() { curl -s -m 5 "$@" localhost:8000 | sed -n 's/^charges: \([0-9]*\),.*/\1/p' | grep .; }
 
 # has COUNT

@@ -25,13 +25,14 @@ inspect() { docker inspect -f "$1" "$id"; }
 # Sets $files to where the host sees the service's files.
 files() {
     container "$1"
+    # shellcheck disable=SC2034 # the checks read it
     files=/proc/$(inspect '{{.State.Pid}}')/root
 }
 
 # The service's health check, whatever its schedule.
 probe() {
     shell=$(inspect '{{if eq (index .Config.Healthcheck.Test 0) "CMD-SHELL"}}/bin/sh -c{{end}}' 2> /dev/null)
-    # shellcheck disable=SC2086 # two words, or none
+    # shellcheck disable=SC2016,SC2086 # a Go template; $shell is two words, or none
     inspect '{{range $at, $word := .Config.Healthcheck.Test}}{{if $at}}{{$word}}{{"\x00"}}{{end}}{{end}}' | head -c -1 |
         timeout 90 xargs -0r docker exec "$id" $shell > /dev/null 2>&1
 }

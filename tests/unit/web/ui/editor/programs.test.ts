@@ -1,8 +1,6 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { initSync } from "@astral-sh/ruff-wasm-web";
+import init from "@astral-sh/ruff-wasm-web";
+import wasm from "@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm?url&inline";
 import { beforeAll, expect, test } from "vitest";
-import { root } from "../../../../../src/shared/node/project";
 import { formatText } from "../../../../../src/web/ui/editor/formatters";
 import { javascriptProblems } from "../../../../../src/web/ui/editor/programs/javascript";
 import type { FindProblems } from "../../../../../src/web/ui/editor/programs/problem";
@@ -10,7 +8,7 @@ import { pythonProblems } from "../../../../../src/web/ui/editor/programs/ruff";
 
 let python: FindProblems;
 beforeAll(async () => {
-    initSync({ module: readFileSync(join(root, "node_modules/@astral-sh/ruff-wasm-web/ruff_wasm_bg.wasm")) });
+    await init({ module_or_path: wasm });
     python = await pythonProblems();
 });
 

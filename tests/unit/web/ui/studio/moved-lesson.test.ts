@@ -1,12 +1,13 @@
 // @vitest-environment happy-dom
 import "fake-indexeddb/auto";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Draft, withEdits } from "../../../../../src/authoring/studio/drafts/draft";
 import { DraftCopies } from "../../../../../src/authoring/studio/drafts/draft-copies";
 import { DraftWorkspace } from "../../../../../src/authoring/studio/drafts/draft-workspace";
 import { newCourse, newLesson } from "../../../../../src/authoring/studio/lessons/new-lesson";
 import { lessonsIn } from "../../../../../src/authoring/studio/lessons/outline";
 import { readLesson } from "../../../../../src/authoring/studio/lessons/read-lesson";
+import { SiteSource } from "../../../../../src/authoring/studio/remix/site-source";
 import { Store } from "../../../../../src/shared/state/store";
 import { createMemoryStorage } from "../../../../../src/shared/storage/memory";
 import { SavedDrafts } from "../../../../../src/shared/storage/saved-drafts";
@@ -43,7 +44,7 @@ async function makeDraft() {
         const copies = new DraftCopies(store, id);
         await copies.load();
         const parts = { record: { ...record, id }, saved, bench, machine, images: [], playgrounds: undefined };
-        const studio = new Studio({ ...parts, copies, draft: await draft() });
+        const studio = new Studio({ ...parts, source: new SiteSource(vi.fn()), copies, draft: await draft() });
         await studio.open(SECOND);
         return studio;
     };

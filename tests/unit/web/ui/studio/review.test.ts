@@ -5,6 +5,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Draft } from "../../../../../src/authoring/studio/drafts/draft";
 import { newCourse, newLesson } from "../../../../../src/authoring/studio/lessons/new-lesson";
 import { replayed, type Action } from "../../../../../src/authoring/studio/recording/take";
+import { SiteSource } from "../../../../../src/authoring/studio/remix/site-source";
 import { Store } from "../../../../../src/shared/state/store";
 import { SavedDrafts } from "../../../../../src/shared/storage/saved-drafts";
 import type { Bench, RecordingMachine } from "../../../../../src/web/ui/studio/bench";
@@ -49,7 +50,7 @@ async function recorded(...commands: string[]): Promise<Studio> {
     const draft = new Draft(saved.filesOf(id));
     await draft.refresh();
     const parts = { record: { ...record, id }, saved, bench, machine, images: [], playgrounds: undefined };
-    const studio = new Studio({ ...parts, draft });
+    const studio = new Studio({ ...parts, source: new SiteSource(vi.fn()), draft });
     await studio.open(null);
     await studio.recording.start("step");
     await studio.recording.stop();
