@@ -316,6 +316,7 @@ const allowed: Record<string, readonly string[]> = {
         "shared",
     ],
     cli: [
+        "course/links",
         "course/runner",
         "course/workspace",
         "course/project",

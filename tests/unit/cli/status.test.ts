@@ -50,7 +50,7 @@ test("from nothing, everything has its cost, and the data systems wait to be ask
     const [automatic, asked] = (await run()).split("Built only when asked");
     expect(automatic).toMatch(/VM image +about \d+ minutes[^]*nginx[^]*Kubernetes cluster +about/);
     expect(automatic).not.toMatch(/Ready|Kafka/);
-    expect(asked).toMatch(/Spark cluster +about 2 h \d+ min \(image prepare spark\)/);
+    expect(asked).toMatch(/Spark cluster +about 1 h \d+ min \(image prepare spark\)/);
 });
 
 test("a running stage is listed in words, and shortens the image's estimate", async () => {

@@ -1,5 +1,5 @@
 // @module-tag slow
-// @packs etcd
+// @packs etcd postgres
 import { test } from "vitest";
 import { useEngine } from "./engine";
 import { expectPasses, lessonsIn } from "./solve";

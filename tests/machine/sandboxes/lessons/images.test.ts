@@ -1,5 +1,5 @@
 // @module-tag slow
-// @packs apt registry
+// @packs apt registry conda
 import { test } from "vitest";
 import { useEngine } from "./engine";
 import { expectPasses, lessonsIn } from "./solve";

@@ -12,7 +12,14 @@ import { reuseOwnCourse } from "../../authoring/cached-course";
 
 reuseOwnCourse();
 
-const ON_REQUEST = ["compose/flask-postgres", "production/monitoring"];
+const ON_REQUEST = [
+    "images/conda",
+    "compose/flask-postgres",
+    "production/monitoring",
+    "algorithms/two-phase-commit",
+    "projects/ship",
+];
+const ON_DATA_SYSTEMS = /^(data\/|projects\/pipeline$)/;
 
 const content = (...asked: string[]) => siteContent([], asked, () => undefined);
 
@@ -36,14 +43,16 @@ describe("the packs of a site", () => {
         const lacking = lessons.filter(lesson => packsOfLesson(lesson).some(name => !packs.includes(name)));
         expect(withoutLessons).toEqual(lacking.map(({ id }) => id));
         expect(lacking).toEqual(
-            lessons.filter(({ id, cluster }) => (cluster && !cluster.hosts) || ON_REQUEST.includes(id)),
+            lessons.filter(
+                ({ id, cluster }) => (cluster && !cluster.hosts) || ON_DATA_SYSTEMS.test(id) || ON_REQUEST.includes(id),
+            ),
         );
         expect(withoutCheckpoints).toContain("production-monitoring");
         expect(prebuilt).not.toContain("orchestration/swarm");
         expect((await content("kubernetes")).withoutLessons).toEqual(
-            lessons.map(({ id }) => id).filter(id => id.startsWith("data/") || ON_REQUEST.includes(id)),
+            lessons.map(({ id }) => id).filter(id => ON_DATA_SYSTEMS.test(id) || ON_REQUEST.includes(id)),
         );
-        const whole = await content("kubernetes", "kafka", "cassandra", "spark", "postgres", "prometheus");
+        const whole = await content("kubernetes", "kafka", "cassandra", "spark", "postgres", "prometheus", "conda");
         expect(whole).toMatchObject({ withoutLessons: [], withoutCheckpoints: [], withoutWheels: undefined });
         expect(whole.packs).toContain("pip");
     });
