@@ -1,4 +1,5 @@
 /** From packs and bases to images, with stages that write a few bytes in place of the real ones. */
+import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -484,9 +485,14 @@ describe("earlier bases", () => {
         const said = await pruned("--keep", "1", "--dry-run");
         expect(said).toContain(`remove base ${baseOf(first).slice(0, 12)}`);
         expect(said).toContain("will no longer resume");
-        expect(said).toMatch(/Would remove \d+ folders, 1\.0 MB/);
         expect(await storedIds()).toHaveLength(2);
+        const usedMegabytes = () => parseInt(execFileSync("du", ["-sB1", cache], { encoding: "utf8" })) / 1e6;
+        const before = usedMegabytes();
         await pruned("--keep", "1", "--yes");
+        // the overhead of small files depends on the file system
+        const promised = Number(/Would remove \d+ folders, ([\d.]+) MB/.exec(said)![1]);
+        expect(promised).toBeGreaterThanOrEqual(1);
+        expect(Math.abs(promised - (before - usedMegabytes()))).toBeLessThan(0.07);
         expect(await storedIds()).toEqual([second.id]);
     });
 });
