@@ -45,7 +45,7 @@ cache:
   observe:
     rebuilt: { prints: "Name: redis", within: 300 }
     reused:
-      run: "echo pytest >> /tmp/more.txt; mkdir -p /tmp/again; cat requirements.txt /tmp/more.txt > /tmp/again/requirements.txt; docker build --progress plain -f Dockerfile /tmp/again"
+      run: "mkdir -p /tmp/again; { cat requirements.txt; echo pymemcache; } > /tmp/again/requirements.txt; docker build --progress plain -f Dockerfile /tmp/again"
       prints: ["Using cached ...flask", "Successfully installed ...flask"]
       proves: { again: installs }
   hints:

@@ -50,7 +50,8 @@ generals:
     enough:
       ask: "If any message can be lost, how many acknowledgements guarantee that either both parties act or neither does?"
       choices: { one: "One", two: "Two", three: "Three, as in TCP's handshake", none: "No number is enough" }
-      review: true
+      review:
+        explain: "Whatever the number is, one message is the last, and its sender never learns whether it arrived."
   expect:
     - answer: { question: enough, accept: none, explain: "The sender of the last message never learns whether it arrived. What should it do?" }
   hints:
