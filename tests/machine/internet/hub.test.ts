@@ -1,6 +1,6 @@
 /** Docker Hub and TLS as programs in the real guest see them. */
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { until } from "../../../src/shared/async/abort";
+import { delay, until } from "../../../src/shared/async/abort";
 import { decodeText, type Bytes } from "../../../src/shared/bytes/bytes";
 import { currentImage } from "../../../src/image/store/current-image";
 import { createFileBundle } from "../../../src/image/store/file-bundle";
@@ -15,11 +15,11 @@ const asked: string[] = [];
 /** If set, called before the real internet. */
 let instead: ((request: Request) => Promise<Response> | undefined) | undefined;
 
-function useMachine(native: boolean): void {
+function useMachine(): void {
     beforeAll(async () => {
         internet = createInternet(createFileBundle((await currentImage()).folder));
         machine = await startMachine({
-            native,
+            native: nativeIfPossible,
             internet: async request => {
                 const response = await (instead?.(request) ?? internet(request));
                 asked.push(`${request.method} ${request.url} ${response.status}`);
@@ -44,7 +44,7 @@ async function sh(lines: string, code = 0): Promise<string> {
 }
 
 describe("docker", { timeout: 300_000 }, () => {
-    useMachine(nativeIfPossible);
+    useMachine();
 
     const logIn = () => {
         onTestFinished(async () => void (await sh("docker logout")));
@@ -128,11 +128,6 @@ describe("docker", { timeout: 300_000 }, () => {
             /^NAME +DESCRIPTION +STARS +OFFICIAL\nbusybox +BusyBox, the usual Unix commands/,
         );
     });
-});
-
-// Natively the stalled request stays open after Ctrl-C, so this needs the VM.
-describe("docker in the VM", { timeout: 300_000 }, () => {
-    useMachine(false);
 
     test("Ctrl-C during a pull stops the page's work too; the next pull works", async () => {
         await sh("docker rmi busybox");
@@ -143,10 +138,11 @@ describe("docker in the VM", { timeout: 300_000 }, () => {
             if (Number(length) < 500_000) return whole; // the configuration
             await whole.body?.cancel();
             held = request.signal;
-            return new Response(
-                new ReadableStream<Bytes>({ start: controller => controller.enqueue(new Uint8Array(200_000)) }),
-                { headers: { "Content-Length": length! } },
-            );
+            // Slow, not stalled: dockerd closes a cancelled download only when its pending read returns.
+            const trickle = new ReadableStream<Bytes>({
+                pull: controller => delay(100).then(() => controller.enqueue(new Uint8Array(100))),
+            });
+            return new Response(trickle, { headers: { "Content-Length": length! } });
         };
         instead = request =>
             request.url.startsWith("http://hub.lab/v2/library/busybox/blobs/") ? hold(request) : undefined;
@@ -177,7 +173,7 @@ describe("docker in the VM", { timeout: 300_000 }, () => {
 });
 
 describe("https", { timeout: 300_000 }, () => {
-    useMachine(nativeIfPossible);
+    useMachine();
 
     test("from the guest: every host, and the package index as over http", async () => {
         expect(await sh("curl -sS -w '%{http_code}' https://unknown.example")).toMatch(
