@@ -15,8 +15,9 @@ import { overriding } from "../../shared/overriding";
 const DISK_LIMIT = 1 << 30;
 const PUSH_LIMIT = 512 << 20;
 
-/** Real images are larger than the catalogue's. */
-const DISK_LIMIT_WITH_MIRROR = 3 * DISK_LIMIT;
+/** Real images are large, and so are those that need more than 1 GB of memory, such as Spark's. */
+const diskLimitOf = ({ requires }: Pick<Lesson, "requires">, hasMirror: boolean): number =>
+    hasMirror || requires.memory > 1024 ? 3 * DISK_LIMIT : DISK_LIMIT;
 
 const WATCH_MILLISECONDS = 2_000;
 
@@ -51,7 +52,7 @@ export async function openContained(
     void guest.agent.end.then(reason => ended.abort(reason));
     const watch = async (): Promise<void> => {
         if (!tuning) return; // a sandbox's disk has a fixed size
-        const limit = options.mirror ? DISK_LIMIT_WITH_MIRROR : DISK_LIMIT;
+        const limit = diskLimitOf(lesson, Boolean(options.mirror));
         while ((await tuning.statistics()).diskBytesWritten <= limit) await delay(WATCH_MILLISECONDS, signal);
         throw tooMuch("writes", limit);
     };
