@@ -37,7 +37,7 @@ build:
   points: 5
   prepare:
     run:
-      - cp -r /srv/given/. . && docker ps -aq | xargs -r docker rm -fv && docker volume prune -af
+      - cp -r /srv/given/. . && rm -rf web/dist && docker ps -aq | xargs -r docker rm -fv && docker volume prune -af
       - docker compose build
   expect:
     - compose: { file: { services: { web: { build: true }, api: { build: true } } } }
@@ -67,7 +67,7 @@ page:
 notes:
   goal: a note that is saved and listed through port 8080
   points: 10
-  needs: [page]
+  needs: [build]
   expect:
     - script:
         name: a working API
@@ -129,7 +129,7 @@ secret:
 small:
   goal: images without build tools
   points: 5
-  needs: [page]
+  needs: [build]
   expect:
     - script:
         name: two small images
@@ -139,11 +139,8 @@ small:
         run: |
           for service in web api; do
             files $service
-            for tool in node gcc; do
-              for folder in usr/bin usr/local/bin; do
-                [ ! -L "$files/$folder/$tool" ] && [ ! -e "$files/$folder/$tool" ] || fail "The image of $service contains $tool."
-              done
-            done
+            tool=$(find "$files/" -xdev -path '*/bin/node' -o -path '*/bin/gcc' 2> /dev/null | head -n 1)
+            [ -z "$tool" ] || fail "The image of $service contains ${tool#"$files"}."
             size=$(($(docker image inspect -f '{{.Size}}' "$(inspect '{{.Image}}')") / 1000000))
             [ "$size" -lt 250 ] || fail "The image of $service has $size MB."
           done

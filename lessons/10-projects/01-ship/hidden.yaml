@@ -1,7 +1,7 @@
 user:
   goal: The API doesn't run as root
   points: 3
-  needs: [page]
+  needs: [build]
   expect:
     - script:
         name: an ordinary user
@@ -14,7 +14,7 @@ user:
 ports:
   goal: Only the front end is published
   points: 3
-  needs: [page]
+  needs: [build]
   expect:
     - script:
         name: no published port but that of web
@@ -42,7 +42,7 @@ server:
 layers:
   goal: No image contains the password
   points: 3
-  needs: [page]
+  needs: [build]
   expect:
     - script:
         name: images without the password
@@ -63,7 +63,7 @@ layers:
 honest:
   goal: The API's health check notices a missing database
   points: 3
-  needs: [health]
+  needs: [notes]
   expect:
     - script:
         name: a health check that can fail
@@ -74,4 +74,4 @@ honest:
           container db
           docker stop -t 3 "$id" > /dev/null
           container api
-          ! probe || fail "The health check of api passes while the database is stopped."
+          ! probe || fail "api has no health check that fails while the database is stopped."
