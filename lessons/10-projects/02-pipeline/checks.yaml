@@ -2,14 +2,24 @@ start:
   goal: services that build and start
   points: 5
   prepare:
-    files: { /root/trips.awk: trips.awk }
+    files: { /root/trips.awk: trips.awk, /root/checks.sh: checks.sh }
     run:
       - mkdir -p data && cp /srv/given/schema.cql . && awk -v seed="$(date +%s)" -f /root/trips.awk | tee /root/trips.csv > data/trips.csv
       - touch .env && sed -i /^JUPYTER_TOKEN/d .env && printf '\nJUPYTER_TOKEN=%s\n' "$(tr -d - < /proc/sys/kernel/random/uuid | tee /root/token)" >> .env
       - docker compose build job
-      - docker compose up -d --build
-      - timeout 1200 sh -c 'while docker ps -q -f health=starting | grep -q .; do sleep 10; done' || true
+      - docker compose create --build
+      # `up` would wait out the whole start period of a faulty health check, and a command has only ten minutes.
+      - setsid sh -c 'docker compose up -d; echo $? > /root/up.status' > /root/up.log 2>&1 < /dev/null &
+      - . /root/checks.sh; await_services
+      - . /root/checks.sh; await_services
   expect:
+    - script:
+        name: services that start
+        reads: true
+        helpers: checks.sh
+        run: |
+          [ ! -e /root/faulty ] || fail "$(cat /root/faulty) accepts connections, but its health check fails."
+          [ "$(cat /root/up.status 2> /dev/null)" = 0 ] || { tail -n 8 /root/up.log; fail "docker compose up -d didn't succeed."; }
     - compose: { services: { master: { health: healthy }, worker: {}, cassandra: { health: healthy }, notebook: {}, api: {} } }
 
 cluster:
@@ -54,7 +64,7 @@ job:
   points: 15
   needs: [cluster]
   prepare:
-    run: [timeout 1200 docker compose run --rm -T job < /dev/null]
+    run: [docker compose run --rm -T job < /dev/null]
   expect:
     - script:
         name: the figures of three stations

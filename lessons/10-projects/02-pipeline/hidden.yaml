@@ -21,7 +21,7 @@ invalid:
 input:
   goal: The API refuses a bad distance
   points: 4
-  needs: [api]
+  needs: [job]
   expect:
     - script:
         name: the status 400
@@ -36,7 +36,7 @@ input:
 fresh:
   goal: The API uses a new model without a restart
   points: 4
-  needs: [api]
+  needs: [job]
   expect:
     - script:
         name: a prediction from the new model
@@ -44,6 +44,7 @@ fresh:
         timeout: 300
         helpers: checks.sh
         run: |
+          field '/predict?km=2' minutes > /dev/null || fail "/predict?km=2 gives no minutes."
           cql "UPDATE bikes.model SET intercept = 100, slope = 10 WHERE name = 'minutes'" || fail "The model's row can't be changed."
           renewed() { near "$(field '/predict?km=2' minutes)" 120 0.06; }
           eventually 20 renewed || fail "The model in Cassandra has changed, but the API still predicts with the old one."

@@ -17,6 +17,31 @@ container() {
     [ -n "$id" ] || fail "The service $1 isn't running."
 }
 
+# The container's health check, whatever its schedule.
+probe() {
+    shell=$(docker inspect -f '{{if eq (index .Config.Healthcheck.Test 0) "CMD-SHELL"}}/bin/sh -c{{end}}' "$1")
+    # shellcheck disable=SC2016,SC2086 # a Go template; $shell is two words, or none
+    docker inspect -f '{{range $at, $word := .Config.Healthcheck.Test}}{{if $at}}{{$word}}{{"\x00"}}{{end}}{{end}}' "$1" | head -c -1 |
+        timeout 60 xargs -0r docker exec "$1" $shell > /dev/null 2>&1
+}
+
+# Returns once `up` has ended and no health check is pending, or one has proved faulty, or after seven minutes.
+await_services() {
+    deadline=$(($(date +%s) + 420))
+    while [ ! -e /root/faulty ] && [ "$(date +%s)" -lt $deadline ]; do
+        status=$(cat /root/up.status 2> /dev/null)
+        docker ps -f health=starting --format '{{.ID}} {{.Label "com.docker.compose.service"}}' > /root/starting
+        [ -z "$status" ] || { [ "$status" = 0 ] && [ -s /root/starting ]; } || return 0
+        while read -r id service; do
+            # 8080 and 9042, in hexadecimal. Each is the last port that its program opens.
+            case $service in master) port=1F90 ;; cassandra) port=2352 ;; *) continue ;; esac
+            grep -qs ":$port [0:]* 0A " "/proc/$(docker inspect -f '{{.State.Pid}}' "$id")"/net/tcp* || continue
+            eventually 60 probe "$id" || { echo "$service" > /root/faulty; break; }
+        done < /root/starting
+        sleep 10
+    done
+}
+
 # Prints "STATION TRIPS MEAN" for each station, and "model INTERCEPT SLOPE". The tests' own copy is out of the containers' reach.
 expected() {
     awk -F, 'NR > 1 && !seen[$0]++ && $2 != "" && $3 + 0 > 0 && $4 + 0 > 0 {
