@@ -8,8 +8,8 @@ start:
       - touch .env && sed -i /^JUPYTER_TOKEN/d .env && printf '\nJUPYTER_TOKEN=%s\n' "$(tr -d - < /proc/sys/kernel/random/uuid | tee /root/token)" >> .env
       - docker compose build job
       - docker compose create --build
-      # `up` would wait out the whole start period of a faulty health check, and a command has only ten minutes.
-      - setsid sh -c 'docker compose up -d; echo $? > /root/up.status' > /root/up.log 2>&1 < /dev/null &
+      - . /root/checks.sh; begin up 'docker compose up -d'
+      - . /root/checks.sh; await_services
       - . /root/checks.sh; await_services
       - . /root/checks.sh; await_services
   expect:
@@ -19,7 +19,7 @@ start:
         helpers: checks.sh
         run: |
           [ ! -e /root/faulty ] || fail "$(cat /root/faulty) accepts connections, but its health check fails."
-          [ "$(cat /root/up.status 2> /dev/null)" = 0 ] || { tail -n 8 /root/up.log; fail "docker compose up -d didn't succeed."; }
+          succeeded up "docker compose up -d"
     - compose: { services: { master: { health: healthy }, worker: {}, cassandra: { health: healthy }, notebook: {}, api: {} } }
 
 cluster:
@@ -64,14 +64,19 @@ job:
   points: 15
   needs: [cluster]
   prepare:
-    run: [docker compose run --rm -T job < /dev/null]
+    run:
+      - . /root/checks.sh; begin job 'docker compose run --rm -T job'
+      - . /root/checks.sh; eventually 540 test -s /root/job.status || true
+      - . /root/checks.sh; eventually 540 test -s /root/job.status || true
   expect:
     - script:
         name: the figures of three stations
         reads: true
         timeout: 300
         helpers: checks.sh
-        run: agrees harbour 0.06 && agrees museum 0.06 && agrees park 0.06
+        run: |
+          succeeded job "docker compose run --rm job"
+          agrees harbour 0.06 && agrees museum 0.06 && agrees park 0.06
 
 distributed:
   goal: a job that ran on the cluster

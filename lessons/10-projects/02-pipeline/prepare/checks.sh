@@ -11,6 +11,18 @@ eventually() {
     done
 }
 
+# begin NAME COMMAND: runs it in the background, because it may need more than the ten minutes that a test's command has.
+begin() { setsid sh -c "$2; echo \$? > /root/$1.status" > "/root/$1.log" 2>&1 < /dev/null & }
+
+# succeeded NAME COMMAND
+succeeded() {
+    status=$(cat "/root/$1.status" 2> /dev/null)
+    [ "$status" != 0 ] || return 0
+    tail -n 12 "/root/$1.log"
+    [ -n "$status" ] || fail "$2 is still running."
+    fail "$2 exited with $status."
+}
+
 # Sets $id to the service's running container.
 container() {
     id=$(docker ps -q -f "label=com.docker.compose.service=$1" -f label=com.docker.compose.oneoff=False -f status=running | head -n 1)
@@ -38,7 +50,7 @@ await_services() {
             grep -qs ":$port [0:]* 0A " "/proc/$(docker inspect -f '{{.State.Pid}}' "$id")"/net/tcp* || continue
             eventually 60 probe "$id" || { echo "$service" > /root/faulty; break; }
         done < /root/starting
-        sleep 10
+        sleep 15
     done
 }
 
