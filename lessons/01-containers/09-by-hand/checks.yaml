@@ -133,7 +133,8 @@ runtime:
           [ "$(boxed hostname)" = box ] || fail "The host name in the box isn't box."
           [ "$(unshare --uts sh -c 'hostname outside; sh box.sh true > /dev/null 2>&1; hostname')" = outside ] || fail "box.sh renames the host itself. Set the name inside a UTS namespace."
           [ "$(boxed readlink /proc/1/ns/net)" != "$(readlink /proc/$$/ns/net)" ] || fail "The command shares the host's network."
-          start() { boxed sh -c "for i in \$(seq $1); do sleep 30 & done; echo started" | grep -qx started; }
+          # Nested, because background jobs need /dev/null, which the box lacks.
+          start() { boxed sh -c 'nest() { if [ $1 = 1 ]; then echo started; else (nest $(($1 - 1)); :); fi; }; nest $0' "$1" | grep -qx started; }
           start 12 || fail "The command can't even start 12 processes. The limit should be 20."
           ! start 25 || fail "The command could start 25 processes. Put it in a control group whose pids.max is 20."
   wrong:
