@@ -6,7 +6,7 @@ import { writeCsv } from "./gradebook";
 import type { GradedStudent } from "./grades";
 import { countedIn } from "./marking/mark";
 import { pointsOf, type Mark } from "./marks";
-import { numberIn, valueOf } from "./roster/cells";
+import { headingKey, numberIn, valueOf } from "./roster/cells";
 import { readSheet } from "./roster/sheet";
 import { fullName } from "./students";
 
@@ -17,6 +17,14 @@ type Row = Record<(typeof COLUMNS)[number], string>;
 
 const mistake = (message: string): DrydockError =>
     new DrydockError("grades.marks-unreadable", message, `Correct ${MARKS_FILE}. It was not changed.`);
+
+/** With its lines and quotation marks, but without the apostrophe that kept it from being a formula. */
+const commentIn = (cell: string): string =>
+    cell
+        .replace(/\r\n?/g, "\n")
+        .replace(/[^\P{Cc}\n\t]/gu, "")
+        .trim()
+        .replace(/^'(?=[=+\-@])/, "");
 
 const answersIn = ({ lesson, evidence }: Mark, step: string): string[] =>
     (lesson.steps.find(({ id }) => id === step)?.written ?? []).map(
@@ -50,12 +58,18 @@ export class MarksSheet {
     /** `saved`: as staff left it. Throws "grades.marks-unreadable", and as `readSheet` does. */
     constructor(saved: Uint8Array | undefined) {
         if (!saved) return;
-        const [header = [], ...rows] = readSheet(saved).rows.map(row => row.map(cell => valueOf(cell)));
-        const missing = COLUMNS.find(column => !header.includes(column));
+        const { rows } = readSheet(saved);
+        // Numbers writes the table's name above the header
+        const at = rows.findIndex(row => row.some(cell => headingKey(cell) === "key"));
+        const header = rows[at]?.map(headingKey) ?? [];
+        const missing = COLUMNS.findLast(column => !header.includes(headingKey(column)));
         if (missing) throw mistake(`${MARKS_FILE} has no column "${missing}".`);
-        for (const cells of rows) {
+        for (const cells of rows.slice(at + 1)) {
             const row = Object.fromEntries(
-                COLUMNS.map(column => [column, (cells[header.indexOf(column)] ?? "").replace(/^'(?=[=+\-@])/, "")]),
+                COLUMNS.map(column => {
+                    const cell = cells[header.indexOf(headingKey(column))] ?? "";
+                    return [column, column === "Comment" ? commentIn(cell) : valueOf(cell)];
+                }),
             ) as Row;
             if (row.Points === "" && row.Comment === "") continue;
             const where = `In ${MARKS_FILE}, ${row.Student}, ${row.Item}`;

@@ -8,9 +8,11 @@ import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
 import { commitEntries } from "../../git/commit-files";
 import { runGit } from "../../git/run-git";
-import { valueOf } from "../roster/cells";
+import { headingKey, isFilled, valueOf, type Row } from "../roster/cells";
+import { GROUP, rolesByHeading, type Role } from "../roster/columns";
+import { indexBy } from "../roster/index-by";
 import { tidy } from "../roster/names";
-import { readSheet } from "../roster/sheet";
+import { findHeader, readSheet } from "../roster/sheet";
 import { folderEntries } from "./entries";
 import type { Upload } from "./uploads";
 
@@ -54,6 +56,28 @@ async function cloned(address: string, folder: string, due: Date | undefined): P
     return [...files, ...(await historyOf(folder, commit))];
 }
 
+const addressIn = (row: Row): string | undefined => row.find(cell => ADDRESS.test(cell));
+
+/** Who a row is from. Without headings all its cells count, since a first name or a section alone would merge students. */
+function ownerIn(rows: readonly Row[], header: Row): (row: Row) => { name: string; id: string } {
+    const roles = rolesByHeading(header);
+    const team = header.findIndex(heading => GROUP.test(headingKey(heading)));
+    // a lab group has many repositories
+    const isByTeam = [...indexBy(rows, row => (row[team] ? [row[team]] : [])).values()].every(
+        members => new Set(members.map(addressIn)).size === 1,
+    );
+    return row => {
+        if (isByTeam && row[team]) return { name: row[team], id: "" };
+        const cells = (...wanted: Role[]): string[] =>
+            row.filter((cell, at) => cell && !ADDRESS.test(cell) && wanted.some(role => role === roles[at]));
+        const [id = ""] = cells("id", "email");
+        const name = cells("name")[0] ?? [...cells("first"), ...cells("last")].join(" ");
+        return name ? { name, id } : { name: id || othersIn(row).join(" "), id: "" };
+    };
+}
+
+const othersIn = (row: Row): string[] => row.filter(cell => cell && !ADDRESS.test(cell));
+
 /** `folder`: for the clones. `ignored`: the rows without an address, apart from a header. Throws as `readSheet` does. */
 export function uploadsListed(
     list: Uint8Array,
@@ -61,36 +85,30 @@ export function uploadsListed(
     due: Date | undefined,
 ): { uploads: Upload[]; ignored: string[] } {
     const rows = readSheet(list)
-        .rows.map(row => row.flatMap(cell => valueOf(cell).split(/\s+(?=\S+:)/)).filter(Boolean))
-        .filter(row => row.length > 0);
+        .rows.map(row => row.flatMap(cell => valueOf(cell).split(/\s+(?=(?:\w+:\/\/|\S+@\S+:))/)))
+        .filter(row => row.some(isFilled));
+    const listed = rows.filter(addressIn);
+    const above = rows.slice(0, Math.max(0, rows.findIndex(addressIn)));
+    const header = above[findHeader(above)?.at ?? above.length - 1];
+    const ownerOf = ownerIn(listed, header ?? []);
     const inTurn = pLimit(CLONES);
-    const uploads = rows.flatMap((row, index): Upload[] => {
-        const address = row.find(cell => ADDRESS.test(cell));
-        if (address === undefined) return [];
+    const uploads = listed.map((row, index): Upload => {
+        const address = addressIn(row)!;
         // it may have a password, and goes into the report
-        const path = tidy(address.replace(/^(https?:\/\/)[^/]*@/, "$1"));
-        const names = row.filter(cell => !ADDRESS.test(cell)).map(tidy);
-        const name =
-            names[0] ??
-            path
-                .replace(/(\.git)?\/?$/, "")
-                .split(/[/:]/)
-                .slice(-2)
-                .join("/");
+        const path = address.replace(/^(https?:\/\/)[^/]*@/, "$1");
+        const { name, id } = ownerOf(row);
+        const repository = path
+            .replace(/(\.git)?\/?$/, "")
+            .split(/[/:]/)
+            .slice(-2)
+            .join("/");
         let entries: Promise<Incoming[]> | undefined;
-        return [
-            {
-                path,
-                submitter: { name, folders: names },
-                entries: () => (entries ??= inTurn(() => cloned(address, join(folder, String(index)), due))),
-            },
-        ];
+        return {
+            path,
+            id,
+            submitter: { name: name || repository, folders: othersIn(row) },
+            entries: () => (entries ??= inTurn(() => cloned(address, join(folder, String(index)), due))),
+        };
     });
-    return {
-        uploads,
-        ignored: rows
-            .slice(1)
-            .filter(row => !row.some(cell => ADDRESS.test(cell)))
-            .map(row => tidy(row.join(" "))),
-    };
+    return { uploads, ignored: rows.filter(row => row !== header && !addressIn(row)).map(row => tidy(row.join(" "))) };
 }

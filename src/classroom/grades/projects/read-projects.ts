@@ -44,7 +44,7 @@ async function submissionOf(upload: Upload, order: number, project: ProjectSourc
     );
     const progress = noProgress(lesson);
     const head = {
-        student: { name: submitter.name ?? submitter.letters ?? submitter.lmsId ?? "", id: "" },
+        student: { name: submitter.name ?? submitter.letters ?? submitter.lmsId ?? "", id: upload.id ?? "" },
         // one for each account, as a browser's is
         seed: submitter.lmsId ?? submitter.name ?? path,
         at: order,

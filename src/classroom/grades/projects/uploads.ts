@@ -9,6 +9,8 @@ import { entriesIn } from "./entries";
 import { commonFolder, rootsOf, type WantedProject } from "./project-files";
 
 export interface Upload {
+    /** From a list, which may have two students of one name. */
+    id?: string;
     /** Below what the instructor named. */
     path: string;
     submitter: Submitter;

@@ -195,6 +195,21 @@ test("a second run tests only what changed, takes the marks from the sheet, and 
     expect(readFileSync(join(feedback, "ada-aho.txt"), "utf8")).toContain("Your report: 12.5 of 20\n  Too short");
 });
 
+test("the sheet may have a title, and a comment keeps its lines and quotation marks", async () => {
+    const [source, output] = [writeFiles(temporaryFolder(), LAYOUTS.zips!), temporaryFolder()];
+    await grade(source, output);
+    const sheet = join(output, "marks.csv");
+    const filled = readFileSync(sheet, "utf8")
+        .replace(/^.*Points/, header => `Table 1\r\n${header.slice(1).toUpperCase()}`)
+        .replaceAll(",20,,,", ',20,10,"""Small"" is no reason.\r\nSee ""Images""",');
+    writeFileSync(sheet, filled);
+    expect((await grade(source, output)).students.map(({ total }) => total)).toEqual([90, 70]);
+    expect(readFileSync(sheet, "utf8")).toContain('"""Small"" is no reason.\nSee ""Images"""');
+    expect(readFileSync(join(output, "feedback/web-work-site/ada-aho.txt"), "utf8")).toMatch(
+        /"Small" is no reason.\n *See "Images"/,
+    );
+});
+
 test("near-identical submissions are flagged, and can be refused", async () => {
     const essay = (word: string) => Array.from({ length: 300 }, (_, index) => word + index).join(" ");
     const source = writeFiles(temporaryFolder(), {
@@ -245,6 +260,23 @@ test("a list of git addresses is marked at the due date, and --work keeps each h
     );
     expect(await git(copy, ["rev-list", "--count", "HEAD"])).toBe("2");
     expect(["config", "hooks"].filter(name => existsSync(join(copy, ".git", name)))).toEqual([]);
+});
+
+test.for([
+    ["First name,Last name,Repository\nAda,Aho,@1\nAda,Bo,@2", ["Ada Aho", "Ada Bo"]],
+    ["Ada,Aho,@1\nAda,Bo,@2", ["Ada Aho", "Ada Bo"]],
+    ["Project 1\nSection;Name;Repository\nA;Ada Aho;@1\nA;Ben Bo;@2", ["Ada Aho", "Ben Bo"]],
+    ["Name,ID,Repository\nAda Aho,1001,@1\nAda Aho,1002,@2", ["Ada Aho", "Ada Aho"]],
+    ["Timestamp,Name,Repository\n1/2/2027 9:00:01,Ada Aho,@1\n1/2/2027 9:30:00,Ada Aho,@2", ["Ada Aho"]],
+    ["Group,Name,Repository\nMonday,Ada Aho,@1\nMonday,Ben Bo,@2", ["Ada Aho", "Ben Bo"]],
+    ["Name,Team,Repository\nAda Aho,Red,@1\nBen Bo,Red,@1\nCem Can,Blue,@2", ["Blue", "Red"]],
+] as const)("the list %j has a submission for each person or team", async ([text, names]) => {
+    const server = createServer(socket => socket.destroy()).listen(0, "127.0.0.1");
+    onTestFinished(() => void server.close());
+    await once(server, "listening");
+    const list = text.replaceAll("@", `git://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+    const { students } = await grade(join(writeFiles(temporaryFolder(), { "list.csv": list }), "list.csv"));
+    expect(students.map(({ name }) => name)).toEqual(names);
 });
 
 test("scripts get their line ends and modes back, and data stays as it is", () => {
