@@ -1,10 +1,8 @@
 /** Errors as they cross between threads: structured cloning loses the class and the fields of a DrydockError. */
-import { DrydockError, messageOf } from "../shared/errors";
+import { DrydockError, messageOf, type ErrorTexts } from "../shared/errors";
 
-export interface WireError {
+export interface WireError extends ErrorTexts {
     code: string;
-    message: string;
-    advice: string;
     /** The chain of causes, outermost first, for the developer. */
     causes: string[];
 }
@@ -17,7 +15,7 @@ export function toWireError(error: DrydockError): WireError {
         cause = cause instanceof Error ? cause.cause : undefined
     )
         causes.push(cause instanceof Error ? (cause.stack ?? `${cause.name}: ${cause.message}`) : messageOf(cause));
-    return { code: error.code, message: error.message, advice: error.advice, causes };
+    return { code: error.code, ...error.texts, causes };
 }
 
 export function fromWireError(wire: WireError): DrydockError {

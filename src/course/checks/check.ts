@@ -1,6 +1,7 @@
 /** The interface of a check kind. Each kind has a folder in kinds/, and is registered once in registry.ts. */
 import type { GenericSchema } from "valibot";
 import type { Agent, GuestFiles } from "../../machine/agent/agent";
+import type { Translatable } from "../../shared/i18n/message";
 import type { MissedImage } from "../../shared/domain/missing-image";
 import type { Docker, DockerEvent } from "../../machine/docker/docker";
 
@@ -54,7 +55,17 @@ export interface Place {
     line: number;
 }
 
-export type CheckResult =
+/** The words of a result as messages with their values, from which a student reads them in their own language. */
+export interface ResultTexts {
+    message: Translatable;
+    expected?: Translatable;
+    found?: Translatable;
+}
+
+/** Its strings are English, for staff and programs. What 1.1.0 stored has no `texts`. */
+export type CheckResult = EnglishResult & { texts?: ResultTexts };
+
+type EnglishResult =
     | { status: "pass"; /** what was found, one sentence */ message: string }
     | {
           status: "fail";
@@ -77,8 +88,10 @@ export type CheckResult =
 /** The result of one expectation of a step. */
 export interface ExpectationResult {
     kind: string;
-    /** What was wanted, in the student's words. */
+    /** What was wanted, in English. */
     describes: string;
+    /** The same, for the student. */
+    description?: Translatable;
     /** The object that it is about: "file app.py". Of one object a student reads one verdict. */
     about?: string | undefined;
     result: CheckResult;
@@ -94,7 +107,7 @@ export interface CheckKind<Spec = unknown> {
     /** Failure codes with their meanings; the documentation and the keys of `why` come from here. */
     failures: Record<string, string>;
     /** What this check looks for, in the student's words: "the image docker-flask:1.0". */
-    describe(spec: Spec): string;
+    describe(spec: Spec): Translatable;
     /** The object that a check looks at, the same for all checks that look at it: "file app.py". */
     about?(spec: Spec): string;
     /**
@@ -105,8 +118,8 @@ export interface CheckKind<Spec = unknown> {
         /** One sentence for the reference page: which checks these are, and what an author can say about it. */
         when: string;
         with(spec: Spec): boolean;
-        /** What it does, after "it": "runs a program". */
-        because(spec: Spec): string;
+        /** Tells the student why it waits for them to press Check. */
+        waiting(spec: Spec): Translatable;
     };
     /** Milliseconds after which a check with these fields is given up; `CHECK_LIMIT` if left out. */
     limit?(spec: Spec): number;

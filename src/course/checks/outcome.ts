@@ -1,15 +1,43 @@
 /** How a kind reports pass and fail: short to write, and only with failure codes that the kind documents. */
+import type { Translatable } from "../../shared/i18n/message";
+import { inEnglish } from "../../shared/i18n/translate";
 import { shellWord } from "../../shared/text/shell-word";
-import type { CheckResult, Place } from "./check";
+import type { CheckResult, ExpectationResult, Place, ResultTexts } from "./check";
 
 export type Fail = Extract<CheckResult, { status: "fail" }>;
 
-export const pass = (message: string): CheckResult => ({ status: "pass", message });
+/** The fields of a result that has only a message. */
+export const saying = (message: Translatable): { message: string; texts: ResultTexts } => ({
+    message: inEnglish(message),
+    texts: { message },
+});
+
+export const pass = (message: Translatable): CheckResult => ({ status: "pass", ...saying(message) });
+
+/** A result's words, to show to a student or to build on. */
+export function textsOf(result: Fail): Required<ResultTexts>;
+export function textsOf(result: CheckResult): ResultTexts;
+export function textsOf(result: CheckResult): ResultTexts {
+    const compared = result.status === "fail" && { expected: result.expected, found: result.found };
+    return { message: result.message, ...compared, ...result.texts };
+}
+
+export const descriptionOf = ({
+    description,
+    describes,
+}: Pick<ExpectationResult, "description" | "describes">): Translatable => description ?? describes;
+
+/** The same result with another message. Setting `message` alone would change only the English. */
+export const reworded = <Result extends CheckResult>(result: Result, message: Translatable): Result => ({
+    ...result,
+    message: inEnglish(message),
+    texts: { ...result.texts, message },
+});
 
 export interface Failure {
-    message: string;
-    expected: string;
-    found: string;
+    message: Translatable;
+    expected: Translatable;
+    found: Translatable;
     excerpt?: string | undefined;
     at?: Place;
 }
@@ -18,7 +46,16 @@ export interface Failure {
 export function failer<Table extends Record<string, string>>(
     _table: Table,
 ): (code: keyof Table & string, failure: Failure) => Fail {
-    return (code, { excerpt, ...failure }) => ({ status: "fail", code, ...failure, ...(excerpt ? { excerpt } : {}) });
+    return (code, { message, expected, found, excerpt, at }) => ({
+        status: "fail",
+        code,
+        message: inEnglish(message),
+        expected: inEnglish(expected),
+        found: inEnglish(found),
+        texts: { message, expected, found },
+        ...(at && { at }),
+        ...(excerpt ? { excerpt } : {}),
+    });
 }
 
 /** Maximum lines and characters of an excerpt: what fits under a sentence without scrolling. */

@@ -1,5 +1,6 @@
 /** A check in words for its author, who needs every condition. A kind's own description, for students, leaves some out. */
 import * as v from "valibot";
+import { inEnglish } from "../../shared/i18n/translate";
 import { isMap } from "../checks/kinds/compose/shapes";
 import { checkKinds } from "../checks/registry";
 import type { Fields } from "./draft";
@@ -19,7 +20,7 @@ const DESCRIBED: Record<string, readonly string[]> = {
 /** Throws if the fields are not those of the kind. */
 export function sentenceOf(name: string, fields: Fields): string {
     const kind = checkKinds.get(name)!;
-    const subject = kind.describe(v.parse(kind.schema, fields));
+    const subject = inEnglish(kind.describe(v.parse(kind.schema, fields)));
     const conditions = Object.entries(fields)
         .filter(([key]) => DESCRIBED[name]?.includes(key) === false)
         .flatMap(([key, value]) => conditionsOf(key, value));

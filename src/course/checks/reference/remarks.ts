@@ -113,7 +113,7 @@ function actsRemarks({ name, acts }: CheckKind, written: unknown, spec: unknown)
         {
             path: [],
             code: "lesson.check-acts",
-            message: `This ${name} check ${acts.because(spec)}, so it does not run automatically: the step passes only when the student presses Check.`,
+            message: `This ${name} check may change something in the VM, so it does not run automatically: the step passes only when the student presses Check.`,
             advice: "Say `reads: true` if it only reads; the step can then pass by itself. Say `reads: false` if it changes something.",
             note: true,
         },

@@ -1,11 +1,14 @@
 /** Runs the checks of a step one after the other: the guest has one processor, and later checks reuse what earlier ones asked. */
 import { adviceFor } from "../../../shared/advice";
 import { limited } from "../../../shared/async/abort";
-import { DrydockError } from "../../../shared/errors";
+import { DrydockError, messageOf, textWithAdviceOf } from "../../../shared/errors";
+import { authored, msg, type Translatable } from "../../../shared/i18n/message";
+import { inEnglish } from "../../../shared/i18n/translate";
 import { isHost, type Host, type Place } from "../../../shared/domain/hosts";
 import type { CheckContext, CheckKind, CheckResult, ExpectationResult } from "../check";
 import { hindranceOf } from "../explain/blocker";
 import { CHECK_LIMIT, STEP_MARGIN } from "../limits";
+import { reworded, saying } from "../outcome";
 import { checkKinds } from "../registry";
 
 export interface RunningCheck {
@@ -13,6 +16,7 @@ export interface RunningCheck {
     number: number;
     of: number;
     describes: string;
+    description: Translatable;
 }
 
 export interface RunOptions {
@@ -61,16 +65,22 @@ export async function runChecks(
     for (const { kind: name, spec, on } of expectations) {
         options.signal?.throwIfAborted();
         const kind = checkKinds.get(name);
-        const describes = kind?.describe(spec) ?? name;
-        options.onStart?.({ number: results.length + 1, of: expectations.length, describes });
+        const description = kind?.describe(spec) ?? name;
+        const describes = inEnglish(description);
+        options.onStart?.({ number: results.length + 1, of: expectations.length, describes, description });
         const began = performance.now();
         const result = kind
             ? await runOne(kind, spec, contextOn(on, { ...sources, memo }), options)
-            : ({ status: "error", code: "checks.unknown-kind", message: `There is no check kind "${name}".` } as const);
+            : ({
+                  status: "error",
+                  code: "checks.unknown-kind",
+                  ...saying(msg('There is no check kind "{name}".', { name })),
+              } as const);
         const milliseconds = Math.round(performance.now() - began);
         results.push({
             kind: name,
             describes,
+            description,
             about: kind?.about && `${kind.about(spec)}${on ? ` on ${on}` : ""}`,
             result: withReason(result, options.why),
             milliseconds,
@@ -94,15 +104,15 @@ async function runOne(kind: CheckKind, spec: unknown, context: Context, options:
     if (options.readsOnly && kind.acts?.with(spec))
         return {
             status: "waiting",
-            message: `Press Check to test this: it ${kind.acts.because(spec)}, so it does not run automatically.`,
+            ...saying(kind.acts.waiting(spec)),
         };
     const timeout = options.timeout ?? limitOf(kind, spec);
     const late = () =>
         new DrydockError(
             "checks.timeout",
-            `The check gave no result within ${timeout / 1000} s.`,
+            msg("The check gave no result within {seconds} s.", { seconds: timeout / 1000 }),
             adviceFor({
-                page: "Wait until the command in the terminal has exited, then check again.",
+                page: msg("Wait until the command in the terminal has exited, then check again."),
                 commandLine: "Find out what keeps the VM busy, or make the check cheaper.",
             }),
         );
@@ -121,17 +131,17 @@ async function runOne(kind: CheckKind, spec: unknown, context: Context, options:
 
 function toError(thrown: unknown): CheckResult {
     if (thrown instanceof DrydockError)
-        return { status: "error", code: thrown.code, message: `${thrown.message} ${thrown.advice}` };
+        return { status: "error", code: thrown.code, ...saying(textWithAdviceOf(thrown)) };
     return {
         status: "error",
         code: "checks.broken",
-        message: `The check itself failed: ${thrown instanceof Error ? thrown.message : String(thrown)}. Check again.`,
+        ...saying(msg("The check itself failed: {reason}. Check again.", { reason: messageOf(thrown) })),
     };
 }
 
 function withReason(result: CheckResult, why: RunOptions["why"]): CheckResult {
     const reason = result.status === "fail" ? why?.[result.code] : undefined;
-    return result.status === "fail" && reason !== undefined ? { ...result, message: reason } : result;
+    return reason === undefined ? result : reworded(result, authored(reason));
 }
 
 /** A question that failed is asked again: by then the engine may answer. */

@@ -1,11 +1,13 @@
-import { DrydockError, isAbort, messageOf } from "../../../shared/errors";
+import { DrydockError, isAbort, messageOf, translateError } from "../../../shared/errors";
+import { t } from "../../../shared/i18n/translate";
 import type { Notices } from "./notices.svelte";
 
 /** Shows an error as a sentence and advice. Shows nothing when the student cancelled the action. */
 export function explain(notices: Pick<Notices, "problem">, thrown: unknown): void {
     if (isAbort(thrown)) return;
-    if (thrown instanceof DrydockError) notices.problem(thrown.message, thrown.advice);
-    else notices.problem(messageOf(thrown), "Try again. If that fails too, reload the page; your files are kept.");
+    const { message, advice } = translateError(thrown);
+    if (thrown instanceof DrydockError) notices.problem(message, advice);
+    else notices.problem(message, t("Try again. If that fails too, reload the page; your files are kept."));
 }
 
 /** An error and its causes, outermost first, for readers who want the details. */

@@ -1,5 +1,6 @@
 /** The check kind `exec`: runs a program to look at something, in the guest or in a container. Only the author knows whether the program changes something. */
 import * as v from "valibot";
+import { msg } from "../../../../shared/i18n/message";
 import { DrydockError } from "../../../../shared/errors";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { flag, pattern, text, wanted as looksFor, words } from "../../fields";
@@ -44,7 +45,7 @@ export const exec: CheckKind<ExecSpec> = {
     acts: {
         when: "Runs only when the student presses Check, because a program may do anything. With `reads: true` it also runs by itself.",
         with: spec => spec.reads !== true,
-        because: () => "runs a program",
+        waiting: () => msg("Press Check to test this: it runs a program, so it does not run automatically."),
     },
     run,
 };

@@ -1,4 +1,5 @@
 /** The check kind `http`: what a port of the machine answers, as the preview sees it. Waits for an app that is still starting. */
+import { msg } from "../../../../shared/i18n/message";
 import { delay, limited } from "../../../../shared/async/abort";
 import { encodeText } from "../../../../shared/bytes/bytes";
 import { DrydockError, isAbort, messageOf } from "../../../../shared/errors";
@@ -21,7 +22,8 @@ export const http: CheckKind<HttpSpec> = {
     acts: {
         when: "With a method other than GET and HEAD it runs only when the student presses Check, because it may change what the app stores. Set `reads: true` if it changes nothing, or `reads: false` if even a GET does, such as with a visit counter.",
         with: spec => !(spec.reads ?? readingMethods.includes(spec.method)),
-        because: spec => `sends a ${spec.method} request`,
+        waiting: ({ method }) =>
+            msg("Press Check to test this: it sends a {method} request, so it does not run automatically.", { method }),
     },
     about: spec => `port ${spec.port}${spec.path}`,
     limit: spec => waitingCheckLimit(spec.wait),

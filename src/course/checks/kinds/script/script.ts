@@ -3,6 +3,7 @@
  * reason, so that an author can say what is wrong in words of their own.
  */
 import * as v from "valibot";
+import { msg } from "../../../../shared/i18n/message";
 import type { ExecOptions } from "../../../../machine/agent/agent";
 import { limited } from "../../../../shared/async/abort";
 import { DrydockError } from "../../../../shared/errors";
@@ -97,7 +98,10 @@ export const script: CheckKind<ScriptSpec> = {
     acts: {
         when: "Runs only when the student presses Check, because a script may do anything. With `reads: true` it also runs by itself.",
         with: spec => spec.reads !== true,
-        because: spec => (spec.scratch === undefined ? "runs a script" : "tries out a copy of your files"),
+        waiting: spec =>
+            spec.scratch === undefined
+                ? msg("Press Check to test this: it runs a script, so it does not run automatically.")
+                : msg("Press Check to test this: it tries out a copy of your files, so it does not run automatically."),
     },
     limit: spec => scriptLimit(spec.timeout) + (spec.scratch === undefined ? 0 : SCRATCH_MARGIN),
     run,
