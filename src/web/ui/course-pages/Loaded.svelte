@@ -1,12 +1,14 @@
 <!-- Content that a page fetches when it is shown, and again on request if that failed. -->
 <script lang="ts" generics="Content">
-    import type { Snippet } from "svelte";
+    import { untrack, type Snippet } from "svelte";
     import { DrydockError, messageOf } from "../../../shared/errors";
+    import { language } from "../translation/language.svelte";
 
     let { what, load, children }: { what: string; load: () => Promise<Content>; children: Snippet<[Content]> } =
         $props();
     let attempt = $state(0);
-    const loading = $derived((void attempt, load()));
+    // what `load` reads changes whenever progress is read, and the content must not flash for that
+    const loading = $derived((void attempt, void language.chosen, untrack(load)));
 </script>
 
 {#await loading}

@@ -18,17 +18,17 @@
     }
 </script>
 
-<Loaded what="glossary" load={async () => (hasGlossary ? texts.glossary(id) : [])}>
-    {#snippet children(terms)}
-        <div class="glossary" {@attach arrive}>
-            <h1 tabindex="-1">Glossary</h1>
-            {#if terms.length === 0}<p>This course has no glossary.</p>
-            {:else}
-                <TermList {terms} lang={course.language} addressOf={term => addressOfPage("glossary", id, term)} />
-            {/if}
-        </div>
-    {/snippet}
-</Loaded>
+{#key id}<Loaded what="glossary" load={async () => (hasGlossary ? texts.glossary(id) : [])}>
+        {#snippet children(terms)}
+            <div class="glossary" {@attach arrive}>
+                <h1 tabindex="-1">Glossary</h1>
+                {#if terms.length === 0}<p>This course has no glossary.</p>
+                {:else}
+                    <TermList {terms} lang={course.language} addressOf={term => addressOfPage("glossary", id, term)} />
+                {/if}
+            </div>
+        {/snippet}
+    </Loaded>{/key}
 
 <style>
     .glossary {

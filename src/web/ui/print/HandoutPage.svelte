@@ -38,46 +38,46 @@
     <h1 tabindex="-1" {@attach focus}>This course has no such part</h1>
     <p><a href={addressOfPage("course", course.id)}>Course overview</a></p>
 {:else}
-    <Loaded what="handout" {load}>
-        {#snippet children(lessons)}
-            {@const commands = cheatSheetOf(lessons, part.cheatSheet)}
-            {@const terms = termsOf(lessons)}
-            <div class="handout">
-                <div class="tools">
-                    <button class="button primary" onclick={() => print()}
-                        ><Printer size={14} aria-hidden="true" />Print</button
-                    >
+    {#key ids}<Loaded what="handout" {load}>
+            {#snippet children(lessons)}
+                {@const commands = cheatSheetOf(lessons, part.cheatSheet)}
+                {@const terms = termsOf(lessons)}
+                <div class="handout">
+                    <div class="tools">
+                        <button class="button primary" onclick={() => print()}
+                            ><Printer size={14} aria-hidden="true" />Print</button
+                        >
+                        {#if commands.length > 0}
+                            <label><input type="checkbox" bind:checked={sheetOnly} />Only the cheat sheet</label>
+                        {/if}
+                    </div>
+                    {#if !sheetOnly}
+                        <header lang={course.language}>
+                            <p>{course.title}</p>
+                            <h1 tabindex="-1" {@attach focus}>{part.title}</h1>
+                            <p>{part.summary}</p>
+                            <ol>
+                                {#each lessons as { id, title } (id)}<li>{title}</li>{/each}
+                            </ol>
+                        </header>
+                        {#each lessons as lesson (lesson.id)}
+                            <div class="sheets">
+                                <PrintedLesson {lesson} picture={path => texts.picture(lesson.id, path)} />
+                            </div>
+                        {/each}
+                        {#if terms.length > 0}
+                            <section class="sheets terms">
+                                <h1>Glossary</h1>
+                                <TermList {terms} lang={course.language} />
+                            </section>
+                        {/if}
+                    {/if}
                     {#if commands.length > 0}
-                        <label><input type="checkbox" bind:checked={sheetOnly} />Only the cheat sheet</label>
+                        <div class="sheets"><CheatSheet title={part.title} lang={course.language} {commands} /></div>
                     {/if}
                 </div>
-                {#if !sheetOnly}
-                    <header lang={course.language}>
-                        <p>{course.title}</p>
-                        <h1 tabindex="-1" {@attach focus}>{part.title}</h1>
-                        <p>{part.summary}</p>
-                        <ol>
-                            {#each lessons as { id, title } (id)}<li>{title}</li>{/each}
-                        </ol>
-                    </header>
-                    {#each lessons as lesson (lesson.id)}
-                        <div class="sheets">
-                            <PrintedLesson {lesson} picture={path => texts.picture(lesson.id, path)} />
-                        </div>
-                    {/each}
-                    {#if terms.length > 0}
-                        <section class="sheets terms">
-                            <h1>Glossary</h1>
-                            <TermList {terms} lang={course.language} />
-                        </section>
-                    {/if}
-                {/if}
-                {#if commands.length > 0}
-                    <div class="sheets"><CheatSheet title={part.title} lang={course.language} {commands} /></div>
-                {/if}
-            </div>
-        {/snippet}
-    </Loaded>
+            {/snippet}
+        </Loaded>{/key}
 {/if}
 
 <style>
