@@ -6,6 +6,7 @@ import { lessonFiles } from "./src/authoring/lesson-files.ts";
 import { viteEmbed } from "./src/shared/node/embed-plugins.ts";
 import { notePackages, pageLicenses } from "./src/image/licenses/page-plugin.ts";
 import { previewFiles, previewRunner } from "./src/hosting/server/preview-build.ts";
+import { catalogs, embedLabels } from "./src/hosting/server/catalog-build.ts";
 import { embedScript } from "./src/hosting/server/embed-build.ts";
 import { offlineWorker } from "./src/hosting/server/offline-build.ts";
 import { unitGroups } from "./tests/suites/unit-groups.ts";
@@ -20,7 +21,7 @@ const editorLayers = ["base", "platform", "editor/common"].map(layer => ({
 /** What the first script shares with others: inside one of Monaco's layers, it would make the machine wait for Monaco. */
 const loader = {
     name: "loader",
-    test: /vite\/(preload-helper|modulepreload-polyfill)|src\/shared\/(errors|advice|browser\/(site|profile|workers))\.ts/,
+    test: /vite\/(preload-helper|modulepreload-polyfill)|node_modules\/(intl-messageformat|@formatjs)\/|src\/shared\/(errors|advice|i18n\/(message|translate)|browser\/(site|profile|workers))\.ts/,
     priority: 1,
 };
 
@@ -31,11 +32,16 @@ const basics = {
     priority: 1,
 };
 
-/** Offline use leaves out studio-* for students, also the part of the studio that the board shares. */
-const chunkFileNames = ({ name, moduleIds }: { name: string; moduleIds: string[] }): string =>
-    name !== "studio" && moduleIds.some(id => id.includes("/src/authoring/studio/"))
+/**
+ * Offline use leaves out studio-* for students, also the part of the studio that the board shares, and locale-* of the
+ * languages that they do not read: our messages, and Monaco's.
+ */
+function chunkFileNames({ name, moduleIds }: { name: string; moduleIds: string[] }): string {
+    if (moduleIds.some(id => /\.po$|\/nls\/lang\//.test(id))) return `assets/locale-${name.toLowerCase()}.[hash].js`;
+    return name !== "studio" && moduleIds.some(id => id.includes("/src/authoring/studio/"))
         ? "assets/studio-[name]-[hash].js"
         : "assets/[name]-[hash].js";
+}
 
 /** What the board shares with the page. Among the libraries, it would make the board load them all. */
 const runtime = { name: "runtime", test: /node_modules\/(svelte|clsx|esm-env)\//, priority: 1 };
@@ -136,7 +142,8 @@ export default defineConfig({
         pageLicenses(),
         previewFiles({ plugins: [notePackages()] }),
         previewRunner({ plugins: [notePackages()] }),
-        embedScript(),
+        catalogs(),
+        embedScript(embedLabels),
         offlineWorker([notePackages()]),
     ],
     resolve: {

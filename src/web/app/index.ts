@@ -16,7 +16,7 @@ import {
 import { createBrowserMachine } from "../../machine/emulator/browser";
 import { isLinkAddress, isStudioAddress, parseAddress } from "../ui/routes/address";
 import { preparedPath, type StartFrom } from "../../machine/machine";
-import { isFramed, offerOwnTab } from "./startup/framed";
+import { isFramed } from "./startup/framed";
 import { lastPoint } from "./checkpoints/last-checkpoint";
 import { firstPublished, keptCourseIds, wantsStartPage } from "./startup/first-page";
 import { startMachine } from "./startup/starting";
@@ -81,7 +81,7 @@ function request(lesson: string | undefined): Promise<Response> | undefined {
 const missing = missingFeatures();
 const main = missing.length === 0 && !isLink ? import("./main") : undefined;
 void lessonToOpen().then(async lesson => {
-    if (isFramed()) return offerOwnTab();
+    if (isFramed()) return (await import("./startup/own-tab")).offerOwnTab();
     if (isLink && missing.length === 0) return (await import("./links/link-page")).showLink(config);
     // what a lesson of another course needs is in its own file; most need the usual machine
     const needs = (lesson !== undefined && built.machines[lesson]) || {};

@@ -8,8 +8,9 @@ import "./buffer";
 import "./startup/libraries";
 import "../ui/theme.css";
 import { mount } from "svelte";
+import { t, translate } from "../../shared/i18n/translate";
 import { breath } from "../../shared/async/yield";
-import { DrydockError, messageOf } from "../../shared/errors";
+import { DrydockError, textWithAdviceOf, translateError } from "../../shared/errors";
 import { keepFocus } from "../ui/accessibility/keep-focus";
 import NotDownloaded from "../ui/offline/NotDownloaded.svelte";
 import { isStudioAddress } from "../ui/routes/address";
@@ -17,6 +18,7 @@ import NotHere from "../ui/status/NotHere.svelte";
 import { followScreenKeyboard } from "../ui/touch/screen-keyboard";
 import { allowTranslation } from "../ui/translation/page-translation";
 import type { LoadedLesson } from "./courses/lessons";
+import { followLanguage } from "./follow-language";
 import { explainStudio, NOT_DOWNLOADED } from "./offline/not-downloaded";
 import { claimLesson, type Claim } from "./page/claim-lesson";
 import { Page, type Site } from "./page/page";
@@ -50,15 +52,16 @@ export function open(opening: Opening): void {
     run(opening, target).catch((thrown: unknown) => {
         console.error(thrown);
         if (thrown instanceof DrydockError && thrown.code === NOT_DOWNLOADED)
-            return void mount(NotDownloaded, { target, props: { message: thrown.message, advice: thrown.advice } });
-        const advice = thrown instanceof DrydockError ? ` ${thrown.advice}` : "";
-        notHere(target, "Drydock could not start", messageOf(thrown) + advice);
+            return void mount(NotDownloaded, { target, props: translateError(thrown) });
+        notHere(target, t("Drydock could not start"), translate(textWithAdviceOf(thrown)));
     });
 }
 
 async function run(opening: Opening, target: HTMLElement): Promise<void> {
     const page = new Page(opening, target);
     followTheme(page.settings);
+    // the studio stays English
+    if (!isStudioAddress(location.hash)) await followLanguage(page.settings.kept);
     let state: PageState = { kind: "loading" };
     while (state.kind !== "done") state = await next(page, state);
 }
@@ -79,8 +82,8 @@ async function next(page: Page, state: Exclude<PageState, { kind: "done" }>): Pr
         case "empty":
             notHere(
                 target,
-                "There is no lesson here",
-                "The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why.",
+                t("There is no lesson here"),
+                t("The folder lessons/ holds no lesson that can be read. Run `npm run drydock -- lint` to see why."),
             );
             return { kind: "done" };
         case "studio": {

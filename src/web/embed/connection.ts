@@ -1,7 +1,8 @@
 /** The host page's end of the channel to one embedded page. */
 import { deferred, type Deferred } from "../../shared/async/deferred";
-import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { SandboxError } from "./api";
+import { label } from "./labels";
 import {
     PROTOCOL_VERSION,
     type Connect,
@@ -15,7 +16,9 @@ import {
 /** Milliseconds from the frame's load. A browser does not say that it has refused a frame, so silence is the only sign. */
 const CONNECT_LIMIT = 8_000;
 
-const errorOf = ({ code, message, advice }: SandboxError): DrydockError => new DrydockError(code, message, advice);
+/** Not the class itself, which would bring the message library into embed.js. */
+const errorOf = ({ code, message, advice }: SandboxError): Error & SandboxError =>
+    Object.assign(new Error(message), { name: "DrydockError", code, advice });
 
 export interface ConnectionListener {
     event(event: SandboxEvent): void;
@@ -39,14 +42,18 @@ export class Connection {
         this.#port = port1;
         port1.onmessage = ({ data }: MessageEvent<FromFrame>) => this.#receive(data);
         this.#ready.promise.catch(() => undefined); // "drydock-error" reports it
-        Object.assign(this.frame, { src: page.href, title: "Drydock sandbox", allow: "clipboard-write" });
+        Object.assign(this.frame, { src: page.href, title: label(msg("Drydock sandbox")), allow: "clipboard-write" });
         const connect = (): void => {
             const message: Connect = { drydock: PROTOCOL_VERSION, setup };
             this.frame.contentWindow?.postMessage(message, page.origin, [port2]);
             const detail = {
                 code: "embed.unreachable",
-                message: `The Drydock site at ${page.host} did not respond.`,
-                advice: "It may be offline, or may not allow this page to embed it. Its owner can allow that with --embed-origin.",
+                message: label(msg("The Drydock site at {host} did not respond.", { host: page.host })),
+                advice: label(
+                    msg(
+                        "It may be offline, or may not allow this page to embed it. Its owner can allow that with --embed-origin.",
+                    ),
+                ),
             };
             this.#timer = setTimeout(
                 () => this.#receive({ kind: "event", name: "drydock-error", detail }),

@@ -9,6 +9,8 @@ export type Theme = "light" | "dark";
 /** What the element's attributes and children ask for. */
 export interface Setup {
     theme: Theme;
+    /** Goes before the browser's languages. */
+    language?: string | undefined;
     files: [path: string, content: string][];
     editor: boolean;
     /** "", "auto", "8080" or "8080/path". */

@@ -1,7 +1,9 @@
 /** Gives the host page's code blocks buttons that share one sandbox. */
+import { msg } from "../../shared/i18n/message";
 import type { DrydockSandbox, SandboxError } from "./api";
 import { button, element, styleSheet } from "./controls";
 import { createProbe, themeAt } from "./host-theme";
+import { label } from "./labels";
 import { codeOf } from "./markup";
 import { shellBlocks, warnAboutUnmarkedBlocks } from "./shell-blocks";
 
@@ -45,18 +47,19 @@ export function addRunButtons(selector: string, sandboxId: string | undefined): 
             paint();
             if (file === undefined) return target.run(codeOf(block), terminal ? { terminal: Number(terminal) } : {});
             await target.writeFile(file, codeOf(block));
-            note.textContent = "Saved.";
+            note.textContent = label(msg("Saved."));
         };
         const explain = ({ code, message }: SandboxError): void => {
             if (code !== "embed.stopped") note.textContent = message;
         };
         const probe = createProbe(paint);
         const note = element("span", { role: "status" });
-        const label = file === undefined ? "Run" : `Save as ${file}`;
+        const name =
+            file === undefined ? label(msg("Run", undefined, "button")) : label(msg("Save as {file}", { file }));
         const row = element(
             "div",
             {},
-            button(label, () => void press().catch(explain), "primary"),
+            button(name, () => void press().catch(explain), "primary"),
             note,
         );
         const holder = element("div", { className: "drydock-run" });

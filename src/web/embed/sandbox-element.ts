@@ -1,8 +1,10 @@
 /** <drydock-sandbox>: a Start button, and from then on a frame with the embedded page. */
+import { msg } from "../../shared/i18n/message";
 import type { CheckResult, DrydockSandbox, ExecResult, SandboxError } from "./api";
 import { Connection } from "./connection";
 import { button, element, styleSheet } from "./controls";
 import { createProbe, themeAt } from "./host-theme";
+import { askedLanguage, label } from "./labels";
 import { FileMarkup } from "./markup";
 import type { Request, Results, SandboxEvent, Setup, Theme } from "./protocol";
 
@@ -28,7 +30,11 @@ iframe{flex:1;min-height:0;width:100%;border:0}
 .folded .bar span{display:none}
 @media print{:host([dock]){display:none}}`);
 
-const STOPPED: SandboxError = { code: "embed.stopped", message: "The sandbox was stopped.", advice: "Start it again." };
+const STOPPED: SandboxError = {
+    code: "embed.stopped",
+    message: label(msg("The sandbox was stopped.")),
+    advice: label(msg("Start it again.")),
+};
 
 export class SandboxElement extends HTMLElement implements DrydockSandbox {
     static readonly observedAttributes = ["theme", "command", "dock"];
@@ -43,7 +49,7 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
     readonly #cover = element(
         "div",
         { className: "cover" },
-        button("Start", () => this.#startAndFocus(), "primary"),
+        button(label(msg("Start", undefined, "button")), () => this.#startAndFocus(), "primary"),
         this.#words,
         this.#command,
     );
@@ -54,9 +60,9 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
         { className: "bar", tabIndex: -1 },
         this.#status,
         this.#fold,
-        button("Stop", () => this.stop()),
+        button(label(msg("Stop", undefined, "button")), () => this.stop()),
     );
-    readonly #box = element("div", { role: "group", ariaLabel: "Drydock sandbox" }, this.#cover, this.#bar);
+    readonly #box = element("div", { role: "group", ariaLabel: label(msg("Drydock sandbox")) }, this.#cover, this.#bar);
 
     constructor() {
         super();
@@ -149,6 +155,7 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
         const attribute = (name: string): string | undefined => this.getAttribute(name) ?? undefined;
         return {
             theme: this.#theme(),
+            language: askedLanguage,
             files: this.#files.read(),
             editor: this.hasAttribute("editor"),
             preview: attribute("preview"),
@@ -196,13 +203,19 @@ export class SandboxElement extends HTMLElement implements DrydockSandbox {
         this.#cover.hidden = isRunning;
         this.#bar.hidden = !isRunning && !isDock;
         this.#fold.hidden = !isDock;
-        this.#fold.textContent = this.#isFolded ? "Show" : "Hide";
+        this.#fold.textContent = this.#isFolded ? label(msg("Show")) : label(msg("Hide"));
         this.#command.textContent = problem ? "" : this.getAttribute("command");
         const [words, status] = [
             problem
                 ? `${problem.message} ${problem.advice}`
-                : `Runs Docker in your browser, with a VM from ${page.host}. Nothing is saved.`,
-            !isRunning ? "" : this.#isReady ? "Drydock · F6 leaves the terminal" : "Drydock is starting …",
+                : label(
+                      msg("Runs Docker in your browser, with a VM from {host}. Nothing is saved.", { host: page.host }),
+                  ),
+            !isRunning
+                ? ""
+                : this.#isReady
+                  ? label(msg("Drydock · F6 leaves the terminal"))
+                  : label(msg("Drydock is starting …")),
         ];
         // a screen reader repeats a status that is set again
         if (this.#words.textContent !== words) this.#words.textContent = words;

@@ -40,6 +40,9 @@ export const isAsset = (path: string): boolean => /^assets\/[^/]+$/.test(path) &
 /** Stored only for those who have opened the studio. */
 export const isStudioAsset = (path: string): boolean => path.startsWith("assets/studio-");
 
+/** The language of a script with messages, which is stored only for those who have used that language. */
+export const languageOfAsset = (path: string): string | undefined => /^assets\/locale-([a-z0-9-]+)\./.exec(path)?.[1];
+
 export const isImmutable = (path: string): boolean => path.startsWith("vm/") && isContentAddressed(path.slice(3));
 
 /** Whether a download can have this file. Everything else below the site belongs to the server, or to another site. */

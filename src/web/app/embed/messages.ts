@@ -1,5 +1,6 @@
 /** Parses what a host page sends. */
 import * as v from "valibot";
+import { msg } from "../../../shared/i18n/message";
 import { COUNT_LIMIT, FILE_LIMIT, TOTAL_LIMIT } from "../../../course/workspace/workspace";
 import { encodeText } from "../../../shared/bytes/bytes";
 import { DrydockError } from "../../../shared/errors";
@@ -78,9 +79,19 @@ function parse<Schema extends v.GenericSchema>(schema: Schema, value: unknown): 
 export function parseSetup(connect: unknown): Setup {
     const { drydock, setup } = parse(v.object({ drydock: v.number(), setup: v.unknown() }), connect);
     if (drydock !== PROTOCOL_VERSION)
-        throw new DrydockError("embed.outdated", "The page has another version of embed.js.", "Reload the page.");
+        throw new DrydockError(
+            "embed.outdated",
+            msg("The page has another version of embed.js."),
+            msg("Reload the page."),
+        );
     return parse(setupSchema, setup);
 }
+
+const languageSchema = v.object({ setup: v.object({ language: text(35) }) });
+
+/** Read before the rest, so that a refusal is in the reader's language too. */
+export const languageIn = (connect: unknown): string | undefined =>
+    v.is(languageSchema, connect) ? connect.setup.language : undefined;
 
 /** Throws "embed.bad-input". */
 export const parseRequest = (request: unknown): Request => parse(requestSchema, request);

@@ -3,9 +3,11 @@ import "../buffer";
 import "../../ui/theme.css";
 import { mount } from "svelte";
 import * as v from "valibot";
+import { t } from "../../../shared/i18n/translate";
+import { list, msg } from "../../../shared/i18n/message";
 import { deferred } from "../../../shared/async/deferred";
 import { siteUrl } from "../../../shared/browser/site";
-import { asDrydockError, DrydockError, messageOf } from "../../../shared/errors";
+import { asDrydockError, DrydockError, messageOf, translateError } from "../../../shared/errors";
 import { Store } from "../../../shared/state/store";
 import { KeptValues } from "../../../shared/storage/saved-values";
 import type { SandboxError } from "../../embed/api";
@@ -13,6 +15,7 @@ import type { FromFrame, Setup } from "../../embed/protocol";
 import { reached } from "../../ui/common/reached";
 import { Settings } from "../../ui/common/settings.svelte";
 import EmbeddedSandbox from "../../ui/embed/EmbeddedSandbox.svelte";
+import { language } from "../../ui/translation/language.svelte";
 import { allowTranslation } from "../../ui/translation/page-translation";
 import { Lessons } from "../courses/lessons";
 import { missingFeatures } from "../startup/browser-features";
@@ -24,7 +27,7 @@ import { compose, lessonUrl, type Parts } from "./compose";
 import { reachLastStep } from "./earlier-steps";
 import { embeddedLesson } from "./embedded-lesson";
 import { reportEvents } from "./events";
-import { parseRequest, parseSetup } from "./messages";
+import { languageIn, parseRequest, parseSetup } from "./messages";
 import { busy, MOST_WAITING, perform } from "./requests";
 
 type Post = (message: FromFrame) => void;
@@ -35,8 +38,8 @@ const SEED = "embedded";
 const envelope = v.object({ id: v.number(), request: v.unknown() });
 
 function describe(thrown: unknown): SandboxError {
-    const { code, message, advice } = asDrydockError(thrown, "embed.failed", messageOf(thrown), "Start it again.");
-    return { code, message, advice };
+    const error = asDrydockError(thrown, "embed.failed", messageOf(thrown), msg("Start it again."));
+    return { code: error.code, ...translateError(error) };
 }
 
 /** `origin`: the host page's, as the browser reports it. `connect`: its first message. */
@@ -50,7 +53,10 @@ export async function serveHost(port: MessagePort, origin: string, connect: unkn
         port.close();
     };
     try {
-        const response = await fetch(siteUrl("config.json"), { cache: "no-store" });
+        const [response] = await Promise.all([
+            fetch(siteUrl("config.json"), { cache: "no-store" }),
+            language.prefer(languageIn(connect)).catch(console.warn),
+        ]);
         // older versions of Firefox do not list the ancestors
         await admit(response.clone(), [origin, ...(location.ancestorOrigins ?? [])], location.origin);
         const setup = parseSetup(connect);
@@ -79,12 +85,16 @@ export async function serveHost(port: MessagePort, origin: string, connect: unkn
 function refuseUnready(isImagePending: boolean | undefined): void {
     const missing = missingFeatures();
     if (missing.length > 0)
-        throw new DrydockError("embed.unsupported", `This browser lacks ${missing.join(", ")}.`, "Use a current one.");
+        throw new DrydockError(
+            "embed.unsupported",
+            msg("This browser lacks {features}.", { features: list(missing, "commas") }),
+            msg("Use a current one."),
+        );
     if (isImagePending)
         throw new DrydockError(
             "embed.no-image",
-            "The site is still building its VM image.",
-            "Try again in a few minutes.",
+            msg("The site is still building its VM image."),
+            msg("Try again in a few minutes."),
         );
 }
 
@@ -96,7 +106,7 @@ async function start(parts: Parts, setup: Setup, post: Post, signal: AbortSignal
     void session.start(startMachine(parts.createMachine()));
 
     const step = lesson.steps.at(-1);
-    const preparing = new Store(lesson.steps.length > 1 ? "Preparing this step …" : undefined);
+    const preparing = new Store(lesson.steps.length > 1 ? t("Preparing this step …") : undefined);
     const editor = setup.editor || (step !== undefined && workbench.panes.isOpen("editor"));
     allowTranslation();
     mount(EmbeddedSandbox, {
@@ -116,7 +126,7 @@ async function start(parts: Parts, setup: Setup, post: Post, signal: AbortSignal
 
     await reached(session, state => state.kind === "ready" && state.docker, signal);
     const onStep = (number: number, count: number): void =>
-        preparing.set(`Preparing this step: solving the earlier step ${number} of ${count} …`);
+        preparing.set(t("Preparing this step: solving the earlier step {number} of {count} …", { number, count }));
     await reachLastStep(workbench, opened, onStep, signal);
     preparing.set(undefined);
     if (step) workbench.panes.showFirst();

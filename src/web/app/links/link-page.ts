@@ -7,13 +7,16 @@ import { KeptValues } from "../../../shared/storage/saved-values";
 import { Settings } from "../../ui/common/settings.svelte";
 import LinkPage from "../../ui/links/LinkPage.svelte";
 import { allowTranslation } from "../../ui/translation/page-translation";
+import { followLanguage } from "../follow-language";
 import { readConfig } from "../startup/config";
 import { followTheme } from "../theme";
 import { offerOf } from "./offer";
 
 /** `config`: the server's config.json, already requested. */
-export function showLink(config: Promise<Response>): void {
-    followTheme(new Settings(new KeptValues(() => siteStorage(), console.warn)));
+export async function showLink(config: Promise<Response>): Promise<void> {
+    const kept = new KeptValues(() => siteStorage(), console.warn);
+    followTheme(new Settings(kept));
+    await followLanguage(kept);
     allowTranslation();
     const offer = readConfig(config).then(read => offerOf(location.hash, read));
     mount(LinkPage, { target: document.getElementById("app")!, props: { offer } });

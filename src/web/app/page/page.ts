@@ -1,7 +1,7 @@
 /** What the page has from its first moment, whatever it goes on to show. */
 import { profileStorage } from "../../../shared/browser/profile";
 import { siteStorage } from "../../../shared/browser/site";
-import type { DrydockError } from "../../../shared/errors";
+import { translateError, type DrydockError } from "../../../shared/errors";
 import { KeptValues } from "../../../shared/storage/saved-values";
 import { Notices } from "../../ui/common/notices.svelte";
 import { Settings } from "../../ui/common/settings.svelte";
@@ -23,7 +23,10 @@ export interface ShownLesson {
 export class Page {
     // first of all: anything created below may report a problem at once
     readonly notices = new Notices();
-    readonly tell = ({ message, advice }: DrydockError): void => this.notices.problem(message, advice);
+    readonly tell = (error: DrydockError): void => {
+        const { message, advice } = translateError(error);
+        this.notices.problem(message, advice);
+    };
     readonly kept = new KeptValues(() => profileStorage(), this.tell);
     readonly settings = new Settings(new KeptValues(() => siteStorage(), this.tell));
     /** For the parts that are created earlier and called later. */

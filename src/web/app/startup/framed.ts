@@ -4,16 +4,3 @@
  */
 
 export const isFramed = (): boolean => window.top !== window.self;
-
-export function offerOwnTab(): void {
-    const link = Object.assign(document.createElement("a"), {
-        href: location.href,
-        target: "_blank",
-        rel: "noopener",
-        textContent: "Open Drydock in a new tab",
-    });
-    const text = document.createElement("p");
-    text.append("Drydock does not run inside another page. ", link);
-    text.style.cssText = "margin: 2rem; font: 1rem system-ui, sans-serif";
-    document.body.replaceChildren(text);
-}

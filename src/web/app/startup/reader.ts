@@ -12,6 +12,7 @@ import { readConfig } from "./config";
 import { Lessons, type FetchFile } from "../courses/lessons";
 import { studentSeed } from "../lesson/student";
 import { allowTranslation } from "../../ui/translation/page-translation";
+import { followLanguage } from "../follow-language";
 import { followTheme } from "../theme";
 
 export interface Reading {
@@ -24,12 +25,13 @@ export interface Reading {
     fetchFile: FetchFile;
 }
 
-export function read({ missing, own, config, fetchFile }: Reading): void {
+export async function read({ missing, own, config, fetchFile }: Reading): Promise<void> {
     const kept = new KeptValues(
         () => siteStorage(),
         error => console.warn(error),
     );
     followTheme(new Settings(kept));
+    await followLanguage(kept);
     allowTranslation();
     const lessons = new Lessons(studentSeed(kept), fetchFile);
     const configured = readConfig(config);

@@ -6,9 +6,9 @@
 import { PrecacheController } from "workbox-precaching";
 import { registerRoute } from "workbox-routing";
 import { secureContext } from "../../../shared/browser/secure-context";
-import { shellCache, studioMark } from "../cache-names";
+import { languageMark, shellCache, studioMark } from "../cache-names";
 import { FileStore } from "../file-store";
-import { DOWNLOAD_HEADER, isAsset, isDownloadable, isStudioAsset, PAGE_FILE, pathOf } from "../paths";
+import { DOWNLOAD_HEADER, isAsset, isDownloadable, isStudioAsset, languageOfAsset, PAGE_FILE, pathOf } from "../paths";
 import { Records } from "../records";
 import type { ShellReply, ShellRequest } from "./messages";
 import { Responder } from "./responder";
@@ -22,7 +22,7 @@ const storage = secureContext.cacheStorage!; // a service worker runs nowhere el
 const cacheName = shellCache(site.pathname);
 const precache = new PrecacheController({ cacheName });
 precache.strategy.matchOptions = { ignoreVary: true };
-precache.addToCacheList(SHELL.filter(({ url }) => !isStudioAsset(url)));
+precache.addToCacheList(SHELL.filter(({ url }) => markOf(url) === undefined));
 const responder = new Responder(new FileStore(storage, site), new Records(storage, site), request => fetch(request));
 
 const cachedScript = (url: string): Promise<Response | undefined> =>
@@ -42,7 +42,7 @@ registerRoute(matching(isDownloadable), ({ request, url }) => responder.respond(
 
 self.addEventListener("install", event => {
     void self.skipWaiting();
-    event.waitUntil(addStudio().then(() => precache.install(event)));
+    event.waitUntil(addMarked().then(() => precache.install(event)));
 });
 self.addEventListener("activate", event => event.waitUntil(self.clients.claim()));
 self.addEventListener("message", event => {
@@ -51,7 +51,7 @@ self.addEventListener("message", event => {
     if (!port || typeof entry !== "string") return;
     const answer = async (): Promise<ShellReply> => {
         if (precache.getCacheKeyForURL(entry) === undefined) return "refused";
-        await addStudio();
+        await addMarked();
         return kind === "tidy" ? tidy(event) : complete(event);
     };
     const failed = (thrown: unknown): ShellReply => {
@@ -65,8 +65,16 @@ self.addEventListener("message", event => {
     );
 });
 
-async function addStudio(): Promise<void> {
-    if (await storage.has(studioMark(site.pathname))) precache.addToCacheList(SHELL);
+/** The cache that says that this browser needs a script. undefined: every browser does. */
+function markOf(url: string): string | undefined {
+    const language = languageOfAsset(url);
+    if (language !== undefined) return languageMark(site.pathname, language);
+    return isStudioAsset(url) ? studioMark(site.pathname) : undefined;
+}
+
+async function addMarked(): Promise<void> {
+    const marks = new Set<string | undefined>(await storage.keys());
+    precache.addToCacheList(SHELL.filter(({ url }) => marks.has(markOf(url))));
 }
 
 /** A browser may revive an unregistered worker without installing it again, and its cache is gone by then. */

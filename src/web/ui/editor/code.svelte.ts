@@ -1,3 +1,4 @@
+import { loadMonacoMessages } from "./monaco-messages";
 import { breath } from "../../../shared/async/yield";
 import { deferred } from "../../../shared/async/deferred";
 import { messageOf } from "../../../shared/errors";
@@ -13,6 +14,7 @@ import type { Surface } from "./surface";
  * while the machine boots on the other core.
  */
 async function loadMonaco(): Promise<typeof import("./surface")> {
+    await loadMonacoMessages();
     for (const load of layers) {
         await load();
         await breath();

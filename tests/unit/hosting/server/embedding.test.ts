@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { publishSettings } from "../../../../src/cli/publishing/options";
+import { embedLabels } from "../../../../src/hosting/server/catalog-build";
 import { buildEmbedScript } from "../../../../src/hosting/server/embed-build";
 import { openPublished } from "../../../../src/cli/publishing/served";
 import { startServer, type ServerOptions } from "../../../../src/hosting/server/server";
@@ -8,7 +9,7 @@ import { openClass, temporaryFolder } from "../../classroom/server/test-class";
 const originsOf = (given?: string[]) => publishSettings({ "embed-origin": given }).embedOrigins;
 
 test("embed.js is under 15 KB, even from a host that does not compress", async () => {
-    expect(Buffer.byteLength(await buildEmbedScript())).toBeLessThan(15_000);
+    expect(Buffer.byteLength(await buildEmbedScript(embedLabels()))).toBeLessThan(15_000);
 });
 
 test("--embed-origin takes origins as browsers write them", () => {

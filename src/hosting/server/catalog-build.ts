@@ -1,0 +1,40 @@
+/** Turns the page's catalogs, the PO files in src/web/locales, into what the page and embed.js load. */
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { parsePo, type PoItem } from "pofile-ts";
+import type { Plugin } from "vite";
+
+// No imports of our own here: vite.config.ts loads this file directly.
+export const CATALOGS = resolve(import.meta.dirname, "../../web/locales");
+
+/** As in gettext, a translation that is marked fuzzy is not shown. */
+export const translatedItems = (text: string): PoItem[] =>
+    parsePo(text.replace(/^\uFEFF/, "")).items.filter(item => item.msgstr[0] && !item.obsolete && !item.flags.fuzzy);
+
+const entryOf = ({ msgctxt, msgid, msgstr }: PoItem): [string, string] => [
+    msgctxt === null ? msgid : `${msgctxt}\u0004${msgid}`,
+    msgstr[0]!,
+];
+
+/** The few messages of embed.js, by language. They are part of it, since it loads nothing before a sandbox starts. */
+export const embedLabels = (): Record<string, Record<string, string>> =>
+    Object.fromEntries(
+        readdirSync(CATALOGS)
+            .filter(name => name.endsWith(".po"))
+            .map(name => {
+                const items = translatedItems(readFileSync(join(CATALOGS, name), "utf8"));
+                const own = items.filter(({ references }) => references.join(" ").includes("src/web/embed/"));
+                return [basename(name, ".po"), Object.fromEntries(own.map(entryOf))];
+            }),
+    );
+
+export const catalogs = (): Plugin => ({
+    name: "drydock-catalogs",
+    transform: {
+        filter: { id: /\.po$/ },
+        handler: text => ({
+            code: `export default JSON.parse(${JSON.stringify(JSON.stringify(translatedItems(text).map(entryOf)))});`,
+            map: { mappings: "" },
+        }),
+    },
+});

@@ -1,0 +1,22 @@
+/** The language and its script: "zh-Hans" for zh, zh-CN and zh-SG, but "zh-Hant" for zh-TW. Throws for a malformed tag. */
+function writtenForm(tag: string): string {
+    const { language, script } = new Intl.Locale(tag).maximize();
+    return `${language}-${script}`;
+}
+
+export function isSameLanguage(one: string, other: string): boolean {
+    try {
+        return writtenForm(one) === writtenForm(other);
+    } catch {
+        return false; // tags come from storage, other sites and courses
+    }
+}
+
+/** The first of the reader's languages that is on offer, as it is spelled in `offered`. */
+export function bestLanguage(preferred: readonly string[], offered: readonly string[]): string | undefined {
+    for (const wanted of preferred) {
+        const found = offered.find(tag => tag === wanted) ?? offered.find(tag => isSameLanguage(tag, wanted));
+        if (found !== undefined) return found;
+    }
+    return undefined;
+}
