@@ -1,5 +1,6 @@
 import { adviceFor } from "../../shared/advice";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 
 /** Resolves with a package that only some checks need, so that the page starts without it. Rejects with "checks.unreachable". */
 export async function loadPart<Part>(loading: Promise<Part>): Promise<Part> {
@@ -8,9 +9,9 @@ export async function loadPart<Part>(loading: Promise<Part>): Promise<Part> {
     } catch (thrown) {
         throw new DrydockError(
             "checks.unreachable",
-            "A part of Drydock that this check needs could not be loaded.",
+            msg("A part of Drydock that this check needs could not be loaded."),
             adviceFor({
-                page: "Check the connection and reload the page.",
+                page: msg("Check the connection and reload the page."),
                 commandLine: "Install Drydock's packages again with `npm ci`.",
             }),
             { cause: thrown },

@@ -1,10 +1,11 @@
 /** `-v data:/data` mounts a volume. Who has a folder called data meant `-v ./data:/data`. */
+import { msg, type Translatable } from "../../../shared/i18n/message";
 import type { Mount } from "../../../machine/docker/docker";
 import type { CheckContext } from "../check";
 
 export interface MistakenMount {
     /** What is wrong, one sentence. */
-    words: string;
+    words: Translatable;
     /** What the student wrote after `-v`, and what was meant. */
     typed: string;
     option: string;
@@ -24,7 +25,9 @@ export async function volumeForFolder(
         if (!folderMeant) continue;
         const folder = asTyped(source ?? `/workspace/${name}`);
         return {
-            words: `\`${name}\` is a volume here, not your folder: after \`-v\`, a folder begins with \`./\` or \`/\`.`,
+            words: msg("`{name}` is a volume here, not your folder: after `-v`, a folder begins with `./` or `/`.", {
+                name,
+            }),
             typed: `${name}:${destination}`,
             option: `${folder}:${destination}`,
         };

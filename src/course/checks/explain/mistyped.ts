@@ -1,12 +1,13 @@
 /** Slips of the hand in a command line, and what was meant: a prompt that was copied along, a letter swapped. */
 import { closest } from "../../../shared/text/closest";
+import { msg, type Translatable } from "../../../shared/i18n/message";
 import { subcommands } from "../shell/docker-flags";
 
 export interface Meant {
     /** The line as it was probably meant. */
     command: string;
     /** What is wrong with the line as typed, one sentence. */
-    why: string;
+    why: Translatable;
 }
 
 /** Programs that lessons use. */
@@ -35,7 +36,10 @@ function promptCopied(line: string): Meant | undefined {
     const [, prompt = "", rest = ""] = /^([\w.-]+@[\w.-]+\S*[#$]|[$#%>])\s+(\S.*)$/s.exec(line) ?? [];
     // "# a note" is a comment, and "> file" empties a file
     if (rest === "" || (/^[#%>]$/.test(prompt) && !programs.includes(firstWord(rest)))) return undefined;
-    return { command: rest, why: `\`${prompt}\` at the beginning of a line is the prompt, so leave it out.` };
+    return {
+        command: rest,
+        why: msg("`{prompt}` at the beginning of a line is the prompt, so leave it out.", { prompt }),
+    };
 }
 
 /** Text programs turn "-" into a dash and quotes into curly ones. */
@@ -50,8 +54,13 @@ function wrongSigns(line: string): Meant | undefined {
             .replace(/[‘’]/g, "'"),
         why:
             dash === undefined
-                ? `The shell does not recognize the curly quote ${quote}, which is common in copied text.`
-                : `\`${dash}\` begins with a long dash, as copied text often does; options begin with a plain hyphen.`,
+                ? msg("The shell does not recognize the curly quote {quote}, which is common in copied text.", {
+                      quote: quote!,
+                  })
+                : msg(
+                      "`{option}` begins with a long dash, as copied text often does; options begin with a plain hyphen.",
+                      { option: dash },
+                  ),
     };
 }
 
@@ -60,7 +69,7 @@ function wrongName(line: string, code: number): Meant | undefined {
     const name = firstWord(line);
     const instead = (right: string): Meant => ({
         command: line.replace(name, right),
-        why: `There is no program \`${name}\`.`,
+        why: msg("There is no program `{program}`.", { program: name }),
     });
     if (code === 127 && !programs.includes(name)) {
         const glued = /^docker-?(.+)$/i.exec(name)?.[1];
@@ -73,5 +82,8 @@ function wrongName(line: string, code: number): Meant | undefined {
     const near = nearest(subcommand, subcommands);
     return near === undefined
         ? undefined
-        : { command: line.replace(subcommand, near), why: `Docker has no command \`${subcommand}\`.` };
+        : {
+              command: line.replace(subcommand, near),
+              why: msg("Docker has no command `{subcommand}`.", { subcommand }),
+          };
 }

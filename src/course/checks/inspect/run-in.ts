@@ -1,5 +1,6 @@
 /** Where a check runs a program: in the machine, or in a running container. */
 import { sameImage } from "../../../shared/domain/image-reference";
+import { msg } from "../../../shared/i18n/message";
 import type { ContainerSummary } from "../../../machine/docker/docker";
 import type { CheckContext } from "../check";
 import { allContainers, callOf } from "./look";
@@ -23,16 +24,22 @@ export async function runningContainer<Code extends string>(
         return {
             code: codes.none,
             failure: {
-                message: `This step checks the container ${nameOrImage}, which does not exist. The lesson explains how to start it; \`docker ps -a\` lists the containers that exist.`,
+                message: msg(
+                    "This step checks the container {container}, which does not exist. The lesson explains how to start it; `docker ps -a` lists the containers that exist.",
+                    { container: nameOrImage },
+                ),
                 expected: nameOrImage,
-                found: "no such container",
+                found: msg("no such container"),
             },
         };
     if (container.state !== "running")
         return {
             code: codes.stopped,
             failure: {
-                message: `The container ${callOf(container)} is not running (${container.status}). Start it with \`docker start ${callOf(container)}\`.`,
+                message: msg(
+                    "The container {container} is not running ({status}). Start it with `docker start {container}`.",
+                    { container: callOf(container), status: container.status },
+                ),
                 expected: "running",
                 found: container.state,
             },

@@ -1,7 +1,9 @@
 /** The nodes of a swarm, which a manager lists only while the swarm has a leader. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import type { SwarmNode } from "../../../machine/docker/docker";
 import type { CheckContext } from "../check";
+import type { Failure } from "../outcome";
 
 /** A manager that has not yet noticed the loss of the leader runs into its own time limit instead. */
 const leaderless = /does not have a leader|no elected cluster leader|DeadlineExceeded|deadline exceeded/i;
@@ -23,10 +25,11 @@ export async function swarmNodes(
     }
 }
 
-export const noQuorum = (refusal: string) => ({
-    message:
+export const noQuorum = (refusal: string): Failure => ({
+    message: msg(
         "The swarm has no leader, so its managers cannot report or change anything. More than half of them must be running: start those that are stopped, and give them a moment to elect a leader.",
-    expected: "a swarm with a leader",
-    found: "no leader",
+    ),
+    expected: msg("a swarm with a leader"),
+    found: msg("no leader"),
     excerpt: refusal,
 });

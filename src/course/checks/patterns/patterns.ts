@@ -4,6 +4,7 @@
  * expression, and no more. What only JavaScript's syntax has, which lessons may use too, runs with a step limit.
  */
 import { DrydockError, messageOf } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { Matcher } from "./matcher";
 import { loadPart } from "../part";
 
@@ -75,8 +76,8 @@ function backtracking(source: string, notLinear: string): Pattern {
             if (found !== undefined) return found;
             throw new DrydockError(
                 "checks.slow-pattern",
-                `The regular expression ${source} takes too many steps on this text.`,
-                "Tell the lesson's author.",
+                msg("The regular expression {pattern} takes too many steps on this text.", { pattern: source }),
+                msg("Tell the lesson's author."),
             );
         },
     };
@@ -95,8 +96,8 @@ function beginningOf(text: string, characters: number): string {
 const badPattern = (source: string, why: string, cause?: unknown) =>
     new DrydockError(
         "checks.bad-pattern",
-        `The regular expression ${source} cannot be used: ${why}.`,
-        "Tell the lesson's author.",
+        msg("The regular expression {pattern} cannot be used: {reason}.", { pattern: source, reason: why }),
+        msg("Tell the lesson's author."),
         {
             cause,
         },

@@ -1,5 +1,6 @@
 /** The files and processes of a scratch run in the guest. */
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { scratchLabel, scratchName } from "../../../machine/docker/own";
 import type { CheckContext } from "../check";
 
@@ -66,7 +67,9 @@ async function shell({ exec, signal }: Guest, script: string, stdin = ""): Promi
     if (code !== 0)
         throw new DrydockError(
             "checks.scratch-failed",
-            `The check could not make or remove its copy of the workspace: ${stderr.trim().split("\n")[0]}.`,
-            "If the disk is full, free some space with `docker system prune`. Then check again.",
+            msg("The check could not make or remove its copy of the workspace: {reason}.", {
+                reason: stderr.trim().split("\n")[0]!,
+            }),
+            msg("If the disk is full, free some space with `docker system prune`. Then check again."),
         );
 }
