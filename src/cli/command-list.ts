@@ -17,6 +17,7 @@ export const commands: Commands = {
     exec: async () => (await import("./commands/exec")).exec,
     new: async () => (await import("./commands/new")).create,
     lint: async () => (await import("./commands/lint")).lint,
+    translate: async () => (await import("./commands/translate")).translate,
     import: async () => (await import("./commands/import")).importLessons,
     docs: async () => (await import("./commands/docs")).docs,
     course: async () => (await import("./commands/course")).course,

@@ -16,6 +16,7 @@ import { pastedProblems, type PastedProblem } from "./lint-pasted";
 import { placeholderProblems } from "./lint-placeholders";
 import { setupFileNotes } from "./lint-setup-files";
 import { svgNotes } from "./lint-svg";
+import { translationProblems } from "./lint-translations";
 import { usedImages } from "./lint-images";
 import { lineProblem, typedLines } from "./lint-typed";
 import { lessonFolders } from "../../course/format/read/lesson-folders";
@@ -67,7 +68,7 @@ export function lintCourse(
             !problems.some(({ code, ...at }) => code === one.code && placeOf(at) === placeOf(one));
         problems.push(...withRealCauses(ofImages, pasted).filter(one => ofImages.includes(one) || isNew(one)));
     }
-    problems.push(...placeholderProblems(files), ...svgNotes(files));
+    problems.push(...placeholderProblems(files), ...svgNotes(files), ...translationProblems(files));
     const located = problems.map(problem => files.located(problem));
     // "add it to requires.images" is no help where the image is not here
     const lacking = new Set(located.flatMap(one => (one.code === "lesson.image-not-bundled" ? placeOf(one) : [])));

@@ -1,5 +1,7 @@
 /** The instructor's copies of the lessons that hand-ins name. */
 import { createHash } from "node:crypto";
+import { withAlternatives } from "../../course/format/translation/answers";
+import { alternativesIn } from "../../course/format/translation/po-files";
 import {
     ownCourse,
     readCourses,
@@ -131,7 +133,7 @@ function lessonsIn({ files, about, shown, folder: root }: CourseFolder, isOwn: b
                     );
                     // a check with a mistake is left out, and the step would pass without it
                     const mistake = problems.find(({ note, file }) => !note && (!lesson || file.endsWith(".yaml")));
-                    if (lesson && !mistake) return underRules(lesson, about);
+                    if (lesson && !mistake) return underRules(withAlternatives(lesson, alternativesIn(own)), about);
                     const { file, line, message } = shownIn(shown, mistake!);
                     throw new DrydockError(
                         "verify.broken-lesson",

@@ -7,6 +7,7 @@ import type { LessonCluster } from "./cluster-setup/cluster";
 import type { Term } from "./glossary/terms";
 import type { Recap, RecapCommand } from "./recap/schema";
 import type { Scene } from "./setup";
+import type { Variables } from "./variables";
 import type { CourseAbout, Scoring } from "./schema/course-schema";
 
 export interface Course {
@@ -35,6 +36,8 @@ export interface Lesson {
     minutes: number;
     /** Tag of the course's language; undefined until the course's rules apply. */
     language?: string;
+    /** The languages that it is translated into, and this student's values for the variables in them. Only the page has them. */
+    translations?: { languages: string[]; variables: Variables };
     /** No points are shown or counted. */
     practice?: boolean;
     /** What help costs in its course; left out if it is free. */
@@ -181,6 +184,8 @@ export interface Question {
     id: string;
     ask: string;
     choices: string[];
+    /** In a translation: how each of `choices` is shown. */
+    labels?: string[];
     /** The same choices, if they have ids. */
     named?: NamedChoice[];
     /** Several may be chosen; the answer is one text, see several-choices.ts. */

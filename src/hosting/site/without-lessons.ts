@@ -1,4 +1,5 @@
 /** Takes lessons and drills out of the page's own course, for a site that does not publish them. */
+import { inLanguage } from "../../course/format/translation/paths";
 import { decodeText } from "../../shared/bytes/bytes";
 import { INDEX_PATH, lessonPath, picturePath, SEARCH_PATH } from "../../course/format/lesson-address";
 import { readIndex, readPacked } from "../../course/format/packaging/packed-course";
@@ -28,10 +29,11 @@ export async function removeLessons(files: Map<string, Content>, ids: readonly s
         .filter(({ lessons }) => lessons.length > 0);
     const drills = index.drills?.filter(({ id }) => stays(id));
     write(INDEX_PATH, { ...index, parts, drills: drills?.length ? drills : undefined });
-    write(
-        SEARCH_PATH,
-        readSearchTexts(await read(SEARCH_PATH)).filter(({ lesson }) => stays(lesson)),
-    );
+    for (const path of [SEARCH_PATH, ...(index.translations ?? []).map(language => inLanguage(SEARCH_PATH, language))])
+        write(
+            path,
+            readSearchTexts(await read(path)).filter(({ lesson }) => stays(lesson)),
+        );
 
     const names = parts.flatMap(({ lessons }) => lessons.map(({ id, title }) => ({ id, title })));
     for (const [at, { id }] of names.entries()) {

@@ -4,7 +4,7 @@ import type { CourseAbout } from "../schema/course-schema";
 import type { CourseRules } from "../course-rules";
 import { withDiagramStyle } from "../diagrams/diagram-style";
 import { textOf, type FileContent } from "../file-tree";
-import { linkedTerms } from "../glossary/terms";
+import { linkedTerms, type Term } from "../glossary/terms";
 import type { ExpectationParser } from "../parse/kinds";
 import type { Lesson, Problem } from "../lesson";
 import { publishedName } from "../markdown/links";
@@ -25,6 +25,10 @@ import { publishCourse, type Publication } from "../publish/course-files";
 import { CourseFiles } from "../read/course-files";
 import { USUAL_MEMORY } from "../schema/schema";
 import { glossaryTexts, searchTexts } from "../search-texts";
+import { inLanguage, lessonTranslationPath, TRANSLATIONS } from "../translation/paths";
+import { alternativesIn } from "../translation/po-files";
+import { translateIndex, translateTerms } from "../translation/translate-lesson";
+import { PublishedTranslations } from "./pack-translations";
 import { written } from "./written-content";
 
 export interface PackedCourse {
@@ -66,13 +70,16 @@ export function packCourse(
     const drills = all.filter(({ lesson }) => lesson.drill);
     const packed = new Map<string, string | Uint8Array>();
     const machines: Record<string, MachineNeeds> = {};
+    const translations = new PublishedTranslations(publication.files);
     for (const [index, { part, lesson }] of [...lessons, ...drills].entries()) {
         const folder = `${folders.get(lesson.id)!}/`;
-        const own = new Map<string, FileContent>();
+        const [own, translated] = [new Map<string, FileContent>(), new Map<string, FileContent>()];
         for (const [whole, content] of publication.files) {
             if (!whole.startsWith(folder)) continue;
             const path = whole.slice(folder.length);
-            if (isPublishedBeside(path)) packed.set(picturePath(lesson.id, publishedName(path)), styled(path, content));
+            if (path.startsWith(`${TRANSLATIONS}/`) && path.endsWith(".po")) translated.set(path, content);
+            else if (isPublishedBeside(path))
+                packed.set(picturePath(lesson.id, publishedName(path)), styled(path, content));
             else own.set(path, content);
         }
         const neighbour = (at: number) => {
@@ -80,6 +87,7 @@ export function packCourse(
             return found && { id: found.id, title: found.title };
         };
         const terms = linkedTerms(glossary.terms, [textOf(own.get("lesson.md")), textOf(own.get("checks.yaml"))]);
+        const languages = translations.languagesOf(folders.get(lesson.id)!);
         const content: PackedLesson = {
             format: 1,
             id: lesson.id,
@@ -89,9 +97,20 @@ export function packCourse(
             previous: neighbour(index - 1),
             next: neighbour(index + 1),
             ...(terms.length > 0 && { terms }),
+            ...(languages.length > 0 && { translations: languages, alternatives: alternativesIn(translated) }),
             files: Object.fromEntries([...own].map(([path, content]) => [path, written(content)])),
         };
         packed.set(lessonPath(lesson.id), JSON.stringify(content));
+        const titles = [part, content.previous, content.next].flatMap(one => one?.title ?? []);
+        for (const language of languages) {
+            const { translation, pictures } = translations.ofLesson(folders.get(lesson.id)!, language, titles, terms);
+            packed.set(lessonTranslationPath(lesson.id, language), JSON.stringify(translation));
+            for (const [path, picture] of pictures)
+                packed.set(
+                    picturePath(lesson.id, publishedName(`${TRANSLATIONS}/${language}/${path}`)),
+                    styled(path, picture),
+                );
+        }
         const needs = machineOf(lesson, prepared(lesson));
         if (Object.keys(needs).length > 0) machines[lesson.id] = needs;
     }
@@ -102,6 +121,8 @@ export function packCourse(
     }
     // a student gets only some lessons of an exam, each with its own terms
     const hasGlossary = glossary.terms.length > 0 && !about?.exam;
+    // and no translated index, which would name the other lessons
+    const languages = about?.exam ? [] : translations.languages;
     const index: CourseIndex = {
         format: 2,
         course: about && {
@@ -111,6 +132,7 @@ export function packCourse(
             practice: about.practice,
             ...(about.scoring && { scoring: about.scoring }),
         },
+        ...(languages.length > 0 && { translations: languages }),
         ...(hasGlossary && { glossary: true }),
         parts: parts
             .filter(part => part.lessons.length === 0 || part.lessons.some(({ drill }) => !drill))
@@ -125,8 +147,23 @@ export function packCourse(
     };
     if (hasGlossary) packed.set(glossaryPath(undefined), JSON.stringify(glossary.terms));
     packed.set(INDEX_PATH, JSON.stringify(index));
-    const texts = lessons.flatMap(({ lesson }) => searchTexts(lesson, withheld.includes(lesson.id)));
-    packed.set(SEARCH_PATH, JSON.stringify([...texts, ...(hasGlossary ? glossaryTexts(glossary.terms) : [])]));
+    const search = (shown: (lesson: Lesson) => Lesson, terms: readonly Term[]): string =>
+        JSON.stringify([
+            ...lessons.flatMap(({ lesson }) => searchTexts(shown(lesson), withheld.includes(lesson.id))),
+            ...(hasGlossary ? glossaryTexts(terms) : []),
+        ]);
+    packed.set(
+        SEARCH_PATH,
+        search(lesson => lesson, glossary.terms),
+    );
+    for (const language of languages) {
+        const texts = translations.textsFor(language, translate => translateIndex(index, language, translate));
+        packed.set(inLanguage(INDEX_PATH, language), JSON.stringify({ texts }));
+        const terms = translateTerms(glossary.terms, translations.translator(language));
+        if (hasGlossary) packed.set(inLanguage(glossaryPath(undefined), language), JSON.stringify(terms));
+        const shown = (lesson: Lesson): Lesson => translations.lesson(lesson, folders.get(lesson.id)!, language);
+        packed.set(inLanguage(SEARCH_PATH, language), search(shown, terms));
+    }
     const problems = [...parsed.problems, ...publication.problems.map(problem => files.located(problem))];
     return { start: { first: lessons[0]?.lesson.id, machines }, files: packed, problems, publication };
 }

@@ -58,6 +58,8 @@ const indexSchema = v.object({
             scoring: v.optional(scoringSchema),
         }),
     ),
+    /** The languages that some of it is translated into. */
+    translations: v.optional(v.array(v.string())),
     /** The course has a glossary. */
     glossary: v.optional(v.boolean()),
     parts: v.array(
@@ -93,6 +95,9 @@ const packedSchema = v.object({
     next: v.optional(name),
     /** The terms of the glossary that the lesson links to. */
     terms: v.optional(termsSchema),
+    /** The languages that it is translated into, and their right answers to its typed questions. */
+    translations: v.optional(v.array(v.string())),
+    alternatives: v.optional(v.record(v.string(), v.array(v.string()))),
     /** By path in the lesson's folder; text, or bytes in base64. Pictures and handouts are separate files. */
     files: v.record(v.string(), v.union([v.string(), v.object({ base64: v.string() })])),
 });

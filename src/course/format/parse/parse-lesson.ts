@@ -53,6 +53,8 @@ export interface ParsedLesson {
     images: ImageUse[];
     /** Other lessons and terms that this one refers to; the course checks whether they exist. */
     references: Reference[];
+    /** Left out if the lesson cannot be read. */
+    variables?: Variables;
 }
 
 /**
@@ -346,7 +348,7 @@ export function parseLesson(
     if (lesson && headerYaml) problems.push(...unknownHosts(lesson, headerYaml));
     // no page offers Check for an item
     const relevant = problems.filter(({ code }) => !isProject || code !== "lesson.check-acts");
-    return { lesson: lesson && onCluster(lesson), problems: relevant, images, references };
+    return { lesson: lesson && onCluster(lesson), problems: relevant, images, references, variables };
 }
 
 function readHeader(file: string, text: string | undefined): YamlFile | undefined {

@@ -16,6 +16,8 @@ import { LIMITS } from "../read/limits";
 import { recapCommands } from "../recap/cheat-sheet";
 import { BORROWED, lessonFolderOf, plainName, REMIX_FILE } from "../read/names";
 import { partSchema } from "../schema/schema";
+import { withAlternatives } from "../translation/answers";
+import { alternativesIn } from "../translation/po-files";
 import { YamlFile } from "../yaml/yaml-file";
 
 export interface ParsedCourse {
@@ -94,7 +96,7 @@ export function parseCourse(
                     advice: `Rename it to "${part.id}/${id.split("/")[1]}", or move its folder.`,
                 });
             if (!claim(lessonIds, id, `${folder}/lesson.md`, 2, "lesson", problems)) continue;
-            lessons.push(one.lesson);
+            lessons.push(withAlternatives(one.lesson, alternativesIn(lessonFiles)));
             lessonFolders.set(id, folder);
         }
         if (!part) continue;

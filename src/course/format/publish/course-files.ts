@@ -9,6 +9,7 @@ import type { ParsedCourse } from "../parse/parse";
 import { writeGlossary } from "../glossary/write-glossary";
 import { BORROWED, REMIX_FILE } from "../read/names";
 import { publishLesson } from "./lesson-files";
+import { publishTranslations } from "./translations";
 import { YamlTemplate } from "./yaml-template";
 
 type Files = ReadonlyMap<string, FileContent>;
@@ -75,7 +76,8 @@ export function publishCourse(
         const paths = [...base].flatMap(([path, one]) => (secrets.has(one) && !own.has(`start/${path}`) ? [path] : []));
         if (paths.length > 0) publication.revealed.push({ lesson: lesson.id, paths });
     }
-    publication.unused.sort();
+    const translations = publishTranslations(files, publication.files);
+    publication.unused = publication.unused.filter(path => !translations.has(path)).sort();
     return publication;
 }
 

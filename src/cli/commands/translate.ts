@@ -1,0 +1,62 @@
+/** `translate LANGUAGE [lesson…]`: writes the files that a translator fills in. */
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join, posix } from "node:path";
+import { parseArgs } from "node:util";
+import { closest, distance } from "fastest-levenshtein";
+import { chooseFrom, readCourses } from "../../authoring/course-folder";
+import { CourseFiles } from "../../course/format/read/course-files";
+import { translatedFolders } from "../../course/format/translation/folders";
+import { TRANSLATIONS } from "../../course/format/translation/paths";
+import { languageTag, poFiles, shownEntries, updatedPo } from "../../course/format/translation/po-files";
+import { sourceTexts } from "../../course/format/translation/source-texts";
+import { usage } from "../../shared/node/usage";
+import type { Command } from "../command";
+
+/** The earlier wording of a text, if less than half of it has changed. */
+function nearest(text: string, candidates: string[]): string | undefined {
+    const found = candidates.length > 0 ? closest(text, candidates) : undefined;
+    return found !== undefined && distance(text, found) < text.length / 2 ? found : undefined;
+}
+
+export const translate: Command = {
+    name: "translate",
+    summary: "write or update the files for a translation of lessons",
+    help: `npm run drydock -- translate LANGUAGE [--course FOLDER] [lesson…]
+
+Writes translations/LANGUAGE.po into the folder of each lesson, of its part and of the course, and prints how much of each is
+translated. LANGUAGE is a tag such as es or zh-CN. Name a lesson by its id or its folder; without names it takes all.
+
+Existing translations stay. Where the source has changed, the earlier translation is marked as fuzzy, and students see the source
+until somebody has corrected it.
+
+  --course FOLDER the course in this folder instead of Drydock's own`,
+
+    async run(argv) {
+        const { values, positionals } = parseArgs({
+            args: argv,
+            allowPositionals: true,
+            options: { course: { type: "string", multiple: true, default: [] } },
+        });
+        const [name, ...lessons] = positionals;
+        const language = name === undefined ? undefined : languageTag(name);
+        if (language === undefined) throw usage("translate", "name a language by its tag, such as es or zh-CN");
+        for (const [course, chosen] of chooseFrom("translate", lessons, await readCourses(values.course))) {
+            const files = CourseFiles.from(course.files);
+            const wanted = new Set([...chosen.values()].flatMap(one => [one, posix.dirname(one), "lessons"]));
+            for (const [folder, own] of translatedFolders(files)) {
+                // a borrowed lesson brings its translations from its own course
+                const sources = wanted.has(folder) && !files.originOf(`${folder}/lesson.md`) ? sourceTexts(own) : [];
+                if (sources.length === 0) continue;
+                const before = poFiles(own).find(one => one.language === language);
+                const path = `${folder}/${before?.path ?? `${TRANSLATIONS}/${language}.po`}`.slice("lessons/".length);
+                const content = updatedPo(before?.content ?? "", language, sources, nearest);
+                await mkdir(dirname(join(course.folder, path)), { recursive: true });
+                await writeFile(join(course.folder, path), content);
+                console.log(
+                    `${course.shown}/${path}: ${shownEntries(content, sources).length} of ${sources.length} translated`,
+                );
+            }
+        }
+        return 0;
+    },
+};
