@@ -1,8 +1,10 @@
 <script lang="ts">
+    import { locale, t } from "../../../shared/i18n/translate";
+
     /** Marks a challenge wherever its title stands. */
 </script>
 
-<span class="tag" lang="en">Challenge</span>
+<span class="tag" lang={locale()}>{t("Challenge")}</span>
 
 <style>
     .tag {

@@ -2,6 +2,7 @@
 <script lang="ts">
     import Check from "@lucide/svelte/icons/check";
     import Copy from "@lucide/svelte/icons/copy";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
 
     let { text, label }: { text: string; label: string } = $props();
@@ -14,6 +15,10 @@
     }
 </script>
 
-<button class="icon-button" aria-label={label} title={copied ? "Copied" : "Copy"} onclick={copy}
+<button
+    class="icon-button"
+    aria-label={label}
+    title={copied ? t("Copied") : t("Copy", undefined, "button")}
+    onclick={copy}
     >{#if copied}<Check size={14} aria-hidden="true" />{:else}<Copy size={14} aria-hidden="true" />{/if}</button
 >

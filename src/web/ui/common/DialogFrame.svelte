@@ -3,6 +3,7 @@
     import { Dialog } from "bits-ui";
     import X from "@lucide/svelte/icons/x";
     import type { Snippet } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
 
     interface Props {
         title: string;
@@ -24,7 +25,7 @@
     >
         <div class="dialog-head">
             <Dialog.Title level={2} class="dialog-title">{title}</Dialog.Title>
-            <Dialog.Close class="icon-button" aria-label="Close"><X size={17} /></Dialog.Close>
+            <Dialog.Close class="icon-button" aria-label={t("Close")}><X size={17} /></Dialog.Close>
         </div>
         {@render children()}
     </Dialog.Content>

@@ -1,5 +1,6 @@
 import { DrydockError } from "../../../shared/errors";
 import { secureContext } from "../../../shared/browser/secure-context";
+import { msg } from "../../../shared/i18n/message";
 
 /**
  * Copies `text` to the clipboard. At an address without https, and where the browser refuses its clipboard to scripts,
@@ -39,7 +40,7 @@ function copyBySelection(text: string): boolean {
 const refused = (cause?: unknown) =>
     new DrydockError(
         "ui.not-copied",
-        "The browser did not let the page copy the text.",
-        "Select it and press Ctrl+C (on a Mac, Cmd+C).",
+        msg("The browser did not let the page copy the text."),
+        msg("Select it and press Ctrl+C (on a Mac, Cmd+C)."),
         { cause },
     );
