@@ -2,6 +2,8 @@
     import { untrack } from "svelte";
     import { openedLinkId } from "../../shared/browser/profile";
     import type { Readable } from "../../shared/state/store";
+    import { msg } from "../../shared/i18n/message";
+    import { t, translate } from "../../shared/i18n/translate";
     import AuthorStrip from "./author/AuthorStrip.svelte";
     import Later from "./common/Later.svelte";
     import { getClassSlots } from "./class/slots";
@@ -36,26 +38,27 @@
     /** After the frame come the panes, then what is not visible at first. */
     const parts = oneByOne(2);
     const skips = [
-        ["lesson", "Skip to the lesson"],
-        ["editor", "Skip to the editor"],
-        ["terminal", "Skip to the terminal"],
-        ["preview", "Skip to the preview"],
-        ["network", "Skip to the network"],
-        ["cluster", "Skip to the cluster"],
-        ["lab", "Skip to the Inspector"],
+        ["lesson", msg("Skip to the lesson")],
+        ["editor", msg("Skip to the editor")],
+        ["terminal", msg("Skip to the terminal")],
+        ["preview", msg("Skip to the preview")],
+        ["network", msg("Skip to the network")],
+        ["cluster", msg("Skip to the cluster")],
+        ["lab", msg("Skip to the Inspector")],
     ] as const;
 </script>
 
-<svelte:head><title>{workbench.startShown ? "Courses" : workbench.lesson.lesson.title} · Drydock</title></svelte:head>
+<svelte:head><title>{workbench.startShown ? t("Courses") : workbench.lesson.lesson.title} · Drydock</title></svelte:head
+>
 
-<nav class="skips" inert={workbench.startShown} aria-label="Skip links">
+<nav class="skips" inert={workbench.startShown} aria-label={t("Skip links")}>
     <button
         class="button"
         onclick={() => workbench.settings.toggleScreenReader()}
-        aria-pressed={workbench.settings.screenReader}>Screen reader mode</button
+        aria-pressed={workbench.settings.screenReader}>{t("Screen reader mode")}</button
     >
     {#each skips.filter(([pane]) => workbench.panes.names.includes(pane)) as [pane, words] (pane)}
-        <button class="button" onclick={() => workbench.focusPane(pane)}>{words}</button>
+        <button class="button" onclick={() => workbench.focusPane(pane)}>{translate(words)}</button>
     {/each}
 </nav>
 <div class="app" inert={workbench.startShown}>

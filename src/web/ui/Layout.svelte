@@ -2,6 +2,7 @@
     import ChevronsUpDown from "@lucide/svelte/icons/chevrons-up-down";
     import { Pane, PaneGroup, PaneResizer } from "paneforge";
     import type { Snippet } from "svelte";
+    import { t } from "../../shared/i18n/translate";
     import Announcements from "./accessibility/Announcements.svelte";
     import HiddenPaneStatus from "./accessibility/HiddenPaneStatus.svelte";
     import { getClassSlots } from "./class/slots";
@@ -59,7 +60,7 @@
         id="pane-lesson"
         tabindex="-1"
         role="region"
-        aria-label="Lesson"
+        aria-label={t("Lesson")}
         onfocusin={({ target }) => (panes.lessonFocus = target as HTMLElement)}
     >
         {#if aside}{@render aside()}{:else}{#key workbench.lesson}{#if has("lesson")}<LessonPane />{/if}{/key}{/if}
@@ -89,7 +90,9 @@
     </div>{/snippet}
 
 {#snippet closed(pane: ClosablePane)}<button class="closed" onclick={() => workbench.focusPane(pane)}>
-        <ChevronsUpDown size={14} aria-hidden="true" />Show the {pane}
+        <ChevronsUpDown size={14} aria-hidden="true" />{pane === "editor"
+            ? t("Show the editor")
+            : t("Show the terminal")}
     </button>{/snippet}
 
 <!-- Preview, network, cluster and Inspector share a place. -->
@@ -106,7 +109,7 @@
 {#if workbench.playground}<h1 class="visually-hidden">{workbench.lesson.lesson.title}</h1>{/if}
 {#if panes.narrow}
     {#if workbench.lesson.current && !aside}
-        <div class="goal" role="region" aria-label="Goal of this step">
+        <div class="goal" role="region" aria-label={t("Goal of this step")}>
             <span class="number">{workbench.lesson.currentIndex + 1}</span>
             <p>{workbench.lesson.current.goal}</p>
         </div>
@@ -135,7 +138,7 @@
                 <Pane bind:this={panes.lessonPane} order={1} defaultSize={lessonSize} minSize={18}
                     >{@render lesson()}</Pane
                 >
-                <PaneResizer class="divider across" aria-label="Resize the lesson" />
+                <PaneResizer class="divider across" aria-label={t("Resize the lesson")} />
             {/if}
             <Pane order={2} minSize={28}>
                 <div
@@ -151,7 +154,7 @@
                             >
                         {/if}
                         {#if hasUpper && panes.isOpen("terminal")}
-                            <PaneResizer class="divider along" aria-label="Resize the terminal" />
+                            <PaneResizer class="divider along" aria-label={t("Resize the terminal")} />
                         {/if}
                         {#if panes.isOpen("terminal")}
                             <Pane bind:this={panes.terminalPane} order={2} minSize={15}>{@render terminal()}</Pane>
@@ -161,7 +164,7 @@
                 </div>
             </Pane>
             {#if hasColumn}
-                <PaneResizer class="divider across" aria-label="Resize preview, network, cluster and Inspector" />
+                <PaneResizer class="divider across" aria-label={t("Resize preview, network, cluster and Inspector")} />
                 <Pane bind:this={panes.sidePane} order={3} defaultSize={workbench.playground ? 36 : 26} minSize={16}>
                     {@render side()}
                 </Pane>

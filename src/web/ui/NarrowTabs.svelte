@@ -6,24 +6,26 @@
     import FileCode from "@lucide/svelte/icons/file-code";
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
     import Waypoints from "@lucide/svelte/icons/waypoints";
+    import { msg, type Message } from "../../shared/i18n/message";
+    import { t, translate } from "../../shared/i18n/translate";
     import { tabKeys } from "./common/tab-keys";
     import { getWorkbench } from "./context";
     import type { PaneName } from "./panes.svelte";
 
     const workbench = getWorkbench();
-    const tabs: { pane: PaneName; title: string; icon: typeof BookOpen }[] = [
-        { pane: "lesson", title: "Lesson", icon: BookOpen },
-        { pane: "editor", title: "Editor", icon: FileCode },
-        { pane: "terminal", title: "Terminal", icon: SquareTerminal },
-        { pane: "preview", title: "Preview", icon: AppWindow },
-        { pane: "network", title: "Network", icon: ArrowUpDown },
-        { pane: "cluster", title: "Cluster", icon: Waypoints },
-        { pane: "lab", title: "Inspector", icon: Boxes },
+    const tabs: { pane: PaneName; title: Message; icon: typeof BookOpen }[] = [
+        { pane: "lesson", title: msg("Lesson"), icon: BookOpen },
+        { pane: "editor", title: msg("Editor"), icon: FileCode },
+        { pane: "terminal", title: msg("Terminal"), icon: SquareTerminal },
+        { pane: "preview", title: msg("Preview"), icon: AppWindow },
+        { pane: "network", title: msg("Network"), icon: ArrowUpDown },
+        { pane: "cluster", title: msg("Cluster"), icon: Waypoints },
+        { pane: "lab", title: msg("Inspector"), icon: Boxes },
     ];
 </script>
 
-<nav aria-label="Panes">
-    <div class="tabs" role="tablist" aria-label="Panes" {@attach tabKeys}>
+<nav aria-label={t("Panes")}>
+    <div class="tabs" role="tablist" aria-label={t("Panes")} {@attach tabKeys}>
         {#each tabs.filter(tab => workbench.panes.names.includes(tab.pane)) as { pane, title, icon: Icon } (pane)}
             {@const active = workbench.panes.shown === pane}
             <button
@@ -35,7 +37,7 @@
                 onclick={() => workbench.panes.show(pane)}
             >
                 <Icon size={19} aria-hidden="true" />
-                {title}
+                {translate(title)}
             </button>
         {/each}
     </div>

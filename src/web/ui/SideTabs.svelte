@@ -1,17 +1,19 @@
 <script lang="ts">
+    import { msg } from "../../shared/i18n/message";
+    import { t, translate } from "../../shared/i18n/translate";
     import { tabKeys } from "./common/tab-keys";
     import { getWorkbench } from "./context";
 
     const workbench = getWorkbench();
     const tabs = [
-        ["preview", "Preview"],
-        ["network", "Network"],
-        ["cluster", "Cluster"],
-        ["lab", "Inspector"],
+        ["preview", msg("Preview")],
+        ["network", msg("Network")],
+        ["cluster", msg("Cluster")],
+        ["lab", msg("Inspector")],
     ] as const;
 </script>
 
-<div class="tabs" role="tablist" aria-label="Preview, network, cluster and Inspector" {@attach tabKeys}>
+<div class="tabs" role="tablist" aria-label={t("Preview, network, cluster and Inspector")} {@attach tabKeys}>
     {#each tabs as [pane, title] (pane)}
         {@const active = workbench.panes.side === pane}
         <button
@@ -20,7 +22,7 @@
             aria-selected={active}
             aria-controls="pane-{pane}"
             tabindex={active ? 0 : -1}
-            onclick={() => workbench.panes.show(pane)}>{title}</button
+            onclick={() => workbench.panes.show(pane)}>{translate(title)}</button
         >
     {/each}
 </div>

@@ -1,5 +1,6 @@
 /** The lessons of this visit, each with what the student has open in it. */
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { isOwnText } from "../../course/format/own-texts";
 import type { SaveState } from "../../course/workspace/workspace";
 import type { Notices } from "./common/notices.svelte";
@@ -67,8 +68,8 @@ export class Desks {
         if (unsaved)
             throw new DrydockError(
                 "editor.unsaved",
-                `${unsaved.path} is not saved, and its text would be lost.`,
-                "Save it, or copy its text to another place, then try again.",
+                msg("{path} is not saved, and its text would be lost.", { path: unsaved.path }),
+                msg("Save it, or copy its text to another place, then try again."),
             );
     }
 

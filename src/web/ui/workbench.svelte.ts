@@ -1,5 +1,7 @@
 import { tick } from "svelte";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
+import { msg, sentences } from "../../shared/i18n/message";
+import { t, translate } from "../../shared/i18n/translate";
 import { passedLines } from "../../course/runner/lost-work";
 import type { Transcript } from "../../course/runner/transcript";
 import type { Listing, SaveState } from "../../course/workspace/workspace";
@@ -236,7 +238,12 @@ export class Workbench {
         this.#lifetime.add(tellEngineEnd(this.#sandbox, this.notices));
         this.#lifetime.add(reportUnknownInstructions(this.#sandbox, this.notices));
         this.#lifetime.add(reportOutdatedVm(this.#sandbox.network, this.notices, () => void this.confirmRestart()));
-        const checkpoints = { label: "Checkpoints", run: () => void this.kept?.open() };
+        const checkpoints = {
+            get label(): string {
+                return t("Checkpoints");
+            },
+            run: () => void this.kept?.open(),
+        };
         this.#lifetime.add(reportFullStorage(this.#sandbox, this.notices, checkpoints));
         const choose = (): void => void (this.memoryShown = true);
         this.#lifetime.add(
@@ -344,10 +351,10 @@ export class Workbench {
         await this.editor.saveAll();
         await this.terminals.run(command, options);
         if (this.machine.state.kind === "starting")
-            this.notices.say("The machine is still starting. The command will run as soon as it is ready.");
+            this.notices.say(t("The machine is still starting. The command will run as soon as it is ready."));
         else if (this.machine.state.kind === "failed")
-            this.notices.problem("The machine is not running.", "Restart it, and the command will run.", {
-                label: "Restart",
+            this.notices.problem(t("The machine is not running."), t("Restart it, and the command will run."), {
+                label: t("Restart"),
                 run: () => void this.restartMachine(),
             });
     }
@@ -382,7 +389,7 @@ export class Workbench {
     applySolution(step: Step, options: ApplyOptions): Promise<string | undefined> {
         const { editor, lesson, commands } = this;
         const hands: SolutionHands = {
-            save: (path, text) => editor.offer(path, text, `The solution's ${path}`),
+            save: (path, text) => editor.offer(path, text, t("The solution's {path}", { path })),
             run: async (command, signal, where) => {
                 await this.run(command, where);
                 await commands.next(signal);
@@ -396,7 +403,7 @@ export class Workbench {
     #offerPassedSteps(): NoticeAction | undefined {
         const lines = passedLines(this.#desk.opened.engine.state);
         if (lines.length === 0) return undefined;
-        return { label: "Redo the passed steps", run: () => void this.runAgain(lines) };
+        return { label: t("Redo the passed steps"), run: () => void this.runAgain(lines) };
     }
 
     /** Types lines of the lesson's solution, each on its host. */
@@ -434,17 +441,23 @@ export class Workbench {
     get keptOnRestart(): string {
         const unsaved = this.editor.entries.filter(({ kept }) => !kept).map(({ path }) => path);
         const lost =
-            unsaved.length > 0 ? ` These files exist only in the machine, and are lost: ${somePaths(unsaved)}.` : "";
-        return `Your workspace's files and your progress stay.${lost}`;
+            unsaved.length > 0 &&
+            msg("These files exist only in the machine, and are lost: {paths}.", { paths: somePaths(unsaved) });
+        return translate(sentences(msg("Your workspace's files and your progress stay."), lost));
     }
 
     /** Says what a fresh machine lacks, and starts one if the student agrees. */
     async confirmRestart(): Promise<void> {
         const sure = await this.question.ask({
-            title: "Restart the machine?",
-            text: `The fresh machine has none of your containers, images, volumes and symbolic links. ${this.keptOnRestart}`,
-            yes: "Restart",
-            no: "Cancel",
+            title: t("Restart the machine?"),
+            text: translate(
+                sentences(
+                    msg("The fresh machine has none of your containers, images, volumes and symbolic links."),
+                    this.keptOnRestart,
+                ),
+            ),
+            yes: t("Restart"),
+            no: t("Cancel"),
             danger: true,
         });
         if (sure) await this.restartMachine();
@@ -465,8 +478,8 @@ export class Workbench {
     /** As `TrashView.reset`. */
     async resetFiles(starterOnly = false): Promise<boolean> {
         const done = this.playground
-            ? "All files have been removed."
-            : "The lesson's starter files have been restored.";
+            ? t("All files have been removed.")
+            : t("The lesson's starter files have been restored.");
         return (await this.editor.trash?.reset(done, starterOnly)) ?? false;
     }
 

@@ -1,14 +1,16 @@
 <script lang="ts">
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import { addressOf } from "../routes/address";
-    import { plural } from "../common/format";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { passedIn, stepToGoOn } from "./way";
+    import Rich from "../translation/Rich.svelte";
 
     /** Where the student goes on, down to the step. */
     let { course, lesson, heading }: { course: CourseOnShow; lesson: LessonOnShow; heading: string } = $props();
     const step = $derived(stepToGoOn(lesson));
-    const words = $derived(passedIn(lesson) > 0 ? "Continue" : "Start");
+    const isBegun = $derived(passedIn(lesson) > 0);
     const part = $derived(course.parts.find(one => one.lessons.includes(lesson)));
 </script>
 
@@ -17,18 +19,25 @@
         <h2 id="go-on">{heading}</h2>
         <h3 class="title" lang={course.language}>{lesson.title}</h3>
         <p class="facts">
-            <span lang={course.language}>{part?.title}</span> · {#if step && passedIn(lesson) > 0}step {lesson.steps.indexOf(
-                    step,
-                ) + 1} of {lesson.steps.length}: <span lang={course.language}>{step.title}</span>{:else}{plural(
-                    lesson.minutes,
-                    "minute",
-                )}{/if}
+            <span lang={course.language}>{part?.title}</span> · {#if step && isBegun}<Rich
+                    text={msg("step {number} of {total}: <name>{title}</name>", {
+                        number: lesson.steps.indexOf(step) + 1,
+                        total: lesson.steps.length,
+                        title: step.title,
+                    })}>{#snippet name(title)}<span lang={course.language}>{title}</span>{/snippet}</Rich
+                >{:else}{t("{minutes, plural, one {# minute} other {# minutes}}", { minutes: lesson.minutes })}{/if}
         </p>
     </div>
     <a
         class="button primary"
-        href={addressOf(lesson.id, passedIn(lesson) > 0 ? step?.id : undefined)}
-        aria-label="{words}: {lesson.title}">{words}<ArrowRight size={15} aria-hidden="true" /></a
+        href={addressOf(lesson.id, isBegun ? step?.id : undefined)}
+        aria-label={isBegun
+            ? t("Continue: {title}", { title: lesson.title })
+            : t("Start: {title}", { title: lesson.title })}
+        >{isBegun ? t("Continue") : t("Start", undefined, "begin a lesson")}<ArrowRight
+            size={15}
+            aria-hidden="true"
+        /></a
     >
 </section>
 

@@ -1,7 +1,8 @@
 <script lang="ts">
     import type { Snippet } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import { addressOf, addressOfPage } from "../routes/address";
-    import { duration, plural } from "../common/format";
+    import { duration } from "../common/format";
     import { courseNeeds } from "./cluster-words";
     import type { CourseOnShow } from "./course-list";
     import ProgressBar from "./ProgressBar.svelte";
@@ -20,26 +21,38 @@
     <h2 id={name} lang={course.language}>{course.title}</h2>
     {#if course.summary}<p class="summary" lang={course.language}>{course.summary}</p>{/if}
     <p class="facts">
-        {plural(course.parts.length, "part")} · {plural(lessons.length, "lesson")} · {duration(minutesOf(lessons))}
+        {t("{count, plural, one {# part} other {# parts}}", { count: course.parts.length })} · {t(
+            "{count, plural, one {# lesson} other {# lessons}}",
+            { count: lessons.length },
+        )} · {duration(minutesOf(lessons))}
     </p>
     <ul>
         {#each course.parts as part (part.id)}
             <li>
                 <span class="part" lang={course.language}>{part.title}</span>
                 <ProgressBar done={finishedIn(part.lessons)} of={part.lessons.length} />
-                <span class="count">{finishedIn(part.lessons)} of {part.lessons.length}</span>
+                <span class="count"
+                    >{t("{count, number} of {total, number}", {
+                        count: finishedIn(part.lessons),
+                        total: part.lessons.length,
+                    })}</span
+                >
             </li>
         {/each}
     </ul>
     <div class="actions">
         {#if next && !here}
             <a class="button primary" href={addressOf(next.id)} aria-describedby={name}>
-                {finished === 0 ? "Start" : finished === lessons.length ? "Open again" : "Continue"}
+                {finished === 0
+                    ? t("Start", undefined, "begin a lesson")
+                    : finished === lessons.length
+                      ? t("Open again")
+                      : t("Continue")}
             </a>
         {/if}
-        <a class="button" href={page} aria-describedby={name}>All lessons</a>
+        <a class="button" href={page} aria-describedby={name}>{t("All lessons")}</a>
         {@render tools?.()}
-        <span class="facts">{finished} of {lessons.length} finished</span>
+        <span class="facts">{t("{finished} of {total} finished", { finished, total: lessons.length })}</span>
     </div>
     <p class="facts">{courseNeeds(lessons)}</p>
 </article>

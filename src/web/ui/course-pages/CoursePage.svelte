@@ -4,8 +4,9 @@
     import Printer from "@lucide/svelte/icons/printer";
     import Wrench from "@lucide/svelte/icons/wrench";
     import { onMount } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import { addressOfPage } from "../routes/address";
-    import { duration, plural } from "../common/format";
+    import { duration } from "../common/format";
     import OfflineButton from "../offline/OfflineButton.svelte";
     import type { CourseOnShow } from "./course-list";
     import GoOn from "./Continue.svelte";
@@ -27,29 +28,35 @@
         <h1 tabindex="-1" bind:this={heading} lang={course.language}>{course.title}</h1>
         {#if course.summary}<p class="summary" lang={course.language}>{course.summary}</p>{/if}
         <p class="facts">
-            {plural(course.parts.length, "part")} · {plural(lessons.length, "lesson")} · {duration(minutesOf(lessons))}
+            {t("{count, plural, one {# part} other {# parts}}", { count: course.parts.length })} · {t(
+                "{count, plural, one {# lesson} other {# lessons}}",
+                { count: lessons.length },
+            )} · {duration(minutesOf(lessons))}
         </p>
     </div>
     <div class="progress">
         <ProgressBar done={finished} of={lessons.length} />
-        <span>{finished} of {lessons.length} finished</span>
-        <a href={addressOfPage("record", course.id)}><Award size={15} aria-hidden="true" />Your results</a>
+        <span>{t("{finished} of {total} finished", { finished, total: lessons.length })}</span>
+        <a href={addressOfPage("record", course.id)}><Award size={15} aria-hidden="true" />{t("Your results")}</a>
         {#if course.drills}
             <a href={addressOfPage("practice", course.id)}
-                ><Wrench size={15} aria-hidden="true" />Practice: {plural(course.drills.length, "drill")}</a
+                ><Wrench size={15} aria-hidden="true" />{t(
+                    "Practice: {count, plural, one {# drill} other {# drills}}",
+                    { count: course.drills.length },
+                )}</a
             >
         {/if}
         {#if course.glossary}
-            <a href={addressOfPage("glossary", course.id)}><BookA size={15} aria-hidden="true" />Glossary</a>
+            <a href={addressOfPage("glossary", course.id)}><BookA size={15} aria-hidden="true" />{t("Glossary")}</a>
         {/if}
-        <OfflineButton label="Download for offline use" />
+        <OfflineButton label={t("Download for offline use")} />
     </div>
 </div>
 
 {#if next && !next.finished}
-    <GoOn {course} lesson={next} heading={next.id === last ? "Continue where you left off" : "Next lesson"} />
+    <GoOn {course} lesson={next} heading={next.id === last ? t("Continue where you left off") : t("Next lesson")} />
 {:else if next}
-    <p class="done">You have finished every lesson of this course.</p>
+    <p class="done">{t("You have finished every lesson of this course.")}</p>
 {/if}
 
 {#each course.parts as part, index (part.id)}
@@ -60,10 +67,13 @@
             </h2>
             <p lang={course.language}>{part.summary}</p>
             <p class="facts">
-                {duration(minutesOf(part.lessons))} · {finishedIn(part.lessons)} of {part.lessons.length} finished
+                {duration(minutesOf(part.lessons))} · {t("{finished} of {total} finished", {
+                    finished: finishedIn(part.lessons),
+                    total: part.lessons.length,
+                })}
             </p>
             <a class="handout" href={addressOfPage("handout", course.id, part.id)} aria-describedby="part-{part.id}"
-                ><Printer size={15} aria-hidden="true" />Printable handout</a
+                ><Printer size={15} aria-hidden="true" />{t("Printable handout")}</a
             >
         </div>
         <ol>

@@ -1,10 +1,10 @@
 <script lang="ts">
     import Check from "@lucide/svelte/icons/check";
     import ChevronDown from "@lucide/svelte/icons/chevron-down";
+    import { locale, t } from "../../../shared/i18n/translate";
     import { addressOf } from "../routes/address";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import { helpWords, pointsWords } from "../common/score-words";
-    import { plural } from "../common/format";
     import ClusterNeeds from "./ClusterNeeds.svelte";
     import type { CourseOnShow, LessonOnShow } from "./course-list";
     import { lessonRecord } from "./record";
@@ -32,12 +32,14 @@
 
 {#snippet way(stops: (LessonOnShow | number)[])}
     {#each stops as stop, index (index)}{#if index > 0}<span class="arrow"
-                ><span aria-hidden="true">→</span><span class="visually-hidden">{", then "}</span></span
-            >{/if}{#if typeof stop === "number"}{stop} more{:else}<a
+                ><span aria-hidden="true">→</span><span class="visually-hidden"
+                    >{`${t(", then", undefined, "read out between the lessons of a path")} `}</span
+                ></span
+            >{/if}{#if typeof stop === "number"}{t("{count} more", { count: stop }, "lessons")}{:else}<a
                 href={addressOf(stop.id)}
                 lang={course.language}
                 class:done={stop.finished}
-                >{stop.title}{#if stop.finished}<span class="visually-hidden">{" (finished)"}</span>{/if}</a
+                >{stop.title}{#if stop.finished}<span class="visually-hidden">{` ${t("(finished)")}`}</span>{/if}</a
             >{/if}{/each}
 {/snippet}
 
@@ -49,34 +51,34 @@
         <h3>
             <a href={addressOf(lesson.id)} lang={course.language}>{lesson.title}</a>
             {#if lesson.challenge}<ChallengeTag />{/if}
-            {#if lesson.finished}<span class="visually-hidden">(finished)</span>{/if}
+            {#if lesson.finished}<span class="visually-hidden">{t("(finished)")}</span>{/if}
         </h3>
         <p lang={course.language}>{lesson.summary}</p>
         {#if lesson.cluster && lesson.memory}<ClusterNeeds kind={lesson.cluster} memory={lesson.memory} />{/if}
         {#if result}<p class="result">{result}</p>{/if}
-        {#if left.length > 0}<p class="path"><span>First:</span> {@render way(shortened(left))}</p>
+        {#if left.length > 0}<p class="path"><span>{t("First:")}</span> {@render way(shortened(left))}</p>
         {:else if before.length > 0 && !lesson.finished}<p class="path">
-                <span>Builds on</span>
+                <span>{t("Builds on")}</span>
                 {@render way(before)}
             </p>{/if}
         {#if open}
             <div class="more" id={more}>
                 {#if path.length > 1}
                     <div class="whole">
-                        <h4>Path to this lesson</h4>
+                        <h4>{t("Path to this lesson")}</h4>
                         <p class="path">{@render way(path)}</p>
                     </div>
                 {/if}
                 {#if lesson.objectives.length > 0}
                     <div>
-                        <h4>What you will learn</h4>
+                        <h4>{t("What you will learn")}</h4>
                         <ul lang={course.language}>
                             {#each lesson.objectives as objective (objective)}<li>{objective}</li>{/each}
                         </ul>
                     </div>
                 {/if}
                 <div>
-                    <h4>Steps</h4>
+                    <h4>{t("Steps")}</h4>
                     <ol lang={course.language}>
                         {#each lesson.steps as step (step.id)}
                             <li>
@@ -85,8 +87,9 @@
                                         size={13}
                                         color="var(--pass)"
                                         aria-hidden="true"
-                                    /><span class="visually-hidden" lang="en">(passed)</span>{/if}
-                                {#if helpWords(step.help)}<span class="result" lang="en">{helpWords(step.help)}</span
+                                    /><span class="visually-hidden" lang={locale()}>{t("(passed)")}</span>{/if}
+                                {#if helpWords(step.help)}<span class="result" lang={locale()}
+                                        >{helpWords(step.help)}</span
                                     >{/if}
                             </li>
                         {/each}
@@ -96,17 +99,21 @@
         {/if}
     </div>
     <span class="facts">
-        {#if passed > 0 && !lesson.finished}<span class="passed">{passed} of {plural(lesson.steps.length, "step")}</span
+        {#if passed > 0 && !lesson.finished}<span class="passed"
+                >{t("{passed} of {steps, plural, one {# step} other {# steps}}", {
+                    passed,
+                    steps: lesson.steps.length,
+                })}</span
             >{/if}
-        {lesson.minutes} min
+        {t("{minutes} min", { minutes: lesson.minutes })}
     </span>
     <button
         class="icon-button"
         class:open
         aria-expanded={open}
         aria-controls={open ? more : undefined}
-        aria-label="Steps of {lesson.title}"
-        title="What you will learn, and the steps"
+        aria-label={t("Steps of {title}", { title: lesson.title })}
+        title={t("What you will learn, and the steps")}
         onclick={() => (open = !open)}><ChevronDown size={16} /></button
     >
 </li>

@@ -2,6 +2,7 @@
     import Search from "@lucide/svelte/icons/search";
     import type { Snippet } from "svelte";
     import { openedLinkId } from "../../../shared/browser/profile";
+    import { t } from "../../../shared/i18n/translate";
     import { addressOfPage } from "../routes/address";
     import { getClassSlots } from "../class/slots";
     import Later from "../common/Later.svelte";
@@ -12,6 +13,7 @@
     import type { LessonSearch } from "../search/lesson-search.svelte";
     import SearchDialog from "../search/SearchDialog.svelte";
     import { searchKey } from "../search/search-key";
+    import LanguageButton from "../translation/LanguageButton.svelte";
     import type { CourseOnShow } from "./course-list";
 
     /** What the pages outside the lessons have in common. `inCourse`: the course that the page belongs to. */
@@ -32,7 +34,7 @@
 
 <div class="page">
     <header>
-        <a class="brand" href="#/" aria-label="Drydock: all courses"><Mark /><span>Drydock</span></a>
+        <a class="brand" href="#/" aria-label={t("Drydock: all courses")}><Mark /><span>Drydock</span></a>
         {#if inCourse}
             <span class="slash" aria-hidden="true">/</span>
             <a class="course" href={addressOfPage("course", inCourse.id)} lang={inCourse.language}>{inCourse.title}</a>
@@ -40,9 +42,10 @@
         <span class="space"></span>
         {#if inClass}<inClass.Tools />{/if}
         <button class="button search" onclick={() => (search.shown = true)} aria-keyshortcuts="/">
-            <Search size={14} aria-hidden="true" />Search <kbd aria-hidden="true">/</kbd>
+            <Search size={14} aria-hidden="true" />{t("Search", undefined, "button")} <kbd aria-hidden="true">/</kbd>
         </button>
         <OfflineButton />
+        <LanguageButton />
         <ThemeButton {settings} />
     </header>
     {#if openedLinkId()}<Later load={() => import("../links/LinkStrip.svelte")} />{/if}

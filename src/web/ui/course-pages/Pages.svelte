@@ -1,5 +1,7 @@
 <script lang="ts">
     import { onMount, untrack } from "svelte";
+    import { msg, sentences } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { parsePageAddress, type PageAddress } from "../routes/address";
     import { getClassSlots } from "../class/slots";
     import type { Settings } from "../common/settings.svelte";
@@ -18,9 +20,18 @@
     let address = $state.raw<PageAddress>(parsePageAddress(location.hash) ?? { page: "start" });
     const wanted = $derived("course" in address ? address : undefined);
     const course = $derived(wanted && watched.state.courses.find(({ id }) => id === wanted.course));
-    const TITLES = { record: "Your results", practice: "Practice", glossary: "Glossary", handout: "Handout" };
+    const TITLES = {
+        record: msg("Your results"),
+        practice: msg("Practice", undefined, "page"),
+        glossary: msg("Glossary"),
+        handout: msg("Handout"),
+    };
     const title = $derived(
-        !wanted ? "Courses" : wanted.page === "course" ? (course?.title ?? "Course") : TITLES[wanted.page],
+        !wanted
+            ? t("Courses")
+            : wanted.page === "course"
+              ? (course?.title ?? t("Course"))
+              : translate(TITLES[wanted.page]),
     );
     const loaders = {
         check: () => import("../device-check/CheckPage.svelte"),
@@ -38,7 +49,11 @@
     }
     onMount(() => void list.load());
     $effect(() => {
-        const others: Record<string, string> = { exam: "Exam", check: "Check your device", review: "Review" };
+        const others: Record<string, string> = {
+            exam: t("Exam"),
+            check: t("Check your device"),
+            review: t("Review", undefined, "page"),
+        };
         document.title = `${others[address.page] ?? title} · Drydock`;
     });
 </script>
@@ -60,11 +75,13 @@
         {:else if course && "at" in wanted && list.content}
             <Later load={loaders[wanted.page]} props={{ course, texts: list.content, at: wanted.at }} />
         {:else if course}<Later load={loaders.record} props={{ course, handIns: list.handIns }} />
-        {:else if watched.state.loading}<p class="note" role="status">Loading the course…</p>
+        {:else if watched.state.loading}<p class="note" role="status">{t("Loading the course…")}</p>
         {:else}
-            <h1>Course not found</h1>
-            {#each watched.state.troubles as { message, advice } (message)}<p role="alert">{message} {advice}</p>{/each}
-            <p><a href="#/">All courses</a></p>
+            <h1>{t("Course not found")}</h1>
+            {#each watched.state.troubles as { message, advice }, index (index)}<p role="alert">
+                    {translate(sentences(message, advice))}
+                </p>{/each}
+            <p><a href="#/">{t("All courses")}</a></p>
         {/if}
     {/key}
 </PageFrame>

@@ -1,5 +1,6 @@
 <script lang="ts">
     import SquareTerminal from "@lucide/svelte/icons/square-terminal";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { kindOf } from "../../../course/format/cluster-setup/registry";
     import { PLAYGROUND } from "../../../course/format/lesson-address";
     import { publishedPlaygrounds } from "../../../course/format/playground/playground";
@@ -14,18 +15,19 @@
 <section aria-labelledby="playground">
     <SquareTerminal size={22} aria-hidden="true" />
     <div>
-        <h2 id="playground">Playground</h2>
+        <h2 id="playground">{t("Playground")}</h2>
         <p>
-            Docker, terminals, an editor and the preview, without a lesson. Try a Dockerfile or a compose file of your
-            own.
+            {t(
+                "Docker, terminals, an editor and the preview, without a lesson. Try a Dockerfile or a compose file of your own.",
+            )}
         </p>
     </div>
-    <a class="button" href={addressOf(PLAYGROUND)}>Open the playground</a>
+    <a class="button" href={addressOf(PLAYGROUND)}>{t("Open the playground")}</a>
     {#if clusters.length > 0}
         <ul>
             {#each clusters as { id, title, cluster, requires } (id)}
                 <li>
-                    <a href={addressOf(id)}>{title}</a>
+                    <a href={addressOf(id)}>{translate(title)}</a>
                     {#if cluster}<ClusterNeeds kind={kindOf(cluster)} memory={requires.memory} />{/if}
                 </li>
             {/each}

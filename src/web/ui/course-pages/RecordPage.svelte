@@ -1,9 +1,9 @@
 <script lang="ts">
     import Printer from "@lucide/svelte/icons/printer";
     import { onMount } from "svelte";
+    import { locale, t } from "../../../shared/i18n/translate";
     import { addressOfPage } from "../routes/address";
     import ChallengeTag from "../common/ChallengeTag.svelte";
-    import { plural } from "../common/format";
     import { helpWords } from "../common/score-words";
     import type { HandIns } from "../hand-in/hand-ins";
     import HandInButton from "../hand-in/HandInButton.svelte";
@@ -15,27 +15,42 @@
     let { course, handIns }: { course: CourseOnShow; handIns?: HandIns | undefined } = $props();
     const record = $derived(recordOf(course));
     const hasEarlierPoints = $derived(!course.practice && record.earlier.some(({ result }) => result.totals));
-    const day = new Intl.DateTimeFormat(undefined, { dateStyle: "long" });
-    const short = new Intl.DateTimeFormat(undefined, { dateStyle: "medium" });
+    const day = $derived(new Intl.DateTimeFormat(locale(), { dateStyle: "long" }));
+    const short = $derived(new Intl.DateTimeFormat(locale(), { dateStyle: "medium" }));
+    const outOf = (count: number, total: number): string => t("{count, number} of {total, number}", { count, total });
     /** Neither kept nor sent: computers in a classroom are shared. */
     let name = $state("");
+    /** With a name above it, the sentence goes on from that name. */
+    const summary = $derived.by((): string => {
+        const { steps, allSteps, finished, allLessons, earned, possible } = record;
+        const named = name.trim() !== "";
+        return possible > 0
+            ? t(
+                  "{named, select, true {passed} other {Passed}} {steps} of {allSteps, plural, one {# step} other {# steps}} and finished {finished} of {allLessons, plural, one {# lesson} other {# lessons}}, with {earned, number} of {possible, plural, one {# point} other {# points}}.",
+                  { named, steps, allSteps, finished, allLessons, earned, possible },
+              )
+            : t(
+                  "{named, select, true {passed} other {Passed}} {steps} of {allSteps, plural, one {# step} other {# steps}} and finished {finished} of {allLessons, plural, one {# lesson} other {# lessons}}.",
+                  { named, steps, allSteps, finished, allLessons },
+              );
+    });
     let heading: HTMLElement;
     onMount(() => heading.focus());
 </script>
 
 <div class="tools">
     <label class="text-field">
-        Your name
+        {t("Your name")}
         <input type="text" autocomplete="name" bind:value={name} aria-describedby="name-note" />
     </label>
-    <button class="button primary" onclick={() => print()}><Printer size={15} aria-hidden="true" />Print</button>
+    <button class="button primary" onclick={() => print()}><Printer size={15} aria-hidden="true" />{t("Print")}</button>
     {#if handIns && record.parts.length > 0}
         {@const lessons = record.parts.flatMap(part => part.lessons.map(({ lesson }) => lesson.id))}
         <HandInButton {handIns} {name} subject={{ title: course.title, id: course.id ?? "course", lessons }} />
     {/if}
-    <a href={addressOfPage("course", course.id)}>Back to the course</a>
+    <a href={addressOfPage("course", course.id)}>{t("Back to the course")}</a>
     <p id="name-note">
-        Your name appears only on the printout or in your hand-in. It is not saved when you leave this page.
+        {t("Your name appears only on the printout or in your hand-in. It is not saved when you leave this page.")}
     </p>
 </div>
 
@@ -45,26 +60,22 @@
     {#if name.trim() !== ""}<p class="name">{name}</p>{/if}
     <p class="sum">
         {#if record.parts.length === 0 && record.earlier.length > 0}
-            You have not passed any steps yet in the current versions of the lessons.
+            {t("You have not passed any steps yet in the current versions of the lessons.")}
         {:else if record.parts.length === 0}
-            You have not passed any steps yet. Each step that you pass in a lesson appears here.
+            {t("You have not passed any steps yet. Each step that you pass in a lesson appears here.")}
         {:else}
-            {name.trim() === "" ? "Passed" : "passed"}
-            {record.steps} of {plural(record.allSteps, "step")} and finished {record.finished} of {plural(
-                record.allLessons,
-                "lesson",
-            )}{#if record.possible > 0}, with {record.earned} of {plural(record.possible, "point")}{/if}.
-            {#if helpWords(record.help)}Help used: {helpWords(record.help)}.{/if}
+            {summary}
+            {#if helpWords(record.help)}{t("Help used: {help}.", { help: helpWords(record.help) })}{/if}
         {/if}
     </p>
     {#if record.parts.length > 0}
         <table>
             <thead>
                 <tr>
-                    <th scope="col">Lesson</th>
-                    <th scope="col" class="figure">Steps</th>
-                    {#if record.possible > 0}<th scope="col" class="figure">Points</th>{/if}
-                    <th scope="col" class="date">Last passed</th>
+                    <th scope="col">{t("Lesson")}</th>
+                    <th scope="col" class="figure">{t("Steps")}</th>
+                    {#if record.possible > 0}<th scope="col" class="figure">{t("Points")}</th>{/if}
+                    <th scope="col" class="date">{t("Last passed")}</th>
                 </tr>
             </thead>
             {#each record.parts as part (part.id)}
@@ -77,8 +88,8 @@
                                 {#if lesson.challenge}<ChallengeTag />{/if}
                                 {#if helpWords(help)}<span class="help">{helpWords(help)}</span>{/if}</td
                             >
-                            <td class="figure">{passed} of {lesson.steps.length}</td>
-                            {#if record.possible > 0}<td class="figure">{earned} of {possible}</td>{/if}
+                            <td class="figure">{outOf(passed, lesson.steps.length)}</td>
+                            {#if record.possible > 0}<td class="figure">{outOf(earned, possible)}</td>{/if}
                             <td class="date">{short.format(at)}</td>
                         </tr>
                     {/each}
@@ -87,15 +98,15 @@
         </table>
     {/if}
     {#if record.earlier.length > 0}
-        <h2 id="earlier-title">Earlier results</h2>
-        <p class="about">These lessons have changed since, so the results do not count towards the total.</p>
+        <h2 id="earlier-title">{t("Earlier results")}</h2>
+        <p class="about">{t("These lessons have changed since, so the results do not count towards the total.")}</p>
         <table aria-labelledby="earlier-title">
             <thead>
                 <tr>
-                    <th scope="col">Lesson</th>
-                    <th scope="col" class="figure">Steps</th>
-                    {#if hasEarlierPoints}<th scope="col" class="figure">Points</th>{/if}
-                    <th scope="col" class="date">Last passed</th>
+                    <th scope="col">{t("Lesson")}</th>
+                    <th scope="col" class="figure">{t("Steps")}</th>
+                    {#if hasEarlierPoints}<th scope="col" class="figure">{t("Points")}</th>{/if}
+                    <th scope="col" class="date">{t("Last passed")}</th>
                 </tr>
             </thead>
             <tbody>
@@ -104,12 +115,12 @@
                     <tr>
                         <td>
                             <span lang={course.language}>{lesson.title}</span>
-                            <span class="version">version {version}</span>
+                            <span class="version">{t("version {version}", { version })}</span>
                             {#if help}<span class="help">{helpWords(help)}</span>{/if}
                         </td>
-                        <td class="figure">{totals ? `${passed} of ${totals.steps}` : passed}</td>
+                        <td class="figure">{totals ? outOf(passed, totals.steps) : passed}</td>
                         {#if hasEarlierPoints}
-                            <td class="figure">{totals ? `${totals.earned} of ${totals.possible}` : "unknown"}</td>
+                            <td class="figure">{totals ? outOf(totals.earned, totals.possible) : t("unknown")}</td>
                         {/if}
                         <td class="date">{short.format(at)}</td>
                     </tr>
@@ -118,7 +129,9 @@
         </table>
     {/if}
     <footer>
-        Made on {day.format(new Date())} from the progress saved in this browser. Nobody has examined or signed it.
+        {t("Made on {date} from the progress saved in this browser. Nobody has examined or signed it.", {
+            date: day.format(new Date()),
+        })}
     </footer>
 </article>
 

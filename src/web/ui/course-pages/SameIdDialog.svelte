@@ -1,5 +1,6 @@
 <script lang="ts">
     import { Dialog } from "bits-ui";
+    import { t, translate } from "../../../shared/i18n/translate";
     import DialogFrame from "../common/DialogFrame.svelte";
     import type { SameIdQuestion } from "./same-id-question";
 
@@ -8,17 +9,19 @@
 </script>
 
 <Dialog.Root open onOpenChange={() => onanswer(undefined)}>
-    <DialogFrame title={question.title}>
+    <DialogFrame title={translate(question.title)}>
         <div class="dialog-body">
-            <Dialog.Description>{question.description}</Dialog.Description>
+            <Dialog.Description>{translate(question.description)}</Dialog.Description>
             {#each question.choices as { id, label, effect } (id)}
                 <div class="choice">
-                    <button class="button" aria-describedby="same-id-{id}" onclick={() => onanswer(id)}>{label}</button>
-                    <p id="same-id-{id}">{effect}</p>
+                    <button class="button" aria-describedby="same-id-{id}" onclick={() => onanswer(id)}
+                        >{translate(label)}</button
+                    >
+                    <p id="same-id-{id}">{translate(effect)}</p>
                 </div>
             {/each}
         </div>
-        <div class="dialog-foot"><Dialog.Close class="button">Cancel</Dialog.Close></div>
+        <div class="dialog-foot"><Dialog.Close class="button">{t("Cancel")}</Dialog.Close></div>
     </DialogFrame>
 </Dialog.Root>
 

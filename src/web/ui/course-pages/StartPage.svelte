@@ -1,6 +1,8 @@
 <script lang="ts">
     import FolderOpen from "@lucide/svelte/icons/folder-open";
     import { hasOpenedLinks } from "../../../shared/browser/profile";
+    import { msg, sentences } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import Later from "../common/Later.svelte";
     import ManualLinks from "../common/ManualLinks.svelte";
     import { onMount, untrack } from "svelte";
@@ -12,6 +14,7 @@
     import GoOn from "./Continue.svelte";
     import PlaygroundRow from "./PlaygroundRow.svelte";
     import { lessonsOf, lessonToGoOn } from "./way";
+    import Rich from "../translation/Rich.svelte";
 
     /** Lists the courses, and leads back to where the student was. `onchange`: a course was opened or removed. */
     let { list, onchange }: { list: CourseList; onchange: () => void } = $props();
@@ -51,20 +54,23 @@
 {/snippet}
 
 <div class="start">
-    <h1 tabindex="-1" bind:this={heading}>Courses</h1>
+    <h1 tabindex="-1" bind:this={heading}>{t("Courses")}</h1>
     <p class="needs">
-        You need only a current browser: there is nothing to install. <a href={CHECK_ADDRESS}>Check your device</a> to see
-        which lessons it can run.
+        <Rich
+            text={msg(
+                "You need only a current browser: there is nothing to install. <link>Check your device</link> to see which lessons it can run.",
+            )}>{#snippet link(text)}<a href={CHECK_ADDRESS}>{text}</a>{/snippet}</Rich
+        >
     </p>
     {#if inClass}<inClass.Card />{/if}
-    {#each troubles as { message, advice } (message)}
-        <p class="trouble" role="alert">{message} {advice}</p>
+    {#each troubles as { message, advice }, index (index)}
+        <p class="trouble" role="alert">{translate(sentences(message, advice))}</p>
     {/each}
     {#if present && next && goesOn}
         <GoOn
             course={present}
             lesson={next}
-            heading={next.id === last ? "Continue where you left off" : "Continue with the next lesson"}
+            heading={next.id === last ? t("Continue where you left off") : t("Continue with the next lesson")}
         />
     {/if}
     {#if hasFinished}{@render review()}{/if}
@@ -73,27 +79,27 @@
             {#if course.kept && course.id !== undefined}
                 <button
                     class="button"
-                    aria-label="Remove {course.title}"
+                    aria-label={t("Remove {name}", { name: course.title })}
                     onclick={() => {
                         void list.remove(course.id!).then(onchange);
                         heading.focus();
-                    }}>Remove</button
+                    }}>{t("Remove")}</button
                 >
             {/if}
         {/snippet}
         <CourseCard {course} here={goesOn && course === present} {tools} />
     {:else}
-        {#if loading}<p class="loading" role="status">Loading the courses…</p>{/if}
+        {#if loading}<p class="loading" role="status">{t("Loading the courses…")}</p>{/if}
     {/each}
     {#if !hasFinished && !loading}{@render review()}{/if}
     <PlaygroundRow published={list.playgrounds} />
     {#if hasOpenedLinks()}<Later load={() => import("../links/OpenedLinks.svelte")} />{/if}
-    <section class="open" class:dragging aria-label="Open a course">
+    <section class="open" class:dragging aria-label={t("Open a course")}>
         <input
             bind:this={chooser}
             type="file"
             hidden
-            aria-label="A packed course"
+            aria-label={t("A packed course")}
             accept=".drydock"
             onchange={() => {
                 const [file] = chooser.files ?? [];
@@ -102,16 +108,25 @@
             }}
         />
         <button class="button" onclick={() => chooser.click()}
-            ><FolderOpen size={15} aria-hidden="true" /> Open a course file</button
+            ><FolderOpen size={15} aria-hidden="true" /> {t("Open a course file")}</button
         >
         <p>
-            Were you given a course as a file (<code>.drydock</code>)? Choose it, or drop it on this page. It stays in
-            this browser, and its programs run only in the lesson's machine.
+            <Rich
+                text={msg(
+                    "Were you given a course as a file (<code>.drydock</code>)? Choose it, or drop it on this page. It stays in this browser, and its programs run only in the lesson's machine.",
+                )}>{#snippet code(text)}<code>{text}</code>{/snippet}</Rich
+            >
         </p>
     </section>
-    <p class="open"><span>Do you teach? <a href={STUDIO_ADDRESS}>Write a lesson in the studio</a>.</span></p>
+    <p class="open">
+        <span
+            ><Rich text={msg("Do you teach? <link>Write a lesson in the studio</link>.")}
+                >{#snippet link(text)}<a href={STUDIO_ADDRESS}>{text}</a>{/snippet}</Rich
+            ></span
+        >
+    </p>
     <ManualLinks />
-    <p class="visually-hidden" role="status">{told}</p>
+    <p class="visually-hidden" role="status">{translate(told)}</p>
 </div>
 
 <style>

@@ -1,12 +1,16 @@
 /** What lessons, above all those with a cluster, ask of the student's device. */
 import type { ClusterKind } from "../../../shared/domain/cluster-kinds";
+import { t } from "../../../shared/i18n/translate";
 import { CLUSTERS } from "../../../course/format/cluster-setup/registry";
 import { USUAL_MEMORY } from "../../../course/format/schema/schema";
-import { plural } from "../common/format";
 
 /** `memory`: of the VM, in MB. */
 export const clusterWords = (kind: ClusterKind, memory: number): string =>
-    `${CLUSTERS[kind].title} in a VM with ${memory} MB of memory. The first start downloads about ${CLUSTERS[kind].downloadMegabytes} MB.`;
+    t("{cluster} in a VM with {memory} MB of memory. The first start downloads about {download} MB.", {
+        cluster: CLUSTERS[kind].title,
+        memory,
+        download: CLUSTERS[kind].downloadMegabytes,
+    });
 
 /** In GB, rounded. Only Chromium tells it, and only in a secure context. */
 export const deviceMemory = (): number | undefined => (navigator as Navigator & { deviceMemory?: number }).deviceMemory;
@@ -17,7 +21,10 @@ export const deviceMemory = (): number | undefined => (navigator as Navigator & 
  */
 export const memoryWarning = (memory: number, gigabytes = deviceMemory()): string | undefined =>
     gigabytes !== undefined && gigabytes * 1024 <= 3 * memory
-        ? `This device has about ${gigabytes} GB of memory, which is probably too little for a VM with ${memory} MB.`
+        ? t(
+              "This device has about {gigabytes, number} GB of memory, which is probably too little for a VM with {memory} MB.",
+              { gigabytes, memory },
+          )
         : undefined;
 
 /** In GB: the smallest usual size of a device that gets no warning. */
@@ -26,6 +33,16 @@ const deviceFor = (memory: number): number => [2, 4].find(gigabytes => !memoryWa
 export function courseNeeds(lessons: readonly { memory?: number }[]): string {
     const needs = lessons.map(({ memory = USUAL_MEMORY }) => deviceFor(memory));
     const [least = deviceFor(USUAL_MEMORY), ...larger] = [...new Set(needs)].sort((one, other) => one - other);
-    const more = larger.map(size => `; ${size} GB for ${plural(needs.filter(one => one === size).length, "lesson")}`);
-    return `Needs a device with at least ${least} GB of memory${more.join("")}.`;
+    if (larger.length === 0) return t("Needs a device with at least {least} GB of memory.", { least });
+    const [size, largest] = larger as [number, number?];
+    const countOf = (gigabytes: number): number => needs.filter(one => one === gigabytes).length;
+    return largest === undefined
+        ? t(
+              "Needs a device with at least {least} GB of memory; {size} GB for {count, plural, one {# lesson} other {# lessons}}.",
+              { least, size, count: countOf(size) },
+          )
+        : t(
+              "Needs a device with at least {least} GB of memory; {size} GB for {count, plural, one {# lesson} other {# lessons}}; {largest} GB for {largestCount, plural, one {# lesson} other {# lessons}}.",
+              { least, size, count: countOf(size), largest, largestCount: countOf(largest) },
+          );
 }

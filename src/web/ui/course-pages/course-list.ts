@@ -1,6 +1,7 @@
 /** What the pages outside a lesson show, and what can be done there. */
 import type { ClusterKind } from "../../../shared/domain/cluster-kinds";
 import type { Readable } from "../../../shared/state/store";
+import type { Translatable } from "../../../shared/i18n/message";
 import type { FirstAnswers } from "../../../course/practice/questions";
 import type { EarlierResult } from "../../../course/runner/earlier-results";
 import type { StepScore } from "../../../course/runner/scoring/score";
@@ -66,8 +67,8 @@ export interface CourseOnShow {
 }
 
 export interface Trouble {
-    message: string;
-    advice: string;
+    message: Translatable;
+    advice: Translatable;
 }
 
 export interface CourseListState {
@@ -76,7 +77,7 @@ export interface CourseListState {
     /** Id of the lesson that was open last in this browser. */
     last: string | undefined;
     /** A course that has just been opened or removed. */
-    told: string;
+    told: Translatable;
     /** Courses that could not be loaded, or a file that could not be opened. */
     troubles: readonly Trouble[];
 }

@@ -1,6 +1,8 @@
+import type { Translatable } from "../../../shared/i18n/message";
+
 /** What a student is asked when two courses have the same id, and would share their work. */
 export interface SameIdQuestion {
-    title: string;
-    description: string;
-    choices: { id: string; label: string; effect: string }[];
+    title: Translatable;
+    description: Translatable;
+    choices: { id: string; label: Translatable; effect: Translatable }[];
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
     import type { CourseOnShow, CourseTexts } from "../course-pages/course-list";
     import Loaded from "../course-pages/Loaded.svelte";
     import { addressOfPage } from "../routes/address";
@@ -18,7 +19,11 @@
     }
 </script>
 
-{#key id}<Loaded what="glossary" load={async () => (hasGlossary ? texts.glossary(id) : [])}>
+{#key id}<Loaded
+        waiting={msg("Loading the glossary…")}
+        failed={msg("Could not load the glossary")}
+        load={async () => (hasGlossary ? texts.glossary(id) : [])}
+    >
         {#snippet children(terms)}
             <div class="glossary" {@attach arrive}>
                 <h1 tabindex="-1">Glossary</h1>

@@ -1,4 +1,6 @@
 <script lang="ts">
+    import { msg } from "../../../shared/i18n/message";
+    import { descriptionOf } from "../../../course/checks/outcome";
     import type { RunningCheck } from "../../../course/checks/runner/run";
     import Sentence from "./Sentence.svelte";
 
@@ -17,7 +19,13 @@
 </script>
 
 <p class:visually-hidden={!shown}>
-    {#if shown}Checking {shown.number} of {shown.of}: <Sentence text={shown.describes} />{/if}
+    {#if shown}<Sentence
+            text={msg("Checking {number} of {total}: {what}", {
+                number: shown.number,
+                total: shown.of,
+                what: descriptionOf(shown),
+            })}
+        />{/if}
 </p>
 
 <style>

@@ -1,5 +1,6 @@
 <script lang="ts">
     import { untrack } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import type { Lesson, Step } from "../../../course/format/lesson";
     import type { LessonView } from "./lesson-view.svelte";
     import Prose from "./Prose.svelte";
@@ -24,7 +25,7 @@
     <div class="help">
         {#each step.hints.slice(0, shown) as hint, index (index)}
             <div class="hint" tabindex="-1" {@attach reveal(index >= before.shown)}>
-                <h3>Hint {index + 1} of {step.hints.length}</h3>
+                <h3>{t("Hint {number} of {total}", { number: index + 1, total: step.hints.length })}</h3>
                 <Prose markdown={hint} />
             </div>
         {/each}
@@ -32,7 +33,7 @@
 {/if}
 {#if solved}
     <div class="help" tabindex="-1" {@attach reveal(!before.solved)}>
-        <h3>Solution</h3>
+        <h3>{t("Solution")}</h3>
         <Solution {lesson} {step} />
     </div>
 {/if}

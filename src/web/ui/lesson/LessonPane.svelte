@@ -1,12 +1,14 @@
 <script lang="ts">
     import { onMount, untrack } from "svelte";
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
+    import type { Lesson } from "../../../course/format/lesson";
     import { isExamLesson } from "../../../course/format/lesson-address";
     import { LESSON_SCENE } from "../../../course/runner/lesson-setups";
     import { getClassSlots } from "../class/slots";
     import ChallengeTag from "../common/ChallengeTag.svelte";
     import Later from "../common/Later.svelte";
-    import { plural } from "../common/format";
     import { helpWords, pointsWords } from "../common/score-words";
     import { lessonSubject } from "../hand-in/hand-in-view.svelte";
     import HandInButton from "../hand-in/HandInButton.svelte";
@@ -17,6 +19,7 @@
     import SceneNote from "./SetupNote.svelte";
     import StepSection from "./StepSection.svelte";
     import TimerNote from "./timer/TimerNote.svelte";
+    import Rich from "../translation/Rich.svelte";
 
     const workbench = getWorkbench();
     const inClass = getClassSlots();
@@ -33,19 +36,23 @@
     const isExam = $derived(isExamLesson(lesson.id));
     const help = $derived(helpWords(view.state.score.help));
     const points = $derived(pointsWords(view.state.points.earned, view.state.points.possible));
-    const allSteps = $derived(lesson.steps.length === 1 ? "the only step" : `all ${lesson.steps.length} steps`);
+    const difficulties: Record<Lesson["difficulty"], Message> = {
+        beginner: msg("beginner", undefined, "difficulty"),
+        intermediate: msg("intermediate", undefined, "difficulty"),
+        advanced: msg("advanced", undefined, "difficulty"),
+    };
     const facts = $derived([
         lesson.project
-            ? `project · ${plural(Math.ceil(lesson.minutes / 60), "hour")}`
-            : plural(lesson.minutes, "minute"),
-        lesson.difficulty,
+            ? t("project · {hours, plural, one {# hour} other {# hours}}", { hours: Math.ceil(lesson.minutes / 60) })
+            : t("{minutes, plural, one {# minute} other {# minutes}}", { minutes: lesson.minutes }),
+        translate(difficulties[lesson.difficulty]),
         lesson.practice
             ? lesson.drill
-                ? "drill"
-                : "practice"
+                ? t("drill", undefined, "kind of lesson")
+                : t("practice", undefined, "kind of lesson")
             : view.passed > 0 && !isExam && !lesson.project
               ? points
-              : plural(view.state.points.possible, "point"),
+              : t("{points, plural, one {# point} other {# points}}", { points: view.state.points.possible }),
         ...(help ? [help] : []),
     ]);
     $effect(() => {
@@ -85,8 +92,10 @@
         {#if inClass}<inClass.Notes lesson={lesson.id} />{/if}
         {#if lesson.challenge}
             <p class="rules">
-                {view.passed} of {plural(lesson.steps.length, "goal")} met. Each goal counts separately, and no solution is
-                shown.
+                {t(
+                    "{met} of {goals, plural, one {# goal} other {# goals}} met. Each goal counts separately, and no solution is shown.",
+                    { met: view.passed, goals: lesson.steps.length },
+                )}
             </p>
         {/if}
         {#if lesson.drill && workbench.drill}
@@ -95,7 +104,7 @@
         <Prose markdown={lesson.introduction} />
         {#if lesson.objectives.length > 0 && !isExam && !lesson.drill}
             <details open={begins}>
-                <summary>What you will learn</summary>
+                <summary>{t("What you will learn")}</summary>
                 <ul lang={lesson.language}>
                     {#each lesson.objectives as objective (objective)}<li>{objective}</li>{/each}
                 </ul>
@@ -122,22 +131,33 @@
     {:else if lesson.project}<!-- it is complete when it is submitted -->
     {:else if view.state.finished && isExam}
         <footer>
-            <h2 id="lesson-end" tabindex="-1">Challenge complete</h2>
-            <button class="button" onclick={() => workbench.startPage?.open("course")}>Exam overview</button>
+            <h2 id="lesson-end" tabindex="-1">{t("Challenge complete")}</h2>
+            <button class="button" onclick={() => workbench.startPage?.open("course")}>{t("Exam overview")}</button>
         </footer>
     {:else if view.state.finished}
         <footer>
-            <h2 id="lesson-end" tabindex="-1">Lesson complete</h2>
+            <h2 id="lesson-end" tabindex="-1">{t("Lesson complete")}</h2>
             <p>
-                You passed {allSteps}{lesson.practice ? "" : ` and earned ${points}`}.
-                {#if lesson.steps.some(step => step.manual)}Staff give the points for your written answers.{/if}
-                {#if help}Help used: {help}.{/if}
+                {lesson.practice
+                    ? t("{steps, plural, =1 {You passed the only step.} other {You passed all # steps.}}", {
+                          steps: lesson.steps.length,
+                      })
+                    : t(
+                          "{steps, plural, =1 {You passed the only step} other {You passed all # steps}} and earned {earned, number} of {possible, plural, one {# point} other {# points}}.",
+                          {
+                              steps: lesson.steps.length,
+                              earned: view.state.points.earned,
+                              possible: view.state.points.possible,
+                          },
+                      )}
+                {#if lesson.steps.some(step => step.manual)}{t("Staff give the points for your written answers.")}{/if}
+                {#if help}{t("Help used: {help}.", { help })}{/if}
             </p>
             {#if lesson.recap}
                 <div class="recap card"><Recap recap={lesson.recap} lang={lesson.language} {text} /></div>
             {:else if lesson.objectives.length > 0}
                 <div class="learnt">
-                    <h3>What you can do now</h3>
+                    <h3>{t("What you can do now")}</h3>
                     <ul lang={lesson.language}>
                         {#each lesson.objectives as objective (objective)}<li>{objective}</li>{/each}
                     </ul>
@@ -145,17 +165,19 @@
             {/if}
             {#if next}
                 <button class="button primary" onclick={() => workbench.openLesson(next.id)}
-                    >Next lesson: <span lang={lesson.language}>{next.title}</span></button
+                    ><Rich text={msg("Next lesson: <name>{title}</name>", { title: next.title })}
+                        >{#snippet name(title)}<span lang={lesson.language}>{title}</span>{/snippet}</Rich
+                    ></button
                 >
             {:else}
-                <p>This was the last lesson of the course.</p>
+                <p>{t("This was the last lesson of the course.")}</p>
                 {#if workbench.startPage}<button class="button" onclick={() => workbench.startPage?.open("course")}
-                        >The whole course</button
+                        >{t("The whole course")}</button
                     >{/if}
             {/if}
             {#if workbench.startPage && workbench.course?.drills}
                 <button class="button" onclick={() => workbench.startPage?.open("practice")}
-                    >Practise with drills</button
+                    >{t("Practise with drills")}</button
                 >
             {/if}
             {#if workbench.startPage?.list.handIns}
@@ -164,7 +186,7 @@
         </footer>
     {:else if lesson.recap && !lesson.challenge && !lesson.withheld && view.timer?.phase.kind !== "waiting"}
         <details class="recap ahead">
-            <summary>Recap</summary>
+            <summary>{t("Recap")}</summary>
             <Recap recap={lesson.recap} lang={lesson.language} {text} />
         </details>
     {/if}

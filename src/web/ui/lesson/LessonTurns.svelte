@@ -1,26 +1,27 @@
 <script lang="ts">
     import ArrowLeft from "@lucide/svelte/icons/arrow-left";
     import ArrowRight from "@lucide/svelte/icons/arrow-right";
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
 
     /** The lessons before and after this one. */
     const workbench = getWorkbench();
-    const lang = workbench.lesson.lesson.language;
+    const lang = $derived(workbench.lesson.lesson.language);
     const previous = $derived(workbench.previousLesson);
     const next = $derived(workbench.nextLesson);
 </script>
 
 {#if previous || next}
-    <nav aria-label="Previous and next lessons">
+    <nav aria-label={t("Previous and next lessons")}>
         {#if previous}
             <button onclick={() => workbench.openLesson(previous.id)}>
                 <ArrowLeft size={15} aria-hidden="true" />
-                <span><small>Previous lesson</small> <span {lang}>{previous.title}</span></span>
+                <span><small>{t("Previous lesson")}</small> <span {lang}>{previous.title}</span></span>
             </button>
         {/if}
         {#if next}
             <button class="next" onclick={() => workbench.openLesson(next.id)}>
-                <span><small>Next lesson</small> <span {lang}>{next.title}</span></span>
+                <span><small>{t("Next lesson")}</small> <span {lang}>{next.title}</span></span>
                 <ArrowRight size={15} aria-hidden="true" />
             </button>
         {/if}

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import { getWorkbench } from "../context";
     import { placedLines } from "./placed-lines";
     import PlaceTag from "./PlaceTag.svelte";
@@ -17,13 +18,17 @@
 
 <div class="lost">
     <p>
-        This machine does not have the containers and images of your earlier steps. Your files are still there. This
-        step needs them: run {commands.length === 1 ? "this" : "these"} again first.
+        {t(
+            "This machine does not have the containers and images of your earlier steps. Your files are still there. This step needs them: {commands, plural, =1 {run this again first} other {run these again first}}.",
+            { commands: commands.length },
+        )}
     </p>
     <ol>
         {#each lines as line, index (index)}<li><PlaceTag {line} /><code>{line.line}</code></li>{/each}
     </ol>
-    <button class="button" onclick={runAgain}>{commands.length === 1 ? "Run it" : "Run them all"}</button>
+    <button class="button" onclick={runAgain}
+        >{t("{commands, plural, =1 {Run it} other {Run them all}}", { commands: commands.length })}</button
+    >
 </div>
 
 <style>

@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { locale } from "../../../shared/i18n/translate";
     import { courseOf, isExamLesson } from "../../../course/format/lesson-address";
     import { getWorkbench } from "../context";
     import { showFigures } from "../figures/figures";
@@ -29,7 +30,8 @@
     const figures = (holder: HTMLElement) => void showFigures(holder);
 </script>
 
-{#key html}
+<!-- the blocks' buttons are made once, in the language of the moment -->
+{#key `${locale()} ${html}`}
     <div class="prose" {lang} {@attach active} {@attach outputs} {@attach figures} {@attach definitions}>
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- proseHtml sanitises -->
         {@html html}

@@ -1,6 +1,7 @@
 <script lang="ts">
     import { answerText } from "../../../shared/domain/choice-ids";
     import { joinChoices, splitChoices } from "../../../shared/domain/several-choices";
+    import { t } from "../../../shared/i18n/translate";
     import type { Question } from "../../../course/format/lesson";
     import Sentence from "./Sentence.svelte";
 
@@ -62,7 +63,7 @@
     <legend><Sentence text={question.ask} /></legend>
     {#if note}<p class="note">{note}</p>{/if}
     {#if question.several}
-        <p class="note">Select all that apply.</p>
+        <p class="note">{t("Select all that apply.")}</p>
         {#each question.choices as choice (choice)}
             <label class="choice">
                 <input
@@ -91,11 +92,11 @@
             </label>
         {/each}
     {:else if question.written}
-        <p class="note">Staff mark this answer. At most {LONGEST_WRITTEN.toLocaleString("en")} characters.</p>
+        <p class="note">{t("Staff mark this answer. At most {most, number} characters.", { most: LONGEST_WRITTEN })}</p>
         <textarea
             rows="6"
             maxlength={LONGEST_WRITTEN}
-            aria-label="Your answer"
+            aria-label={t("Your answer")}
             value={answer}
             oninput={event => typeWritten(event.currentTarget.value)}
             onchange={event => saveWritten(event.currentTarget.value)}></textarea>
@@ -107,7 +108,7 @@
             autocomplete="off"
             autocapitalize="off"
             spellcheck="false"
-            aria-label="Your answer"
+            aria-label={t("Your answer")}
             oninput={event => ontype?.(event.currentTarget.value)}
             onchange={event => onanswer(event.currentTarget.value)}
             onkeydown={event => {

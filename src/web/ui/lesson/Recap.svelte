@@ -1,18 +1,19 @@
 <script lang="ts">
     import type { Snippet } from "svelte";
+    import { locale, t } from "../../../shared/i18n/translate";
     import type { Recap } from "../../../course/format/recap/schema";
 
     /** `text` renders Markdown. */
     let { recap, lang, text }: { recap: Recap; lang: string | undefined; text: Snippet<[string]> } = $props();
 </script>
 
-<div class="recap" lang="en">
-    <h3>Key points</h3>
+<div class="recap" lang={locale()}>
+    <h3>{t("Key points")}</h3>
     <ul {lang}>
         {#each recap.points as point, index (index)}<li>{@render text(point)}</li>{/each}
     </ul>
     {#if recap.commands.length > 0}
-        <h3>Commands</h3>
+        <h3>{t("Commands")}</h3>
         <dl {lang}>
             {#each recap.commands as { command, does }, index (index)}
                 <div>
@@ -23,7 +24,7 @@
         </dl>
     {/if}
     {#if recap.reading.length > 0}
-        <h3>Further reading</h3>
+        <h3>{t("Further reading")}</h3>
         <ul {lang}>
             {#each recap.reading as { title, url }, index (index)}
                 <li><a href={url} data-link="web" target="_blank" rel="noopener noreferrer">{title}</a></li>

@@ -4,8 +4,11 @@
     import CircleDashed from "@lucide/svelte/icons/circle-dashed";
     import Info from "@lucide/svelte/icons/info";
     import TriangleAlert from "@lucide/svelte/icons/triangle-alert";
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import type { ExpectationResult } from "../../../course/checks/check";
     import { comparison } from "../../../course/checks/comparison";
+    import { descriptionOf, textsOf } from "../../../course/checks/outcome";
     import { verdicts } from "../../../course/checks/runner/verdicts";
     import { isMisprediction } from "../../../course/runner/answers/predictions";
     import type { StepResult } from "../../../course/runner/runner";
@@ -28,55 +31,61 @@
     const told: StepResult[] = $derived(verdicts(results));
 </script>
 
-<ul class="results" aria-label="What the check found" aria-busy={outdated}>
+<ul class="results" aria-label={t("What the check found")} aria-busy={outdated}>
     {#each told as one, index (index)}
-        {@const { describes, result } = one}
-        {@const compared = comparison(result)}
+        {@const { result } = one}
+        {@const { message } = textsOf(result)}
         {@const predicted = isMisprediction(result)}
         <li class={predicted ? "predicted" : result.status}>
             <span class="mark">
                 {#if predicted}<Info size={15} aria-hidden="true" />
                 {:else if result.status === "pass"}<Check size={15} aria-hidden="true" /><span class="visually-hidden"
-                        >Passed:</span
+                        >{t("Passed:")}</span
                     >
                 {:else if result.status === "fail"}<X size={15} aria-hidden="true" /><span class="visually-hidden"
-                        >Failed:</span
+                        >{t("Failed:")}</span
                     >
                 {:else if result.status === "waiting"}<CircleDashed size={15} aria-hidden="true" /><span
-                        class="visually-hidden">Not checked yet:</span
+                        class="visually-hidden">{t("Not checked yet:")}</span
                     >
                 {:else}<TriangleAlert size={15} aria-hidden="true" /><span class="visually-hidden"
-                        >Could not be checked:</span
+                        >{t("Could not be checked:")}</span
                     >{/if}
             </span>
             <div class="what">
                 {#if predicted}
-                    <p>Your prediction differs from what happens. Correct it to pass; that costs nothing.</p>
-                    <button class="button place" onclick={onprediction}>Show the explanation</button>
+                    <p>{t("Your prediction differs from what happens. Correct it to pass; that costs nothing.")}</p>
+                    <button class="button place" onclick={onprediction}>{t("Show the explanation")}</button>
                 {:else if result.status === "pass" || result.status === "waiting"}
-                    <p><Sentence text={result.message} /></p>
+                    <p><Sentence text={message} /></p>
                 {:else if result.status === "fail"}
-                    <p><Sentence text={result.message} /></p>
-                    {#if one.stale}<p class="stale">From your last Check. Press Check to test this again.</p>{/if}
-                    {#if compared}
+                    <p><Sentence text={message} /></p>
+                    {#if one.stale}<p class="stale">
+                            {t("From your last Check. Press Check to test this again.")}
+                        </p>{/if}
+                    {#if comparison(result)}
                         <dl>
-                            <dt>Expected</dt>
-                            <dd><Sentence text={compared.expected} /></dd>
-                            <dt>Found</dt>
-                            <dd><Sentence text={compared.found} /></dd>
+                            <dt>{t("Expected")}</dt>
+                            <dd><Sentence text={textsOf(result).expected} /></dd>
+                            <dt>{t("Found")}</dt>
+                            <dd><Sentence text={textsOf(result).found} /></dd>
                         </dl>
                     {/if}
                     {#if result.excerpt}<!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-                        <pre tabindex="0" aria-label="Excerpt">{result.excerpt}</pre>{/if}
+                        <pre tabindex="0" aria-label={t("Excerpt")}>{result.excerpt}</pre>{/if}
                     {#if result.at}
                         {@const { path, line } = result.at}
                         <button class="button place" onclick={() => proseActions.openFile(path, line)}
-                            >Open {path}, line {line}</button
+                            >{t("Open {path}, line {line}", { path, line })}</button
                         >
                     {/if}
-                    {#if ondoubt}<button class="doubt" onclick={() => ondoubt(one)}>Is this check wrong?</button>{/if}
+                    {#if ondoubt}<button class="doubt" onclick={() => ondoubt(one)}>{t("Is this check wrong?")}</button
+                        >{/if}
                 {:else}
-                    <p>Could not check <Sentence text={describes} />. <Sentence text={result.message} /></p>
+                    <p>
+                        <Sentence text={msg("Could not check {what}.", { what: descriptionOf(one) })} />
+                        <Sentence text={message} />
+                    </p>
                 {/if}
             </div>
         </li>

@@ -1,51 +1,68 @@
 <script lang="ts">
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { t, translate } from "../../../shared/i18n/translate";
     import { actsOf, type SceneAct } from "../../../course/runner/setup";
     import type { Scene } from "../../../course/format/setup";
     import type { LessonView } from "./lesson-view.svelte";
+    import Rich from "../translation/Rich.svelte";
 
     let { view, place, scene }: { view: LessonView; place: string; scene: Scene } = $props();
     const state = $derived(view.scene(place) ?? { kind: "waiting" as const });
     const acts = $derived(actsOf(scene));
+
+    function running(number: number, total: number): Message {
+        if (total <= 1) return scene.hidden ? msg("Running setup.") : msg("Running setup: <action></action>");
+        return scene.hidden
+            ? msg("Running setup, {number} of {total}.", { number, total })
+            : msg("Running setup, {number} of {total}: <action></action>", { number, total });
+    }
 </script>
 
+{#snippet code(text: string)}<code>{text}</code>{/snippet}
+
 {#snippet told(act: SceneAct)}
-    {#if act.kind === "file"}write the file <code>{act.path}</code>{act.path.startsWith("/")
-            ? ""
-            : " in the workspace"}{:else}<code>{act.command}</code>{/if}
+    {#if act.kind === "file"}<Rich
+            text={act.path.startsWith("/")
+                ? msg("write the file <code>{path}</code>", { path: act.path })
+                : msg("write the file <code>{path}</code> in the workspace", { path: act.path })}
+            {code}
+        />{:else}<code>{act.command}</code>{/if}
 {/snippet}
 
 <div class="scene" class:failed={state.kind === "failed"}>
     <div role="status">
         {#if state.kind === "waiting"}
-            <p>Setup runs when the machine is ready.</p>
+            <p>{t("Setup runs when the machine is ready.")}</p>
         {:else if state.kind === "setting"}
+            {@const act = acts[state.act]!}
             <p class="progress">
-                Running setup{#if acts.length > 1}, {state.act + 1} of {acts.length}{/if}{#if scene.hidden}.{:else}: {@render told(
-                        acts[state.act]!,
-                    )}{/if}
+                <Rich text={running(state.act + 1, acts.length)}>{#snippet action()}{@render told(act)}{/snippet}</Rich>
             </p>
         {:else if state.kind === "failed"}
+            {@const { act } = state.failure}
             <p>
-                Setup failed{#if scene.hidden}.{:else}: {@render told(state.failure.act)}{/if}
+                <Rich text={scene.hidden ? msg("Setup failed.") : msg("Setup failed: <action></action>")}
+                    >{#snippet action()}{@render told(act)}{/snippet}</Rich
+                >
             </p>
-            <p>{state.failure.message}</p>
+            <p>{translate(state.failure.message)}</p>
         {:else if state.kind === "left"}
-            <p>Setup did not finish. To run it again, restart the machine.</p>
+            <p>{t("Setup did not finish. To run it again, restart the machine.")}</p>
         {:else if scene.hidden}
-            <p>Setup is done. It is up to you to find out what it did.</p>
+            <p>{t("Setup is done. It is up to you to find out what it did.")}</p>
         {/if}
     </div>
     {#if state.kind === "failed"}
         {#if state.failure.output !== ""}<!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-            <pre tabindex="0" aria-label="What the command printed">{state.failure.output}</pre>{/if}
+            <pre tabindex="0" aria-label={t("What the command printed")}>{state.failure.output}</pre>{/if}
         <div class="actions">
-            <button class="button primary" onclick={() => view.setSceneAgain(place)}>Try again</button>
-            <button class="button" onclick={() => view.goOnWithoutScene(place)}>Continue anyway</button>
+            <button class="button primary" onclick={() => view.setSceneAgain(place)}>{t("Try again")}</button>
+            <button class="button" onclick={() => view.goOnWithoutScene(place)}>{t("Continue anyway")}</button>
         </div>
     {/if}
     {#if state.kind === "set" && !scene.hidden}
         <details>
-            <summary>Setup is done: see what it ran</summary>
+            <summary>{t("Setup is done: see what it ran")}</summary>
             <ol>
                 {#each acts as act, index (index)}<li>{@render told(act)}</li>{/each}
             </ol>

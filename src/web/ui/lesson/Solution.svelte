@@ -1,5 +1,7 @@
 <script lang="ts">
     import { answerText } from "../../../shared/domain/choice-ids";
+    import { msg } from "../../../shared/i18n/message";
+    import { t } from "../../../shared/i18n/translate";
     import type { Lesson, Step } from "../../../course/format/lesson";
     import { asText, filesOf } from "../../../course/format/file-tree";
     import { solveActions } from "../../../course/format/solve-script";
@@ -10,6 +12,7 @@
     import type { PlacedLine } from "./placed-lines";
     import PlaceTag from "./PlaceTag.svelte";
     import { pressRun } from "./press-run";
+    import Rich from "../translation/Rich.svelte";
 
     let { lesson, step }: { lesson: Lesson; step: Step } = $props();
     const workbench = getWorkbench();
@@ -34,7 +37,7 @@
 
     function propose(path: string, text: string): void {
         noteApplied();
-        void workbench.editor.propose(path, text, `The solution's ${path}`);
+        void workbench.editor.propose(path, text, t("The solution's {path}", { path }));
     }
 
     async function apply(): Promise<void> {
@@ -46,7 +49,9 @@
                 onAct: index => (doing = index),
             });
             if (kept !== undefined)
-                workbench.notices.say(`Your ${kept} is unchanged, so the rest of the solution was not applied.`);
+                workbench.notices.say(
+                    t("Your {path} is unchanged, so the rest of the solution was not applied.", { path: kept }),
+                );
         } catch (thrown) {
             explain(workbench.notices, thrown);
         } finally {
@@ -58,14 +63,15 @@
 
 <div class="whole">
     {#if doing === undefined}
-        <button class="button" onclick={apply}>Apply for me</button>
+        <button class="button" onclick={apply}>{t("Apply for me")}</button>
         <span
-            >Saves the files and types the commands, in this order. You are asked before any of your edits are
-            overwritten.</span
+            >{t(
+                "Saves the files and types the commands, in this order. You are asked before any of your edits are overwritten.",
+            )}</span
         >
     {:else}
-        <button class="button" onclick={() => stop.abort()}>Stop</button>
-        <span role="status">Doing {doing + 1} of {actions.length}</span>
+        <button class="button" onclick={() => stop.abort()}>{t("Stop", undefined, "button")}</button>
+        <span role="status">{t("Doing {number} of {total}", { number: doing + 1, total: actions.length })}</span>
     {/if}
 </div>
 <ol class="solution">
@@ -74,11 +80,16 @@
             {#if action.kind === "type"}
                 <PlaceTag line={action} />
                 <code>{action.line}</code>
-                <button class="button" onclick={() => run(action)}>Run</button>
+                <button class="button" onclick={() => run(action)}>{t("Run", undefined, "button")}</button>
             {:else if action.kind === "save"}
                 {@const text = textOf(action.from)}
-                <span>Write <code>{action.path}</code></span>
-                {#if text !== undefined}<button class="button" onclick={() => propose(action.path, text)}>Apply</button
+                <span
+                    ><Rich text={msg("Write <code>{path}</code>", { path: action.path })}
+                        >{#snippet code(path)}<code>{path}</code>{/snippet}</Rich
+                    ></span
+                >
+                {#if text !== undefined}<button class="button" onclick={() => propose(action.path, text)}
+                        >{t("Apply")}</button
                     >{/if}
             {:else}
                 <span

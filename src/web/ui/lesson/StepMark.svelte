@@ -4,15 +4,17 @@
     import CircleDashed from "@lucide/svelte/icons/circle-dashed";
     import CircleX from "@lucide/svelte/icons/circle-x";
     import Lock from "@lucide/svelte/icons/lock";
+    import { msg, type Message } from "../../../shared/i18n/message";
+    import { translate } from "../../../shared/i18n/translate";
     import type { StepMark } from "./lesson-view.svelte";
 
     let { mark, current = false }: { mark: StepMark; current?: boolean } = $props();
-    const words: Record<StepMark, string> = {
-        locked: "locked",
-        open: "to do",
-        failed: "not yet",
-        checking: "checking",
-        passed: "passed",
+    const words: Record<StepMark, Message> = {
+        locked: msg("(locked)"),
+        open: msg("(to do)"),
+        failed: msg("(not yet)"),
+        checking: msg("(checking)"),
+        passed: msg("(passed)"),
     };
 </script>
 
@@ -22,7 +24,7 @@
     {:else if mark === "checking"}<CircleDashed size={18} aria-hidden="true" />
     {:else if mark === "locked"}<Lock size={16} aria-hidden="true" />
     {:else}<Circle size={18} aria-hidden="true" />{/if}
-    <span class="visually-hidden">({words[mark]})</span>
+    <span class="visually-hidden">{translate(words[mark])}</span>
 </span>
 
 <style>

@@ -1,6 +1,6 @@
 <script lang="ts">
+    import { t } from "../../../shared/i18n/translate";
     import type { Question, Step } from "../../../course/format/lesson";
-    import { plural } from "../common/format";
     import type { LessonView } from "./lesson-view.svelte";
     import QuestionField from "./QuestionField.svelte";
     import Sentence from "./Sentence.svelte";
@@ -12,9 +12,13 @@
     const explanation = $derived(view.state.explanations[question.id]);
     const note = $derived(
         question.prediction
-            ? "This is a prediction: a wrong one costs nothing."
+            ? t("This is a prediction: a wrong one costs nothing.")
             : price > 0 && !question.written
-              ? `Each wrong ${question.choices.length > 0 ? "choice that you select" : "answer"} costs ${plural(price, "point")}.`
+              ? question.choices.length > 0
+                  ? t("Each wrong choice that you select costs {price, plural, one {# point} other {# points}}.", {
+                        price,
+                    })
+                  : t("Each wrong answer costs {price, plural, one {# point} other {# points}}.", { price })
               : undefined,
     );
 </script>
@@ -33,7 +37,7 @@
             {#if explanation}
                 <div class="explanation">
                     <p><Sentence text={explanation} /></p>
-                    <p class="next">Change your answer to match what happened.</p>
+                    <p class="next">{t("Change your answer to match what happened.")}</p>
                 </div>
             {/if}
         </div>

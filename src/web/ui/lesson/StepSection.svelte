@@ -1,9 +1,9 @@
 <script lang="ts">
     import { tick } from "svelte";
+    import { t } from "../../../shared/i18n/translate";
     import type { Step } from "../../../course/format/lesson";
     import { placeQuestions } from "../../../course/format/markdown/placed-questions";
     import { getClassSlots } from "../class/slots";
-    import { plural } from "../common/format";
     import { helpWords, pointsWords, priceWords } from "../common/score-words";
     import { getWorkbench } from "../context";
     import CheckProgress from "./CheckProgress.svelte";
@@ -84,7 +84,7 @@
                 <span lang={view.lesson.language}>{step.title}</span></span
             >
             {#if mark === "passed" && !current}<span class="side" title={help || undefined}
-                    >{help ? "passed with help" : "passed"}</span
+                    >{help ? t("passed with help") : t("passed", undefined, "state of a step")}</span
                 >{/if}
         </button>
     </h2>
@@ -93,7 +93,7 @@
         <div class="body" id="step-{step.id}-body">
             {#if state.kind === "locked"}
                 <p class="locked">
-                    This step is locked. Do this first:
+                    {t("This step is locked. Do this first:")}
                     {#each openFirst as first, index (first.id)}{index > 0 ? ", " : ""}<button
                             class="link"
                             lang={view.lesson.language}
@@ -119,7 +119,7 @@
                 {/if}
             {/each}
             <div class="check">
-                <div class="goal"><span>Goal</span> <b lang={view.lesson.language}>{step.goal}</b></div>
+                <div class="goal"><span>{t("Goal")}</span> <b lang={view.lesson.language}>{step.goal}</b></div>
                 <!-- The results stand below the buttons: above them, new ones would move Check away from under the mouse. -->
                 <div class="actions">
                     <button
@@ -129,35 +129,41 @@
                         aria-disabled={checking}
                         onclick={check}
                     >
-                        {checking ? "Checking" : mark === "passed" ? "Check again" : "Check"}
+                        {checking
+                            ? t("Checking")
+                            : mark === "passed"
+                              ? t("Check again")
+                              : t("Check", undefined, "button")}
                     </button>
                     {#if mark === "passed"}<!-- nothing to help with -->
                     {:else if hints < step.hints.length}
                         <button class="button" onclick={() => view.showHint(step.id)}
-                            >{hints === 0 ? "Hint" : "Next hint"}{priceWords(prices.hint)}</button
+                            >{hints === 0 ? t("Hint") : t("Next hint")}{priceWords(prices.hint)}</button
                         >
                     {:else if !solved && step.solve.length > 0 && !view.lesson.challenge}
                         <button class="button" onclick={() => view.showSolution(step.id)}
-                            >Solution{priceWords(prices.solution)}</button
+                            >{t("Solution")}{priceWords(prices.solution)}</button
                         >
                     {/if}
                     {#if mark === "passed" && number < view.lesson.steps.length}
                         <button class="button primary" onclick={() => workbench.openStep(view.lesson.steps[number]!.id)}
-                            >Next step</button
+                            >{t("Next step")}</button
                         >
                     {:else if mark === "passed" && view.state.finished && (workbench.drill || !view.lesson.drill)}
-                        <button class="button primary" onclick={showEnd}>What is next?</button>
+                        <button class="button primary" onclick={showEnd}>{t("What is next?")}</button>
                     {/if}
                     {#if pending === "engine"}
-                        <span class="pending">Waiting for the Docker engine to start</span>
+                        <span class="pending">{t("Waiting for the Docker engine to start")}</span>
                     {:else if pending === "background"}
-                        <span class="pending">Waiting for background work to stop</span>
+                        <span class="pending">{t("Waiting for background work to stop")}</span>
                     {/if}
                     <span class="points">
                         {#if !view.lesson.practice}<span
                                 >{score.worth < step.points
                                     ? pointsWords(score.worth, step.points)
-                                    : plural(step.points, "point")}</span
+                                    : t("{points, plural, one {# point} other {# points}}", {
+                                          points: step.points,
+                                      })}</span
                             >{/if}
                         {#if help}<span class="used">{help}</span>{/if}
                     </span>

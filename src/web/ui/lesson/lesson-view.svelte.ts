@@ -1,3 +1,4 @@
+import { textsOf } from "../../../course/checks/outcome";
 import { verdicts } from "../../../course/checks/runner/verdicts";
 import { isMisprediction } from "../../../course/runner/answers/predictions";
 import type { Engine, LessonState, StepState } from "../../../course/runner/runner";
@@ -6,6 +7,8 @@ import type { Lesson, Step } from "../../../course/format/lesson";
 import { isExamLesson } from "../../../course/format/lesson-address";
 import { profileStorage } from "../../../shared/browser/profile";
 import { KeptValues } from "../../../shared/storage/saved-values";
+import { list, msg, sentences } from "../../../shared/i18n/message";
+import { t, translate } from "../../../shared/i18n/translate";
 import { isEngineStarting } from "../common/engine-start";
 import { explain } from "../common/explain";
 import { giveWay } from "../common/give-way";
@@ -68,7 +71,7 @@ export class LessonView {
         engine.subscribe(() => {
             const now = passed();
             const titles = now.filter(({ id }) => !before.some(step => step.id === id)).map(({ title }) => title);
-            if (titles.length > 0) this.#announcement = `Passed: ${titles.join(", ")}`;
+            if (titles.length > 0) this.#announcement = t("Passed: {title}", { title: list(titles, "commas") });
             before = now;
         });
     }
@@ -146,23 +149,23 @@ export class LessonView {
     async check(step: Step): Promise<void> {
         for (const [question, text] of this.#drafts) this.answer(question, text);
         if (this.#pending.has(step.id)) return;
-        this.#announcement = `Checking: ${step.title}`;
+        this.#announcement = t("Checking: {title}", { title: step.title });
         try {
             this.#waitFor(step.id, "files");
             await this.saveAll();
             if (isEngineStarting(this.sandbox.state)) {
                 this.#waitFor(step.id, "engine");
-                this.#announcement = "Waiting for the Docker engine to start";
+                this.#announcement = t("Waiting for the Docker engine to start");
                 await reached(this.sandbox, state => !isEngineStarting(state));
             }
             if (this.sandbox.warmUp.state === "running") {
                 this.#waitFor(step.id, "background");
-                this.#announcement = "Waiting for background work to stop";
+                this.#announcement = t("Waiting for background work to stop");
             }
             await giveWay(this.sandbox);
             this.#waitFor(step.id, undefined);
             const state = await this.engine.check(step.id);
-            this.#announcement = spoken(step, state);
+            this.#announcement = announcementOf(step, state);
         } catch (thrown) {
             explain(this.notices, thrown);
         } finally {
@@ -214,16 +217,18 @@ export class LessonView {
             this.timer?.reset();
             this.#drafts.clear();
             this.#open = this.engine.state.current;
-            if (!quietly) this.notices.say("Your progress in this lesson is reset. Your files are unchanged.");
+            if (!quietly) this.notices.say(t("Your progress in this lesson is reset. Your files are unchanged."));
         } catch (thrown) {
             explain(this.notices, thrown);
         }
     }
 }
 
-function spoken(step: Step, state: StepState): string {
-    if (state.kind === "passed") return `Passed: ${step.title}`;
+function announcementOf(step: Step, state: StepState): string {
+    if (state.kind === "passed") return t("Passed: {title}", { title: step.title });
     if (state.kind !== "open") return "";
-    const wrong = verdicts(state.results).flatMap(({ result }) => (result.status === "pass" ? [] : [result.message]));
-    return `Not passed yet: ${step.title}. ${wrong.join(" ")}`;
+    const wrong = verdicts(state.results).flatMap(({ result }) =>
+        result.status === "pass" ? [] : [textsOf(result).message],
+    );
+    return translate(sentences(msg("Not passed yet: {title}.", { title: step.title }), ...wrong));
 }

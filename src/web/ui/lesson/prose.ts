@@ -4,6 +4,7 @@
  */
 import DOMPurify from "dompurify";
 import { HOSTS, isPlace, type Place } from "../../../shared/domain/hosts";
+import { t } from "../../../shared/i18n/translate";
 import { renderInline, renderMarkdown } from "../../../course/format/markdown/markdown";
 
 export interface ProseActions {
@@ -75,11 +76,11 @@ function button(
 }
 
 function copyButton(code: string, actions: ProseActions): HTMLButtonElement {
-    return button("Copy", "Copy to the clipboard", false, made => {
+    return button(t("Copy", undefined, "button"), t("Copy to the clipboard"), false, made => {
         void actions.copy(code).then(copied => {
             if (!copied) return;
-            made.textContent = "Copied";
-            setTimeout(() => (made.textContent = "Copy"), 1_500);
+            made.textContent = t("Copied");
+            setTimeout(() => (made.textContent = t("Copy", undefined, "button")), 1_500);
         });
     });
 }
@@ -98,27 +99,30 @@ function furnish(figure: HTMLElement, actions: ProseActions, numbered: boolean):
         fence === "save"
             ? (path ?? "")
             : fence === "run"
-              ? (actions.placeOf(inTerminal ?? 1) ?? (inTerminal ? `Terminal ${inTerminal}` : "Terminal"))
+              ? (actions.placeOf(inTerminal ?? 1) ??
+                (inTerminal ? t("Terminal {number}", { number: inTerminal }) : t("Terminal")))
               : fence === "browser"
                 ? actions.runInBrowser
-                    ? "This browser's own Node.js"
-                    : "Turned off on this site"
+                    ? t("This browser's own Node.js")
+                    : t("Turned off on this site")
                 : language === "bash"
-                  ? "Terminal"
+                  ? t("Terminal")
                   : (language ?? "");
     head.append(name, copyButton(code, actions));
     if (fence === "run")
         head.append(
-            button("Run", `Run ${code}`, true, () =>
+            button(t("Run", undefined, "button"), t("Run {command}", { command: code }), true, () =>
                 actions.run(code, { terminal: inTerminal, interrupt: interrupt === "true" }),
             ),
         );
     else if (fence === "browser" && actions.runInBrowser)
         head.append(
-            button("Run …", `Run ${code} in this browser's own Node.js`, false, () => actions.runInBrowser?.(code)),
+            button(t("Run …"), t("Run {command} in this browser's own Node.js", { command: code }), false, () =>
+                actions.runInBrowser?.(code),
+            ),
         );
     else if (fence === "save" && path)
-        head.append(button("Save", `Save as ${path}`, true, () => actions.save(path, `${code}\n`)));
+        head.append(button(t("Save"), t("Save as {path}", { path }), true, () => actions.save(path, `${code}\n`)));
     figure.prepend(head);
 }
 

@@ -1,4 +1,5 @@
 import { DrydockError } from "../../../shared/errors";
+import { msg } from "../../../shared/i18n/message";
 import { saveBlob } from "../common/save-file";
 
 /**
@@ -13,8 +14,8 @@ export async function saveHandout(address: string, name: string): Promise<void> 
     } catch (cause) {
         throw new DrydockError(
             "lesson.no-handout",
-            `Could not download ${name}.`,
-            "Check your connection and try again.",
+            msg("Could not download {name}.", { name }),
+            msg("Check your connection and try again."),
             {
                 cause,
             },

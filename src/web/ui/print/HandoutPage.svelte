@@ -1,5 +1,6 @@
 <script lang="ts">
     import Printer from "@lucide/svelte/icons/printer";
+    import { msg } from "../../../shared/i18n/message";
     import type { Lesson } from "../../../course/format/lesson";
     import { isExamCourse } from "../../../course/format/lesson-address";
     import { cheatSheetOf } from "../../../course/format/recap/cheat-sheet";
@@ -38,7 +39,7 @@
     <h1 tabindex="-1" {@attach focus}>This course has no such part</h1>
     <p><a href={addressOfPage("course", course.id)}>Course overview</a></p>
 {:else}
-    {#key ids}<Loaded what="handout" {load}>
+    {#key ids}<Loaded waiting={msg("Loading the handout…")} failed={msg("Could not load the handout")} {load}>
             {#snippet children(lessons)}
                 {@const commands = cheatSheetOf(lessons, part.cheatSheet)}
                 {@const terms = termsOf(lessons)}

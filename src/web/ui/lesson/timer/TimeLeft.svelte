@@ -1,4 +1,5 @@
 <script lang="ts">
+    import { t } from "../../../../shared/i18n/translate";
     import { countdown } from "../../common/format";
     import type { LessonTimer } from "./lesson-timer.svelte";
 
@@ -8,7 +9,9 @@
 
 {#if phase.kind === "running" || phase.kind === "expired"}
     {@const left = phase.kind === "running" ? phase.left : 0}
-    <span role="timer" aria-label="Time left" title="Time left" class:soon={left < 5 * 60_000}>{countdown(left)}</span>
+    <span role="timer" aria-label={t("Time left")} title={t("Time left")} class:soon={left < 5 * 60_000}
+        >{countdown(left)}</span
+    >
 {/if}
 
 <style>

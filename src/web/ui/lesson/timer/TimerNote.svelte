@@ -1,6 +1,6 @@
 <script lang="ts">
-    import { countdown, plural } from "../../common/format";
-    import { pointsWords } from "../../common/score-words";
+    import { t } from "../../../../shared/i18n/translate";
+    import { countdown } from "../../common/format";
     import type { LessonView } from "../lesson-view.svelte";
     import type { LessonTimer } from "./lesson-timer.svelte";
 
@@ -18,21 +18,30 @@
 <div class="timer">
     <p role="status" tabindex="-1" bind:this={note}>
         {#if phase.kind === "waiting"}
-            You have {plural(lesson.minutes, "minute")}. Wait for the machine and its setup: the clock cannot be paused.
+            {t(
+                "You have {minutes, plural, one {# minute} other {# minutes}}. Wait for the machine and its setup: the clock cannot be paused.",
+                { minutes: lesson.minutes },
+            )}
         {:else if phase.kind === "running"}
-            The clock is running. It continues if you reload or leave the page.
+            {t("The clock is running. It continues if you reload or leave the page.")}
         {:else if phase.kind === "finished"}
-            You finished in {countdown(phase.took)}.
+            {t("You finished in {time}.", { time: countdown(phase.took) })}
         {:else if phase.kind === "expired"}
-            Time is up. You met {phase.steps} of {plural(lesson.steps.length, "goal")} in time{lesson.practice
-                ? ""
-                : `, for ${pointsWords(phase.points, points.possible)}`}. You can keep working, or start the lesson over
-            from the Reset menu.
+            {lesson.practice
+                ? t("Time is up. You met {met} of {goals, plural, one {# goal} other {# goals}} in time.", {
+                      met: phase.steps,
+                      goals: lesson.steps.length,
+                  })
+                : t(
+                      "Time is up. You met {met} of {goals, plural, one {# goal} other {# goals}} in time, for {earned, number} of {possible, plural, one {# point} other {# points}}.",
+                      { met: phase.steps, goals: lesson.steps.length, earned: phase.points, possible: points.possible },
+                  )}
+            {t("You can keep working, or start the lesson over from the Reset menu.")}
         {:else}
-            This attempt is not timed. To use the clock, start the lesson over from the Reset menu.
+            {t("This attempt is not timed. To use the clock, start the lesson over from the Reset menu.")}
         {/if}
     </p>
-    {#if phase.kind === "waiting"}<button class="button primary" onclick={start}>Start the clock</button>{/if}
+    {#if phase.kind === "waiting"}<button class="button primary" onclick={start}>{t("Start the clock")}</button>{/if}
 </div>
 
 <style>

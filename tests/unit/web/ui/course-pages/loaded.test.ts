@@ -9,7 +9,7 @@ test("content stays on show when state that its loader read changes", async () =
     const progress = new SvelteMap([["passed", 1]]);
     const load = vi.fn(async () => `read at ${progress.get("passed")}`);
     const children = createRawSnippet((content: () => unknown) => ({ render: () => `<p>${String(content())}</p>` }));
-    render(Loaded, { what: "handout", load, children });
+    render(Loaded, { waiting: "Loading the handout…", failed: "Could not load the handout", load, children });
     await screen.findByText("read at 1");
 
     progress.set("passed", 2);
