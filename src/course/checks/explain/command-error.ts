@@ -36,6 +36,10 @@ export function endOf({ printed = "" }: CommandRecord): string {
     return lastLines(printed.replace(progress, "").trim() || printed, 8);
 }
 
+/** The engine's refusal to publish a port. One of the two groups has its number. */
+export const PORT_TAKEN =
+    /Bind for \S+?:(\d+) failed: port is already allocated|listen tcp\S* \S*?:(\d+): bind: address already in use/;
+
 /** In the order in which a student can fix them. */
 const known: [pattern: RegExp, explain: Explain][] = [
     [
@@ -102,10 +106,7 @@ const known: [pattern: RegExp, explain: Explain][] = [
                 { container: name! },
             ),
     ],
-    [
-        /Bind for \S+?:(\d+) failed: port is already allocated|listen tcp\S* \S*?:(\d+): bind: address already in use/,
-        portTaken,
-    ],
+    [PORT_TAKEN, portTaken],
     [
         /unknown (?:shorthand )?flag: (?:'\w' in )?(-\S+)/,
         ([, name]) =>

@@ -2,12 +2,13 @@
 import type { Document, LineCounter } from "yaml";
 import { decodeText } from "../../../../shared/bytes/bytes";
 import { closest } from "../../../../shared/text/closest";
+import { list, msg } from "../../../../shared/i18n/message";
 import type { CheckContext } from "../../check";
 import { fail } from "./failures";
 import { absolutePath } from "../../inspect/paths";
 import { refersOutside, resolvedConfig, withoutDefaults, withUnused } from "./resolve";
 import { isMap } from "./shapes";
-import { around, spoken, type Fail } from "../../outcome";
+import { around, type Fail } from "../../outcome";
 import { loadPart } from "../../part";
 
 /** The order in which Compose looks for them. */
@@ -83,30 +84,36 @@ async function missing(dir: string, path: string, context: CheckContext): Promis
         here.find(one => closest(baseName(one), names) !== undefined);
     if (near !== undefined)
         return fail("compose.similar-file", {
-            message: `There is ${near}, but Compose does not read a file of that name. Rename it with \`mv ${near} ${path}\`.`,
+            message: msg(
+                "There is {similar}, but Compose does not read a file of that name. Rename it with `mv {similar} {path}`.",
+                { similar: near, path },
+            ),
             expected: path,
             found: near,
         });
     const elsewhere = files.find(one => names.includes(baseName(one)));
     if (elsewhere !== undefined)
         return fail("compose.file-elsewhere", {
-            message: `The compose file is in another folder: ${elsewhere}. Move it with \`mv ${elsewhere} ${path}\`.`,
+            message: msg("The compose file is in another folder: {found}. Move it with `mv {found} {path}`.", {
+                found: elsewhere,
+                path,
+            }),
             expected: path,
             found: elsewhere,
         });
     return fail("compose.no-file", {
-        message: `There is no compose file. Create ${path} in the editor and save it.`,
+        message: msg("There is no compose file. Create {path} in the editor and save it.", { path }),
         expected: path,
-        found: spoken(here) || "no files",
+        found: here.length > 0 ? list(here) : msg("no files"),
     });
 }
 
 async function parse(path: string, text: string): Promise<ComposeFile | Fail> {
     if (text.trim() === "")
         return fail("compose.empty-file", {
-            message: `${path} is empty. Write it in the editor and save it.`,
+            message: msg("{path} is empty. Write it in the editor and save it.", { path }),
             expected: "services",
-            found: "an empty file",
+            found: msg("an empty file"),
         });
     const yaml = await loadYaml();
     const lines = new yaml.LineCounter();
@@ -122,9 +129,12 @@ async function parse(path: string, text: string): Promise<ComposeFile | Fail> {
     }
     if (!isMap(value))
         return fail("compose.not-a-mapping", {
-            message: `${path} must be a YAML mapping of keys and values. Begin it with \`services:\` and write each service, indented, below that.`,
+            message: msg(
+                "{path} must be a YAML mapping of keys and values. Begin it with `services:` and write each service, indented, below that.",
+                { path },
+            ),
             expected: "services:",
-            found: Array.isArray(value) ? "a list" : "a text",
+            found: Array.isArray(value) ? msg("a list") : msg("a text"),
             excerpt: around(text, 1),
         });
     const folder = absolutePath("/workspace", folderOf(path));
@@ -133,16 +143,25 @@ async function parse(path: string, text: string): Promise<ComposeFile | Fail> {
 
 function badYaml(path: string, text: string, line: number, code: string, said: string): Fail {
     const written = text.split("\n")[line - 1] ?? "";
-    const why =
+    const message =
         code === "DUPLICATE_KEY"
-            ? "the same name appears a second time at this level. Rename or remove one of them."
+            ? msg(
+                  "{path} has a YAML error on line {line}: the same name appears a second time at this level. Rename or remove one of them.",
+                  { path, line },
+              )
             : code === "TAB_AS_INDENT" || /^ *\t/.test(written)
-              ? "the line is indented with a tab. Use spaces."
-              : `${said.replace(/ at line \d+.*$/s, "").replace(/\.$/, "")}. Look at the indentation, the colons and the quotes on this line and the one before it.`;
+              ? msg("{path} has a YAML error on line {line}: the line is indented with a tab. Use spaces.", {
+                    path,
+                    line,
+                })
+              : msg(
+                    "{path} has a YAML error on line {line}: {error}. Look at the indentation, the colons and the quotes on this line and the one before it.",
+                    { path, line, error: said.replace(/ at line \d+.*$/s, "").replace(/\.$/, "") },
+                );
     return fail("compose.bad-yaml", {
-        message: `${path} has a YAML error on line ${line}: ${why}`,
+        message,
         expected: "YAML",
-        found: `a mistake in line ${line}`,
+        found: msg("a mistake in line {line}", { line }),
         excerpt: around(text, line),
         at: { path, line },
     });

@@ -3,13 +3,16 @@
  * without a Dockerfile, a port taken twice. For the editor, while the student types; a check says it later.
  */
 import { isAlias, isMap as isMapNode, isNode, isScalar, isSeq, parseDocument, type Document } from "yaml";
+import { translate } from "../../../../shared/i18n/translate";
 import { closest } from "../../../../shared/text/closest";
+import { msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import { isMap, uniform, type Shape, type ShapeMap } from "./shapes";
 
 export interface ComposeHint {
     /** Where it is in the text: offsets of the first character and of the one after the last. */
     from: number;
     to: number;
+    /** In the reader's language. */
     message: string;
     /** Compose refuses the whole file for it. */
     refused: boolean;
@@ -21,8 +24,13 @@ interface Entry {
     kind: "file" | "folder";
 }
 
-/** Top-level sections, and what a service calls one thing from each. */
-const sections = { volumes: "volume", networks: "network", secrets: "secret", configs: "config" } as const;
+/** Top-level sections, and what is said of a name that one of them lacks. */
+const sections = {
+    volumes: (name: string) => msg('The volume "{name}" is not declared.', { name }),
+    networks: (name: string) => msg('The network "{name}" is not declared.', { name }),
+    secrets: (name: string) => msg('The secret "{name}" is not declared.', { name }),
+    configs: (name: string) => msg('The config "{name}" is not declared.', { name }),
+} as const;
 
 /** `path`: the compose file's, in the workspace. Empty if the text is not YAML: whoever reads YAML says that. */
 export function composeHints(text: string, path: string, entries: readonly Entry[]): ComposeHint[] {
@@ -32,8 +40,8 @@ export function composeHints(text: string, path: string, entries: readonly Entry
     if (!file) return [];
     const services = Object.entries(mapOf(file["services"])).map(([name, service]) => ({ name, ...pick(service) }));
     const hints: ComposeHint[] = [];
-    const add = (at: readonly (string | number)[], message: string, refused: boolean) =>
-        hints.push({ ...placeOf(document, ["services", ...at]), message, refused });
+    const add = (at: readonly (string | number)[], message: Translatable, refused: boolean) =>
+        hints.push({ ...placeOf(document, ["services", ...at]), message: translate(message), refused });
 
     for (const { name, build } of services) {
         const problem = buildProblem(build, path, entries);
@@ -45,19 +53,29 @@ export function composeHints(text: string, path: string, entries: readonly Entry
                 if (!services.some(one => one.name === other) && mapOf(how)["required"] !== "false" && isPlain(other))
                     add(
                         [service.name, "depends_on", other],
-                        `There is no service "${other}" in this file.${meant(
-                            other,
-                            services.map(one => one.name),
-                        )}`,
+                        sentences(
+                            msg('There is no service "{name}" in this file.', { name: other }),
+                            meant(
+                                other,
+                                services.map(one => one.name),
+                            ),
+                        ),
                         true,
                     );
-            for (const [section, kind] of Object.entries(sections))
+            for (const [section, undeclared] of Object.entries(sections))
                 for (const { at, name } of service.uses(section as keyof typeof sections)) {
                     const declared = Object.keys(mapOf(file[section]));
                     if (!isPlain(name) || declared.includes(name)) continue;
                     add(
                         [service.name, section, at],
-                        `The ${kind} "${name}" is not declared.${meant(name, declared)} To declare it, write "${section}:" at the top level, and "${name}:" indented below it.`,
+                        sentences(
+                            undeclared(name),
+                            meant(name, declared),
+                            msg(
+                                'To declare it, write "{section}:" at the top level, and "{name}:" indented below it.',
+                                { section, name },
+                            ),
+                        ),
                         true,
                     );
                 }
@@ -74,7 +92,7 @@ const isPlain = (text: string) => !text.includes("$");
 
 const meant = (typed: string, names: readonly string[]) => {
     const near = closest(typed, names);
-    return near === undefined ? "" : ` Did you mean "${near}"?`;
+    return near === undefined ? undefined : msg('Did you mean "{name}"?', { name: near });
 };
 
 function readable(document: Document): ShapeMap | undefined {
@@ -125,7 +143,10 @@ function buildProblem(build: ShapeMap | undefined, path: string, entries: readon
     if (folder !== "" && !exists(folder, "folder") && !entries.some(entry => entry.path.startsWith(`${folder}/`)))
         return {
             key: "context",
-            message: `There is no folder ${folder} in the workspace. "build" names the folder that holds the Dockerfile.`,
+            message: msg(
+                'There is no folder {folder} in the workspace. "build" names the folder that holds the Dockerfile.',
+                { folder },
+            ),
         };
     const name = textOf(build["dockerfile"]);
     if ("dockerfile_inline" in build || (name !== undefined && /^\/|\$/.test(name))) return undefined;
@@ -133,7 +154,7 @@ function buildProblem(build: ShapeMap | undefined, path: string, entries: readon
     if (dockerfile === undefined || exists(dockerfile, "file")) return undefined;
     return {
         key: name === undefined ? "context" : "dockerfile",
-        message: `There is no ${dockerfile} in the workspace, so this service cannot be built.`,
+        message: msg("There is no {dockerfile} in the workspace, so this service cannot be built.", { dockerfile }),
     };
 }
 
@@ -151,9 +172,9 @@ function inFolder(folder: string, path: string): string | undefined {
 
 type Service = { name: string } & ReturnType<typeof pick>;
 
-function sharedPorts(services: readonly Service[]): { at: (string | number)[]; message: string }[] {
+function sharedPorts(services: readonly Service[]): { at: (string | number)[]; message: Translatable }[] {
     const taken: { service: Service; port: Published }[] = [];
-    const found: { at: (string | number)[]; message: string }[] = [];
+    const found: { at: (string | number)[]; message: Translatable }[] = [];
     for (const service of services)
         for (const [index, port] of service.ports.entries()) {
             const published = publishedBy(port);
@@ -163,11 +184,21 @@ function sharedPorts(services: readonly Service[]): { at: (string | number)[]; m
                     overlap(one.port, published) &&
                     (one.service === service || !(one.service.hasProfile || service.hasProfile)),
             );
-            if (other)
+            if (other) {
+                const shared = Math.max(published.first, other.port.first);
                 found.push({
                     at: [service.name, "ports", index],
-                    message: `${other.service === service ? "This service" : `The service "${other.service.name}"`} already publishes port ${Math.max(published.first, other.port.first)}. Only one container can use a host port, so choose a different number before the colon.`,
+                    message: sentences(
+                        other.service === service
+                            ? msg("This service already publishes port {port}.", { port: shared })
+                            : msg('The service "{service}" already publishes port {port}.', {
+                                  service: other.service.name,
+                                  port: shared,
+                              }),
+                        msg("Only one container can use a host port, so choose a different number before the colon."),
+                    ),
                 });
+            }
             taken.push({ service, port: published });
         }
     return found;

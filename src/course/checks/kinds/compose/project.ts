@@ -1,4 +1,5 @@
 /** Which of the engine's containers, networks and volumes belong to the project that a check looks at. */
+import { msg, sentences } from "../../../../shared/i18n/message";
 import type { ContainerSummary } from "../../../../machine/docker/docker";
 import type { CheckContext } from "../../check";
 import { endOf, whyItFailed } from "../../explain/command-error";
@@ -75,16 +76,22 @@ export async function projectProblem(
     const here = all.find(one => startedIn(one) === folder);
     if (here)
         return fail("compose.other-project", {
-            message: `The project is called ${projectOf(here)}, but this step asks for ${name}. Take it down with \`docker compose -p ${projectOf(here)} down\`, write \`name: ${name}\` at the top of ${file?.path ?? "the compose file"}, and run \`docker compose up -d\`.`,
+            message: msg(
+                "The project is called {found}, but this step asks for {name}. Take it down with `docker compose -p {found} down`, write `name: {name}` at the top of {file}, and run `docker compose up -d`.",
+                { found: projectOf(here), name, file: file?.path ?? msg("the compose file") },
+            ),
             expected: name,
             found: projectOf(here),
         });
     const other = first ?? all.find(one => projectOf(one) === name) ?? all[0];
     if (other)
         return fail("compose.elsewhere", {
-            message: `Nothing from the compose file in ${folder} is running. The project ${projectOf(other)} was started from ${startedIn(other)}. If you meant this one, run \`docker compose -p ${projectOf(other)} down\`, then \`cd ${folder}\` and \`docker compose up -d\`.`,
-            expected: `a project started from ${folder}`,
-            found: `${projectOf(other)}, started from ${startedIn(other)}`,
+            message: msg(
+                "Nothing from the compose file in {folder} is running. The project {project} was started from {otherFolder}. If you meant this one, run `docker compose -p {project} down`, then `cd {folder}` and `docker compose up -d`.",
+                { folder, project: projectOf(other), otherFolder: startedIn(other) },
+            ),
+            expected: msg("a project started from {folder}", { folder }),
+            found: msg("{project}, started from {folder}", { project: projectOf(other), folder: startedIn(other) }),
         });
     return notStarted(spec, context);
 }
@@ -93,23 +100,34 @@ async function notStarted(spec: ComposeSpec, context: CheckContext): Promise<Fai
     const starting = context.running.find(({ command }) => /\bdocker(-|\s+)compose\b.*\sup\b/.test(command));
     if (starting)
         return fail("compose.being-started", {
-            message: `\`${starting.command.trim()}\` is still running in terminal ${starting.terminal}, and there are no containers yet. Wait for the prompt to return, then check again.`,
-            expected: "containers of the project",
-            found: "none yet",
+            message: msg(
+                "`{command}` is still running in terminal {terminal}, and there are no containers yet. Wait for the prompt to return, then check again.",
+                { command: starting.command.trim(), terminal: starting.terminal },
+            ),
+            expected: msg("containers of the project"),
+            found: msg("none yet"),
         });
     const last = lastCommand(context, /\bdocker(-|\s+)compose\b.*\s(up|start|create|run|down|stop|rm|kill)\b/);
     const missed = last && missedBy(context, last);
     const up = last !== undefined && /\sup\b/.test(last.command);
     const advice =
         missed !== undefined
-            ? `Your last command could not find an image. ${missed}`
+            ? sentences(msg("Your last command could not find an image."), missed)
             : up && last.code !== 0
-              ? `Your last \`docker compose up\` failed. ${(await whyItFailed(last, context)) ?? "The end of its output shows why. Fix that error, and run it again."}`
-              : `${spec.dir === undefined || spec.dir === "." ? "Start" : `Go to its folder with \`cd ${folderOf(spec)}\` and start`} it with \`docker compose up -d\`.`;
+              ? sentences(
+                    msg("Your last `docker compose up` failed."),
+                    (await whyItFailed(last, context)) ??
+                        msg("The end of its output shows why. Fix that error, and run it again."),
+                )
+              : spec.dir === undefined || spec.dir === "."
+                ? msg("Start it with `docker compose up -d`.")
+                : msg("Go to its folder with `cd {folder}` and start it with `docker compose up -d`.", {
+                      folder: folderOf(spec),
+                  });
     return fail("compose.not-started", {
-        message: `The project is not running: it has no containers. ${advice}`,
-        expected: "containers of the project",
-        found: "none",
+        message: sentences(msg("The project is not running: it has no containers."), advice),
+        expected: msg("containers of the project"),
+        found: msg("none"),
         excerpt: up && last.code !== 0 ? endOf(last) : undefined,
     });
 }

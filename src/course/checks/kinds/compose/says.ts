@@ -1,26 +1,21 @@
 /** Whether a compose file says what a lesson asks for, and where it does not. */
 import { closest } from "../../../../shared/text/closest";
+import { list, msg, sentences, type Message, type Translatable } from "../../../../shared/i18n/message";
 import { at, differenceIn, type Difference, type Path } from "./difference";
 import { fail } from "./failures";
 import type { ComposeFile } from "./file";
 import { inWords, isMap, type Shape } from "./shapes";
-import { around, spoken, type Fail } from "../../outcome";
+import { around, reworded, textsOf, type Fail } from "../../outcome";
 
 export function fileProblem(asked: Record<string, unknown>, file: ComposeFile): Fail | undefined {
     const difference = differenceIn(file, asked);
     if (!difference) return undefined;
     const problem = problemOf(withScale(difference, asked, file), asked, file);
+    const adding = (sentence: Message): Fail => reworded(problem, sentences(textsOf(problem).message, sentence));
     if (file.rejected !== undefined)
-        return {
-            ...problem,
-            message: `${problem.message} Compose also reports an error, which is below.`,
-            excerpt: file.rejected,
-        };
+        return { ...adding(msg("Compose also reports an error, which is below.")), excerpt: file.rejected };
     if (!file.resolved) return problem;
-    return {
-        ...problem,
-        message: `${problem.message} Variables and other files also affect this: \`docker compose config\` shows the result.`,
-    };
+    return adding(msg("Variables and other files also affect this: `docker compose config` shows the result."));
 }
 
 /** `scale` is compared as `deploy.replicas`, but the advice names it as the file or else the lesson does. */
@@ -48,9 +43,13 @@ function problemOf(difference: Difference, asked: Record<string, unknown>, file:
     switch (difference.kind) {
         case "unwanted":
             return fail("compose.unwanted-key", {
-                message: `${place} has \`${key}\` (line ${line}), which it should not have in this step. Remove it.`,
-                expected: `no ${key}`,
-                found: `${key} in line ${line}`,
+                message: msg("{place} has `{key}` (line {line}), which it should not have in this step. Remove it.", {
+                    place,
+                    key,
+                    line,
+                }),
+                expected: msg("no {key}", { key }),
+                found: msg("{key} in line {line}", { key, line }),
                 ...where,
             });
         case "missing":
@@ -62,18 +61,29 @@ function problemOf(difference: Difference, asked: Record<string, unknown>, file:
                       Object.keys(isMap(asked["services"]) ? asked["services"] : {}),
                   )
                 : missingKey(difference, written(asked, path, difference.wanted), file);
-        case "item":
+        case "item": {
+            const item = inWords(difference.wanted, key);
+            const items = list(difference.found.map(one => inWords(one, key)));
+            const isEmpty = difference.found.length === 0;
             return fail("compose.missing-item", {
-                message: `${place} lacks ${inWords(difference.wanted, key)} under \`${key}\` (line ${line}). It has ${spoken(difference.found.map(one => inWords(one, key))) || "nothing"} there. Add it, or correct what is there; then save.`,
-                expected: inWords(difference.wanted, key),
-                found: spoken(difference.found.map(one => inWords(one, key))) || "nothing",
+                message: sentences(
+                    msg("{place} lacks {item} under `{key}` (line {line}).", { place, item, key, line }),
+                    isEmpty ? msg("It has nothing there.") : msg("It has {items} there.", { items }),
+                    msg("Add it, or correct what is there; then save."),
+                ),
+                expected: item,
+                found: isEmpty ? msg("nothing") : items,
                 ...where,
             });
+        }
         case "value": {
             const expected = difference.wanted === true ? "true" : written(asked, path, difference.wanted);
             const there = written(file.value, path, difference.found);
             return fail("compose.wrong-value", {
-                message: `${place} has \`${key}: ${there}\` (line ${line}), but this step asks for \`${key}: ${expected}\`. Change it, and save.`,
+                message: msg(
+                    "{place} has `{key}: {found}` (line {line}), but this step asks for `{key}: {expected}`. Change it, and save.",
+                    { place, key, found: there, line, expected },
+                ),
                 expected,
                 found: there,
                 ...where,
@@ -94,9 +104,17 @@ export function noService(
         others.filter(other => !wanted.includes(other)),
     );
     return fail("compose.no-service", {
-        message: `${file.path} has no service ${name}${near === undefined ? ". Write it below `services:`." : `, but there is ${near} (line ${file.lineOf(["services", near])}). Rename it to ${name}.`}`,
+        message:
+            near === undefined
+                ? msg("{file} has no service {name}. Write it below `services:`.", { file: file.path, name })
+                : msg("{file} has no service {name}, but there is {similar} (line {line}). Rename it to {name}.", {
+                      file: file.path,
+                      name,
+                      similar: near,
+                      line: file.lineOf(["services", near]),
+                  }),
         expected: name,
-        found: spoken(others) || "no services",
+        found: others.length > 0 ? list(others) : msg("no services"),
     });
 }
 
@@ -107,37 +125,55 @@ function missingKey(
 ): Fail {
     const key = path.at(-1)!;
     const near = closest(key, siblings);
-    const line = near === undefined ? undefined : file.lineOf([...path.slice(0, -1), near]);
+    const place = placeOf(path, file);
     const outside = path.length > 2 && !["networks", "volumes"].includes(key) && key in file.written;
     const empty = siblings.includes(key);
     const advice = empty
-        ? `There is nothing after \`${key}:\` (line ${file.lineOf(path)}). Write its value there.`
+        ? msg("There is nothing after `{key}:` (line {line}). Write its value there.", { key, line: file.lineOf(path) })
         : near !== undefined
-          ? `It has \`${near}\` (line ${line}). Write \`${key}\`.`
+          ? msg("It has `{similar}` (line {line}). Write `{key}`.", {
+                similar: near,
+                line: file.lineOf([...path.slice(0, -1), near]),
+                key,
+            })
           : outside
-            ? `\`${key}\` is at the top level on line ${file.lineOf([key])}: indent it so that it belongs to the service.`
+            ? msg("`{key}` is at the top level on line {line}: indent it so that it belongs to the service.", {
+                  key,
+                  line: file.lineOf([key]),
+              })
             : wanted === true
-              ? "Add it."
-              : `Add \`${key}: ${expected}\`.`;
+              ? msg("Add it.")
+              : msg("Add `{key}: {value}`.", { key, value: expected });
     const above = near !== undefined && !empty ? [...path.slice(0, -1), near] : path;
     const shown = file.lineOf(outside ? [key] : above);
     return fail("compose.missing-key", {
-        message: `${placeOf(path, file)} has no ${empty ? "value for " : ""}\`${key}\`. ${advice}`,
+        message: sentences(
+            empty
+                ? msg("{place} has no value for `{key}`.", { place, key })
+                : msg("{place} has no `{key}`.", { place, key }),
+            advice,
+        ),
         expected: wanted === true ? key : `${key}: ${expected}`,
-        found: empty ? `${key} without a value` : spoken(siblings) || "nothing",
+        found: empty ? msg("{key} without a value", { key }) : siblings.length > 0 ? list(siblings) : msg("nothing"),
         excerpt: around(file.text, shown),
         at: { path: file.path, line: shown },
     });
 }
 
-/** "The service web in compose.yaml", "healthcheck of the service web in compose.yaml". */
-function placeOf(path: Path, { path: file }: ComposeFile): string {
+/** Begins a sentence: "The service web in compose.yaml", "healthcheck of the service web in compose.yaml". */
+function placeOf(path: Path, { path: file }: ComposeFile): Translatable {
     const [section, name, ...rest] = path.slice(0, -1);
     if (section === undefined) return file;
-    if (name === undefined) return `\`${section}\` in ${file}`;
-    const kinds: Record<string, string> = { services: "service", networks: "network", volumes: "volume" };
-    const whole = `the ${kinds[section] ?? section} ${name} in ${file}`;
-    return rest.length === 0 ? `The${whole.slice(3)}` : `\`${rest.join(".")}\` of ${whole}`;
+    if (name === undefined) return msg("`{section}` in {file}", { section, file });
+    return rest.length === 0
+        ? msg(
+              "{section, select, services {The service {name} in {file}} networks {The network {name} in {file}} volumes {The volume {name} in {file}} other {The {section} {name} in {file}}}",
+              { section, name, file },
+          )
+        : msg(
+              "{section, select, services {`{key}` of the service {name} in {file}} networks {`{key}` of the network {name} in {file}} volumes {`{key}` of the volume {name} in {file}} other {`{key}` of the {section} {name} in {file}}}",
+              { section, key: rest.join("."), name, file },
+          );
 }
 
 /** A single value as its author wrote it ("30s"), all else in our spelling of it. */

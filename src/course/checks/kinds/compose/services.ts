@@ -1,4 +1,5 @@
 /** Whether the services of a project run as a lesson asks. */
+import { list, msg, sentences } from "../../../../shared/i18n/message";
 import type { ContainerDetails } from "../../../../machine/docker/docker";
 import type { CheckContext } from "../../check";
 import { fail } from "./failures";
@@ -9,7 +10,7 @@ import { isMap } from "./shapes";
 import type { ServiceSpec } from "./spec";
 import { serviceStateProblem } from "./state";
 import { containerDetails, logOf } from "../../inspect/look";
-import { spoken, type Fail } from "../../outcome";
+import { type Fail } from "../../outcome";
 
 export async function serviceProblem(
     service: string,
@@ -58,15 +59,21 @@ function notCreated(service: string, wanted: ServiceSpec, { file, containers }: 
     const profiles = isMap(entry) && Array.isArray(entry["profiles"]) ? entry["profiles"].map(String) : [];
     const there = [...new Set(containers.map(serviceOf))].filter(name => name !== undefined);
     return fail("compose.not-created", {
-        message: `The project is running, but the service ${service} has no container. ${
-            profiles.length > 0
-                ? `It belongs to the profile ${profiles[0]}: run \`docker compose --profile ${profiles[0]} up -d\`.`
+        message: sentences(
+            msg("The project is running, but the service {service} has no container.", { service }),
+            profiles[0] !== undefined
+                ? msg("It belongs to the profile {profile}: run `docker compose --profile {profile} up -d`.", {
+                      profile: profiles[0],
+                  })
                 : wanted.replicas !== undefined && wanted.replicas > 1
-                  ? `Run \`docker compose up -d --scale ${service}=${wanted.replicas}\`.`
-                  : `Run \`docker compose up -d\`, which creates what is missing.`
-        }`,
+                  ? msg("Run `docker compose up -d --scale {service}={replicas}`.", {
+                        service,
+                        replicas: wanted.replicas,
+                    })
+                  : msg("Run `docker compose up -d`, which creates what is missing."),
+        ),
         expected: service,
-        found: spoken(there),
+        found: list(there),
     });
 }
 
@@ -74,9 +81,17 @@ function replicasProblem(service: string, wanted: number, found: readonly Contai
     const running = found.filter(one => one.state === "running").length;
     if (running === wanted) return undefined;
     const containers = (count: number) =>
-        count === 1 ? "one running container" : `${count || "no"} running containers`;
+        msg("{count, plural, =0 {no running containers} one {one running container} other {# running containers}}", {
+            count,
+        });
     return fail("compose.wrong-replicas", {
-        message: `The service ${service} has ${containers(running)}, but this step asks for ${wanted}. Run \`docker compose up -d --scale ${service}=${wanted}\`.`,
+        message: sentences(
+            msg(
+                "The service {service} has {count, plural, =0 {no running containers} one {one running container} other {# running containers}}, but this step asks for {wanted}.",
+                { service, count: running, wanted },
+            ),
+            msg("Run `docker compose up -d --scale {service}={replicas}`.", { service, replicas: wanted }),
+        ),
         expected: containers(wanted),
         found: containers(running),
     });
@@ -92,27 +107,42 @@ async function healthProblem(
     const { health } = details;
     if (wanted === undefined || wanted === health) return undefined;
     const excerpt = details.healthOutput.trim() || (await logOf(context, details.id));
-    const common = { expected: wanted, found: health === "none" ? "no health check" : health, excerpt };
+    const common = { expected: wanted, found: health === "none" ? msg("no health check") : health, excerpt };
     if (health === "none")
         return fail("compose.no-health-check", {
             ...common,
             excerpt: undefined,
             message: saysOfService(file, service, { healthcheck: true })
-                ? `The service ${service} is running without the health check that is now in the compose file. Run \`docker compose up -d\` again, which replaces the container.`
-                : `The service ${service} has no health check. Write a \`healthcheck\` for it in the compose file, then run \`docker compose up -d\` again.`,
+                ? msg(
+                      "The service {service} is running without the health check that is now in the compose file. Run `docker compose up -d` again, which replaces the container.",
+                      { service },
+                  )
+                : msg(
+                      "The service {service} has no health check. Write a `healthcheck` for it in the compose file, then run `docker compose up -d` again.",
+                      { service },
+                  ),
         });
     if (wanted === "healthy" && health === "starting")
         return fail("compose.starting", {
             ...common,
-            message: `The service ${service} is running, but its health check has not passed yet. Wait a moment; \`docker compose ps\` shows when it is healthy.`,
+            message: msg(
+                "The service {service} is running, but its health check has not passed yet. Wait a moment; `docker compose ps` shows when it is healthy.",
+                { service },
+            ),
         });
     if (wanted === "healthy")
         return fail("compose.unhealthy", {
             ...common,
-            message: `The health check of the service ${service} is failing. Its latest output is below. Try its command with \`docker compose exec ${service} …\`, and look at \`docker compose logs ${service}\`.`,
+            message: msg(
+                "The health check of the service {service} is failing. Its latest output is below. Try its command with `docker compose exec {service} …`, and look at `docker compose logs {service}`.",
+                { service },
+            ),
         });
     return fail("compose.wrong-health", {
         ...common,
-        message: `The health of the service ${service} is "${health}", but this step asks for "${wanted}". Follow the step's instructions, and give the health check a few seconds.`,
+        message: msg(
+            'The health of the service {service} is "{health}", but this step asks for "{wanted}". Follow the step\'s instructions, and give the health check a few seconds.',
+            { service, health, wanted },
+        ),
     });
 }

@@ -217,5 +217,5 @@ export function inWords(shape: Shape, key: string | undefined): string {
     if (Array.isArray(shape)) return `[${shape.map(item => inWords(item, key)).join(", ")}]`;
     if (/^(mem|shm_size)/.test(key ?? "") && /^[1-9]\d*$/.test(String(shape)) && Number(shape) % 2 ** 20 === 0)
         return `${Number(shape) / 2 ** 20}m`;
-    return shape === null ? "nothing" : String(shape);
+    return String(shape);
 }

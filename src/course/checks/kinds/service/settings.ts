@@ -1,7 +1,8 @@
 /** Compares what a service was told with what a lesson asks for. */
 import { sameImage } from "../../../../shared/domain/image-reference";
+import { list, msg, sentences, type Message } from "../../../../shared/i18n/message";
 import type { SwarmService } from "../../../../machine/docker/docker";
-import { shellWords, spoken, type Fail } from "../../outcome";
+import { shellWords, type Fail } from "../../outcome";
 import { transient, type Problem } from "../../within";
 import { fail } from "./failures";
 import type { ServiceSpec } from "./spec";
@@ -15,17 +16,18 @@ export const settingsProblem = (spec: ServiceSpec, found: SwarmService): Fail | 
 function imageProblem({ name, image }: ServiceSpec, found: SwarmService): Fail | undefined {
     if (image === undefined || sameImage(found.image, image)) return undefined;
     return fail("service.wrong-image", {
-        message: `The service ${name} runs ${found.image}, but this step asks for ${image}. Change it with \`docker service update --image ${image} ${name}\`.`,
+        message: msg(
+            "The service {name} runs {found}, but this step asks for {image}. Change it with `docker service update --image {image} {name}`.",
+            { name, found: found.image, image },
+        ),
         expected: image,
         found: found.image,
     });
 }
 
-/** The next deployment of a stack would undo a change by `docker service update`. */
-const howTo = ({ name, stack }: SwarmService, ...flags: string[]): string =>
-    stack === undefined
-        ? `with \`docker service update ${shellWords([...flags, name])}\``
-        : `in the file of the stack ${stack}, and deploy it again`;
+/** Not for a service of a stack: the next deployment would undo the change. */
+const updateCommand = ({ name }: SwarmService, ...flags: string[]): string =>
+    `docker service update ${shellWords([...flags, name])}`;
 
 function envProblem({ name, env }: ServiceSpec, found: SwarmService): Fail | undefined {
     for (const [variable, value] of Object.entries(env ?? {})) {
@@ -33,9 +35,24 @@ function envProblem({ name, env }: ServiceSpec, found: SwarmService): Fail | und
         const wanted = `${variable}=${value}`;
         if (has !== wanted)
             return fail("service.wrong-env", {
-                message: `The service ${name} has ${has ?? `no variable ${variable}`}, but this step asks for ${wanted}. Set it ${howTo(found, "--env-add", wanted)}.`,
+                message: sentences(
+                    has === undefined
+                        ? msg("The service {name} has no variable {variable}, but this step asks for {wanted}.", {
+                              name,
+                              variable,
+                              wanted,
+                          })
+                        : msg("The service {name} has {found}, but this step asks for {wanted}.", {
+                              name,
+                              found: has,
+                              wanted,
+                          }),
+                    found.stack === undefined
+                        ? msg("Set it with `{command}`.", { command: updateCommand(found, "--env-add", wanted) })
+                        : msg("Set it in the file of the stack {stack}, and deploy it again.", { stack: found.stack }),
+                ),
                 expected: wanted,
-                found: has ?? "no such variable",
+                found: has ?? msg("no such variable"),
             });
     }
     return undefined;
@@ -46,18 +63,30 @@ function secretProblem({ name, secrets }: ServiceSpec, found: SwarmService): Fai
     const lacking = secrets?.find(one => !found.secrets.includes(one) && !found.secrets.includes(prefix + one));
     if (lacking === undefined) return undefined;
     return fail("service.no-secret", {
-        message: `The service ${name} has not been given the secret ${lacking}. Add it ${howTo(found, "--secret-add", lacking)}.`,
+        message: sentences(
+            msg("The service {name} has not been given the secret {secret}.", { name, secret: lacking }),
+            found.stack === undefined
+                ? msg("Add it with `{command}`.", { command: updateCommand(found, "--secret-add", lacking) })
+                : msg("Add it in the file of the stack {stack}, and deploy it again.", { stack: found.stack }),
+        ),
         expected: lacking,
-        found: spoken(found.secrets) || "no secrets",
+        found: found.secrets.length > 0 ? list(found.secrets) : msg("no secrets"),
     });
 }
 
 function constraintProblem({ name, constraint }: ServiceSpec, found: SwarmService): Fail | undefined {
     if (!constraint || found.constraints.length > 0) return undefined;
     return fail("service.no-constraint", {
-        message: `The service ${name} has no placement constraint, so the swarm may put its tasks on any node. Add one ${howTo(found, "--constraint-add", "CONSTRAINT")}.`,
-        expected: "a placement constraint",
-        found: "none",
+        message: sentences(
+            msg("The service {name} has no placement constraint, so the swarm may put its tasks on any node.", {
+                name,
+            }),
+            found.stack === undefined
+                ? msg("Add one with `{command}`.", { command: updateCommand(found, "--constraint-add", "CONSTRAINT") })
+                : msg("Add one in the file of the stack {stack}, and deploy it again.", { stack: found.stack }),
+        ),
+        expected: msg("a placement constraint"),
+        found: msg("none"),
     });
 }
 
@@ -65,11 +94,26 @@ export function portProblem({ name, publishes: wanted }: ServiceSpec, { ports }:
     for (const [outside, inside] of Object.entries(wanted ?? {})) {
         const tcp = ports.filter(port => port.hostPort !== undefined && port.protocol === "tcp");
         if (tcp.some(port => port.hostPort === Number(outside) && port.containerPort === inside)) continue;
-        const found = spoken(tcp.map(port => `${port.hostPort}:${port.containerPort}`));
+        const found = list(tcp.map(port => `${port.hostPort}:${port.containerPort}`));
         return fail("service.not-published", {
-            message: `Port ${outside} is not mapped to port ${inside} of the service ${name}: it publishes ${found || "no port"}. Publish it with \`docker service update --publish-add ${outside}:${inside} ${name}\`.`,
+            message: sentences(
+                tcp.length > 0
+                    ? msg(
+                          "Port {outside} is not mapped to port {inside} of the service {name}: it publishes {ports}.",
+                          { outside, inside, name, ports: found },
+                      )
+                    : msg(
+                          "Port {outside} is not mapped to port {inside} of the service {name}: it publishes no port.",
+                          { outside, inside, name },
+                      ),
+                msg("Publish it with `docker service update --publish-add {outside}:{inside} {name}`.", {
+                    outside,
+                    inside,
+                    name,
+                }),
+            ),
             expected: `${outside}:${inside}`,
-            found: found || "nothing published",
+            found: tcp.length > 0 ? found : msg("nothing published"),
         });
     }
     return undefined;
@@ -77,13 +121,16 @@ export function portProblem({ name, publishes: wanted }: ServiceSpec, { ports }:
 
 export const isUpdating = ({ update }: SwarmService): boolean => ["updating", "rollback_started"].includes(update);
 
-const updateWords: Record<string, string> = {
-    updating: "is still in progress",
-    paused: "is paused, because a new task failed",
-    completed: "has completed",
-    rollback_started: "is being rolled back",
-    rollback_paused: "was being rolled back, but that is paused, because a task failed",
-    rollback_completed: "was rolled back",
+const updateWords: Record<string, (name: string) => Message> = {
+    updating: name => msg("The update of the service {name} is still in progress.", { name }),
+    paused: name => msg("The update of the service {name} is paused, because a new task failed.", { name }),
+    completed: name => msg("The update of the service {name} has completed.", { name }),
+    rollback_started: name => msg("The update of the service {name} is being rolled back.", { name }),
+    rollback_paused: name =>
+        msg("The update of the service {name} was being rolled back, but that is paused, because a task failed.", {
+            name,
+        }),
+    rollback_completed: name => msg("The update of the service {name} was rolled back.", { name }),
 };
 
 export function updateProblem({ name, update }: ServiceSpec, found: SwarmService): Problem | undefined {
@@ -91,18 +138,25 @@ export function updateProblem({ name, update }: ServiceSpec, found: SwarmService
     if (update === undefined || found.update === (completed ? "completed" : "rollback_completed")) return undefined;
     const onTheWay = completed ? found.update === "updating" : isUpdating(found);
     const words = updateWords[found.update];
-    const state =
-        words === undefined
-            ? `The swarm has no record of an update to the service ${name}`
-            : `The update of the service ${name} ${words}`;
+    const state = words?.(name) ?? msg("The swarm has no record of an update to the service {name}.", { name });
     const advice = onTheWay
-        ? `Wait a moment; \`docker service ps ${name}\` shows its progress.`
-        : `This step asks for an update that ${completed ? "completes" : "is rolled back"}. \`docker service ps ${name}\` lists the old and new tasks${completed || words === undefined ? "" : `, and \`docker service rollback ${name}\` goes back`}.`;
+        ? msg("Wait a moment; `docker service ps {name}` shows its progress.", { name })
+        : sentences(
+              completed
+                  ? msg("This step asks for an update that completes.")
+                  : msg("This step asks for an update that is rolled back."),
+              completed || words === undefined
+                  ? msg("`docker service ps {name}` lists the old and new tasks.", { name })
+                  : msg(
+                        "`docker service ps {name}` lists the old and new tasks, and `docker service rollback {name}` goes back.",
+                        { name },
+                    ),
+          );
     return transient(
         fail("service.update-state", {
-            message: `${state}. ${advice}`,
+            message: sentences(state, advice),
             expected: update,
-            found: found.update || "no update",
+            found: found.update || msg("no update"),
         }),
         onTheWay,
     );

@@ -1,4 +1,5 @@
 /** Asks a manager for the services and nodes of its swarm. */
+import { msg } from "../../../../shared/i18n/message";
 import type { SwarmNode, SwarmService } from "../../../../machine/docker/docker";
 import type { CheckContext } from "../../check";
 import { noQuorum, swarmNodes } from "../../inspect/swarm-nodes";
@@ -16,18 +17,20 @@ export async function swarmOf(context: CheckContext, needed: boolean): Promise<S
     const role = await context.memo("swarm", () => swarm.role(context.signal));
     if (role === "worker")
         return fail("service.not-a-manager", {
-            message:
+            message: msg(
                 "This machine is a swarm worker, and only managers can list the services. Run the commands on a manager.",
-            expected: "a manager",
-            found: "a worker",
+            ),
+            expected: msg("a manager"),
+            found: msg("a worker"),
         });
     if (role === "none")
         return needed
             ? fail("service.no-swarm", {
-                  message:
+                  message: msg(
                       "This machine is not part of a swarm, so it has no services. Make it the manager of a new swarm with `docker swarm init`.",
-                  expected: "a manager of a swarm",
-                  found: "no swarm",
+                  ),
+                  expected: msg("a manager of a swarm"),
+                  found: msg("no swarm"),
               })
             : { services: [], nodes: [] };
     const answer = await swarmNodes(context);

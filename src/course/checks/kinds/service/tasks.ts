@@ -1,5 +1,6 @@
 /** Why fewer tasks of a service run than a lesson asks for. */
 import { sameImage } from "../../../../shared/domain/image-reference";
+import { msg, sentences, type Message } from "../../../../shared/i18n/message";
 import type { SwarmNode, SwarmService, SwarmTask } from "../../../../machine/docker/docker";
 import { adviceFromLog } from "../../explain/app-log";
 import type { CheckContext } from "../../check";
@@ -34,7 +35,10 @@ export async function tasksProblem(
 ): Promise<Problem | undefined> {
     if (replicas !== undefined && service.replicas !== undefined && service.replicas !== replicas)
         return fail("service.wrong-replicas", {
-            message: `The service ${name} is set to run ${taskCount(service.replicas)}, but this step asks for ${replicas}. Change it with \`docker service scale ${name}=${replicas}\`.`,
+            message: msg(
+                "The service {name} is set to run {count, plural, =0 {no tasks} one {one task} other {# tasks}}, but this step asks for {wanted}. Change it with `docker service scale {name}={wanted}`.",
+                { name, count: service.replicas, wanted: replicas },
+            ),
             expected: taskCount(replicas),
             found: taskCount(service.replicas),
         });
@@ -45,12 +49,9 @@ export async function tasksProblem(
     // a global service is told no number: it has a task on every machine
     const wanted = replicas ?? service.replicas ?? Math.max(1, current.length);
     if (running === wanted) return undefined;
-    const common = { expected: `${taskCount(wanted)} running`, found: `${taskCount(running)} running` };
-    const what = running < up.length ? `running ${service.image}` : "running";
-    const so =
-        wanted === 1 && running === 0
-            ? `The task of the service ${name} is not ${what}`
-            : `The service ${name} should run ${taskCount(wanted)}, but ${running === 0 ? "none is" : running === 1 ? "only one is" : `${running} are`} ${what}`;
+    const common = { expected: runningCount(wanted), found: runningCount(running) };
+    const count = { name, wanted, running, image: running < up.length ? service.image : undefined };
+    const so = shortfall(count);
     const waiting = current.filter(one => onTheWay.includes(one.state));
     const unplaced = waiting.find(one => /no suitable node/.test(one.error));
     if (unplaced)
@@ -58,7 +59,12 @@ export async function tasksProblem(
             fail("service.no-node", {
                 ...common,
                 excerpt: unplaced.error,
-                message: `${so}. The swarm cannot find a node for the rest; the reason is below. Look at the nodes with \`docker node ls\`, and at the constraints and limits of the service.`,
+                message: sentences(
+                    so,
+                    msg(
+                        "The swarm cannot find a node for the rest; the reason is below. Look at the nodes with `docker node ls`, and at the constraints and limits of the service.",
+                    ),
+                ),
             }),
             // an old task may still hold the port or the memory
             isUpdating(service) && /port|resources|replicas/.test(unplaced.error),
@@ -69,7 +75,13 @@ export async function tasksProblem(
         return fail("service.no-image", {
             ...common,
             excerpt: failed.error,
-            message: `${so}. A node could not pull the image ${service.image}. Check its name, and change it with \`docker service update --image IMAGE ${name}\`.`,
+            message: sentences(
+                so,
+                msg(
+                    "A node could not pull the image {image}. Check its name, and change it with `docker service update --image IMAGE {name}`.",
+                    { image: service.image, name },
+                ),
+            ),
         });
     if (failed) {
         const again = failures.some(one => one !== failed && sameSlot(one, failed));
@@ -78,16 +90,25 @@ export async function tasksProblem(
         if (again || !next || (next.desired === "ready" && failed.exitCode !== killed)) {
             // the engine has the log only if the task ran on this host
             const log = failed.containerId === "" ? "" : await logOf(context, failed.containerId);
-            const logs =
-                log === "" && failed.containerId !== ""
-                    ? `, and \`docker service logs ${name}\` shows their output`
-                    : "";
             return transient(
                 fail("service.failing", {
                     ...common,
                     excerpt: lastLines(`${log}\n${failed.error}`.trim()),
-                    message:
-                        `${so}. The latest ${failed.containerId === "" ? "could not start" : `exited with code ${failed.exitCode}`}, and the swarm is starting another. Its error is below; \`docker service ps ${name}\` lists all tasks${logs}. ${adviceFromLog(log)}`.trim(),
+                    message: sentences(
+                        so,
+                        failed.containerId === ""
+                            ? msg("The latest could not start, and the swarm is starting another.")
+                            : msg("The latest exited with code {code}, and the swarm is starting another.", {
+                                  code: failed.exitCode,
+                              }),
+                        log === "" && failed.containerId !== ""
+                            ? msg(
+                                  "Its error is below; `docker service ps {name}` lists all tasks, and `docker service logs {name}` shows their output.",
+                                  { name },
+                              )
+                            : msg("Its error is below; `docker service ps {name}` lists all tasks.", { name }),
+                        adviceFromLog(log),
+                    ),
                 }),
                 next !== undefined && (!again || failed.exitCode === killed),
             );
@@ -97,12 +118,20 @@ export async function tasksProblem(
         return transient(
             fail("service.starting", {
                 ...common,
-                message: `${so} so far. The rest are being started. Wait a moment; \`docker service ps ${name}\` shows their progress.`,
+                message: sentences(
+                    shortfallSoFar(count),
+                    msg("The rest are being started. Wait a moment; `docker service ps {name}` shows their progress.", {
+                        name,
+                    }),
+                ),
             }),
         );
     // the swarm may not have made the tasks yet
     return transient(
-        fail("service.too-few", { ...common, message: `${so}. Look at \`docker service ps ${name}\`.` }),
+        fail("service.too-few", {
+            ...common,
+            message: sentences(so, msg("Look at `docker service ps {name}`.", { name })),
+        }),
         !service.update.endsWith("paused"),
     );
 }
@@ -124,4 +153,48 @@ function recentFailures(tasks: readonly SwarmTask[]): SwarmTask[] {
         .toSorted((a, b) => b.created.localeCompare(a.created));
 }
 
-export const taskCount = (tasks: number): string => (tasks === 1 ? "one task" : `${tasks || "no"} tasks`);
+interface Count {
+    name: string;
+    wanted: number;
+    running: number;
+    /** The service's image, if some tasks still run another. */
+    image: string | undefined;
+}
+
+function shortfall({ name, wanted, running, image }: Count): Message {
+    if (wanted === 1 && running === 0)
+        return image === undefined
+            ? msg("The task of the service {name} is not running.", { name })
+            : msg("The task of the service {name} is not running {image}.", { name, image });
+    return image === undefined
+        ? msg(
+              "The service {name} should run {wanted, plural, =0 {no tasks} one {one task} other {# tasks}}, but {running, plural, =0 {none is running} one {only one is running} other {# are running}}.",
+              { name, wanted, running },
+          )
+        : msg(
+              "The service {name} should run {wanted, plural, =0 {no tasks} one {one task} other {# tasks}}, but {running, plural, =0 {none is running {image}} one {only one is running {image}} other {# are running {image}}}.",
+              { name, wanted, running, image },
+          );
+}
+
+function shortfallSoFar({ name, wanted, running, image }: Count): Message {
+    if (wanted === 1 && running === 0)
+        return image === undefined
+            ? msg("The task of the service {name} is not running so far.", { name })
+            : msg("The task of the service {name} is not running {image} so far.", { name, image });
+    return image === undefined
+        ? msg(
+              "The service {name} should run {wanted, plural, =0 {no tasks} one {one task} other {# tasks}}, but {running, plural, =0 {none is running} one {only one is running} other {# are running}} so far.",
+              { name, wanted, running },
+          )
+        : msg(
+              "The service {name} should run {wanted, plural, =0 {no tasks} one {one task} other {# tasks}}, but {running, plural, =0 {none is running {image}} one {only one is running {image}} other {# are running {image}}} so far.",
+              { name, wanted, running, image },
+          );
+}
+
+const taskCount = (count: number): Message =>
+    msg("{count, plural, =0 {no tasks} one {one task} other {# tasks}}", { count });
+
+const runningCount = (count: number): Message =>
+    msg("{count, plural, =0 {no tasks running} one {one task running} other {# tasks running}}", { count });

@@ -1,9 +1,10 @@
 /** The check kind `stack`: the services that `docker stack deploy` made, and whether they all run. */
 import * as v from "valibot";
 import { closest } from "../../../../shared/text/closest";
+import { list, msg } from "../../../../shared/i18n/message";
 import type { CheckContext, CheckKind } from "../../check";
 import { flag, text, texts } from "../../fields";
-import { failer, pass, spoken } from "../../outcome";
+import { failer, pass } from "../../outcome";
 import { gravest, poll, within, withinLimit, type Finding } from "../../within";
 import { serviceFailures } from "../service/failures";
 import { swarmOf } from "../service/swarm";
@@ -38,8 +39,10 @@ export const stack: CheckKind<StackSpec> = {
     },
     describe: ({ name, exists, services }) =>
         exists === false
-            ? `no stack ${name}`
-            : `the stack ${name}${services?.length ? ` with ${spoken(services)}` : ""}, running`,
+            ? msg("no stack {name}", { name })
+            : services?.length
+              ? msg("the stack {name} with {services}, running", { name, services: list(services) })
+              : msg("the stack {name}, running", { name }),
     about: ({ name }) => `stack ${name}`,
     limit: withinLimit,
     run: (spec, context) => poll(spec.within, context.signal, () => look(spec, context)),
@@ -52,33 +55,41 @@ async function look({ name, exists, services: wanted }: StackSpec, context: Chec
     const names = services.map(one => one.name.slice(`${name}_`.length)).sort();
     if (exists === false)
         return services.length === 0
-            ? pass(`There is no stack ${name}.`)
+            ? pass(msg("There is no stack {name}.", { name }))
             : fail("stack.still-there", {
-                  message: `The stack ${name} is still there. Remove it with \`docker stack rm ${name}\`.`,
-                  expected: "no such stack",
+                  message: msg("The stack {name} is still there. Remove it with `docker stack rm {name}`.", { name }),
+                  expected: msg("no such stack"),
                   found: name,
               });
-    const deploy = `\`docker stack deploy -c FILE ${name}\``;
     if (services.length === 0) {
         const stacks = [...new Set(swarm.services.flatMap(one => one.stack ?? []))];
         const near = closest(name, stacks);
         return fail("stack.missing", {
-            message: `There is no stack ${name}${near === undefined ? ". Deploy it" : `, but there is ${near}. Deploy ${name}`} with ${deploy}.`,
+            message:
+                near === undefined
+                    ? msg("There is no stack {name}. Deploy it with `docker stack deploy -c FILE {name}`.", { name })
+                    : msg(
+                          "There is no stack {name}, but there is {similar}. Deploy {name} with `docker stack deploy -c FILE {name}`.",
+                          { name, similar: near },
+                      ),
             expected: name,
-            found: spoken(stacks) || "no stacks",
+            found: stacks.length > 0 ? list(stacks) : msg("no stacks"),
         });
     }
     const lacking = wanted?.find(one => !names.includes(one));
     if (lacking !== undefined)
         return fail("stack.missing-service", {
-            message: `The stack ${name} has no service ${lacking}, only ${spoken(names)}. Add it to the stack's file, and run ${deploy} again.`,
+            message: msg(
+                "The stack {name} has no service {service}, only {services}. Add it to the stack's file, and run `docker stack deploy -c FILE {name}` again.",
+                { name, service: lacking, services: list(names) },
+            ),
             expected: lacking,
-            found: spoken(names),
+            found: list(names),
         });
     const problems = [];
     for (const service of services) {
         const tasks = await liveTasks(service, swarm.nodes, context);
         problems.push(await tasksProblem({ name: service.name }, service, tasks, context));
     }
-    return gravest(problems) ?? pass(`The stack ${name} runs ${spoken(names)}.`);
+    return gravest(problems) ?? pass(msg("The stack {name} runs {services}.", { name, services: list(names) }));
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import * as v from "valibot";
+import { inEnglish } from "../../../../../src/shared/i18n/translate";
 import { checkKinds } from "../../../../../src/course/checks/registry";
 import { changed, composeFailing, data, file, files, labels, redis, started, up, web } from "../cases/compose-cases";
 import { check, port, type World } from "../fakes";
@@ -189,5 +190,5 @@ test.each<[fields: object, said: string]>([
     [{ file: { services: { web: {} } } }, "a compose file with the service web as this step asks"],
 ])("describes %j", (fields, said) => {
     const kind = checkKinds.get("compose")!;
-    expect(kind.describe(v.parse(kind.schema, fields))).toBe(said);
+    expect(inEnglish(kind.describe(v.parse(kind.schema, fields)))).toBe(said);
 });
