@@ -1,6 +1,7 @@
 /** What a terminal says about the command that has just ended in it. */
 import { meant } from "../../../course/checks/explain/mistyped";
 import { WORKSPACE } from "../../../course/workspace/workspace";
+import { translate } from "../../../shared/i18n/translate";
 
 export interface Remark {
     /** "folder": the student has left the folder that the editor shows. */
@@ -18,7 +19,7 @@ export function remarkOn(ended: { command: string; code: number }, leaving: bool
     if (slip)
         return {
             kind: "slip",
-            text: `${slip.why} Did you mean \`${slip.command}\`?`,
+            text: `${translate(slip.why)} Did you mean \`${slip.command}\`?`,
             command: slip.command,
             action: "Run that",
         };
