@@ -1,7 +1,7 @@
 /** The images that a project's build and start will pull, from its Compose files and Dockerfiles. */
 import { posix } from "node:path";
 import { DockerfileParser, ModifiableInstruction } from "dockerfile-ast";
-import { parseDockerfile } from "../../course/checks/kinds/file/dockerfile";
+import { parseDockerfile } from "../../course/checks/kinds/file/parse-dockerfile";
 import { YamlFile } from "../../course/format/yaml/yaml-file";
 import { textIn, type Project } from "./project";
 

@@ -3,7 +3,7 @@ import { decodeText } from "../../../shared/bytes/bytes";
 import type { CheckContext } from "../../checks/check";
 import { isMap } from "../../checks/kinds/compose/shapes";
 import { servicesIn } from "../../checks/kinds/compose/written-services";
-import { parseDockerfile } from "../../checks/kinds/file/dockerfile";
+import { parseDockerfile } from "../../checks/kinds/file/parse-dockerfile";
 import { changedFields, isEmpty, notAmong, type Draft, type Fields } from "../draft";
 import type { GuestState, Recorded } from "../guest-state";
 import { isVolatile } from "../volatile";

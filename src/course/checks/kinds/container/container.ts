@@ -1,5 +1,6 @@
 /** The check kind `container`: a container with an image or a name, its state, published ports and settings. */
 import * as v from "valibot";
+import { list, msg, sentences } from "../../../../shared/i18n/message";
 import type { ContainerDetails, ContainerSummary } from "../../../../machine/docker/docker";
 import { states } from "../../../../machine/docker/replies";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
@@ -8,12 +9,13 @@ import { portsProblem } from "./ports";
 import { settingsProblem } from "./settings";
 import { foregroundProblem, stateProblem } from "./state";
 import { containerFailures, fail } from "./failures";
+import { inOrder, inWords } from "./words";
 import { volumeForFolder } from "../../explain/folder-mount";
 import { count, flag, pairs, publishes, text, texts, words } from "../../fields";
 import { allContainers, containerDetails } from "../../inspect/look";
 import { sameImage } from "../../../../shared/domain/image-reference";
 import { isId } from "../../inspect/names";
-import { pass, spoken, type Fail } from "../../outcome";
+import { pass, type Fail } from "../../outcome";
 import { idOfTag, isFromImage } from "../../inspect/same-image";
 
 const schema = v.strictObject({
@@ -68,24 +70,7 @@ export const container: CheckKind<ContainerSpec> = {
     summary: "A container: its image, name, state, published ports and settings.",
     schema: checked,
     failures: containerFailures,
-    describe: spec => {
-        const parts = [
-            spec.count === 0
-                ? "no container"
-                : spec.count !== undefined && spec.count !== 1
-                  ? `${spec.count} containers`
-                  : spec.state === "running"
-                    ? "a running container"
-                    : "a container",
-            spec.name ? `named ${spec.name}` : "",
-            spec.image ? `from ${spec.image}` : "",
-            spec.state && spec.state !== "running" ? `in the state ${spec.state}` : "",
-            spec.publishes
-                ? `with ${spoken(Object.entries(spec.publishes).map(([outside, inside]) => `its port ${inside} published on port ${outside}`))}`
-                : "",
-        ];
-        return parts.filter(part => part !== "").join(" ");
-    },
+    describe: inWords,
     about: ({ name, image, publishes: ports, count: number }) =>
         [name ?? `from ${image}`, ...Object.keys(ports ?? {}), number === undefined ? "" : "all"].join(" ").trim(),
     run,
@@ -123,18 +108,24 @@ async function run(spec: ContainerSpec, context: CheckContext): Promise<CheckRes
     if (direct.length >= (spec.count ?? 1)) fitting = direct;
     const names = fitting.map(one => one.name);
     if (spec.count === 0) {
-        if (fitting.length === 0) return pass(`There is ${container.describe(spec)}.`);
-        const which = spoken(names);
+        if (fitting.length === 0) return pass(msg("There is {noContainer}.", { noContainer: inWords(spec) }));
+        const which = list(names);
         const force = fitting.some(one => one.state === "running" || one.state === "paused") ? " -f" : "";
         return fail("container.still-there", {
-            message: `${fitting.length === 1 ? `The container ${which} is` : `The containers ${which} are`} still there. Remove ${fitting.length === 1 ? "it" : "them"} with \`docker rm${force} ${names.join(" ")}\`.`,
-            expected: "none",
+            message: msg(
+                "{count, plural, one {The container {containers} is still there. Remove it with `{command}`.} other {The containers {containers} are still there. Remove them with `{command}`.}}",
+                { count: names.length, containers: which, command: `docker rm${force} ${names.join(" ")}` },
+            ),
+            expected: msg("none"),
             found: which,
         });
     }
     if (spec.count !== undefined && fitting.length > spec.count)
         return fail("container.too-many", {
-            message: `There are ${fitting.length} such containers (${spoken(names)}), but this step asks for ${spec.count}. Remove the rest with \`docker rm -f NAME\`.`,
+            message: msg(
+                "{count, plural, one {There is # such container} other {There are # such containers}} ({containers}), but this step asks for {wanted}. Remove the rest with `docker rm -f NAME`.",
+                { count: fitting.length, containers: list(names), wanted: spec.count },
+            ),
             expected: `${spec.count}`,
             found: `${fitting.length}`,
         });
@@ -142,30 +133,14 @@ async function run(spec: ContainerSpec, context: CheckContext): Promise<CheckRes
     if (problems.length > 0) return problems[0]!;
     if (fitting.length > 0)
         return fail("container.too-few", {
-            message: `There ${fitting.length === 1 ? "is only one such container" : `are only ${fitting.length} such containers`} (${spoken(names)}), but this step asks for ${spec.count}. Run another one.`,
+            message: msg(
+                "{count, plural, one {There is only one such container} other {There are only # such containers}} ({containers}), but this step asks for {wanted}. Run another one.",
+                { count: fitting.length, containers: list(names), wanted: spec.count ?? 1 },
+            ),
             expected: `${spec.count}`,
             found: `${fitting.length}`,
         });
     return missing(spec, context);
-}
-
-/** "The container clock, image busybox, is running." */
-function inOrder(spec: ContainerSpec, names: readonly string[]): string {
-    const one = names.length === 1;
-    const image = spec.image === undefined ? "" : `, image ${spec.image},`;
-    const state = spec.state ?? (spec.publishes ? "running" : undefined);
-    const exit = spec.exitCode === undefined ? "" : ` with code ${spec.exitCode}`;
-    const does =
-        state === "exited" || (state === undefined && exit !== "")
-            ? `${one ? "has" : "have"} exited${exit}`
-            : state === undefined
-              ? one
-                  ? "exists"
-                  : "exist"
-              : `${one ? "is" : "are"} ${state}`;
-    const ports = Object.entries(spec.publishes ?? {}).map(([outside, inside]) => `${outside}:${inside}`);
-    const published = ports.length === 0 ? "" : ` and ${one ? "publishes" : "publish"} ${spoken(ports)}`;
-    return `The container${one ? "" : "s"} ${spoken(names)}${image} ${does}${published}.`;
 }
 
 async function problemOf(
@@ -175,7 +150,10 @@ async function problemOf(
 ): Promise<Fail | undefined> {
     if (spec.image !== undefined && spec.count !== 0 && !(await isFromImage(context, details, spec.image)))
         return fail("container.wrong-image", {
-            message: `The container ${details.name} was created from ${details.image}, but this step asks for ${spec.image}. Remove it with \`docker rm -f ${details.name}\` and run one from the right image.`,
+            message: msg(
+                "The container {container} was created from {found}, but this step asks for {wanted}. Remove it with `docker rm -f {container}` and run one from the right image.",
+                { container: details.name, found: details.image, wanted: spec.image },
+            ),
             expected: spec.image,
             found: details.image,
         });
@@ -188,7 +166,13 @@ async function problemOf(
     const mistaken = problem && (await volumeForFolder(details.mounts, context, spec.mounts));
     if (!mistaken) return problem;
     return fail("container.volume-for-folder", {
-        message: `${mistaken.words} Remove the container with \`docker rm -f ${details.name}\`, and run it again with \`-v ${mistaken.option}\`.`,
+        message: sentences(
+            mistaken.words,
+            msg("Remove the container with `docker rm -f {container}`, and run it again with `-v {mount}`.", {
+                container: details.name,
+                mount: mistaken.option,
+            }),
+        ),
         expected: mistaken.option,
         found: mistaken.typed,
     });

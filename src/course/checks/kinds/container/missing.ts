@@ -1,4 +1,5 @@
 /** For a container that does not exist: what exists instead, and what the student tried last. */
+import { list, msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import type { ContainerSummary } from "../../../../machine/docker/docker";
 import type { CheckContext, CheckResult } from "../../check";
 import { endOf, whyItFailed } from "../../explain/command-error";
@@ -8,7 +9,6 @@ import { startingIn } from "./state";
 import { allContainers, allImages, callOf, lastCommand, missedBy } from "../../inspect/look";
 import { closest } from "../../../../shared/text/closest";
 import { parseImage, repositoryOf, sameImage } from "../../../../shared/domain/image-reference";
-import { spoken } from "../../outcome";
 
 interface Wanted {
     image?: string | undefined;
@@ -38,16 +38,27 @@ const madeNow = async (context: CheckContext): Promise<ContainerSummary[]> =>
         one => (one.created + 1) * 1000 > context.began && one.labels["com.docker.compose.project"] === undefined,
     );
 
+const aContainer = (name: string | undefined, image: string): Translatable =>
+    name === undefined ? msg("a container from {image}", { image }) : msg("a container named {name}", { name });
+
 /** The command that creates it goes on: a slow build may stand before it in the same line. */
 function beingCreated({ image = "", name }: Wanted, context: CheckContext): CheckResult | undefined {
     const which = name === undefined ? { name: "", image, id: "" } : { name, image: "", id: "" };
     const command = startingIn(context, which);
     if (!command) return undefined;
-    const what = name === undefined ? `from ${image}` : `named ${name}`;
     return fail("container.starting", {
-        message: `There is no container ${what} yet: the command that creates it is still running in terminal ${command.terminal}. Wait a moment, then check again.`,
-        expected: `a container ${what}`,
-        found: `\`${command.command.trim()}\` is running`,
+        message:
+            name === undefined
+                ? msg(
+                      "There is no container from {image} yet: the command that creates it is still running in terminal {terminal}. Wait a moment, then check again.",
+                      { image, terminal: command.terminal },
+                  )
+                : msg(
+                      "There is no container named {name} yet: the command that creates it is still running in terminal {terminal}. Wait a moment, then check again.",
+                      { name, terminal: command.terminal },
+                  ),
+        expected: aContainer(name, image),
+        found: msg("`{command}` is running", { command: command.command.trim() }),
     });
 }
 
@@ -61,7 +72,10 @@ function nameAsImage({ image, name }: Wanted, context: CheckContext): CheckResul
         return undefined;
     const line = last.command.trim();
     return fail("container.name-as-image", {
-        message: `There is no container named ${name}. You wrote \`${name}\` where Docker expects the image name. Put \`--name\` in front of it: \`${line.replace(` ${name} `, ` --name ${name} `)}\`.`,
+        message: msg(
+            "There is no container named {name}. You wrote `{name}` where Docker expects the image name. Put `--name` in front of it: `{command}`.",
+            { name, command: line.replace(` ${name} `, ` --name ${name} `) },
+        ),
         expected: `--name ${name}`,
         found: line,
     });
@@ -86,11 +100,16 @@ async function otherName({ image, name, state }: Wanted, context: CheckContext):
     );
     const found = unnamed ? callOf(unnamed) : near;
     if (found === undefined) return undefined;
-    const rename = `\`docker rename ${found} ${name}\``;
     return fail("container.other-name", {
         message: unnamed
-            ? `There is no container named ${name}. You ran one from ${image} without \`--name\`, so Docker called it ${found}. Give it the right name with ${rename}.`
-            : `There is no container named ${name}, but there is one named ${found}. If you mistyped its name, correct it with ${rename}. Otherwise run another one with \`--name ${name}\`.`,
+            ? msg(
+                  "There is no container named {name}. You ran one from {image} without `--name`, so Docker called it {found}. Give it the right name with `docker rename {found} {name}`.",
+                  { name, image: image ?? unnamed.image, found },
+              )
+            : msg(
+                  "There is no container named {name}, but there is one named {found}. If you mistyped its name, correct it with `docker rename {found} {name}`. Otherwise run another one with `--name {name}`.",
+                  { name, found },
+              ),
         expected: name,
         found,
     });
@@ -107,27 +126,35 @@ function gone({ image, name }: Wanted, context: CheckContext): CheckResult | und
     if (!ended) return undefined;
     const code = ended.attributes["exitCode"] ?? "?";
     return fail("container.gone", {
-        message: `The container ${ended.attributes["name"]}, image ${ended.attributes["image"]}, exited with code ${code} and was removed, by you or by \`--rm\`. Run it again; leave out \`--rm\` if you want to read its log.`,
-        expected: "a container",
-        found: `exited with code ${code} and removed`,
+        message: msg(
+            "The container {container}, image {image}, exited with code {code} and was removed, by you or by `--rm`. Run it again; leave out `--rm` if you want to read its log.",
+            { container: ended.attributes["name"] ?? "?", image: ended.attributes["image"] ?? "?", code },
+        ),
+        expected: msg("a container"),
+        found: msg("exited with code {code} and removed", { code }),
     });
 }
 
 /** The last `docker run` found no image to make a container from. */
-function noImage({ image, name }: Wanted, context: CheckContext): CheckResult | undefined {
+function noImage({ image = "", name }: Wanted, context: CheckContext): CheckResult | undefined {
     const last = lastCommand(context, /\bdocker\s+((container\s+)?(run|create)|compose\s)/);
     const missed = last && missedBy(context, last);
     if (missed === undefined) return undefined;
     return fail("container.missing", {
-        message: `There is no container ${name === undefined ? `from ${image}` : `named ${name}`}: your last command could not find its image. ${missed}`,
-        expected: name ?? `a container from ${image}`,
-        found: "no such image",
+        message: sentences(
+            name === undefined
+                ? msg("There is no container from {image}: your last command could not find its image.", { image })
+                : msg("There is no container named {name}: your last command could not find its image.", { name }),
+            missed,
+        ),
+        expected: name ?? msg("a container from {image}", { image }),
+        found: msg("no such image"),
     });
 }
 
 async function otherImage({ image }: Wanted, context: CheckContext): Promise<CheckResult | undefined> {
     if (image === undefined) return undefined;
-    const { tag } = parseImage(image);
+    const { digest = "latest", tag = digest } = parseImage(image);
     const repository = repositoryOf(image);
     // One from the right image can be here too: with another name, and not in the state that the step asks for.
     const all = (await madeNow(context)).filter(one => !sameImage(one.image, image));
@@ -136,32 +163,55 @@ async function otherImage({ image }: Wanted, context: CheckContext): Promise<Che
     if (!near) return undefined;
     return fail("container.other-image", {
         message: sameRepository
-            ? `The container ${callOf(near)} was created from ${repository}:${parseImage(near.image).tag}, but this step asks for the tag ${tag}. Remove the container and run ${image}.`
-            : `There is no container from ${image}, but ${callOf(near)} was created from ${near.image}. Check the image name.`,
+            ? msg(
+                  "The container {container} was created from {found}, but this step asks for the tag {tag}. Remove the container and run {image}.",
+                  { container: callOf(near), found: `${repository}:${parseImage(near.image).tag}`, tag, image },
+              )
+            : msg(
+                  "There is no container from {image}, but {container} was created from {found}. Check the image name.",
+                  { image, container: callOf(near), found: near.image },
+              ),
         expected: image,
         found: near.image,
     });
 }
 
 async function nothing({ image, name, state }: Wanted, context: CheckContext): Promise<CheckResult> {
-    const what = name === undefined ? `from ${image}` : `named ${name}`;
-    const expected = `a container ${what}`;
+    const expected = aContainer(name, image ?? "");
     if (image !== undefined && !(await allImages(context)).some(one => one.tags.some(tag => sameImage(tag, image))))
         return fail("container.missing", {
-            message: `There is no container ${what}, and no image ${image} to create one from. Build or pull the image first.`,
+            message:
+                name === undefined
+                    ? msg(
+                          "There is no container from {image}, and no image {image} to create one from. Build or pull the image first.",
+                          { image },
+                      )
+                    : msg(
+                          "There is no container named {name}, and no image {image} to create one from. Build or pull the image first.",
+                          { name, image },
+                      ),
             expected,
-            found: "no such container or image",
+            found: msg("no such container or image"),
         });
     const last = lastCommand(context, /\bdocker\s+(container\s+)?run\b/);
     const failed = last !== undefined && last.code !== 0;
+    const command = `docker run${state === "running" ? " -d" : ""}${name === undefined ? "" : ` --name ${name}`} ${image ?? "IMAGE"}`;
     const hint = failed
-        ? `Your last \`docker run\` failed. ${(await whyItFailed(last, context)) ?? "The end of its output in the terminal shows why."}`
-        : `Create one with \`docker run${state === "running" ? " -d" : ""}${name === undefined ? "" : ` --name ${name}`} ${image ?? "IMAGE"}\`.`;
+        ? sentences(
+              msg("Your last `docker run` failed."),
+              (await whyItFailed(last, context)) ?? msg("The end of its output in the terminal shows why."),
+          )
+        : msg("Create one with `{command}`.", { command });
     const all = await allContainers(context);
     return fail("container.missing", {
-        message: `There is no container ${what}, running or stopped. ${hint}`,
+        message: sentences(
+            name === undefined
+                ? msg("There is no container from {image}, running or stopped.", { image: image ?? "" })
+                : msg("There is no container named {name}, running or stopped.", { name }),
+            hint,
+        ),
         expected,
-        found: all.length === 0 ? "no containers" : spoken(all.map(one => `${callOf(one)} (${one.image})`)),
+        found: all.length === 0 ? msg("no containers") : list(all.map(one => `${callOf(one)} (${one.image})`)),
         excerpt: failed ? endOf(last) : undefined,
     });
 }

@@ -1,4 +1,5 @@
 /** Why a container is not in the state it should be in. */
+import { msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import type { ContainerDetails } from "../../../../machine/docker/docker";
 import type { CheckContext, RunningCommand } from "../../check";
 import { fail } from "./failures";
@@ -22,55 +23,77 @@ export async function stateProblem(
     const command = state === "created" && details.error === "" ? startingIn(context, details) : undefined;
     if (command && wanted.state !== "created")
         return fail("container.starting", {
-            message: `The container ${name} is still starting in terminal ${command.terminal}. Wait a moment, then check again.`,
-            expected: wanted.state ?? "a container that was started",
+            message: msg(
+                "The container {container} is still starting in terminal {terminal}. Wait a moment, then check again.",
+                { container: name, terminal: command.terminal },
+            ),
+            expected: wanted.state ?? msg("a container that was started"),
             found: state,
         });
     if (wanted.state === "running" && state === "running") return oldImage(wanted, details, context);
     if (wanted.state === "running") return notRunning(details, context);
     if (state === "running" && (wanted.state === "exited" || wanted.exitCode !== undefined))
         return fail("container.running", {
-            message: `The container ${name} is still running. ${wayToEnd(name, wanted.exitCode)}`,
-            expected: wanted.exitCode === undefined ? "exited" : `exit code ${wanted.exitCode}`,
+            message: sentences(
+                msg("The container {container} is still running.", { container: name }),
+                wayToEnd(name, wanted.exitCode),
+            ),
+            expected: wanted.exitCode === undefined ? "exited" : msg("exit code {code}", { code: wanted.exitCode }),
             found: state,
         });
     if (wanted.state !== undefined && wanted.state !== state)
         return fail(state === "running" ? "container.running" : "container.wrong-state", {
-            message: `The container ${name} is in the state "${state}", but this step asks for "${wanted.state}".${waysTo[wanted.state]?.(name) ?? ""}`,
+            message: sentences(
+                msg('The container {container} is in the state "{state}", but this step asks for "{wanted}".', {
+                    container: name,
+                    state,
+                    wanted: wanted.state,
+                }),
+                waysTo[wanted.state]?.(name),
+            ),
             expected: wanted.state,
             found: state,
         });
     if (wanted.exitCode !== undefined && details.exitCode !== wanted.exitCode)
         return fail("container.wrong-exit-code", {
-            message: `The container ${name} exited with code ${details.exitCode}, but this step asks for ${wanted.exitCode}. Remove it, and run one whose command exits with ${wanted.exitCode}. Its last lines of output are below.`,
-            expected: `exit code ${wanted.exitCode}`,
-            found: `exit code ${details.exitCode}`,
+            message: msg(
+                "The container {container} exited with code {code}, but this step asks for {wanted}. Remove it, and run one whose command exits with {wanted}. Its last lines of output are below.",
+                { container: name, code: details.exitCode, wanted: wanted.exitCode },
+            ),
+            expected: msg("exit code {code}", { code: wanted.exitCode }),
+            found: msg("exit code {code}", { code: details.exitCode }),
             excerpt: await logOf(context, details.id),
         });
     return undefined;
 }
 
 /** Who asks for an exit code wants the program to end by itself; from 129 on a signal has ended it. */
-function wayToEnd(name: string, exitCode: number | undefined): string {
-    if (exitCode === undefined) return `Stop it with \`docker stop ${name}\`.`;
-    if (exitCode > 128) return `Kill it with \`docker kill ${name}\`.`;
-    return `Wait until it has exited, then check again: \`docker wait ${name}\` tells you when.`;
+function wayToEnd(name: string, exitCode: number | undefined): Translatable {
+    if (exitCode === undefined) return msg("Stop it with `docker stop {container}`.", { container: name });
+    if (exitCode > 128) return msg("Kill it with `docker kill {container}`.", { container: name });
+    return msg("Wait until it has exited, then check again: `docker wait {container}` tells you when.", {
+        container: name,
+    });
 }
 
-/** How a container gets into a state, a sentence after a space. */
-const waysTo: Partial<Record<ContainerDetails["state"], (name: string) => string>> = {
-    paused: name => ` \`docker pause ${name}\` pauses it while it is running.`,
-    exited: name => ` \`docker stop ${name}\` stops it while it is running.`,
-    created: () => " `docker create` makes a container without starting it.",
+/** How a container gets into a state. */
+const waysTo: Partial<Record<ContainerDetails["state"], (name: string) => Translatable>> = {
+    paused: name => msg("`docker pause {container}` pauses it while it is running.", { container: name }),
+    exited: name => msg("`docker stop {container}` stops it while it is running.", { container: name }),
+    created: () => msg("`docker create` makes a container without starting it."),
 };
 
 async function oldImage(wanted: Wanted, details: ContainerDetails, context: CheckContext): Promise<Fail | undefined> {
-    const image = wanted.image === undefined ? undefined : await imageDetails(context, wanted.image);
+    if (wanted.image === undefined) return undefined;
+    const image = await imageDetails(context, wanted.image);
     if (!image || image.id === details.imageId) return undefined;
     return fail("container.old-image", {
-        message: `The container ${details.name} is still running an older build of ${wanted.image}. Remove it with \`docker rm -f ${details.name}\` and run it again: a container keeps the image it was created from.`,
-        expected: `a container from the current ${wanted.image}`,
-        found: "a container from an older build",
+        message: msg(
+            "The container {container} is still running an older build of {image}. Remove it with `docker rm -f {container}` and run it again: a container keeps the image it was created from.",
+            { container: details.name, image: wanted.image },
+        ),
+        expected: msg("a container from the current {image}", { image: wanted.image }),
+        found: msg("a container from an older build"),
     });
 }
 
@@ -80,22 +103,34 @@ async function notRunning(details: ContainerDetails, context: CheckContext): Pro
     if (state === "created") return notStarted(details, context);
     if (state === "paused")
         return fail("container.paused", {
-            message: `The container ${name} is paused. Resume it with \`docker unpause ${name}\`.`,
+            message: msg("The container {container} is paused. Resume it with `docker unpause {container}`.", {
+                container: name,
+            }),
             expected,
             found: state,
         });
     const log = await logOf(context, details.id);
-    const ended = `exit code ${exitCode}`;
     if (details.oomKilled)
         return fail("container.out-of-memory", {
-            message: `The kernel killed the container ${name} because it used more memory than its limit of ${details.memoryLimit >> 20} MB. Remove it and run it again with a higher limit after \`-m\`, or make it use less memory.`,
+            message: msg(
+                "The kernel killed the container {container} because it used more memory than its limit of {limit} MB. Remove it and run it again with a higher limit after `-m`, or make it use less memory.",
+                { container: name, limit: details.memoryLimit >> 20 },
+            ),
             expected,
-            found: ended,
+            found: msg("exit code {code}", { code: exitCode }),
             excerpt: log,
         });
     if (state === "restarting")
         return fail("container.restarting", {
-            message: `The container ${name} keeps restarting: it exits with code ${exitCode} each time. Its last lines of output are below. ${adviceFromLog(log) || `Fix the error that they report, remove ${name}, and run it again.`}`,
+            message: sentences(
+                msg("The container {container} keeps restarting: it exits with code {code} each time.", {
+                    container: name,
+                    code: exitCode,
+                }),
+                msg("Its last lines of output are below."),
+                adviceFromLog(log) ||
+                    msg("Fix the error that they report, remove {container}, and run it again.", { container: name }),
+            ),
             expected,
             found: state,
             excerpt: log,
@@ -104,43 +139,65 @@ async function notRunning(details: ContainerDetails, context: CheckContext): Pro
     // 128 + SIGKILL, 128 + SIGTERM: what docker stop, kill and rm leave behind
     if ((exitCode === 137 || exitCode === 143) && !/Traceback|Error/.test(log))
         return fail("container.stopped", {
-            message: `The container ${name}, image ${image}, was stopped. Start it again with \`docker start ${name}\`.`,
+            message: msg(
+                "The container {container}, image {image}, was stopped. Start it again with `docker start {container}`.",
+                { container: name, image },
+            ),
             expected,
-            found: `stopped, ${ended}`,
+            found: msg("stopped, exit code {code}", { code: exitCode }),
             excerpt: log,
         });
     if (wasInterrupted(details, context))
         return fail("container.interrupted", {
-            message: `You interrupted the container ${name} with Ctrl+C: it ran in the foreground. Remove it with \`docker rm ${name}\` and run it again with \`-d\` before ${image}. Then it keeps running while you use the terminal.`,
+            message: msg(
+                "You interrupted the container {container} with Ctrl+C: it ran in the foreground. Remove it with `docker rm {container}` and run it again with `-d` before {image}. Then it keeps running while you use the terminal.",
+                { container: name, image },
+            ),
             expected,
-            found: "interrupted with Ctrl+C",
+            found: msg("interrupted with Ctrl+C"),
             excerpt: log,
         });
-    const said = log === "" ? "It printed nothing." : "Its last lines of output are below.";
+    const said = log === "" ? msg("It printed nothing.") : msg("Its last lines of output are below.");
     const advice = misplacedFlag(details) || adviceFromLog(log) || endedByItself(exitCode, name);
     return fail("container.exited", {
-        message: `The container ${name}, image ${image}, exited with code ${exitCode}. ${said} ${advice}`.trim(),
+        message: sentences(
+            msg("The container {container}, image {image}, exited with code {code}.", {
+                container: name,
+                image,
+                code: exitCode,
+            }),
+            said,
+            advice,
+        ),
         expected,
-        found: `exited with code ${exitCode}`,
+        found: msg("exited with code {code}", { code: exitCode }),
         excerpt: log,
     });
 }
 
 /** "docker run IMAGE -p 5000:5000" passes -p to the program. */
-export function misplacedFlag({ image, command }: ContainerDetails): string {
+export function misplacedFlag({ image, command }: ContainerDetails): Translatable | undefined {
     const at = command.findIndex(
         (word, index) =>
             /^(-d|--name|--rm|-it|-p\d*:?\d*|--publish)$/.test(word) &&
             (word !== "-p" || /^\d+:\d+$/.test(command[index + 1] ?? "")),
     );
-    if (at < 0) return "";
-    return `You wrote \`${command[at]}\` after ${image}, so it was passed to the program in the container. Put Docker's options before the image name.`;
+    if (at < 0) return undefined;
+    return msg(
+        "You wrote `{option}` after {image}, so it was passed to the program in the container. Put Docker's options before the image name.",
+        { option: command[at]!, image },
+    );
 }
 
-function endedByItself(exitCode: number, name: string): string {
+function endedByItself(exitCode: number, name: string): Translatable {
     if (exitCode !== 0)
-        return `\`docker logs ${name}\` shows everything it printed. Fix the cause, remove the container, and run a new one.`;
-    return "A container runs only as long as its main process, and this one has exited. Run one whose command keeps running: check what you typed after the image name, or ENTRYPOINT and CMD in the Dockerfile.";
+        return msg(
+            "`docker logs {container}` shows everything it printed. Fix the cause, remove the container, and run a new one.",
+            { container: name },
+        );
+    return msg(
+        "A container runs only as long as its main process, and this one has exited. Run one whose command keeps running: check what you typed after the image name, or ENTRYPOINT and CMD in the Dockerfile.",
+    );
 }
 
 type Which = Pick<ContainerDetails, "name" | "image" | "id">;
@@ -180,9 +237,12 @@ export function foregroundProblem(details: ContainerDetails, { running }: CheckC
     if (!holding) return undefined;
     const { name } = details;
     return fail("container.holds-terminal", {
-        message: `The container ${name} is running in the foreground, attached to terminal ${holding.terminal}. Press Ctrl+C there, remove it with \`docker rm -f ${name}\`, and run it again with \`-d\`.`,
-        expected: "running in the background",
-        found: "running in the foreground",
+        message: msg(
+            "The container {container} is running in the foreground, attached to terminal {terminal}. Press Ctrl+C there, remove it with `docker rm -f {container}`, and run it again with `-d`.",
+            { container: name, terminal: holding.terminal },
+        ),
+        expected: msg("running in the background"),
+        found: msg("running in the foreground"),
     });
 }
 
@@ -191,7 +251,10 @@ async function notStarted(details: ContainerDetails, context: CheckContext): Pro
     const expected = "running";
     if (error === "")
         return fail("container.not-started", {
-            message: `The container ${name} was created but not started. Start it with \`docker start ${name}\`.`,
+            message: msg(
+                "The container {container} was created but not started. Start it with `docker start {container}`.",
+                { container: name },
+            ),
             expected,
             found: details.state,
         });
@@ -204,13 +267,18 @@ async function notStarted(details: ContainerDetails, context: CheckContext): Pro
         const holder = (await allContainers(context)).find(
             one => one.id !== details.id && one.ports.some(binding => binding.hostPort === port),
         );
-        const by = holder
-            ? `by the container ${callOf(holder)}. Remove that container with \`docker rm -f ${callOf(holder)}\``
-            : "by another process. Stop that process";
         return fail("container.port-taken", {
-            message: `The container ${name} could not start: host port ${port} is already in use ${by}, or choose another port. Then remove ${name} and run it again.`,
+            message: holder
+                ? msg(
+                      "The container {container} could not start: host port {port} is already in use by the container {holder}. Remove that container with `docker rm -f {holder}`, or choose another port. Then remove {container} and run it again.",
+                      { container: name, port, holder: callOf(holder) },
+                  )
+                : msg(
+                      "The container {container} could not start: host port {port} is already in use by another process. Stop that process, or choose another port. Then remove {container} and run it again.",
+                      { container: name, port },
+                  ),
             expected,
-            found: "not started",
+            found: msg("not started"),
             excerpt: error,
         });
     }
@@ -219,16 +287,32 @@ async function notStarted(details: ContainerDetails, context: CheckContext): Pro
             /"([^"]+)": (?:executable file not found|stat)/.exec(error)?.[1] ??
             /executable file `?([^`' ]+)/.exec(error)?.[1];
         return fail("container.program-missing", {
-            message: `The container ${name} could not start: the image has no program ${program ? `"${program}"` : "of that name"}. Look at ENTRYPOINT and CMD in the Dockerfile, and at what you typed after the image name. Then remove ${name} and run it again.`,
+            message: sentences(
+                program
+                    ? msg('The container {container} could not start: the image has no program "{program}".', {
+                          container: name,
+                          program,
+                      })
+                    : msg("The container {container} could not start: the image has no program of that name.", {
+                          container: name,
+                      }),
+                msg(
+                    "Look at ENTRYPOINT and CMD in the Dockerfile, and at what you typed after the image name. Then remove {container} and run it again.",
+                    { container: name },
+                ),
+            ),
             expected,
-            found: "not started",
+            found: msg("not started"),
             excerpt: error,
         });
     }
     return fail("container.not-started", {
-        message: `The engine could not start the container ${name}. Its message is below. Fix the cause, remove the container with \`docker rm ${name}\`, and run it again.`,
+        message: msg(
+            "The engine could not start the container {container}. Its message is below. Fix the cause, remove the container with `docker rm {container}`, and run it again.",
+            { container: name },
+        ),
         expected,
-        found: "not started",
+        found: msg("not started"),
         excerpt: error,
     });
 }

@@ -1,6 +1,6 @@
 /** The check kind `exec`: runs a program to look at something, in the guest or in a container. Only the author knows whether the program changes something. */
 import * as v from "valibot";
-import { msg } from "../../../../shared/i18n/message";
+import { authored, msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import { DrydockError } from "../../../../shared/errors";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { flag, pattern, text, wanted as looksFor, words } from "../../fields";
@@ -41,7 +41,13 @@ export const exec: CheckKind<ExecSpec> = {
     summary: "The exit code and output of a program, run in the VM or in a container.",
     schema,
     failures,
-    describe: spec => spec.wanted ?? `the result of \`${shellWords(spec.argv)}\`${spec.in ? ` in ${spec.in}` : ""}`,
+    describe: spec => {
+        if (spec.wanted !== undefined) return authored(spec.wanted);
+        const program = shellWords(spec.argv);
+        return spec.in
+            ? msg("the result of `{program}` in {container}", { program, container: spec.in })
+            : msg("the result of `{program}`", { program });
+    },
     acts: {
         when: "Runs only when the student presses Check, because a program may do anything. With `reads: true` it also runs by itself.",
         with: spec => spec.reads !== true,
@@ -74,47 +80,88 @@ async function run(spec: ExecSpec, context: CheckContext): Promise<CheckResult> 
     const { stdout, stderr, code } = await context
         .exec(argv, { cwd: "/workspace", signal: context.signal })
         .catch(asNotFound);
-    const where = spec.in ? ` in ${spec.in}` : "";
+    const wanted = spec.wanted === undefined ? undefined : authored(spec.wanted);
     const wantedCode = spec.code ?? 0;
     // The student did not run this program: they are told how to see what the check saw.
     const line = spec.in ? `docker exec ${spec.in} ${program}` : program;
-    const see = line.length > LONGEST_LINE ? "" : ` See for yourself with \`${line}\`.`;
-    const lacking = (what: string) =>
-        `${spec.wanted ? `This step asks for ${spec.wanted}, but the check did not find that.` : what}${see}`;
+    const see = line.length <= LONGEST_LINE && msg("See for yourself with `{command}`.", { command: line });
+    const lacking = (...what: Translatable[]): Translatable =>
+        sentences(
+            ...(wanted ? [msg("This step asks for {wanted}, but the check did not find that.", { wanted })] : what),
+            see,
+        );
     if (code !== wantedCode) {
         if (notFound.includes(code))
             return fail("exec.not-found", {
-                message: `The check tried to run \`${spec.argv[0]}\`${where}, but there is no such program. ${spec.in ? `Is ${spec.in} made from the image that this step asks for?` : "If you removed it, restarting the VM brings it back."}`,
+                message: spec.in
+                    ? msg(
+                          "The check tried to run `{program}` in {container}, but there is no such program. Is {container} made from the image that this step asks for?",
+                          { program: spec.argv[0]!, container: spec.in },
+                      )
+                    : msg(
+                          "The check tried to run `{program}`, but there is no such program. If you removed it, restarting the VM brings it back.",
+                          { program: spec.argv[0]! },
+                      ),
                 expected: program,
-                found: "no such program",
+                found: msg("no such program"),
                 excerpt: lastLines(stderr || stdout),
             });
         return fail("exec.wrong-code", {
             message: lacking(
-                `This step checks what \`${program}\`${where} does. ${wantedCode === 0 ? `It fails (exit code ${code}).` : `It exits with code ${code}, not ${wantedCode}.`}`,
+                spec.in
+                    ? msg("This step checks what `{program}` in {container} does.", { program, container: spec.in })
+                    : msg("This step checks what `{program}` does.", { program }),
+                wantedCode === 0
+                    ? msg("It fails (exit code {code}).", { code })
+                    : msg("It exits with code {code}, not {wantedCode}.", { code, wantedCode }),
             ),
-            expected: spec.wanted ?? `exit code ${wantedCode}`,
-            found: `exit code ${code}`,
+            expected: wanted ?? msg("exit code {code}", { code: wantedCode }),
+            found: msg("exit code {code}", { code }),
             excerpt: lastLines(stderr || stdout),
         });
     }
-    for (const [name, wantedText, found] of [
-        ["output", spec.stdout, stdout],
-        ["error output", spec.stderr, stderr],
-    ] as const)
+    for (const [stream, found] of [
+        ["stdout", stdout],
+        ["stderr", stderr],
+    ] as const) {
+        const wantedText = spec[stream];
         if (wantedText !== undefined && !(await toPattern(wantedText)).test(found))
             return fail("exec.wrong-output", {
-                message: lacking(
-                    `The ${name} of \`${program}\`${where} is not what this step asks for. It is shown below.`,
-                ),
-                expected: spec.wanted ?? "what the step describes",
-                found: found.trim() === "" ? "nothing" : found.trim().split("\n")[0]!,
+                message: lacking(wrongOutput(stream, program, spec.in)),
+                expected: wanted ?? msg("what the step describes"),
+                found: found.trim() === "" ? msg("nothing") : found.trim().split("\n")[0]!,
                 excerpt: firstLines(found),
             });
-    if (spec.wanted) return pass(`Found: ${spec.wanted}.`);
-    return pass(
-        spec.stdout === undefined && spec.stderr === undefined
-            ? `\`${program}\`${where} ${wantedCode === 0 ? "succeeds" : `exits with code ${wantedCode}`}.`
-            : `\`${program}\`${where} gives the expected output.`,
-    );
+    }
+    return pass(wanted ? msg("Found: {wanted}.", { wanted }) : success(spec, program));
+}
+
+function wrongOutput(stream: "stdout" | "stderr", program: string, container: string | undefined): Translatable {
+    if (stream === "stdout")
+        return container
+            ? msg("The output of `{program}` in {container} is not what this step asks for. It is shown below.", {
+                  program,
+                  container,
+              })
+            : msg("The output of `{program}` is not what this step asks for. It is shown below.", { program });
+    return container
+        ? msg("The error output of `{program}` in {container} is not what this step asks for. It is shown below.", {
+              program,
+              container,
+          })
+        : msg("The error output of `{program}` is not what this step asks for. It is shown below.", { program });
+}
+
+function success({ in: container, code = 0, stdout, stderr }: ExecSpec, program: string): Translatable {
+    if (stdout !== undefined || stderr !== undefined)
+        return container
+            ? msg("`{program}` in {container} gives the expected output.", { program, container })
+            : msg("`{program}` gives the expected output.", { program });
+    if (code === 0)
+        return container
+            ? msg("`{program}` in {container} succeeds.", { program, container })
+            : msg("`{program}` succeeds.", { program });
+    return container
+        ? msg("`{program}` in {container} exits with code {code}.", { program, container, code })
+        : msg("`{program}` exits with code {code}.", { program, code });
 }

@@ -1,5 +1,5 @@
-/** A Dockerfile's instructions as the checks compare them. Read by the same parser that the editor's help uses. */
-import { DockerfileParser, JSONInstruction } from "dockerfile-ast";
+/** A Dockerfile's instructions as the checks compare them. */
+import { msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import { closest } from "../../../../shared/text/closest";
 import { repairedList } from "./exec-form";
 
@@ -38,39 +38,12 @@ export const knownInstructions = [
     "WORKDIR",
 ];
 
-export function parseDockerfile(text: string): Instruction[] {
-    let stage = -1;
-    return DockerfileParser.parse(text)
-        .getInstructions()
-        .map(instruction => {
-            const name = instruction.getKeyword().toUpperCase();
-            if (name === "FROM") stage++;
-            const whole = instruction.getRawArgumentsContent() ?? "";
-            const flags = /^(--\S+\s+)+/.exec(whole)?.[0] ?? "";
-            const isList =
-                instruction instanceof JSONInstruction &&
-                instruction.getOpeningBracket() !== null &&
-                instruction.getClosingBracket() !== null;
-            return {
-                name,
-                line: instruction.getRange().start.line + 1,
-                arguments: oneLine(whole.slice(flags.length)),
-                flags: flags
-                    .trim()
-                    .split(/\s+/)
-                    .filter(flag => flag !== ""),
-                form: isList ? "exec" : "shell",
-                stage,
-            };
-        });
-}
-
 export interface Mistake {
     line: number;
     code:
         "file.unknown-instruction" | "file.no-from" | "file.no-arguments" | "file.no-destination" | "file.broken-list";
-    message: string;
-    expected: string;
+    message: Translatable;
+    expected: Translatable;
     found: string;
 }
 
@@ -82,8 +55,17 @@ export function mistakeIn(instructions: readonly Instruction[], path: string): M
             return {
                 line,
                 code: "file.unknown-instruction",
-                message: `Line ${line} of ${path} begins with ${name}, which is not a Dockerfile instruction.${near ? ` Did you mean ${near}?` : " If it continues the previous line, end that line with a backslash."}`,
-                expected: near ?? "an instruction",
+                message: sentences(
+                    msg("Line {line} of {path} begins with {word}, which is not a Dockerfile instruction.", {
+                        line,
+                        path,
+                        word: name,
+                    }),
+                    near
+                        ? msg("Did you mean {instruction}?", { instruction: near })
+                        : msg("If it continues the previous line, end that line with a backslash."),
+                ),
+                expected: near ?? msg("an instruction"),
                 found: name,
             };
         }
@@ -91,8 +73,12 @@ export function mistakeIn(instructions: readonly Instruction[], path: string): M
             return {
                 line,
                 code: "file.no-arguments",
-                message: `${name} in line ${line} of ${path} has no arguments. Add them, or remove the line.`,
-                expected: `${name} and its arguments`,
+                message: msg("{instruction} in line {line} of {path} has no arguments. Add them, or remove the line.", {
+                    instruction: name,
+                    line,
+                    path,
+                }),
+                expected: msg("{instruction} and its arguments", { instruction: name }),
                 found: name,
             };
         if (
@@ -102,15 +88,21 @@ export function mistakeIn(instructions: readonly Instruction[], path: string): M
             return {
                 line,
                 code: "file.no-destination",
-                message: `${name} in line ${line} of ${path} has no destination. After the source, write where it goes in the image; a dot means the working directory.`,
-                expected: "a source and a destination",
+                message: msg(
+                    "{instruction} in line {line} of {path} has no destination. After the source, write where it goes in the image; a dot means the working directory.",
+                    { instruction: name, line, path },
+                ),
+                expected: msg("a source and a destination"),
                 found: `${name} ${words}`,
             };
         if (form === "shell" && /^\[/.test(words) && ["CMD", "ENTRYPOINT"].includes(name) && !isJsonList(words))
             return {
                 line,
                 code: "file.broken-list",
-                message: `The list after ${name} in line ${line} of ${path} is malformed, so Docker reads it as a shell command. Put every word in double quotes, with commas between them: \`${name} ${repairedList(words)}\`.`,
+                message: msg(
+                    "The list after {instruction} in line {line} of {path} is malformed, so Docker reads it as a shell command. Put every word in double quotes, with commas between them: `{instruction} {list}`.",
+                    { instruction: name, line, path, list: repairedList(words) },
+                ),
                 expected: repairedList(words),
                 found: words,
             };
@@ -120,7 +112,10 @@ export function mistakeIn(instructions: readonly Instruction[], path: string): M
         return {
             line: first?.line ?? 1,
             code: "file.no-from",
-            message: `${path} must begin with FROM and the image to build on, but it begins with ${first?.name ?? "ARG"}. Put FROM on the first line.`,
+            message: msg(
+                "{path} must begin with FROM and the image to build on, but it begins with {instruction}. Put FROM on the first line.",
+                { path, instruction: first?.name ?? "ARG" },
+            ),
             expected: "FROM",
             found: first?.name ?? "ARG",
         };

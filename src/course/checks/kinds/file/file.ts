@@ -1,14 +1,16 @@
 /** The check kind `file`: a file in the workspace, its text, and the instructions of a Dockerfile. */
 import * as v from "valibot";
+import { authored, list, msg } from "../../../../shared/i18n/message";
 import { decodeText } from "../../../../shared/bytes/bytes";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { fail, fileFailures } from "./failures";
 import { ignoreProblem } from "./ignore";
 import { instructionProblem, instructionSchema } from "./instruction";
 import { missingFile } from "./missing";
-import { mistakeIn, parseDockerfile } from "./dockerfile";
+import { mistakeIn } from "./dockerfile";
 import { flag, pattern, text, texts, wanted } from "../../fields";
 import { around, firstLines, pass } from "../../outcome";
+import { loadPart } from "../../part";
 import { toPattern } from "../../patterns/patterns";
 
 const schema = v.strictObject({
@@ -43,10 +45,12 @@ export const file: CheckKind<FileSpec> = {
     summary: "A file in the workspace: that it exists, its text, or the instructions of a Dockerfile.",
     schema,
     failures: fileFailures,
-    describe: spec => {
-        if (spec.exists === false) return `no file ${spec.path}`;
-        const instructions = spec.instruction?.map(one => one.name).join(", ");
-        return `the file ${spec.path}${instructions ? ` with ${instructions}` : spec.contains ? ` with "${spec.contains.join('", "')}"` : ""}`;
+    describe: ({ path, exists, instruction, contains }) => {
+        if (exists === false) return msg("no file {path}", { path });
+        const contents = instruction?.length ? instruction.map(one => one.name) : contains?.map(one => `"${one}"`);
+        return contents
+            ? msg("the file {path} with {contents}", { path, contents: list(contents, "commas") })
+            : msg("the file {path}", { path });
     },
     about: ({ path }) => `file ${path}`,
     run,
@@ -58,37 +62,41 @@ async function run(spec: FileSpec, context: CheckContext): Promise<CheckResult> 
     if (spec.exists === false)
         return entry
             ? fail("file.still-there", {
-                  message: `The file ${path} is still there. Remove it with \`rm ${path}\`.`,
-                  expected: "no such file",
+                  message: msg("The file {path} is still there. Remove it with `rm {path}`.", { path }),
+                  expected: msg("no such file"),
                   found: path,
               })
-            : pass(`There is no file ${path}.`);
+            : pass(msg("There is no file {path}.", { path }));
     if (!entry) return missingFile(path, context);
     if (entry.kind === "folder")
         return fail("file.is-folder", {
-            message: `${path} is a folder, but this step asks for a file of that name. Rename the folder or remove it, then create the file.`,
-            expected: "a file",
-            found: "a folder",
+            message: msg(
+                "{path} is a folder, but this step asks for a file of that name. Rename the folder or remove it, then create the file.",
+                { path },
+            ),
+            expected: msg("a file"),
+            found: msg("a folder"),
         });
     const content = decodeText(
         await context.memo(`file ${path}`, () => context.workspace.read(path, { signal: context.signal })),
     );
     if (content.trim() === "")
         return fail("file.empty", {
-            message: `${path} is empty. Write it in the editor and save it.`,
-            expected: "some text",
-            found: "an empty file",
+            message: msg("{path} is empty. Write it in the editor and save it.", { path }),
+            expected: msg("some text"),
+            found: msg("an empty file"),
         });
     return (
         (await dockerfileProblem(spec, content)) ??
         ignoreProblem(spec, content) ??
         (await textProblem(spec, content)) ??
-        pass(`${path} has what this step asks for.`)
+        pass(msg("{path} has what this step asks for.", { path }))
     );
 }
 
 async function dockerfileProblem({ path, instruction }: FileSpec, content: string): Promise<CheckResult | undefined> {
     if (!instruction) return undefined;
+    const { parseDockerfile } = await loadPart(import("./parse-dockerfile"));
     const instructions = parseDockerfile(content);
     const mistake = mistakeIn(instructions, path);
     if (mistake) {
@@ -110,10 +118,13 @@ async function textProblem(spec: FileSpec, content: string): Promise<CheckResult
         const otherCase = spaced.toLowerCase().includes(oneSpace(missing).toLowerCase());
         return fail("file.lacks-text", {
             message: otherCase
-                ? `${path} contains "${missing}" with different capitalization. Case matters here, so correct it and save.`
-                : `${path} does not contain "${missing}". Add it, and save the file.`,
+                ? msg(
+                      '{path} contains "{text}" with different capitalization. Case matters here, so correct it and save.',
+                      { path, text: missing },
+                  )
+                : msg('{path} does not contain "{text}". Add it, and save the file.', { path, text: missing }),
             expected: missing,
-            found: otherCase ? "the text with different capitalization" : "no such text",
+            found: otherCase ? msg("the text with different capitalization") : msg("no such text"),
             excerpt: firstLines(content),
         });
     }
@@ -121,8 +132,11 @@ async function textProblem(spec: FileSpec, content: string): Promise<CheckResult
     if (unwanted !== undefined) {
         const line = content.split("\n").findIndex(one => oneSpace(one).includes(oneSpace(unwanted))) + 1;
         return fail("file.holds-text", {
-            message: `${path} still contains "${unwanted}"${line > 0 ? ` (line ${line})` : ""}. Remove it.`,
-            expected: `no "${unwanted}"`,
+            message:
+                line > 0
+                    ? msg('{path} still contains "{text}" (line {line}). Remove it.', { path, text: unwanted, line })
+                    : msg('{path} still contains "{text}". Remove it.', { path, text: unwanted }),
+            expected: msg('no "{text}"', { text: unwanted }),
             found: unwanted,
             ...(line > 0 && { excerpt: around(content, line), at: { path, line } }),
         });
@@ -130,10 +144,12 @@ async function textProblem(spec: FileSpec, content: string): Promise<CheckResult
     if (spec.matches !== undefined && !(await toPattern(spec.matches)).test(content))
         return fail("file.no-match", {
             message: spec.wanted
-                ? `${path} is incomplete. This step asks for ${spec.wanted}.`
-                : `${path} does not contain what this step asks for. Compare it with the step's instructions.`,
-            expected: spec.wanted ?? "what the step shows",
-            found: "a file without it",
+                ? msg("{path} is incomplete. This step asks for {wanted}.", { path, wanted: authored(spec.wanted) })
+                : msg("{path} does not contain what this step asks for. Compare it with the step's instructions.", {
+                      path,
+                  }),
+            expected: spec.wanted ? authored(spec.wanted) : msg("what the step shows"),
+            found: msg("a file without it"),
             excerpt: firstLines(content),
         });
     return undefined;

@@ -1,4 +1,5 @@
 /** Whether a .dockerignore file excludes some paths from the build context and keeps others. */
+import { msg } from "../../../../shared/i18n/message";
 import { around, firstLines, type Fail } from "../../outcome";
 import { fail } from "./failures";
 import { decidingRule, parseRules, type Rule } from "./ignore-rules";
@@ -16,8 +17,11 @@ export function ignoreProblem({ path, ignores = [], keeps = [] }: Wanted, conten
     const malformed = rules.find(rule => rule.tokens === undefined);
     if (malformed)
         return fail("file.bad-ignore-pattern", {
-            message: `Line ${malformed.line} of ${path} is not a valid pattern, so every build fails. Correct it or remove it, and save.`,
-            expected: "a valid pattern",
+            message: msg(
+                "Line {line} of {path} is not a valid pattern, so every build fails. Correct it or remove it, and save.",
+                { line: malformed.line, path },
+            ),
+            expected: msg("a valid pattern"),
             found: malformed.text,
             ...place(malformed),
         });
@@ -26,10 +30,16 @@ export function ignoreProblem({ path, ignores = [], keeps = [] }: Wanted, conten
         if (rule && !rule.isException) continue;
         return fail("file.not-ignored", {
             message: rule
-                ? `Line ${rule.line} of ${path}, \`${rule.text}\`, puts ${name} back into the build context. The last matching line wins: change that line or the order, and save.`
-                : `No line of ${path} matches ${name}, so it is still in the build context. Add its path or a pattern for it, and save.`,
-            expected: `${name} excluded`,
-            found: `${name} included`,
+                ? msg(
+                      "Line {line} of {path}, `{pattern}`, puts {file} back into the build context. The last matching line wins: change that line or the order, and save.",
+                      { line: rule.line, path, pattern: rule.text, file: name },
+                  )
+                : msg(
+                      "No line of {path} matches {file}, so it is still in the build context. Add its path or a pattern for it, and save.",
+                      { path, file: name },
+                  ),
+            expected: msg("{file} excluded", { file: name }),
+            found: msg("{file} included", { file: name }),
             ...(rule ? place(rule) : { excerpt: firstLines(content) }),
         });
     }
@@ -37,9 +47,12 @@ export function ignoreProblem({ path, ignores = [], keeps = [] }: Wanted, conten
         const rule = decidingRule(rules, name);
         if (!rule || rule.isException) continue;
         return fail("file.ignored", {
-            message: `Line ${rule.line} of ${path}, \`${rule.text}\`, excludes ${name}, which must stay in the build context. Make the pattern narrower or add \`!${name}\` below it, and save.`,
-            expected: `${name} included`,
-            found: `${name} excluded`,
+            message: msg(
+                "Line {line} of {path}, `{pattern}`, excludes {file}, which must stay in the build context. Make the pattern narrower or add `!{file}` below it, and save.",
+                { line: rule.line, path, pattern: rule.text, file: name },
+            ),
+            expected: msg("{file} included", { file: name }),
+            found: msg("{file} excluded", { file: name }),
             ...place(rule),
         });
     }

@@ -1,11 +1,12 @@
 /** One instruction that a Dockerfile must contain. */
 import * as v from "valibot";
+import { list, msg, sentences, type Translatable } from "../../../../shared/i18n/message";
 import { knownInstructions, plainArguments, type Instruction } from "./dockerfile";
 import { execForm } from "./exec-form";
 import { fail } from "./failures";
 import { spellingsOf, usualArguments, usualCommands } from "./spellings";
 import { count, pattern, texts, wanted as words } from "../../fields";
-import { times, type Fail } from "../../outcome";
+import type { Fail } from "../../outcome";
 import { toPattern, type Pattern } from "../../patterns/patterns";
 
 const instructionName = v.pipe(
@@ -59,23 +60,38 @@ export async function instructionProblem(
     if (wanted.count !== undefined) {
         if (fitting.length === wanted.count) return undefined;
         return fail("file.wrong-count", {
-            message: `${path} has \`${expected}\` ${times(fitting.length)}, but this step asks for ${wanted.count}. ${fitting.length > wanted.count ? "Remove the rest." : "Add what is missing."}`,
+            message: sentences(
+                msg(
+                    "{path} has `{instruction}` {count, plural, =1 {once} =2 {twice} other {# times}}, but this step asks for {wanted}.",
+                    { path, instruction: expected, count: fitting.length, wanted: wanted.count },
+                ),
+                fitting.length > wanted.count ? msg("Remove the rest.") : msg("Add what is missing."),
+            ),
             expected: `${wanted.count}`,
             found: `${fitting.length}`,
         });
     }
     if (same.length === 0)
         return fail("file.no-instruction", {
-            message: `${path} has no ${name}. Add \`${expected}\`.`,
+            message: msg("{path} has no {name}. Add `{instruction}`.", { path, name, instruction: expected }),
             expected,
-            found: `no ${name}`,
+            found: msg("no {instruction}", { instruction: name }),
         });
     if (fitting.length === 0) return wrongArguments(wanted, same, path);
     const inForm = fitting.filter(one => wanted.form === undefined || one.form === wanted.form);
     if (inForm.length === 0)
         return fail("file.wrong-form", {
-            message: `${name} in line ${fitting[0]!.line} of ${path} is written in ${fitting[0]!.form} form. ${wanted.form === "exec" ? `Write it as a list: \`${name} ${execForm(fitting[0]!.arguments)}\`.` : "Write it as a plain command, without brackets and commas."}`,
-            expected: `${wanted.form} form`,
+            message:
+                wanted.form === "exec"
+                    ? msg(
+                          "{instruction} in line {line} of {path} is written in shell form. Write it as a list: `{instruction} {list}`.",
+                          { instruction: name, line: fitting[0]!.line, path, list: execForm(fitting[0]!.arguments) },
+                      )
+                    : msg(
+                          "{instruction} in line {line} of {path} is written in exec form. Write it as a plain command, without brackets and commas.",
+                          { instruction: name, line: fitting[0]!.line, path },
+                      ),
+            expected: wanted.form === "exec" ? msg("exec form") : msg("shell form"),
             found: `${name} ${fitting[0]!.arguments}`,
             at: { path, line: fitting[0]!.line },
         });
@@ -106,13 +122,26 @@ function contains(spellings: readonly string[], part: string): boolean {
 
 function wrongArguments(wanted: InstructionSpec, same: readonly Instruction[], path: string): Fail {
     const found = same.map(one => `${one.name} ${one.arguments}`);
-    const lines = same.map(one => one.line).join(", ");
+    const lines = list(
+        same.map(one => one.line),
+        "commas",
+    );
     const isDescribed = wanted.matches === undefined || wanted.wanted !== undefined;
     return fail("file.wrong-arguments", {
         message: isDescribed
-            ? `${path} has ${wanted.name} (line ${lines}), but not \`${inWords(wanted)}\`. Correct it or add it, and save.`
-            : `${path} has ${wanted.name} (line ${lines}), but not with the arguments that this step asks for. Compare it with the step's instructions, and save.`,
-        expected: isDescribed ? inWords(wanted) : `the ${wanted.name} that the step describes`,
+            ? msg("{path} has {name} (line {lines}), but not `{instruction}`. Correct it or add it, and save.", {
+                  path,
+                  name: wanted.name,
+                  lines,
+                  instruction: inWords(wanted),
+              })
+            : msg(
+                  "{path} has {instruction} (line {lines}), but not with the arguments that this step asks for. Compare it with the step's instructions, and save.",
+                  { path, instruction: wanted.name, lines },
+              ),
+        expected: isDescribed
+            ? inWords(wanted)
+            : msg("the {instruction} that the step describes", { instruction: wanted.name }),
         found: found.join("; "),
         excerpt: same.map(one => `${one.line}  ${one.name} ${one.arguments}`).join("\n"),
         at: { path, line: same[0]!.line },
@@ -136,25 +165,65 @@ function inPlace(wanted: InstructionSpec, one: Instruction, all: readonly Instru
 }
 
 function wrongOrder(wanted: InstructionSpec, one: Instruction, all: readonly Instruction[], path: string): Fail {
-    const where = [wanted.before && `before ${wanted.before}`, wanted.after && `after ${wanted.after}`]
-        .filter(part => part)
-        .join(" and ");
     for (const other of [wanted.before, wanted.after])
         if (other !== undefined && !all.some(isAt(other, all)))
             return fail("file.no-instruction", {
-                message: `${path} has no \`${other}\`. Add it.`,
+                message: msg("{path} has no `{instruction}`. Add it.", { path, instruction: other }),
                 expected: other,
-                found: `no ${other}`,
+                found: msg("no {instruction}", { instruction: other }),
             });
+    const { move, expected } = rightPlace(wanted, path, one.line);
     return fail("file.wrong-order", {
-        message: `Move \`${inWords(wanted)}\` ${where} in ${path}; it is in line ${one.line}. The order decides what exists when an instruction runs, and what is rebuilt after a change.`,
-        expected: where,
-        found: `line ${one.line}`,
+        message: sentences(
+            move,
+            msg("The order decides what exists when an instruction runs, and what is rebuilt after a change."),
+        ),
+        expected,
+        found: msg("line {line}", { line: one.line }),
         at: { path, line: one.line },
         excerpt: all.map(each => `${each === one ? ">" : " "} ${each.line}  ${each.name} ${each.arguments}`).join("\n"),
     });
 }
 
-/** As it would stand in the file. */
+function rightPlace(
+    wanted: InstructionSpec,
+    path: string,
+    line: number,
+): { move: Translatable; expected: Translatable } {
+    const { before: next = "", after: previous = "" } = wanted;
+    const instruction = inWords(wanted);
+    if (previous === "")
+        return {
+            move: msg("Move `{instruction}` before {next} in {path}; it is in line {line}.", {
+                instruction,
+                next,
+                path,
+                line,
+            }),
+            expected: msg("before {next}", { next }),
+        };
+    if (next === "")
+        return {
+            move: msg("Move `{instruction}` after {previous} in {path}; it is in line {line}.", {
+                instruction,
+                previous,
+                path,
+                line,
+            }),
+            expected: msg("after {previous}", { previous }),
+        };
+    return {
+        move: msg("Move `{instruction}` before {next} and after {previous} in {path}; it is in line {line}.", {
+            instruction,
+            next,
+            previous,
+            path,
+            line,
+        }),
+        expected: msg("before {next} and after {previous}", { next, previous }),
+    };
+}
+
+/** As it would stand in the file, and so never translated. */
 const inWords = ({ wanted: said, name, arguments: all, contains }: InstructionSpec) =>
     said?.replaceAll("`", "") ?? [name, all?.[0] ?? contains?.join(" … ") ?? ""].join(" ").trim();

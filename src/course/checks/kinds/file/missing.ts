@@ -1,11 +1,12 @@
 /** For a file that does not exist: is there one in different case, in another folder, or with another extension? */
+import { list, msg, type Translatable } from "../../../../shared/i18n/message";
 import type { FileEntry } from "../../../../machine/agent/agent";
 import type { VolumeDetails } from "../../../../machine/docker/docker";
 import type { CheckContext } from "../../check";
 import { fail } from "./failures";
 import { closest } from "../../../../shared/text/closest";
 import { allVolumes } from "../../inspect/look";
-import { spoken, type Fail } from "../../outcome";
+import type { Fail } from "../../outcome";
 
 /** A longer list would bury the sentence. */
 const shown = 8;
@@ -19,16 +20,22 @@ export async function missingFile(path: string, context: CheckContext): Promise<
     const otherCase = files.find(one => one.toLowerCase() === path.toLowerCase());
     if (otherCase)
         return fail("file.other-case", {
-            message: `There is ${otherCase}, but this step asks for ${path}: file names are case-sensitive. Rename it with \`mv ${otherCase} ${path}\`.`,
+            message: msg(
+                "There is {other}, but this step asks for {path}: file names are case-sensitive. Rename it with `mv {other} {path}`.",
+                { other: otherCase, path },
+            ),
             expected,
             found: otherCase,
         });
     const volume = await volumeOf(path, context);
     if (volume)
         return fail("file.in-volume", {
-            message: `There is no ${path}, but there is a volume called ${volume.name}: after \`-v\`, a name without \`./\` in front is a volume. Run your command again with \`./${volume.name}\`.`,
+            message: msg(
+                "There is no {path}, but there is a volume called {volume}: after `-v`, a name without `./` in front is a volume. Run your command again with `./{volume}`.",
+                { path, volume: volume.name },
+            ),
             expected,
-            found: `the volume ${volume.name}`,
+            found: msg("the volume {volume}", { volume: volume.name }),
         });
     // Files of earlier steps have their own purpose, so nobody is told to move them.
     const elsewhere = entries.find(
@@ -36,7 +43,11 @@ export async function missingFile(path: string, context: CheckContext): Promise<
     )?.path;
     if (elsewhere)
         return fail("file.other-folder", {
-            message: `${baseName(path)} is in another folder: ${elsewhere}. Move it with \`mv ${elsewhere} ${path}\`.`,
+            message: msg("{name} is in another folder: {elsewhere}. Move it with `mv {elsewhere} {path}`.", {
+                name: baseName(path),
+                elsewhere,
+                path,
+            }),
             expected,
             found: elsewhere,
         });
@@ -46,12 +57,15 @@ export async function missingFile(path: string, context: CheckContext): Promise<
         closest(path, others);
     if (near)
         return fail("file.similar-name", {
-            message: `There is no ${path}, but there is ${near}. Rename it with \`mv ${near} ${path}\`.`,
+            message: msg("There is no {path}, but there is {similar}. Rename it with `mv {similar} {path}`.", {
+                path,
+                similar: near,
+            }),
             expected,
             found: near,
         });
     return fail("file.missing", {
-        message: `There is no file ${path}. Create it in the editor and save it.`,
+        message: msg("There is no file {path}. Create it in the editor and save it.", { path }),
         expected,
         found: listed(entries),
     });
@@ -68,11 +82,14 @@ async function volumeOf(path: string, context: CheckContext): Promise<VolumeDeta
     }
 }
 
-function listed(entries: readonly FileEntry[]): string {
+function listed(entries: readonly FileEntry[]): Translatable {
     const names = entries.filter(entry => !entry.path.includes("/")).map(entry => entry.path);
-    return names.length === 0
-        ? "an empty workspace"
-        : spoken(names.length > shown ? [...names.slice(0, shown), `${names.length - shown} more`] : names);
+    if (names.length === 0) return msg("an empty workspace");
+    if (names.length <= shown) return list(names);
+    return msg("{files} and {count} more", {
+        files: list(names.slice(0, shown), "commas"),
+        count: names.length - shown,
+    });
 }
 
 const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);

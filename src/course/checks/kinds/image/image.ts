@@ -1,12 +1,13 @@
 /** The check kind `image`: an image with a name and tag, built as wanted. */
 import * as v from "valibot";
+import { list, msg } from "../../../../shared/i18n/message";
 import type { ImageDetails } from "../../../../machine/docker/docker";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { count, flag, pairs, text, texts, words } from "../../fields";
 import { fail, imageFailures } from "./failures";
 import { leftWithoutName, missing } from "./missing";
 import { historyOf, imageDetails } from "../../inspect/look";
-import { pass, shellWords, spoken, type Fail } from "../../outcome";
+import { pass, shellWords, type Fail } from "../../outcome";
 import { samePath } from "../../inspect/paths";
 import { sameCommand } from "../../inspect/programs";
 import { plainArguments } from "../file/dockerfile";
@@ -49,28 +50,36 @@ export const image: CheckKind<ImageSpec> = {
     summary: "An image: its name, tag, and the settings from its Dockerfile.",
     schema,
     failures: imageFailures,
-    describe: spec => (spec.exists === false ? `no image ${spec.ref}` : `the image ${spec.ref}`),
+    describe: ({ ref, exists }) =>
+        exists === false ? msg("no image {image}", { image: ref }) : msg("the image {image}", { image: ref }),
     about: ({ ref }) => `image ${ref}`,
     run,
 };
 
 async function run(spec: ImageSpec, context: CheckContext): Promise<CheckResult> {
-    const details = await imageDetails(context, spec.ref);
+    const { ref } = spec;
+    const details = await imageDetails(context, ref);
     if (spec.exists === false)
         return details
             ? fail("image.still-there", {
-                  message: `The image ${spec.ref} is still there. Remove it with \`docker rmi ${spec.ref}\`.`,
-                  expected: "no such image",
-                  found: spec.ref,
+                  message: msg("The image {image} is still there. Remove it with `docker rmi {image}`.", {
+                      image: ref,
+                  }),
+                  expected: msg("no such image"),
+                  found: ref,
               })
-            : ((spec.history && (await leftWithoutName(spec.ref, spec.history, context))) ??
-                  pass(`There is no image ${spec.ref}.`));
-    if (!details) return missing(spec.ref, context);
+            : ((spec.history && (await leftWithoutName(ref, spec.history, context))) ??
+                  pass(msg("There is no image {image}.", { image: ref })));
+    if (!details) return missing(ref, context);
     return (
         programProblem(spec, details) ??
         settingsProblem(spec, details) ??
         (await buildProblem(spec, details, context)) ??
-        pass(`The image ${spec.ref} ${Object.keys(spec).length > 1 ? "is the right one" : "exists"}.`)
+        pass(
+            Object.keys(spec).length > 1
+                ? msg("The image {image} is the right one.", { image: ref })
+                : msg("The image {image} exists.", { image: ref }),
+        )
     );
 }
 
@@ -89,21 +98,30 @@ function programProblem(spec: ImageSpec, { entrypoint, command, env }: ImageDeta
     ] as const) {
         if (!wanted || fits(name, found, wanted)) continue;
         const asJson = JSON.stringify(wanted).replaceAll(",", ", ");
-        const shown = found.length === 0 ? "none" : JSON.stringify(found).replaceAll(",", ", ");
+        const shown = JSON.stringify(found).replaceAll(",", ", ");
         if (found.length === 0)
             return fail(name === "CMD" ? "image.no-command" : "image.no-entrypoint", {
-                message: `The image ${ref} has no ${name}. Add \`${name} ${asJson}\` to the Dockerfile and build again.`,
+                message: msg(
+                    "The image {image} has no {instruction}. Add `{instruction} {wanted}` to the Dockerfile and build again.",
+                    { image: ref, instruction: name, wanted: asJson },
+                ),
                 expected: `${name} ${asJson}`,
-                found: shown,
+                found: msg("none"),
             });
         if (shell(found) && !shell(wanted))
             return fail("image.shell-form", {
-                message: `The ${name} of ${ref} is in shell form, so a shell starts the program. Write it as a list: \`${name} ${asJson}\`.`,
+                message: msg(
+                    "The {instruction} of {image} is in shell form, so a shell starts the program. Write it as a list: `{instruction} {wanted}`.",
+                    { instruction: name, image: ref, wanted: asJson },
+                ),
                 expected: `${name} ${asJson}`,
                 found: `${name} ${shown}`,
             });
         return fail(name === "CMD" ? "image.wrong-command" : "image.wrong-entrypoint", {
-            message: `The ${name} of ${ref} is \`${shown}\`, but this step asks for \`${asJson}\`. Change the Dockerfile and build again.`,
+            message: msg(
+                "The {instruction} of {image} is `{found}`, but this step asks for `{wanted}`. Change the Dockerfile and build again.",
+                { instruction: name, image: ref, found: shown, wanted: asJson },
+            ),
             expected: `${name} ${asJson}`,
             found: `${name} ${shown}`,
         });
@@ -128,41 +146,76 @@ function settingsProblem(spec: ImageSpec, details: ImageDetails): Fail | undefin
     const { ref } = spec;
     if (spec.workdir !== undefined && !samePath(details.workingFolder || "/", spec.workdir))
         return fail("image.wrong-workdir", {
-            message: `The working directory of ${ref} is ${details.workingFolder || "not set"}, but this step asks for \`WORKDIR ${spec.workdir}\`. Change the Dockerfile and build again.`,
+            message: details.workingFolder
+                ? msg(
+                      "The working directory of {image} is {found}, but this step asks for `WORKDIR {wanted}`. Change the Dockerfile and build again.",
+                      { image: ref, found: details.workingFolder, wanted: spec.workdir },
+                  )
+                : msg(
+                      "The working directory of {image} is not set, but this step asks for `WORKDIR {wanted}`. Change the Dockerfile and build again.",
+                      { image: ref, wanted: spec.workdir },
+                  ),
             expected: spec.workdir,
-            found: details.workingFolder || "not set",
+            found: details.workingFolder || msg("not set"),
         });
     for (const [key, value] of Object.entries(spec.env ?? {}))
         if (details.env[key] !== value)
             return fail("image.wrong-env", {
-                message: `In ${ref} the variable ${key} is ${details.env[key] === undefined ? "not set" : `"${details.env[key]}"`}, but this step asks for \`ENV ${key}=${shellWords([value])}\`. Change the Dockerfile and build again.`,
+                message:
+                    details.env[key] === undefined
+                        ? msg(
+                              "In {image} the variable {variable} is not set, but this step asks for `ENV {variable}={wanted}`. Change the Dockerfile and build again.",
+                              { image: ref, variable: key, wanted: shellWords([value]) },
+                          )
+                        : msg(
+                              'In {image} the variable {variable} is "{found}", but this step asks for `ENV {variable}={wanted}`. Change the Dockerfile and build again.',
+                              { image: ref, variable: key, found: details.env[key], wanted: shellWords([value]) },
+                          ),
                 expected: `${key}=${value}`,
-                found: details.env[key] ?? "not set",
+                found: details.env[key] ?? msg("not set"),
             });
     for (const port of spec.exposes ?? [])
         if (!details.exposedPorts.some(one => one === `${port}/tcp` || one === `${port}/udp`))
             return fail("image.not-exposed", {
-                message: `The image ${ref} does not expose port ${port}. Write \`EXPOSE ${port}\` in the Dockerfile and build again.`,
+                message: msg(
+                    "The image {image} does not expose port {port}. Write `EXPOSE {port}` in the Dockerfile and build again.",
+                    { image: ref, port },
+                ),
                 expected: `EXPOSE ${port}`,
-                found: spoken(details.exposedPorts) || "none",
+                found: details.exposedPorts.length === 0 ? msg("none") : list(details.exposedPorts),
             });
     for (const [key, value] of Object.entries(spec.labels ?? {}))
         if (details.labels[key] !== value)
             return fail("image.wrong-label", {
-                message: `The image ${ref} has ${details.labels[key] === undefined ? `no label ${key}` : `the label ${key}=${details.labels[key]}`}, but this step asks for \`LABEL ${key}=${shellWords([value])}\`. Change the Dockerfile and build again.`,
+                message:
+                    details.labels[key] === undefined
+                        ? msg(
+                              "The image {image} has no label {label}, but this step asks for `LABEL {label}={wanted}`. Change the Dockerfile and build again.",
+                              { image: ref, label: key, wanted: shellWords([value]) },
+                          )
+                        : msg(
+                              "The image {image} has the label {label}={found}, but this step asks for `LABEL {label}={wanted}`. Change the Dockerfile and build again.",
+                              { image: ref, label: key, found: details.labels[key], wanted: shellWords([value]) },
+                          ),
                 expected: `${key}=${value}`,
-                found: details.labels[key] ?? "no such label",
+                found: details.labels[key] ?? msg("no such label"),
             });
     if (spec.user !== undefined && !sameUser(details.user, spec.user))
         return fail("image.wrong-user", {
-            message: `Containers from ${ref} run as ${details.user || "root"}, but this step asks for \`USER ${spec.user}\`. Change the Dockerfile and build again.`,
+            message: msg(
+                "Containers from {image} run as {found}, but this step asks for `USER {wanted}`. Change the Dockerfile and build again.",
+                { image: ref, found: details.user || "root", wanted: spec.user },
+            ),
             expected: spec.user,
             found: details.user || "root",
         });
     const accepted = spec.architecture === "386" ? ["386", "amd64"] : [spec.architecture];
     if (spec.architecture !== undefined && !accepted.includes(details.architecture))
         return fail("image.wrong-architecture", {
-            message: `The image ${ref} was built for ${details.architecture}, but this VM needs ${spec.architecture}. Build it here, without \`--platform\`.`,
+            message: msg(
+                "The image {image} was built for {found}, but this VM needs {wanted}. Build it here, without `--platform`.",
+                { image: ref, found: details.architecture, wanted: spec.architecture },
+            ),
             expected: spec.architecture,
             found: details.architecture,
         });
@@ -172,27 +225,37 @@ function settingsProblem(spec: ImageSpec, details: ImageDetails): Fail | undefin
 const megabyte = 1_000_000; // as docker images counts
 
 async function buildProblem(spec: ImageSpec, details: ImageDetails, context: CheckContext): Promise<Fail | undefined> {
+    const { ref } = spec;
     const size = Math.round(details.bytes / 100_000) / 10;
     if (spec.smaller !== undefined && details.bytes >= spec.smaller * megabyte)
         return fail("image.too-large", {
-            message: `The image ${spec.ref} is ${size} MB, but this step asks for less than ${spec.smaller} MB. \`docker history ${spec.ref}\` shows which instructions made it large.`,
-            expected: `less than ${spec.smaller} MB`,
-            found: `${size} MB`,
+            message: msg(
+                "The image {image} is {size, number} MB, but this step asks for less than {limit, number} MB. `docker history {image}` shows which instructions made it large.",
+                { image: ref, size, limit: spec.smaller },
+            ),
+            expected: msg("less than {limit, number} MB", { limit: spec.smaller }),
+            found: msg("{size, number} MB", { size }),
         });
     if (spec.layers !== undefined && details.layers.length > spec.layers)
         return fail("image.too-many-layers", {
-            message: `The image ${spec.ref} has ${details.layers.length} layers, but this step asks for at most ${spec.layers}. Each RUN, COPY and ADD adds one, so combine some of them and build again.`,
-            expected: `at most ${spec.layers}`,
+            message: msg(
+                "The image {image} has {count, plural, one {# layer} other {# layers}}, but this step asks for at most {limit}. Each RUN, COPY and ADD adds one, so combine some of them and build again.",
+                { image: ref, count: details.layers.length, limit: spec.layers },
+            ),
+            expected: msg("at most {limit}", { limit: spec.layers }),
             found: `${details.layers.length}`,
         });
     if (!spec.history) return undefined;
-    const lines = (await historyOf(context, spec.ref)).flatMap(historySpellings);
+    const lines = (await historyOf(context, ref)).flatMap(historySpellings);
     const missing = spec.history.find(wanted => !lines.some(line => line.includes(wanted)));
     return missing === undefined
         ? undefined
         : fail("image.wrong-history", {
-              message: `The image ${spec.ref} was not built with "${missing}". Add it to the Dockerfile and build again; \`docker history ${spec.ref}\` shows what the image was built with.`,
+              message: msg(
+                  'The image {image} was not built with "{text}". Add it to the Dockerfile and build again; `docker history {image}` shows what the image was built with.',
+                  { image: ref, text: missing },
+              ),
               expected: missing,
-              found: "no such line",
+              found: msg("no such line"),
           });
 }

@@ -1,9 +1,10 @@
 /** The check kind `network`: a network of the engine, and the containers connected to it. */
 import * as v from "valibot";
+import { list, msg } from "../../../../shared/i18n/message";
 import type { CheckContext, CheckKind, CheckResult } from "../../check";
 import { flag, text, texts } from "../../fields";
 import { closest } from "../../../../shared/text/closest";
-import { failer, pass, spoken } from "../../outcome";
+import { failer, pass } from "../../outcome";
 
 const schema = v.strictObject({
     name: text("Its name."),
@@ -29,10 +30,12 @@ export const network: CheckKind<NetworkSpec> = {
     summary: "A network of the engine, and the containers connected to it.",
     schema,
     failures,
-    describe: spec =>
-        spec.exists === false
-            ? `no network ${spec.name}`
-            : `the network ${spec.name}${spec.containers ? ` with ${spoken(spec.containers)} in it` : ""}`,
+    describe: ({ name, exists, containers }) => {
+        if (exists === false) return msg("no network {network}", { network: name });
+        return containers
+            ? msg("the network {network} with {containers} in it", { network: name, containers: list(containers) })
+            : msg("the network {network}", { network: name });
+    },
     about: ({ name }) => `network ${name}`,
     run,
 };
@@ -43,41 +46,70 @@ async function run(spec: NetworkSpec, context: CheckContext): Promise<CheckResul
     if (spec.exists === false)
         return found
             ? fail("network.still-there", {
-                  message: `The network ${name} is still there. Remove it with \`docker network rm ${name}\`, after removing or disconnecting its containers.`,
-                  expected: "no such network",
+                  message: msg(
+                      "The network {network} is still there. Remove it with `docker network rm {network}`, after removing or disconnecting its containers.",
+                      { network: name },
+                  ),
+                  expected: msg("no such network"),
                   found: name,
               })
-            : pass(`There is no network ${name}.`);
+            : pass(msg("There is no network {network}.", { network: name }));
     if (!found) {
         const names = (await context.docker.networks.list(context.signal)).map(one => one.name);
         const near = closest(name, names);
         return fail("network.missing", {
-            message: `There is no network ${name}${near ? `, but there is ${near}. Create ${name}` : ". Create it"} with \`docker network create ${name}\`.`,
+            message: near
+                ? msg(
+                      "There is no network {network}, but there is {similar}. Create {network} with `docker network create {network}`.",
+                      { network: name, similar: near },
+                  )
+                : msg("There is no network {network}. Create it with `docker network create {network}`.", {
+                      network: name,
+                  }),
             expected: name,
-            found: spoken(names),
+            found: list(names),
         });
     }
     if (spec.driver !== undefined && found.driver !== spec.driver)
         return fail("network.wrong-driver", {
-            message: `The network ${name} has the driver ${found.driver}, but this step asks for ${spec.driver}. Remove it with \`docker network rm ${name}\` and create it again with \`--driver ${spec.driver}\`.`,
+            message: msg(
+                "The network {network} has the driver {found}, but this step asks for {wanted}. Remove it with `docker network rm {network}` and create it again with `--driver {wanted}`.",
+                { network: name, found: found.driver, wanted: spec.driver },
+            ),
             expected: spec.driver,
             found: found.driver,
         });
     if (spec.subnet !== undefined && !found.subnets.includes(spec.subnet))
         return fail("network.wrong-subnet", {
-            message: `The network ${name} has the address range ${spoken(found.subnets)}, but this step asks for ${spec.subnet}. Remove it with \`docker network rm ${name}\` and create it again with \`--subnet ${spec.subnet}\`.`,
+            message: msg(
+                "The network {network} has the address range {subnets}, but this step asks for {subnet}. Remove it with `docker network rm {network}` and create it again with `--subnet {subnet}`.",
+                { network: name, subnets: list(found.subnets), subnet: spec.subnet },
+            ),
             expected: spec.subnet,
-            found: spoken(found.subnets),
+            found: list(found.subnets),
         });
     const joined = Object.values(found.containers).map(end => end.name);
     const missing = (spec.containers ?? []).filter(one => !joined.includes(one));
     if (missing.length > 0)
         return fail("network.not-joined", {
-            message: `${spoken(missing)} ${missing.length === 1 ? "is" : "are"} not connected to the network ${name}. Start ${missing.length === 1 ? "it" : "them"} if needed, then connect with \`docker network connect ${name} ${missing[0]}\`.`,
-            expected: spoken(spec.containers ?? []),
-            found: spoken(joined) || "none",
+            message: msg(
+                "{count, plural, one {{containers} is not connected to the network {network}. Start it if needed, then connect with `{command}`.} other {{containers} are not connected to the network {network}. Start them if needed, then connect with `{command}`.}}",
+                {
+                    count: missing.length,
+                    containers: list(missing),
+                    network: name,
+                    command: `docker network connect ${name} ${missing[0]}`,
+                },
+            ),
+            expected: list(spec.containers ?? []),
+            found: joined.length === 0 ? msg("none") : list(joined),
         });
     return pass(
-        `The network ${name} exists${spec.containers ? `, with ${spoken(spec.containers)} connected to it` : ""}.`,
+        spec.containers
+            ? msg("The network {network} exists, with {containers} connected to it.", {
+                  network: name,
+                  containers: list(spec.containers),
+              })
+            : msg("The network {network} exists.", { network: name }),
     );
 }

@@ -1,5 +1,6 @@
 /** Finds the lines of a Dockerfile that made an image. The engine notes each instruction, but neither file nor line. */
-import { parseDockerfile, type Instruction } from "../../../../course/checks/kinds/file/dockerfile";
+import type { Instruction } from "../../../../course/checks/kinds/file/dockerfile";
+import { parseDockerfile } from "../../../../course/checks/kinds/file/parse-dockerfile";
 
 export interface MadeBy {
     path: string;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { parseDockerfile } from "../../../../../src/course/checks/kinds/file/dockerfile";
+import { parseDockerfile } from "../../../../../src/course/checks/kinds/file/parse-dockerfile";
 import { check } from "../fakes";
 
 const flask = `# syntax of today
