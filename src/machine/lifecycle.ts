@@ -1,7 +1,8 @@
 import { abortable } from "../shared/async/abort";
-import { asDrydockError, messageOf } from "../shared/errors";
+import { asDrydockError, textOf } from "../shared/errors";
 import type { Stop } from "../shared/async/lifetime";
 import { Store } from "../shared/state/store";
+import { msg } from "../shared/i18n/message";
 import { stoppedError } from "./errors";
 import type { MachineState, StartedFrom } from "./machine";
 
@@ -47,8 +48,8 @@ export abstract class MachineLifecycle {
         const error = asDrydockError(
             thrown,
             "machine.failed",
-            `The machine has failed: ${messageOf(thrown)}`,
-            "Restart it.",
+            msg("The machine has failed: {reason}", { reason: textOf(thrown) }),
+            msg("Restart it."),
         );
         this.#finish({ kind: "failed", error }, error);
     }

@@ -4,7 +4,8 @@
  */
 import * as v from "valibot";
 import type { Bytes } from "../../shared/bytes/bytes";
-import { asDrydockError, messageOf, type DrydockError } from "../../shared/errors";
+import { asDrydockError, textOf, type DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { Machine } from "../../machine/machine";
 import { toGatewaySchema, type Hello } from "../../machine/remote/protocol";
 import { ResumableStream } from "../../machine/remote/resumable-stream";
@@ -55,8 +56,8 @@ export class HostedGuest {
                 asDrydockError(
                     thrown,
                     "gateway.no-start",
-                    `The machine could not be started: ${messageOf(thrown)}`,
-                    "Restart it.",
+                    msg("The machine could not be started: {reason}", { reason: textOf(thrown) }),
+                    msg("Restart it."),
                 ),
             ),
         );

@@ -1,5 +1,6 @@
 /** One operation on one stream: header line, reply line, then frames. */
 import { encodeText } from "../../shared/bytes/bytes";
+import { msg } from "../../shared/i18n/message";
 import { agentFailure, agentSilent } from "./failures";
 import { FrameReader } from "./frames";
 import type { YamuxSession } from "./yamux";
@@ -39,7 +40,15 @@ export async function openCall(
     const done = () => options.signal?.removeEventListener("abort", onAbort);
     options.signal?.addEventListener("abort", onAbort, { once: true });
     const { timeout } = options;
-    const late = () => stream.reset(agentSilent(`the operation ${header.op} took more than ${timeout! / 1000} s`));
+    const late = () =>
+        stream.reset(
+            agentSilent(
+                msg("The machine does not answer: the operation {operation} took more than {seconds} s.", {
+                    operation: header.op,
+                    seconds: timeout! / 1000,
+                }),
+            ),
+        );
     const answered = timeout === undefined ? undefined : session.limit(timeout, late);
     try {
         const sending = stream.write(encodeText(`${JSON.stringify(header)}\n`)).then(() => options.send?.(stream));

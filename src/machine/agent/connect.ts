@@ -2,6 +2,7 @@ import { toBase64 } from "../../shared/bytes/bytes";
 import type { Duplex } from "../../shared/bytes/duplex";
 import { DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
+import { msg } from "../../shared/i18n/message";
 import type {
     Address,
     Agent,
@@ -57,8 +58,11 @@ export async function connectAgent(port: Duplex, options: ConnectOptions = {}): 
         if (version !== VERSION)
             throw new DrydockError(
                 "agent.wrong-version",
-                `The image's agent has version ${String(version)}, but Drydock needs ${VERSION}.`,
-                "Build the image again: npm run drydock -- image build.",
+                msg("The image's agent has version {version}, but Drydock needs {needed}.", {
+                    version: String(version),
+                    needed: VERSION,
+                }),
+                msg("Build the image again: npm run drydock -- image build."),
             );
     } catch (thrown) {
         session.close(thrown);

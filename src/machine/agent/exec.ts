@@ -1,5 +1,6 @@
 import { encodeText, decodeText, readAll, type Bytes } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { ExecOptions, ExecResult, GuestProcess } from "./agent";
 import { openCall, QUICK } from "./call";
 import { badReply } from "./failures";
@@ -80,8 +81,8 @@ export async function exec(session: YamuxSession, argv: string[], options: ExecO
         program.kill("KILL");
         throw new DrydockError(
             "agent.output-too-large",
-            `${argv[0]} wrote more than ${COLLECTED_LIMIT >> 20} MB.`,
-            "Run it in a terminal, or write its output to a file.",
+            msg("{program} wrote more than {megabytes} MB.", { program: argv[0]!, megabytes: COLLECTED_LIMIT >> 20 }),
+            msg("Run it in a terminal, or write its output to a file."),
             { cause: thrown },
         );
     }

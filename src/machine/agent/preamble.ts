@@ -5,6 +5,7 @@
 import { abortable } from "../../shared/async/abort";
 import { concatBytes, type Bytes } from "../../shared/bytes/bytes";
 import type { Duplex } from "../../shared/bytes/duplex";
+import { msg } from "../../shared/i18n/message";
 import { agentGone, agentSilent } from "./failures";
 import { timeLimit } from "./time-limit";
 
@@ -55,7 +56,13 @@ export async function takeOver(port: Duplex, timeout: number, signal?: AbortSign
     const givenUp = new AbortController();
     const giveUp = (reason: unknown): void => givenUp.abort(reason);
     const answered = timeLimit(timeout, () =>
-        giveUp(agentSilent(`no agent answered on the port within ${timeout / 1000} s`)),
+        giveUp(
+            agentSilent(
+                msg("The machine does not answer: no agent answered on the port within {seconds} s.", {
+                    seconds: timeout / 1000,
+                }),
+            ),
+        ),
     );
     const onAbort = () => giveUp(signal?.reason);
     signal?.addEventListener("abort", onAbort, { once: true });

@@ -2,6 +2,7 @@
 import { fromBase64 } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
+import { msg } from "../../shared/i18n/message";
 import type { CallRecord, LayerChange, RecordedMessage } from "./agent";
 import { openCall, QUICK, type Call } from "./call";
 import { badReply } from "./failures";
@@ -58,8 +59,8 @@ async function openKnown(
         if (!(thrown instanceof DrydockError) || thrown.code !== UNKNOWN) throw thrown;
         throw new DrydockError(
             "agent.too-old",
-            "This machine was built before Drydock could show this.",
-            "Build its image again: npm run drydock -- image build.",
+            msg("This machine was built before Drydock could show this."),
+            msg("Build its image again: npm run drydock -- image build."),
             { cause: thrown },
         );
     }

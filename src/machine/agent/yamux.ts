@@ -6,6 +6,7 @@ import { concatBytes, type Bytes } from "../../shared/bytes/bytes";
 import { deferred } from "../../shared/async/deferred";
 import type { Duplex } from "../../shared/bytes/duplex";
 import type { Stop } from "../../shared/async/lifetime";
+import { msg } from "../../shared/i18n/message";
 import { agentGone, agentSilent, badReply, overLimit, streamReset } from "./failures";
 import { timeLimit } from "./time-limit";
 import { YamuxStream, type StreamCarrier } from "./yamux-stream";
@@ -243,6 +244,12 @@ export class YamuxSession implements StreamCarrier {
         this.#quietTicks = this.#streams.size === 0 || this.#still ? 0 : this.#quietTicks + 1;
         if (this.#quietTicks === QUIET_TICKS) this.#send(TYPE.ping, FLAG.syn, 0, 1);
         if (this.#quietTicks === SILENT_TICKS)
-            this.close(agentSilent(`the guest agent has sent nothing for ${(SILENT_TICKS * TICK) / 1000} seconds`));
+            this.close(
+                agentSilent(
+                    msg("The machine does not answer: the guest agent has sent nothing for {seconds} seconds.", {
+                        seconds: (SILENT_TICKS * TICK) / 1000,
+                    }),
+                ),
+            );
     }
 }

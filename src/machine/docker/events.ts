@@ -7,6 +7,7 @@ import { delay } from "../../shared/async/abort";
 import { readAll } from "../../shared/bytes/bytes";
 import { DrydockError, asDrydockError } from "../../shared/errors";
 import type { Stop } from "../../shared/async/lifetime";
+import { msg } from "../../shared/i18n/message";
 import { isOwn, isScratchName, ownNetwork } from "./own";
 import type { DockerEvent } from "./docker";
 import { event as eventReply, parseReply } from "./replies";
@@ -43,8 +44,8 @@ export function followEvents(
                     asDrydockError(
                         thrown,
                         "docker.unreachable",
-                        "The Docker engine's events have stopped.",
-                        "They continue by themselves.",
+                        msg("The Docker engine's events have stopped."),
+                        msg("They continue by themselves."),
                     ),
                 );
                 if (thrown instanceof DrydockError && thrown.code.startsWith("vm.")) return; // this machine will not come back
@@ -152,8 +153,8 @@ export async function* lines(stream: ReadableStream<Uint8Array>, signal?: AbortS
             if (rest.length > lineLimit)
                 throw new DrydockError(
                     "docker.bad-reply",
-                    "The Docker engine sent an event without an end.",
-                    adviceFor({ page: "Restart the machine.", commandLine: RUN_AGAIN }),
+                    msg("The Docker engine sent an event without an end."),
+                    adviceFor({ page: msg("Restart the machine."), commandLine: RUN_AGAIN }),
                 );
             if (done) break;
         }

@@ -1,5 +1,6 @@
 import { concatBytes, decodeText } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 
 /** Stream number, three zero bytes, length (big endian). */
 const headerBytes = 8;
@@ -27,6 +28,6 @@ export function readLog(bytes: Uint8Array, mediaType: string, { cut = false } = 
 const damaged = () =>
     new DrydockError(
         "docker.bad-reply",
-        "The Docker engine's log reply was cut off.",
-        "Try again, or run docker logs in a terminal.",
+        msg("The Docker engine's log reply was cut off."),
+        msg("Try again, or run docker logs in a terminal."),
     );

@@ -3,6 +3,7 @@ import { adviceFor, RUN_AGAIN } from "../../shared/advice";
 import * as v from "valibot";
 import { decodeText } from "../../shared/bytes/bytes";
 import { DrydockError } from "../../shared/errors";
+import { msg, sentences, type Translatable } from "../../shared/i18n/message";
 
 /** Go writes some empty lists and maps as null, and leaves others out. */
 const list = <T extends v.GenericSchema>(item: T) => v.nullish(v.array(item), []);
@@ -165,22 +166,36 @@ export function parseReply<T extends v.GenericSchema>(
     const found = v.safeParse(schema, parseJson(bytes, about));
     if (found.success) return found.output;
     const issue = found.issues[0];
-    const where = v.getDotPath(issue) ?? "the top";
-    throw badReply(`The Docker engine's reply to ${about} is not as expected at ${where}: ${issue.message}.`);
+    const [field, detail] = [v.getDotPath(issue), issue.message];
+    throw badReply(
+        field === null
+            ? msg("The Docker engine's reply to {request} is not as expected at the top: {detail}.", {
+                  request: about,
+                  detail,
+              })
+            : msg("The Docker engine's reply to {request} is not as expected at {field}: {detail}.", {
+                  request: about,
+                  field,
+                  detail,
+              }),
+    );
 }
 
 function parseJson(bytes: Uint8Array | string, about: string): unknown {
     try {
         return JSON.parse(typeof bytes === "string" ? bytes : decodeText(bytes));
     } catch (thrown) {
-        throw badReply(`The Docker engine's reply to ${about} is not JSON.`, thrown);
+        throw badReply(msg("The Docker engine's reply to {request} is not JSON.", { request: about }), thrown);
     }
 }
 
-const badReply = (message: string, cause?: unknown) =>
+const badReply = (message: Translatable, cause?: unknown) =>
     new DrydockError(
         "docker.bad-reply",
         message,
-        `${adviceFor({ page: "Restart the machine.", commandLine: RUN_AGAIN })} If the error stays, Drydock does not know this version of the engine.`,
+        sentences(
+            adviceFor({ page: msg("Restart the machine."), commandLine: RUN_AGAIN }),
+            msg("If the error stays, Drydock does not know this version of the engine."),
+        ),
         { cause },
     );

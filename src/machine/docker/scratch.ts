@@ -1,6 +1,7 @@
 /** Removes what a scratch run has created. It uses the Engine API, because each start of the CLI takes seconds in the VM. */
 import { until } from "../../shared/async/abort";
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import { toSummary } from "./containers";
 import { toImageSummary, toNetwork, toVolume } from "./images";
 import { isScratchName, scratchLabel } from "./own";
@@ -19,7 +20,7 @@ export async function removeScratch(transport: Transport, signal: AbortSignal): 
             await Promise.all(paths.map(path => remove(transport, path, signal)));
             return paths.length === 0 || undefined;
         },
-        { every: PAUSE, timeout: LIMIT, what: "The cleanup after a check", signal },
+        { every: PAUSE, timeout: LIMIT, what: msg("The cleanup after a check"), signal },
     );
 }
 

@@ -3,7 +3,8 @@ import { adviceFor, RUN_AGAIN } from "../../shared/advice";
 import type { Address, Agent } from "../agent/agent";
 import { abortable, limited } from "../../shared/async/abort";
 import { decodeText, readAll } from "../../shared/bytes/bytes";
-import { DrydockError, isAbort, messageOf } from "../../shared/errors";
+import { DrydockError, isAbort, textOf } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 
 /** The part of the agent that an Engine client needs. */
 export type EngineSocket = Pick<Agent, "http">;
@@ -79,8 +80,8 @@ export class Transport {
 export function refusal(path: string, status: number, body: Uint8Array, method = "GET"): DrydockError {
     return new DrydockError(
         "docker.refused",
-        `The Docker engine refused: ${wordsOf(body) || `status ${status}`}`,
-        "Read the engine's message, and try the same with the docker command in a terminal.",
+        msg("The Docker engine refused: {reason}", { reason: wordsOf(body) || msg("status {status}", { status }) }),
+        msg("Read the engine's message, and try the same with the docker command in a terminal."),
         {
             cause: new Error(`${method} ${path}: ${status}`),
         },
@@ -103,9 +104,11 @@ function wordsOf(body: Uint8Array): string {
 function silent(path: string): DrydockError {
     return new DrydockError(
         "docker.timeout",
-        `The Docker engine did not answer ${path} within ${requestLimit / 1000} s.`,
+        msg("The Docker engine did not answer {path} within {seconds} s.", { path, seconds: requestLimit / 1000 }),
         adviceFor({
-            page: "If a command is running in the terminal, wait until it has ended, then try again. If the engine still does not answer, restart the machine.",
+            page: msg(
+                "If a command is running in the terminal, wait until it has ended, then try again. If the engine still does not answer, restart the machine.",
+            ),
             commandLine: RUN_AGAIN,
         }),
     );
@@ -123,9 +126,9 @@ function unreachable(thrown: unknown): unknown {
         return thrown;
     return new DrydockError(
         "docker.unreachable",
-        `The Docker engine does not answer (${messageOf(thrown)}).`,
+        msg("The Docker engine does not answer ({reason}).", { reason: textOf(thrown) }),
         adviceFor({
-            page: "Wait a moment, because it may be starting. If it still does not answer, restart the machine.",
+            page: msg("Wait a moment, because it may be starting. If it still does not answer, restart the machine."),
             commandLine: RUN_AGAIN,
         }),
         { cause: thrown },

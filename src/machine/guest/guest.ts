@@ -8,6 +8,7 @@ import { until } from "../../shared/async/abort";
 import { DrydockError } from "../../shared/errors";
 import { Lifetime, type Stop } from "../../shared/async/lifetime";
 import { Feed, Signal } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
 import { createDocker } from "../docker/client";
 import type { Docker, DockerEvent } from "../docker/docker";
 import type { Machine, MachineState } from "../machine";
@@ -46,7 +47,7 @@ export async function engineAnswers(docker: Docker, signal?: AbortSignal): Promi
     await until(async () => ((await docker.ping(signal)) ? true : undefined), {
         every: 500,
         timeout: 120_000,
-        what: "The start of the Docker engine",
+        what: msg("The start of the Docker engine"),
         signal,
     });
 }

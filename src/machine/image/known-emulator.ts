@@ -3,6 +3,7 @@
  * people copy from elsewhere. So an image whose emulator has other hashes is refused before any of it runs.
  */
 import { DrydockError } from "../../shared/errors";
+import { msg } from "../../shared/i18n/message";
 import type { ImageManifest } from "./image";
 
 /** sha256 of libv86.mjs and v86.wasm in v86 0.5.462. */
@@ -24,8 +25,10 @@ export function refuseUnknownEmulator({ version, module, wasm, cpu }: ImageManif
     if (others.length === 0) return;
     throw new DrydockError(
         "image.unknown-emulator",
-        "The machine image brings an emulator that this page does not know, so nothing of it was run.",
-        "Build the image with this version of Drydock (`npm run drydock -- image build`), or serve it with the version that built it.",
+        msg("The machine image brings an emulator that this page does not know, so nothing of it was run."),
+        msg(
+            "Build the image with this version of Drydock (`npm run drydock -- image build`), or serve it with the version that built it.",
+        ),
         {
             cause: new Error(
                 `v86 ${version}: ${others.map(({ path, sha256 }) => `${path} has the sha256 ${sha256}`).join(", ")}`,

@@ -5,6 +5,7 @@ import { deferred } from "../../shared/async/deferred";
 import type { Duplex } from "../../shared/bytes/duplex";
 import { DrydockError } from "../../shared/errors";
 import { Signal } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
 import { MachineLifecycle } from "../lifecycle";
 import type { Machine, StartedFrom } from "../machine";
 import { fromWireError } from "../wire-error";
@@ -31,8 +32,10 @@ const MISSED_HEARTBEATS = 4;
 const disconnected = (): DrydockError =>
     new DrydockError(
         "gateway.disconnected",
-        "The connection to the server is lost.",
-        "Check that the server is still running. The page reconnects by itself, and then sends what you have typed.",
+        msg("The connection to the server is lost."),
+        msg(
+            "Check that the server is still running. The page reconnects by itself, and then sends what you have typed.",
+        ),
     );
 
 export class GatewayMachine extends MachineLifecycle implements Machine {
@@ -76,8 +79,8 @@ export class GatewayMachine extends MachineLifecycle implements Machine {
     protected unreachable(): DrydockError {
         return new DrydockError(
             "gateway.unreachable",
-            "The server offers no native guest, or does not respond.",
-            "Run `drydock preview --native` and open the link that it prints.",
+            msg("The server offers no native guest, or does not respond."),
+            msg("Run `drydock preview --native` and open the link that it prints."),
         );
     }
 

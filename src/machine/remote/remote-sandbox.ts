@@ -5,6 +5,7 @@
 import type { SandboxOffer } from "../../shared/domain/sandbox-offer";
 import { DrydockError } from "../../shared/errors";
 import { Store } from "../../shared/state/store";
+import { msg } from "../../shared/i18n/message";
 import type { StartedFrom } from "../machine";
 import { GatewayMachine, type GatewayMachineOptions, type Ready } from "./gateway-machine";
 import type { TimeLimit, ToPage } from "./protocol";
@@ -81,8 +82,8 @@ export class RemoteSandbox extends GatewayMachine {
     protected override unreachable(): DrydockError {
         return new DrydockError(
             "gateway.unreachable",
-            "The server for sandboxes does not respond.",
-            "Try again, or run the machine in this tab.",
+            msg("The server for sandboxes does not respond."),
+            msg("Try again, or run the machine in this tab."),
         );
     }
 }

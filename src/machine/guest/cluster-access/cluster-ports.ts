@@ -5,6 +5,7 @@ import { limited } from "../../../shared/async/abort";
 import { decodeText } from "../../../shared/bytes/bytes";
 import { DrydockError, messageOf } from "../../../shared/errors";
 import type { Host } from "../../../shared/domain/hosts";
+import { msg } from "../../../shared/i18n/message";
 import { Transport } from "../../docker/transport";
 import { kubernetesSocket } from "./kubernetes-api";
 import { onHost } from "./on-host";
@@ -144,6 +145,6 @@ export class ClusterPorts {
 }
 
 function inTime<T>(signal: AbortSignal, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const late = () => new DrydockError("cluster.silent", "The cluster does not respond.", "Try again.");
+    const late = () => new DrydockError("cluster.silent", msg("The cluster does not respond."), msg("Try again."));
     return limited(work, { milliseconds: TIMEOUT_MILLISECONDS, late, signal });
 }

@@ -24,7 +24,7 @@ serveWriter(async (work: ToWrite): Promise<WriteResult> => {
     try {
         return { written: await write(work) };
     } catch (thrown) {
-        const { code, message, advice } = noPointStorage();
-        return { error: toWireError(asDrydockError(thrown, code, message, advice)) };
+        const { code, texts } = noPointStorage();
+        return { error: toWireError(asDrydockError(thrown, code, texts.message, texts.advice)) };
     }
 });

@@ -5,6 +5,7 @@
 import * as v from "valibot";
 import { within } from "../../../shared/async/abort";
 import { decodeText, type Bytes } from "../../../shared/bytes/bytes";
+import { msg } from "../../../shared/i18n/message";
 import { pointDamaged, pointOfOtherImage } from "../../errors";
 import { listedFile, PACK_INDEX } from "../../image/cluster-base";
 import { ImageLoader } from "../../image/loader";
@@ -65,7 +66,7 @@ async function whileHeard<T>(loading: Promise<T>, patience: number, heardAt: () 
     for (;;) {
         const before = heardAt();
         try {
-            return await within(loading, patience, "The lesson's prepared state");
+            return await within(loading, patience, msg("The lesson's prepared state"));
         } catch (thrown) {
             if (heardAt() === before) throw thrown;
         }

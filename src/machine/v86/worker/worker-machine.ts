@@ -5,6 +5,7 @@
 import { adviceFor, BUILD_AGAIN, RUN_AGAIN } from "../../../shared/advice";
 import { asDrydockError, DrydockError, messageOf } from "../../../shared/errors";
 import { deferred } from "../../../shared/async/deferred";
+import { msg } from "../../../shared/i18n/message";
 import { ChunkStore } from "../disk/chunk-store";
 import { ChunkTable } from "../../image/chunk-table";
 import { GuestDisk } from "../disk/guest-disk";
@@ -103,8 +104,8 @@ export class WorkerMachine {
                         asDrydockError(
                             thrown,
                             "vm.worker-died",
-                            "The machine could not be started.",
-                            adviceFor({ page: "Reload the page.", commandLine: RUN_AGAIN }),
+                            msg("The machine could not be started."),
+                            adviceFor({ page: msg("Reload the page."), commandLine: RUN_AGAIN }),
                         ),
                     ),
                 );
@@ -148,7 +149,12 @@ export class WorkerMachine {
     }
 
     #refuse(request: number, thrown: unknown): void {
-        const error = asDrydockError(thrown, "vm.save-failed", "The machine could not be saved.", "Try again.");
+        const error = asDrydockError(
+            thrown,
+            "vm.save-failed",
+            msg("The machine could not be saved."),
+            msg("Try again."),
+        );
         this.#scope.post({ kind: "request-failed", request, error: toWireError(error) });
     }
 
@@ -227,8 +233,8 @@ export class WorkerMachine {
                 const error = asDrydockError(
                     thrown,
                     "vm.restore-failed",
-                    restoreFailed(thrown).message,
-                    restoreFailed(thrown).advice,
+                    restoreFailed(thrown).texts.message,
+                    restoreFailed(thrown).texts.advice,
                 );
                 if (options.boot === "snapshot" || point || error.code === "vm.no-memory") throw error;
                 fallback = error;
@@ -314,8 +320,8 @@ export class WorkerMachine {
                 asDrydockError(
                     thrown,
                     "image.unreachable",
-                    "The machine's disk cannot be read.",
-                    adviceFor({ page: "Check the connection and reload the page.", commandLine: BUILD_AGAIN }),
+                    msg("The machine's disk cannot be read."),
+                    adviceFor({ page: msg("Check the connection and reload the page."), commandLine: BUILD_AGAIN }),
                 ),
             );
         const open = this.#scope.openScratchFile;

@@ -54,7 +54,7 @@ describe("the machine in its thread", () => {
                 expect(failure()).toMatchObject({
                     error: {
                         code: "image.unknown-emulator",
-                        advice: expect.stringContaining("npm run drydock -- image build"),
+                        advice: { id: expect.stringContaining("npm run drydock -- image build") },
                         causes: [expect.stringContaining(`${other.emulator[part].path} has the sha256 1111`)],
                     },
                 }),
